@@ -1,8 +1,8 @@
 /**
  * Checks a spec from a program or a test:
  *
- *   const report = await check(new URL("./raft.ts", import.meta.url), { nodes: 3 });
- *   expect(report.verdict).toBe("holds-within");
+ *   const report = await check(new URL("./raft.ts", import.meta.url), { nodes: 3, strict: true });
+ *   expect(report).toMatchObject({ verdict: "holds-within", exitCode: 0 });
  *
  * The spec is given as a file, because every worker thread must load its functions. The checker is imported lazily, so
  * that a spec which imports this package does not load it.

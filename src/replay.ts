@@ -3,10 +3,12 @@
  *
  *   const run = await replay(new URL("./raft.ts", import.meta.url), {
  *     nodes: 3,
+ *     strict: true,
  *     steps: ["Timeout(n1)", "HandleRequestVote(n1->n2)"],
  *   });
  *   expect(run.trace[1]?.told).toContain("server[n1].role: follower -> candidate");
  *   expect(run.failed).toEqual([]);
+ *   expect(run.exitCode).toBe(0);
  *
  * The spec's functions are evaluated in a separate thread. As with `check`, the implementation is imported lazily.
  */

@@ -30,7 +30,7 @@ export function runAndReturn(words: readonly string[]): Promise<number> {
 
 async function runInThisProcess(words: readonly string[]): Promise<number> {
   (await import("../check/run/runner.ts")).checkInThisProcess();
-  (await import("../check/load/printed-notes.ts")).forgetPrintedNotes();
+  (await import("../check/notes/note-log.ts")).forgetPrintedNotes();
   const stopWatching = watchProcess(words);
   try {
     return await exitCodeOf(words);

@@ -4,6 +4,7 @@ import type { Features, Usage } from "../check/combinations/features.ts";
 import { wrongOption } from "../check/errors.ts";
 import { FLAG_ROWS, OPTION_ROWS } from "../check/options/option-table.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../check/options/options.ts";
+import type { NotePolicy } from "../report/notes.ts";
 import type { Arguments } from "./arguments.ts";
 
 export function formatOf({ values }: Arguments): "text" | "json" {
@@ -45,6 +46,12 @@ export function commandFeatures({ values, flags }: Arguments): Features {
 /** Returns the validated options. Throws a UserError if one is wrong. */
 export function commandOptions(given: Arguments): CheckedOptions {
   return checkOptions(rawOptions(given), "command");
+}
+
+/** Reads only `--strict` and `--allow-note`, for a command whose other options are not those of a check. */
+export function notePolicyIn(given: Arguments): NotePolicy | undefined {
+  const { strict, allowNotes } = rawOptions(given);
+  return checkOptions({ strict, allowNotes }, "command").notePolicy;
 }
 
 /** Returns the given options as the words of a command line. */

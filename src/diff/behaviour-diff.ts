@@ -3,7 +3,8 @@
  * verdicts, counts, and the behaviours that only one version allows. (report/changes.ts compares two states.)
  */
 
-import { type ReportedStep, reportedStep } from "../report/formats/json.ts";
+import { type ReportedError, type ReportedStep, reportedStep } from "../report/formats/json.ts";
+import type { Note, NoteFields, NotePolicy } from "../report/notes.ts";
 import type { RunInfo } from "../report/run-info.ts";
 import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../search/result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
@@ -46,6 +47,9 @@ export interface DiffInput {
   /** `gained`: behaviours that only the new version has. `lost`: behaviours that only the old version has. */
   readonly gained: DirectionInput;
   readonly lost: DirectionInput;
+  /** The notes of both versions. */
+  readonly notes: readonly Note[];
+  readonly notePolicy: NotePolicy | undefined;
   readonly seconds: number;
 }
 
@@ -85,7 +89,7 @@ interface ReportedDirection {
   readonly trace: readonly ReportedStep[];
 }
 
-export interface DiffReport {
+export interface DiffReport extends NoteFields {
   readonly dscheck: string;
   readonly schemaVersion: number;
   readonly kind: "diff";
@@ -105,7 +109,7 @@ export interface DiffReport {
   };
   readonly behaviours: { readonly newNotOld: ReportedDirection; readonly oldNotNew: ReportedDirection };
   readonly time: { readonly wallSeconds: number };
-  readonly error: null;
+  readonly error: ReportedError | null;
   readonly exitCode: number;
 }
 

@@ -2,6 +2,8 @@
  * Writes a driver's data as JSON. A value whose content JSON.stringify would destroy is refused. If it drops only
  * something that the reader may not need, such as a getter or a callback, the check gets a note.
  */
+
+import { callSite } from "../spec/call-site.ts";
 import { RuleError } from "../spec/errors.ts";
 import { note } from "../spec/notes.ts";
 import { isId } from "../spec/values/ids.ts";
@@ -64,6 +66,8 @@ function noteLoss(field: string, { value, effect, remedy }: Loss, reader: Reader
     "driver-data",
     name,
     `${notPlain(field, value)}. ${effect}. If that matters to the ${reader}, ${remedy}`,
+    // The note is about the field. It names no action, because actions share the cached answers of a driver.
+    callSite,
   );
 }
 

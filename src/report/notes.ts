@@ -1,20 +1,63 @@
 /** The notes of a report (src/spec/notes.ts), and their wording. They are no warnings, so `--expect` ignores them. */
-import type { Note, SearchResult } from "../search/result.ts";
-import { plural } from "./layout.ts";
+import type { Note } from "../search/result.ts";
+import { addTo } from "../util/maps.ts";
+import { listed, plural } from "./layout.ts";
 import type { NotePolicy, RunInfo } from "./run-info.ts";
 
 export type { Note, NotePolicy };
 
-/** Returns the text that `--allow-note` takes for a note. */
-export function idOfNote({ kind, name }: Note): string {
-  return `${kind}:${name}`;
+export interface ReportedNote extends Note {
+  /** The text that `--allow-note` takes to accept only this note. */
+  readonly id: string;
 }
 
-/** Returns the notes that the user has not allowed: one for each id, in an order that does not depend on the workers. */
-export function notesOf({ notes = [], notePolicy }: RunInfo, _result: SearchResult): Note[] {
-  const allowed = notePolicy?.allowed ?? [];
-  const shown = notes.filter((note) => !allowed.includes(note.kind) && !allowed.includes(idOfNote(note)));
-  return distinctNotes(shown);
+/** The notes that one entry of `allowNotes` has hidden. */
+export interface HiddenNotes {
+  readonly by: string;
+  readonly count: number;
+  /** The actions and properties in which they arose. */
+  readonly within: readonly string[];
+}
+
+/** The fields that the JSON documents of all commands have for notes. */
+export interface NoteFields {
+  /** Suspicions that can also hit a correct spec, except those of `allowNotes`; absent if there are none. */
+  readonly notes?: readonly ReportedNote[];
+  /** What `allowNotes` has hidden; absent if it has hidden nothing. */
+  readonly hiddenNotes?: readonly HiddenNotes[];
+}
+
+/** Returns the text that `--allow-note` takes for a note. */
+export function idOfNote({ kind, name, within }: Note): string {
+  return within === undefined ? `${kind}:${name}` : `${kind}:${name}@${within}`;
+}
+
+/** Returns the narrowest entry of `allowNotes` that accepts a note; null if none does. */
+export function allowanceFor(note: Note, policy: NotePolicy | undefined): string | null {
+  const entries = [idOfNote(note), `${note.kind}:${note.name}`, note.kind];
+  return entries.find((entry) => policy?.allowed.includes(entry)) ?? null;
+}
+
+/** Divides notes into shown and hidden ones. Each id counts once, and the order does not depend on the workers. */
+export function noteFields(all: readonly Note[] | undefined, policy: NotePolicy | undefined): NoteFields {
+  const notes: ReportedNote[] = [];
+  const hidden = new Map<string, Note[]>();
+  for (const note of distinctNotes(all ?? [])) {
+    const allowance = allowanceFor(note, policy);
+    if (allowance === null) notes.push({ id: idOfNote(note), ...note });
+    else addTo(hidden, allowance, note);
+  }
+  const hiddenNotes = [...hidden].map(([by, accepted]) => ({
+    by,
+    count: accepted.length,
+    within: [...new Set(accepted.flatMap(({ within }) => within ?? []))],
+  }));
+  return { ...(notes.length > 0 && { notes }), ...(hiddenNotes.length > 0 && { hiddenNotes }) };
+}
+
+/** Returns the notes of a check that the user has not allowed. */
+export function notesOf({ notes, notePolicy }: RunInfo): readonly ReportedNote[] {
+  return noteFields(notes, notePolicy).notes ?? [];
 }
 
 /** Keeps the first note of each id, by location and then by message. */
@@ -39,8 +82,26 @@ export function noteText(note: Note): string {
   return `${location === null ? "" : `${location.file}:${location.line}: `}${message}. [${idOfNote(note)}]`;
 }
 
-/** Returns a paragraph for each note, and one that says why they fail the check. */
-export function notesInWords(notes: readonly Note[], policy: NotePolicy | undefined): string[] {
+/** Says how many notes are hidden. It names each entry that hides several, because one of them may be a new mistake. */
+export function hiddenInWords({ hiddenNotes = [] }: NoteFields): string[] {
+  const total = hiddenNotes.reduce((sum, { count }) => sum + count, 0);
+  if (total === 0) return [];
+  const broad = hiddenNotes
+    .filter(({ count }) => count > 1)
+    .map(
+      ({ by, count, within }) => `${by} hides ${count}${within.length === 0 ? "" : `, in ${listed(within)}`}`,
+    );
+  const summary = `${plural(total, "note")} ${total === 1 ? "is" : "are"} allowed and hidden`;
+  return [`${[summary, ...broad].join("; ")}.`];
+}
+
+/** Returns a paragraph for each note, one for the hidden notes, and one that says why the notes fail the check. */
+export function notesInWords(fields: NoteFields, policy: NotePolicy | undefined): string[] {
+  const { notes = [] } = fields;
   const failure = noteFailure(notes, policy);
-  return [...notes.map(noteText), ...(failure === null ? [] : [`FAILED: ${failure}.`])];
+  return [
+    ...notes.map(noteText),
+    ...hiddenInWords(fields),
+    ...(failure === null ? [] : [`FAILED: ${failure}.`]),
+  ];
 }

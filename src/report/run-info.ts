@@ -173,7 +173,7 @@ export interface RunInfo {
   readonly faults?: readonly FaultScope[];
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
-  /** The suspicions about the spec; absent if there are none. Reports read them through `notesOf`. */
+  /** The suspicions about the spec; absent if there are none. Reports read them through `noteFields`. */
   readonly notes?: readonly Note[];
   /** The notes of `m.noteIfUnused`. When the search has ended, those that apply move to `notes`. */
   readonly notesIfUnused?: readonly Note[];

@@ -4,19 +4,28 @@
  *
  * Each thread that runs a spec has its own list, and passes every new observation to its listener at once, so a thread
  * that is terminated loses none. src/check/notes collects the observations of all threads. Memoization hides no note,
- * because the first evaluation has already made every note that a repeated one would make.
+ * because each action and property has its own cache, and its first evaluation makes every note that a repeated one would.
  */
 import { callSite, type SourceLocation } from "./call-site.ts";
+import { Scoped } from "./scoped.ts";
 
 export interface Note {
   /** The rule that made the note, such as `unused`. The kind `spec` belongs to `m.note`. */
   readonly kind: string;
-  /** The subject of the note, such as an action or a variable. A report has one note for each kind and name. */
+  /** The subject of the note, such as an action or a variable. */
   readonly name: string;
+  /**
+   * The action, property or variable whose function made the note. It is absent if the note has another subject.
+   * A checkpoint of 0.5.0 has one note without it for all functions, so an id with `@` must not accept such a note.
+   */
+  readonly within?: string;
   /** Says what is suspicious, and what to do about it. It has no final full stop. */
   readonly message: string;
   readonly location: SourceLocation | null;
 }
+
+/** A function is called only if the note is new. */
+type GivenLocation = SourceLocation | null | (() => SourceLocation | null);
 
 /** A fact about a search that decides which notes its report has. */
 export type Observation =
@@ -26,19 +35,25 @@ export type Observation =
   /** A part of the search was stored without its observations, so any function may have been called. */
   | { readonly type: "gap" };
 
+/** The name of the spec's function that is being evaluated. All remaining code, such as `model()`, shares one name. */
+export const runningFunction = new Scoped("other");
+
 const observations = new Map<string, Observation>();
 const watchedFunctions = new WeakMap<object, object>();
 let listener: ((observation: Observation) => void) | null = null;
 
 /**
- * Adds a note, unless this thread already has one of this kind and name. The default location is the spec's line that
- * is running. A repeated call is cheap, so an evaluation may make it every time.
+ * Adds a note, unless this thread already has it. Without `location`, the note is about the running code: it gets the
+ * spec's current line, and each action or property gets its own note. A repeated call is cheap, so an evaluation may
+ * make it every time.
  */
-export function note(kind: string, name: string, message: string, location?: SourceLocation | null): void {
-  const key = `note ${kind}:${name}`;
+export function note(kind: string, name: string, message: string, location?: GivenLocation): void {
+  const within = runningFunction.value;
+  const key = location === undefined ? `note ${kind}:${name}@${within}` : `note ${kind}:${name}`;
   if (observations.has(key)) return;
-  const made = { kind, name, message, location: location === undefined ? callSite() : location };
-  observe(key, { type: "note", note: made });
+  const found = typeof location === "function" ? location() : location;
+  const place = found === undefined ? { within, location: callSite() } : { location: found };
+  observe(key, { type: "note", note: { kind, name, message, ...place } });
 }
 
 /** Returns a function that behaves like `watched`, and records its first call under `name`. */

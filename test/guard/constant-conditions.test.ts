@@ -7,8 +7,7 @@ import { RUNTIME } from "../../src/guard/lint/hooks.ts";
 import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
 import { applyRules } from "../../src/guard/lint/rule.ts";
 import * as runtime from "../../src/guard/runtime/constant-conditions.ts";
-import { idOfNote } from "../../src/report/notes.ts";
-import { takeObservations } from "../../src/spec/notes.ts";
+import { notesMade } from "../support/notes.ts";
 
 const DECLARATIONS = `
 class Server extends Record({ votedFor: null, count: 0 }) { isLeader() { return false; } }
@@ -23,7 +22,7 @@ function notesOf(condition: string): string[] {
   module.isOwn = () => true;
   applyRules(module, [constantConditions]);
   new Function(RUNTIME, "List", "Map", "Record", module.edits.apply().text)(runtime, List, Map, Record);
-  return takeObservations().flatMap((one) => (one.type === "note" ? idOfNote(one.note) : []));
+  return notesMade();
 }
 
 test.each([

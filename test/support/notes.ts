@@ -4,11 +4,12 @@ import { takeObservations } from "../../src/spec/notes.ts";
 import type { ParameterValue } from "../../src/spec/parameters.ts";
 import type { BundledSpec } from "./engine.ts";
 
-/** Returns the ids of the notes that this thread has made since the last call. */
+/** Returns each `kind:name` of the notes that this thread has made since the last call. */
 export function notesMade(): string[] {
-  return takeObservations().flatMap((one) =>
+  const all = takeObservations().flatMap((one) =>
     one.type === "note" ? [`${one.note.kind}:${one.note.name}`] : [],
   );
+  return [...new Set(all)];
 }
 
 /** Searches a bundled spec without the check for deadlocks. Adds the messages of its workers' notes to the result. */

@@ -5,11 +5,11 @@ import { beginSpecThread } from "../../search/begin-spec-thread.ts";
 import { errorData } from "../error-data.ts";
 import { useTemporaryRoot } from "../system/temporary-directory.ts";
 import { fileBeingImported } from "./load-spec.ts";
-import { sendNotes } from "./printed-notes.ts";
+import { sendNotes } from "./sent-notes.ts";
 import type { FromThread, SpecThreadData, ThreadAnswer, ThreadCall } from "./spec-thread.ts";
 import { neverLoaded, strayError } from "./stray-error.ts";
 
-const { module, scratch, calls, printsNotes } = workerData as SpecThreadData;
+const { module, scratch, calls, sendsNotes } = workerData as SpecThreadData;
 const functions = import(module) as Promise<Readonly<Record<string, (...given: unknown[]) => unknown>>>;
 
 /** Whether a call from the parent thread is waiting for its answer. */
@@ -28,7 +28,7 @@ function fail(error: unknown): void {
 
 beginSpecThread(calls, 0);
 useTemporaryRoot(scratch);
-if (printsNotes) sendNotes((note) => parentPort!.postMessage({ note } satisfies FromThread));
+if (sendsNotes) sendNotes((note) => parentPort!.postMessage({ note } satisfies FromThread));
 parentPort!.on("message", ({ name, given }: ThreadCall) => {
   isAsked = true;
   // Unref the port, so that the event loop drains if the spec awaits forever. `beforeExit` then reports the error.

@@ -6,18 +6,20 @@
 import { Worker } from "node:worker_threads";
 import { threadOptions } from "../../search/node-options.ts";
 import { CallReader, callMemory } from "../../search/spec-calls.ts";
+import type { Note } from "../../spec/notes.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { interrupted } from "../system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
-import { printNote } from "./printed-notes.ts";
+
+export type OnNote = (note: Note) => void;
 
 export interface SpecThreadData {
   readonly module: string;
   /** The thread's directory for temporary files. The parent removes it, as the thread may be terminated at any time. */
   readonly scratch: string;
   readonly calls: SharedArrayBuffer;
-  readonly printsNotes: boolean;
+  readonly sendsNotes: boolean;
 }
 
 export interface ThreadCall {
@@ -28,7 +30,7 @@ export interface ThreadCall {
 export type ThreadAnswer = { readonly answer: unknown } | { readonly failed: ErrorData };
 
 /** `stray`: an error that a timer or a promise of the spec threw while no call was waiting. */
-export type FromThread = ThreadAnswer | { readonly stray: ErrorData } | { readonly note: string };
+export type FromThread = ThreadAnswer | { readonly stray: ErrorData } | { readonly note: Note };
 
 type Given<Exported> = Exported extends (...given: infer List) => unknown ? List : never;
 type Answer<Exported> = Exported extends (...given: never) => infer Result ? Awaited<Result> : never;
@@ -52,13 +54,14 @@ export class SpecThread<Module> {
   readonly #timer: NodeJS.Timeout;
   readonly #reader: CallReader;
 
-  /** `module` is the URL of the compiled module in dist. With `printsNotes`, notes go to standard error. */
-  constructor(module: URL, { printsNotes = false } = {}) {
+  /** `module` is the URL of the compiled module in dist. `onNote` gets the notes of a call before its answer arrives. */
+  constructor(module: URL, { onNote }: { readonly onNote?: OnNote } = {}) {
     this.failure = new Promise((_, reject) => {
       this.#fail = reject;
     });
     const calls = callMemory(1);
-    const workerData: SpecThreadData = { module: module.href, scratch: this.#scratch, calls, printsNotes };
+    const sendsNotes = onNote !== undefined;
+    const workerData: SpecThreadData = { module: module.href, scratch: this.#scratch, calls, sendsNotes };
     this.#worker = new Worker(new URL("./spec-thread-program.js", import.meta.url), {
       workerData,
       ...threadOptions(),
@@ -69,7 +72,7 @@ export class SpecThread<Module> {
     });
     this.#worker.on("message", (message: FromThread) => {
       if ("stray" in message) this.#fail(thrownFrom(message.stray));
-      else if ("note" in message) printNote(message.note);
+      else if ("note" in message) onNote?.(message.note);
       else this.#waiting.shift()?.(message);
     });
     this.#worker.on("error", (error: Error) => this.#fail(error));

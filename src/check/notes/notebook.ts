@@ -8,7 +8,7 @@ import type { SearchResult } from "../../search/result.ts";
 import type { SourceLocation } from "../../spec/call-site.ts";
 import type { Note, Observation } from "../../spec/notes.ts";
 import { type Locator, sourcePlace } from "../load/source-map.ts";
-import { isPackaged } from "../packaged.ts";
+import { withoutPackagedPlace } from "./declared-notes.ts";
 
 export class Notebook {
   /** The directory of the spec. Stored locations are relative to it, so that a project can be moved. */
@@ -79,13 +79,6 @@ export class Notebook {
 /** Whether the search explored all states, or is a simulation that used up its budget and found nothing. */
 function couldUseAll(result: SearchResult): boolean {
   return sawAll(result) || (result.verdict === "stopped" && result.stopped?.by === "sample");
-}
-
-/** A packaged module declares notes about the user's variant, so the module's own line would mislead. */
-function withoutPackagedPlace(note: Note, { locate }: Locator): Note {
-  return note.location !== null && isPackaged(locate(note.location).file)
-    ? { ...note, location: null }
-    : note;
 }
 
 function moved(observation: Observation, move: (location: SourceLocation) => SourceLocation): Observation {

@@ -31,6 +31,11 @@ export type Command = keyof typeof USAGES;
 
 export const COMMANDS = Object.keys(USAGES) as readonly Command[];
 
+/** The commands that can fail on a note, but check no types. */
+const UNTYPED_GATES = ["conform", "replay", "diff", "drive", "mutate"] as const;
+
+const STRICT_HELP = "fail on notes, which report likely mistakes in the spec";
+
 export interface Flag {
   readonly of: readonly Command[];
   /** The placeholder for the flag's value in the help. A flag without a value is a switch. */
@@ -272,13 +277,14 @@ export const OPTION_TABLE = {
   },
   // Both are applied to the finished result, so cached results and checkpoints do not depend on them.
   strict: {
-    of: ["check", "resume", "ci", "spark"],
-    help: "fail on notes, which report likely mistakes in the spec; also makes 'error' the default of --types",
+    of: ["check", "resume", "ci", "spark", ...UNTYPED_GATES],
+    help: `${STRICT_HELP}; also makes 'error' the default of --types`,
+    helpOf: Object.fromEntries(UNTYPED_GATES.map((command) => [command, STRICT_HELP])),
     decides: "nothing",
   },
   allowNotes: {
     flag: "allow-note",
-    of: ["check", "resume", "ci", "spark"],
+    of: ["check", "resume", "ci", "spark", ...UNTYPED_GATES],
     value: "ID",
     repeatable: true,
     help: "accept and hide the note with this id, or all notes of this kind (repeatable)",

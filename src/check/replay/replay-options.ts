@@ -16,7 +16,10 @@ export interface ReplayStep {
   readonly choice?: number;
 }
 
-export interface ReplayOptions extends Pick<CheckOptions, "nodes" | "set" | "faults" | "messageFields"> {
+export interface ReplayOptions
+  extends Pick<CheckOptions, "nodes" | "set" | "faults" | "messageFields" | "allowNotes"> {
+  /** If true, a note sets `error`, and `exitCode` is 150 instead of 0. `failed` does not change. */
+  readonly strict?: boolean;
   /** TLA+ only: the configuration file, relative to the spec's directory. */
   readonly config?: string;
   /** TLA+ only: directories with further modules, relative to the spec's directory. */

@@ -4,6 +4,8 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import { wrongOption } from "../errors.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import { FILE_FIELDS } from "../load/tla-files.ts";
+import { NoteLog } from "../notes/note-log.ts";
+import { withNotes } from "../notes/note-policy.ts";
 import { checkOptions } from "../options/options.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
 import { scenarioIn } from "./scenario-fields.ts";
@@ -18,21 +20,24 @@ const OPTIONS: readonly (keyof ReplayOptions)[] = [
   ...FILE_FIELDS,
   "library",
   "messageFields",
+  "strict",
+  "allowNotes",
 ];
 
 export async function replayFor(spec: string | URL, options: ReplayOptions): Promise<Replay> {
   for (const name of Object.keys(options))
     if (!OPTIONS.some((known) => known === name))
       throw wrongOption(`replay() has no option ${name}${didYouMean(name, OPTIONS)}`);
-  const { initial, steps, expect, nodes, set, faults, ...paths } = options;
-  const { files } = checkOptions(paths, "program");
+  const { initial, steps, expect, nodes, set, faults, ...others } = options;
+  const { files, notePolicy } = checkOptions(others, "program");
+  const log = new NoteLog(notePolicy);
   const { scenario, claim } = scenarioIn({ initial, steps, expect }, (message, _field, step) =>
     wrongOption(step === undefined ? message : `steps[${step}]: ${message}`),
   );
   // Start the thread only after the options are checked: an idle thread would keep the process alive.
   const thread = new SpecThread<typeof import("./run-replay.ts")>(
     new URL("./run-replay.js", import.meta.url),
-    { printsNotes: true },
+    { onNote: log.add },
   );
   const request = {
     spec: String(spec),
@@ -45,5 +50,9 @@ export async function replayFor(spec: string | URL, options: ReplayOptions): Pro
   };
   const { report } = await thread.callOnce("runReplay", request, { nodes, set, faults }, "program");
   // `overridden` lists overridden parameters of a scenario file. `replay()` has no such file.
-  return { ...report, overridden: [], failed: report.trace.at(-1)?.failed ?? [] };
+  return {
+    ...withNotes(report, log.notes, notePolicy),
+    overridden: [],
+    failed: report.trace.at(-1)?.failed ?? [],
+  };
 }

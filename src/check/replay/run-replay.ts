@@ -34,6 +34,7 @@ import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
 import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
 import { specPath } from "../load/spec-path.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
+import { noteDeclarations } from "../notes/declared-notes.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { givenParameters } from "../options/options-for-spec.ts";
@@ -115,6 +116,7 @@ export async function runReplay(
     const stepsOnly = (request.mayDiffer === true || isUpgraded) && !fitsExactly(exact, request.scenario);
     const followed = { ...request, scenario: { ...request.scenario, stepsOnly } };
     const model = stepsOnly ? modelForScenario(instantiate(), instantiate, followed) : exact;
+    noteDeclarations(model, loaded.bundle);
     const replayed = takeSteps(new Stepper(model), followed);
     const applied = { ...options, files, given: { ...options.given, ...files } };
     // Omit `startAfter`, because its note in a trace is about a search.
@@ -311,13 +313,16 @@ function resultOf(ending: Violation): SearchResult {
   return { ...empty, verdict: VERDICTS[ending.kind] ?? "violated", workers: 1, states, violations: [ending] };
 }
 
-function commandFor({ source, scenario }: ReplayRequest, { parameters, files }: CheckedOptions): string {
+function commandFor(
+  { source, scenario }: ReplayRequest,
+  { parameters, files, notePolicy }: CheckedOptions,
+): string {
   const stepsOnly = scenario.stepsOnly === true ? ["--steps-only"] : [];
   return shellCommand([
     "replay",
     source ?? "",
     ...stepsOnly,
     ...parameterWords(parameters),
-    ...optionWords(files),
+    ...optionWords({ ...files, strict: notePolicy?.isStrict, allowNotes: notePolicy?.allowed }),
   ]);
 }

@@ -14,7 +14,7 @@ import { checkTypes } from "../../check/types/check-types.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { type Note, type NotePolicy, noteFailure } from "../../report/notes.ts";
+import { type Note, type NotePolicy, noteFailure, noteFields } from "../../report/notes.ts";
 import { paintFor } from "../../report/text/style.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
@@ -100,7 +100,7 @@ async function analyse(given: Arguments, json: boolean): Promise<Outcome> {
   const coverage = given.flags.has("coverage");
   const decisive = runner.decisive(analysis).map((search) => ({ ...search, coverage }));
   const searches = withRemarks(decisive, { types, notes: runner.notes(), notePolicy });
-  const notes = searches.at(-1)?.report.notes;
+  const notes = noteFields(searches.at(-1)?.run.notes, notePolicy);
   if (runner.unsearched !== null) searches.push(await unsearchedRun(given, runner.unsearched));
   const { breaking, declared, ...found } = analysis;
   const properties = [...breaking].map(([property, combinations]) => ({ property, breaking: combinations }));
@@ -111,7 +111,7 @@ async function analyse(given: Arguments, json: boolean): Promise<Outcome> {
     ...found,
     properties,
     types,
-    ...(notes && { notes }),
+    ...notes,
     command,
   };
   return { report, notePolicy, searches };

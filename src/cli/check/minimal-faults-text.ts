@@ -1,6 +1,6 @@
 /** The text of `--minimal-faults`: for each property, the smallest combinations of faults that violate it. */
 import { columns, hang, plural } from "../../report/layout.ts";
-import type { Note, NotePolicy } from "../../report/notes.ts";
+import type { NoteFields, NotePolicy } from "../../report/notes.ts";
 import { assumedInWords } from "../../report/run-info.ts";
 import { noteLines } from "../../report/text/notes-text.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";
@@ -8,13 +8,11 @@ import { typesLines } from "../../report/text/types-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import type { Breaking, Budgets, MinimalFaults } from "./minimal-faults.ts";
 
-export interface MinimalFaultsReport extends Omit<MinimalFaults, "breaking" | "declared"> {
+export interface MinimalFaultsReport extends NoteFields, Omit<MinimalFaults, "breaking" | "declared"> {
   readonly limits: Budgets;
   /** The fault budgets that --faults does not vary, such as the spec's defaults. They apply to every combination. */
   readonly fixed: Budgets;
   readonly types?: TypeCheck | undefined;
-  /** The notes that the user has not allowed; absent if there are none. */
-  readonly notes?: readonly Note[];
   /** The command that prints the first trace; null if no property is violated. */
   readonly command: string | null;
   readonly properties: readonly { readonly property: string; readonly breaking: readonly Breaking[] }[];
@@ -72,7 +70,7 @@ export function minimalFaultsText(
       `These reachability goals were not checked: ${goals.join(", ")}. To check them, run without --minimal-faults.`,
     );
   }
-  lines.push(...noteLines(report.notes ?? [], notePolicy, { paint, width }));
+  lines.push(...noteLines(report, notePolicy, { paint, width }));
   lines.push(...typesLines(report.types, { paint, width, compact: true }));
   if (command !== null) lines.push("", "To print the first trace:", command);
   return `${lines.join("\n")}\n`;

@@ -8,7 +8,7 @@ import { checkOptions } from "../../check/options/options.ts";
 import { displayPath, realPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { annotation } from "../../report/formats/github.ts";
-import { plural } from "../../report/layout.ts";
+import { hang, plural } from "../../report/layout.ts";
 import { type ProgressLine, progressLine } from "../../report/progress/progress.ts";
 import type { SourceRoot } from "../../report/source-root.ts";
 import { paintFor } from "../../report/text/style.ts";
@@ -17,11 +17,11 @@ import type { Arguments } from "../arguments.ts";
 import { repositoryRoot } from "../git.ts";
 import { rawOptions, resources } from "../raw-options.ts";
 import type { CiCheck } from "../recorded-check.ts";
-import { documentText, paint, print, printOn, warn } from "../terminal.ts";
+import { documentText, paint, print, printOn, warn, width } from "../terminal.ts";
 import { type LookedUp, lookUp, runChecks } from "./ci.ts";
 import { type Base, baseOfEnvironment, readBase } from "./ci-base.ts";
 import { CiCheckpoints } from "./ci-checkpoints.ts";
-import { withNoteFlags } from "./ci-notes.ts";
+import { strictWarning, withNoteFlags } from "./ci-notes.ts";
 import { clearReports, isOnGithub, reportToGithub, writeReports } from "./ci-reports.ts";
 import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
 import { ciTypes } from "./ci-types.ts";
@@ -91,15 +91,20 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const annotations = reportToGithub(rows, files, config.reportDirectory, end, process.env);
   for (const { place, name, input } of rows)
     if (isWrongConfig(input)) warn(`${place}: ${name}: ${input?.report.error?.message}`);
+  const warning = strictWarning(rows);
   if (json) {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
     const head = { config: displayPath(config.file), base: shownBase };
-    await print(documentText({ ...head, ...ciReport(rows, files), exitCode }));
+    await print(
+      documentText({ ...head, ...ciReport(rows, files), ...(warning !== null && { warning }), exitCode }),
+    );
     // Write annotations to standard error, where GitHub also reads them, to keep standard output pure JSON.
     process.stderr.write(annotations);
   } else {
     const reports = `Reports are in ${displayPath(config.reportDirectory)}\n`;
-    await print(`${ciEnd(rows, colours)}\n${files.length === 0 ? "" : reports}${annotations}`);
+    const warned = warning === null ? [] : hang("Warning: ", warning, width()).map(colours.unsure);
+    const lastLines = [ciEnd(rows, colours), ...warned].join("\n");
+    await print(`${lastLines}\n${files.length === 0 ? "" : reports}${annotations}`);
   }
   return exitCode;
 }

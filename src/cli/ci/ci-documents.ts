@@ -26,6 +26,7 @@ import { repositoryPath } from "../../report/source-root.ts";
 import { skippingInWords } from "../../report/text/verdict-text.ts";
 import { addTo, firstByKey } from "../../util/maps.ts";
 import { jsonText } from "../terminal.ts";
+import { strictWarning } from "./ci-notes.ts";
 import { type CiRow, isUnfinished, verdictLabel } from "./ci-text.ts";
 
 export async function ciJunit(rows: readonly CiRow[]): Promise<string> {
@@ -91,11 +92,20 @@ const LEVELS = ["error", "warning", "notice"] as const;
  */
 export function ciAnnotations(rows: readonly CiRow[]): string {
   const equal = new Map<string, Annotation[]>();
-  for (const one of rows.flatMap(annotationsOfRow))
+  for (const one of [...strictAnnotations(rows), ...rows.flatMap(annotationsOfRow)])
     addTo(equal, annotationLine({ ...one, command: null }), one);
   return LEVELS.flatMap((level) => [...equal.values()].filter(([first]) => first.level === level))
     .map(([first, ...others]) => `${annotationLine(first, others.length)}\n`)
     .join("");
+}
+
+/** Places the warning about `strict` in the configuration, at the first check that it concerns. */
+function strictAnnotations(rows: readonly CiRow[]): Annotation[] {
+  const message = strictWarning(rows);
+  if (message === null) return [];
+  const { at, input } = rows.find(({ needsStrict }) => needsStrict)!;
+  const title = "Notes do not fail this job";
+  return [{ level: "warning", place: at, title, message, command: null, sourceRoot: input?.sourceRoot }];
 }
 
 function annotationsOfRow(row: CiRow): Annotation[] {
@@ -117,9 +127,11 @@ function annotationsOfRow(row: CiRow): Annotation[] {
 /** Returns a table of all checks, then each failed check with as much of its trace as fits into `bytesMax`. */
 export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMARY_BYTES_MAX): string {
   const listed = rowsWithin(rows, bytesMax / 4, tableRow, ({ good }) => good === false);
+  const warning = strictWarning(rows);
   const table = [
     `# dscheck: ${end}`,
     "",
+    ...(warning === null ? [] : [`**Warning:** ${escaped(warning)}`, ""]),
     "| | Check | Verdict | States | Time |",
     "| --- | --- | --- | ---: | ---: |",
     ...listed.map(tableRow),

@@ -1,5 +1,6 @@
 /** Applies `strict` and `allowNotes` to the checks of `dscheck ci`. A cached result has all notes, whatever they say. */
 import { withNotePolicy } from "../../check/notes/note-policy.ts";
+import { plural } from "../../report/layout.ts";
 import { type NotePolicy, noteFailure } from "../../report/notes.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import type { CiRow } from "./ci-text.ts";
@@ -20,6 +21,14 @@ export function rowWithNotes(row: CiRow, check: CiCheck): CiRow {
   const policy = notePolicyOf(check);
   const input = withNotePolicy(row.input, policy);
   const failure = noteFailure(input.report.notes ?? [], policy);
-  if (failure === null) return { ...row, input };
+  const needsStrict = check.strict === undefined && input.report.notes !== undefined;
+  if (failure === null) return { ...row, input, needsStrict };
   return { ...row, input, good: false, differences: [...row.differences, failure] };
+}
+
+/** Returns a warning if checks have notes, and the configuration does not say whether notes fail them; else null. */
+export function strictWarning(rows: readonly CiRow[]): string | null {
+  const count = rows.filter(({ needsStrict }) => needsStrict).length;
+  if (count === 0) return null;
+  return `${plural(count, "check")} ${count === 1 ? "has a note" : "have notes"}, but the configuration does not set "strict", so a note is no failure. A note reports a likely mistake, which can hide a violation. Add "strict: true" beside "checks" to fail on notes, or "strict: false" to accept them.`;
 }

@@ -4,7 +4,7 @@ import { assumptionsText } from "../../report/assumptions.ts";
 import { storedInWords } from "../../report/counts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang } from "../../report/layout.ts";
-import { noteText } from "../../report/notes.ts";
+import { hiddenInWords, noteText } from "../../report/notes.ts";
 import { causesInWords, hasOnlyKnown } from "../../report/text/findings.ts";
 import { neighboursInWords, toleratedInWords, walksInWords } from "../../report/text/simulation-text.ts";
 import type { Paint } from "../../report/text/style.ts";
@@ -27,6 +27,8 @@ export interface CiRow extends Pick<CiCheck, "index" | "name" | "expect" | "plac
   readonly differences: readonly string[];
   /** One message for each entry of the check's `allow` that is not needed. */
   readonly unusedAllowances: readonly string[];
+  /** Whether the check has a note, and neither the configuration nor a flag sets `strict` for it. */
+  readonly needsStrict?: boolean;
   /** The hash of the cache key; null if the check has no key. */
   readonly key: string | null;
   /** Whether any input of the check has changed since the base; null without a base. */
@@ -89,6 +91,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
         );
   for (const warning of specWarnings) say(`warning: ${warningText(warning)}`);
   for (const note of input?.report.notes ?? []) say(`note: ${noteText(note)}`);
+  for (const text of hiddenInWords(input?.report ?? {})) say(text);
   for (const text of findingsInWords(input?.run.types, true)) say(`types: ${text}`);
   for (const text of unusedAllowances) say(`${place}: ${text}`);
   if (good === false && input !== null && !isUnfinished(row)) lines.push(`${indent}  ${input.run.command}`);
@@ -189,6 +192,7 @@ export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[]):
       simulation: row.input?.result.simulation,
       error: row.input?.report.error ?? null,
       notes: row.input?.report.notes,
+      hiddenNotes: row.input?.report.hiddenNotes,
       types: row.input?.run.types,
       seconds: row.input?.report.time.wallSeconds ?? null,
       command: row.input?.run.command ?? null,

@@ -88,7 +88,10 @@ export interface CiConfig {
   readonly checks: readonly CheckConfig[];
   /** As for `--types`. It applies to each check of a TypeScript spec that has no such field. */
   readonly types?: TypesMode;
-  /** As for `--strict`: a note fails its check. It applies to each check that has no such field. Default: false. */
+  /**
+   * As for `--strict`: a note fails its check. It applies to each check that has no such field. If it is not set, notes
+   * fail no check, and `dscheck ci` ends with a warning about that.
+   */
   readonly strict?: boolean;
   /** The directory for reports, relative to the configuration file. Default: "dscheck-report". */
   readonly reportDirectory?: string;

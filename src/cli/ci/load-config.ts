@@ -128,8 +128,8 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       `unknown value ${show(definition.types)}; choose from ${TYPES_MODES.join(", ")}`,
       definition.types,
     );
-  const { strict = false } = definition;
-  if (typeof strict !== "boolean")
+  const { strict } = definition;
+  if (strict !== undefined && typeof strict !== "boolean")
     throw wrong("strict", `expected true or false, got ${show(strict)}`, "strict");
   const directory = dirname(file);
   const read = checks.map((check: unknown, index) => checkOf(check, index));
@@ -193,7 +193,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const files = mapFiles(foundFiles(path, valid, directory), displayPath);
     return {
       ...valid,
-      ...(strict === true && { strict: valid.strict ?? true }),
+      ...(typeof strict === "boolean" && { strict: valid.strict ?? strict }),
       ...(Object.keys(files).length === 0 ? {} : { files }),
       index,
       path,

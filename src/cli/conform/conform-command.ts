@@ -4,12 +4,15 @@ import { resolve } from "node:path";
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { bundle, bundleData } from "../../check/load/bundle.ts";
 import { specPath } from "../../check/load/spec-path.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
+import { type OnNote, SpecThread } from "../../check/load/spec-thread.ts";
 import { statOf } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
+import { NoteLog } from "../../check/notes/note-log.ts";
+import { withNotes } from "../../check/notes/note-policy.ts";
 import { displayPath } from "../../check/paths.ts";
 import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { shellCommand } from "../../check/system/shell.ts";
+import { notesText } from "../../report/text/notes-text.ts";
 import type { Arguments } from "../arguments.ts";
 import {
   categoryOfEnvironment,
@@ -48,21 +51,27 @@ export async function conformCommand(typed: Arguments, json: boolean): Promise<n
   // Accessing `process.stdin` makes standard input non-blocking. A thread in a blocking read could not be terminated.
   if (files.includes(STANDARD_INPUT)) process.stdin.pause();
   interruptible();
-  const { info, judged } = await judgeAll(setup, setup.isMerged ? [files] : files.map((file) => [file]));
+  const { notePolicy } = setup.options;
+  const noteLog = new NoteLog(notePolicy);
+  const executions = setup.isMerged ? [files] : files.map((file) => [file]);
+  const { info, judged } = await judgeAll(setup, executions, noteLog.add);
   await stopHandlingInterrupts();
   const logs = judged.map(({ result }) => result);
-  const report = conformReport(info, setup.map.file, logs, Math.round(performance.now() - began) / 1000);
+  const seconds = Math.round(performance.now() - began) / 1000;
+  const report = withNotes(conformReport(info, setup.map.file, logs, seconds), noteLog.notes, notePolicy);
   const errors = logs.flatMap(({ verdict, error }) => (verdict === "failed" ? [error!] : []));
   for (const { file, line, message } of errors) warn(`${file}:${line}: ${message}`);
   const input: FormatInput = {
     report,
+    notePolicy,
     run: { ...info.run, command: shellCommand(["conform", ...specs, ...givenWords(given)]) },
     traces: judged.map(({ trace }) => trace),
     sourceRoot: sourceRoot(),
     category: categoryOfEnvironment(process.env),
   };
   const printed = writeTexts(targets, (kind) => FORMATS[kind](input));
-  const text = errors.length === logs.length ? "" : conformText(report, paint(), width());
+  const notes = notesText(report, notePolicy, { paint: paint(), width: width() });
+  const text = errors.length === logs.length ? "" : conformText(report, paint(), width()) + notes;
   await print(json ? jsonText(report) : text + printed);
   return report.exitCode;
 }
@@ -131,13 +140,14 @@ function numberOf({ values }: Arguments, name: string, form: RegExp, wanted: str
 async function judgeAll(
   setup: Setup,
   logs: readonly (readonly string[])[],
+  onNote: OnNote,
 ): Promise<{ info: SubjectInfo; judged: Judged[] }> {
   const { workers, secondsMax } = setup.options.search;
   const threads = Array.from(
     { length: Math.min(workers, logs.length) },
     () =>
       new SpecThread<typeof import("./conform-thread.ts")>(new URL("./conform-thread.js", import.meta.url), {
-        printsNotes: true,
+        onNote,
       }),
   );
   const judged: Judged[] = [];

@@ -1,9 +1,10 @@
-/** The formats of `dscheck conform --report`. Findings are located at lines of the logs. */
+/** The formats of `dscheck conform --report`. Findings are located at lines of the logs, and notes in the spec. */
 
 import type { LogPlace, LogResult } from "../../conform/result.ts";
 import { annotationLine } from "../../report/formats/github.ts";
 import { snapshotPage } from "../../report/formats/html.ts";
 import { SARIF_SCHEMA } from "../../report/formats/sarif.ts";
+import { type NoteFields, type NotePolicy, notesInWords } from "../../report/notes.ts";
 import { printable } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { repositoryPath, type SourceRoot, uriOf } from "../../report/source-root.ts";
@@ -12,11 +13,12 @@ import type { ShownTrace } from "../../viewer/source.ts";
 import { jsonText } from "../terminal.ts";
 import type { ConformReport } from "./conform-report.ts";
 import { summaryOf } from "./conform-text.ts";
-import { findingsOf, sentencesOf } from "./findings.ts";
+import { type Finding, findingsOf, sentencesOf } from "./findings.ts";
 import { stepLabel } from "./prefix-trace.ts";
 
 export interface FormatInput {
-  readonly report: ConformReport;
+  readonly report: ConformReport & NoteFields;
+  readonly notePolicy: NotePolicy | undefined;
   readonly run: RunInfo;
   /** One trace for each log. */
   readonly traces: readonly (readonly TraceStep[])[];
@@ -31,9 +33,23 @@ export const FORMATS: Readonly<Record<string, (input: FormatInput) => string>> =
   html,
 };
 
-function github({ report, sourceRoot }: FormatInput): string {
-  return report.logs
-    .flatMap(findingsOf)
+function findingsAndNotes({ report, notePolicy }: FormatInput): Finding[] {
+  const notes = (report.notes ?? []).map(
+    ({ id, message, location }): Finding => ({
+      rule: "dscheck/note",
+      level: notePolicy?.isStrict === true ? "error" : "warning",
+      at: location ?? { file: report.file, line: 1 },
+      title: `Note ${id}`,
+      rows: [["reason", message]],
+      location: null,
+    }),
+  );
+  return [...report.logs.flatMap(findingsOf), ...notes];
+}
+
+function github(input: FormatInput): string {
+  const { sourceRoot } = input;
+  return findingsAndNotes(input)
     .map((finding) => {
       const { level, at, title } = finding;
       const message = sentencesOf(finding).join("\n");
@@ -42,8 +58,9 @@ function github({ report, sourceRoot }: FormatInput): string {
     .join("");
 }
 
-function sarif({ report, sourceRoot, category }: FormatInput): string {
-  const findings = report.logs.flatMap(findingsOf);
+function sarif(input: FormatInput): string {
+  const { report, sourceRoot, category } = input;
+  const findings = findingsAndNotes(input);
   const located = ({ file, line }: LogPlace): object => {
     const uri = uriOf(repositoryPath(file, sourceRoot));
     return { physicalLocation: { artifactLocation: { uri }, region: { startLine: line } } };
@@ -82,7 +99,7 @@ function readsOf({ mismatches: [first], violation }: LogResult, steps: readonly 
 }
 
 /** Returns a page that shows the logs that do not conform, or the first log if all conform. */
-function html({ report, run, traces }: FormatInput): string {
+function html({ report, notePolicy, run, traces }: FormatInput): string {
   const shown = report.logs.flatMap((log, at): ShownTrace[] => {
     const [finding] = findingsOf(log);
     const trace = { steps: traces[at], omitsEnabled: true } as const;
@@ -105,6 +122,8 @@ function html({ report, run, traces }: FormatInput): string {
     return [{ ...trace, title, failure: trace.steps.length === 0 ? null : failure }];
   });
   const facts = summaryOf(report).map(([label, value]) => ({ label: label.toLowerCase(), value }));
+  const notes = notesInWords(report, notePolicy).join(" ");
+  if (notes !== "") facts.push({ label: "notes", value: notes });
   const subject = { ...run, verdict: null, facts, bounds: [] };
   return snapshotPage(`${run.spec}: ${report.verdict}`, { subject, traces: shown });
 }

@@ -3,6 +3,7 @@ import { describeThrown, EXIT, UserError, wrongOption } from "../../check/errors
 import { type Bundle, type BundleFile, openBundle } from "../../check/load/bundle.ts";
 import { openSpec } from "../../check/load/load-spec.ts";
 import { declaredInSource, sourcePlace } from "../../check/load/source-map.ts";
+import { noteDeclarations } from "../../check/notes/declared-notes.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
 import { runInfo } from "../../check/run/model-info.ts";
@@ -53,6 +54,7 @@ async function opened(setup: Setup) {
   const parameters = loaded.resolve({ ...ofMap, ...givenParameters(loaded.spec, options) });
   const model = loaded.instantiate(parameters);
   checkAgainstModel(loaded.spec, model, options);
+  noteDeclarations(model, specBundle);
   const reader = eventReader(model, map);
   const selected = options.search.properties;
   const properties = model

@@ -13,6 +13,8 @@ import type { CodeChanges } from "../../diff/declared-texts.ts";
 import { scenarioOf } from "../../report/claim.ts";
 import { cutPage, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { columns, duration, grouped, hang, plural } from "../../report/layout.ts";
+import { notesInWords } from "../../report/notes.ts";
+import { noteLines } from "../../report/text/notes-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { violationLines } from "../../report/text/trace-text.ts";
@@ -34,7 +36,7 @@ export function behaviourDiffText(input: DiffInput, report: DiffReport, paint: P
     const lines = behaviourLines(input, side, paint, width);
     if (lines.length > 0) blocks.push(lines);
   }
-  blocks.push(lastLines(input, report, width));
+  blocks.push([...lastLines(input, report, width), ...noteLines(report, input.notePolicy, { paint, width })]);
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
 
@@ -314,6 +316,7 @@ export function behaviourDiffMarkdown(input: DiffInput, report: DiffReport): str
     "",
     `**${escaped(verdictOf(input, report))}**`,
     "",
+    ...notesInWords(report, input.notePolicy).flatMap((text) => [`Note: ${escaped(text)}`, ""]),
     ...table,
     ...behaviours,
     `<sub>${escaped(settingsOf(input))}; dscheck ${report.dscheck}</sub>`,

@@ -4,6 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
+import { withNotes } from "../../check/notes/note-policy.ts";
 import { displayPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
@@ -17,12 +18,13 @@ import { sizeOf, type TransitionSystem, withCommonLabels } from "../../diff/beha
 import { codeChanges } from "../../diff/declared-texts.ts";
 import { type Inclusion, inclusionInParts } from "../../diff/inclusion.ts";
 import type { Observation } from "../../diff/observation.ts";
+import { idOfNote, type Note } from "../../report/notes.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import type { Arguments } from "../arguments.ts";
 import { expectKinds, reportTargets, writeTexts } from "../check/report-files.ts";
 import { fileAtRevision } from "../git.ts";
-import { resources } from "../raw-options.ts";
+import { notePolicyIn, resources } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { behaviourDiffMarkdown, behaviourDiffText } from "./behaviour-diff-text.ts";
 import { type DeclaringSide, givenTexts, parameterChanges, sidesParameters } from "./diff-parameters.ts";
@@ -49,7 +51,7 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
   const input = await compare(given, observation, limits, sources);
   removeDirectory(scratch);
   await stopHandlingInterrupts();
-  const report = diffReport(input);
+  const report = withNotes(diffReport(input), input.notes, input.notePolicy);
   const printed = writeTexts(targets, (kind) => reportText(kind, input, report));
   await print((json ? jsonText(report) : behaviourDiffText(input, report, paint(), width())) + printed);
   return report.exitCode;
@@ -99,7 +101,8 @@ async function compare(
   sources: readonly [VersionSource, VersionSource],
 ): Promise<DiffInput> {
   const started = performance.now();
-  const threads = sources.map(versionThread);
+  const notePolicy = notePolicyIn(given);
+  const threads = sources.map((source) => versionThread(source, notePolicy));
   const [older, newer] = threads;
   try {
     const [oldSide, newSide] = [await declaringSide(older), await declaringSide(newer)];
@@ -133,11 +136,22 @@ async function compare(
       code: codeChanges(oldCheck.code, newCheck.code),
       gained: await direction(newer, newSystem, oldSystem, limits.pairs),
       lost: await direction(older, oldSystem, newSystem, limits.pairs),
+      notes: notesOfBoth(
+        older.notes.concat(oldCheck.run.notes ?? []),
+        newer.notes.concat(newCheck.run.notes ?? []),
+      ),
+      notePolicy,
       seconds: (performance.now() - started) / 1000,
     };
   } finally {
     await Promise.all(threads.map((thread) => thread.end()));
   }
+}
+
+/** A note that both versions have is shown at its place in the new one, where the user can correct it. */
+function notesOfBoth(older: readonly Note[], newer: readonly Note[]): Note[] {
+  const newIds = new Set(newer.map(idOfNote));
+  return [...newer, ...older.filter((note) => !newIds.has(idOfNote(note)))];
 }
 
 async function declaringSide({ source, label, call }: VersionThread): Promise<DeclaringSide> {

@@ -3,12 +3,14 @@
 import { EXIT, InternalError, UserError } from "../../check/errors.ts";
 import { exitCodeOf } from "../../check/exit-code.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { NoteLog } from "../../check/notes/note-log.ts";
 import type { RawOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import { runCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import type { SpecCode } from "../../diff/declared-texts.ts";
+import type { Note, NotePolicy } from "../../report/notes.ts";
 import type { GivenParameters } from "./diff-worker.ts";
 
 export type Side = "old" | "new";
@@ -31,14 +33,16 @@ type Thread = SpecThread<typeof import("./diff-worker.ts")>;
 
 export type VersionThread = ReturnType<typeof versionThread>;
 
-export function versionThread(source: VersionSource) {
-  const thread: Thread = new SpecThread(new URL("./diff-worker.js", import.meta.url), { printsNotes: true });
+export function versionThread(source: VersionSource, notePolicy: NotePolicy | undefined) {
+  const log = new NoteLog(notePolicy);
+  const onNote = (note: Note): void => log.add(renamed(note) as Note);
+  const thread: Thread = new SpecThread(new URL("./diff-worker.js", import.meta.url), { onNote });
   /** For example `the old version (HEAD:specs/raft.ts)`. */
   const label = `the ${source.side} version (${source.name})`;
   /** Calls a function of diff-worker.ts. */
   const call: Thread["call"] = (name, ...given) => labelled(thread.call(name, ...given));
   const check = (given: GivenParameters, options: RawOptions) => labelled(checked(given, options));
-  return { source, label, call, check, end: () => thread.end() };
+  return { source, label, call, check, notes: log.notes, end: () => thread.end() };
 
   async function checked(given: GivenParameters, options: RawOptions): Promise<CheckedVersion> {
     const { values: set, code } = await thread.call("declare", given);

@@ -1,10 +1,14 @@
 /** `dscheck drive`: takes the steps of a counterexample on a real library. */
 import { EXIT, wrongOption } from "../../check/errors.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
+import { type OnNote, SpecThread } from "../../check/load/spec-thread.ts";
+import { NoteLog, printNote } from "../../check/notes/note-log.ts";
+import { withNotes } from "../../check/notes/note-policy.ts";
 import { interruptible } from "../../check/system/interrupt.ts";
 import { columns, hang } from "../../report/layout.ts";
 import { printable } from "../../report/printable.ts";
+import { notesText } from "../../report/text/notes-text.ts";
 import type { Arguments } from "../arguments.ts";
+import { notePolicyIn } from "../raw-options.ts";
 import { documentText, paint, print, width } from "../terminal.ts";
 import type { Driven, DriveRequest } from "./drive.ts";
 
@@ -16,23 +20,21 @@ export async function driveCommand(given: Arguments, json: boolean): Promise<num
   );
   if (driver === null || map === null)
     throw wrongOption("drive needs a driver and a map: dscheck drive TRACE --driver COMMAND --map FILE");
+  const notePolicy = notePolicyIn(given);
+  const log = new NoteLog(notePolicy);
   interruptible();
-  const driven = await driveInThread({
-    trace: given.spec!,
-    violation,
-    map,
-    driver,
-    directory: process.cwd(),
-  });
-  const exitCode = EXIT_CODES[driven.answer];
-  await print(json ? documentText({ ...driven, exitCode }) : drivenText(driven, true));
-  return exitCode;
+  const request = { trace: given.spec!, violation, map, driver, directory: process.cwd() };
+  const driven = await driveInThread(request, log.add);
+  const report = withNotes({ ...driven, exitCode: EXIT_CODES[driven.answer] }, log.notes, notePolicy);
+  const notes = notesText(report, notePolicy, { paint: paint(), width: width() });
+  await print(json ? documentText(report) : drivenText(driven, true) + notes);
+  return report.exitCode;
 }
 
 /** The driver processes end with the thread. */
-export function driveInThread(request: DriveRequest): Promise<Driven> {
+export function driveInThread(request: DriveRequest, onNote: OnNote = printNote): Promise<Driven> {
   const thread = new SpecThread<typeof import("./drive.ts")>(new URL("./drive.js", import.meta.url), {
-    printsNotes: true,
+    onNote,
   });
   return thread.callOnce("drive", request);
 }

@@ -5,6 +5,7 @@
 import { isIP } from "node:net";
 import { EXIT, wrongOption } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { printNote } from "../../check/notes/note-log.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../arguments.ts";
@@ -25,7 +26,7 @@ export async function exploreCommand(given: Arguments, json: boolean): Promise<n
   interruptible();
   const thread = new SpecThread<typeof import("./explore-thread.ts")>(
     new URL("./explore-thread.js", import.meta.url),
-    { printsNotes: true },
+    { onNote: printNote },
   );
   const at = given.values.get("at")?.[0] ?? null;
   const { url, spec } = await thread.call("explore", given.spec!, options, { host, port, at });

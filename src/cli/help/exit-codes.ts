@@ -34,6 +34,8 @@ const FAILING_SPEC: Codes = [
   [`${EXIT.actionThrew} to ${EXIT.rule}`, "the spec threw an error, or is impure or asymmetric"],
 ];
 
+const NOTED_SPEC: Codes = [[`${EXIT.spec}`, "the spec is invalid, or has a note under --strict"]];
+
 const AS_RECORDED: Codes = [
   [`${EXIT.ok}`, "every result is as recorded"],
   [`${EXIT.different}`, "a result differs from the record"],
@@ -66,6 +68,7 @@ const CODES: Readonly<Record<Command, Codes>> = {
     [`${EXIT.ok}`, "the changes were tried, even if some caused no failure"],
     [`${EXIT.different}`, "the unchanged spec does not hold, or its search failed"],
     ...INVALID_SPEC,
+    ...NOTED_SPEC,
   ],
   tlc: [
     ...CODES_OF_CHECK,
@@ -92,7 +95,7 @@ const CODES: Readonly<Record<Command, Codes>> = {
     [`${EXIT.ok}`, "every log conforms to the spec"],
     [`${EXIT.mismatch}`, "a log has a line that matches no behaviour of the spec"],
     [`${EXIT.invariant}, ${EXIT.step}`, "a log conforms, but violates an invariant or a step property"],
-    [`${EXIT.spec}`, "the spec or the --map file is invalid"],
+    [`${EXIT.spec}`, "the spec or the --map file is invalid, or has a note under --strict"],
     [`${EXIT.option}`, "an option is invalid, or a log line cannot be read"],
     [`${EXIT.stopped}`, "the search stopped at a limit, without a verdict"],
   ],
@@ -104,16 +107,18 @@ const CODES: Readonly<Record<Command, Codes>> = {
       `${EXIT.rule}`,
       "the driver ended, hung or gave an invalid answer, or the library crashed in another way",
     ],
-    [`${EXIT.spec}`, "the --map file is invalid"],
+    [`${EXIT.spec}`, "the --map file is invalid, or there is a note under --strict"],
   ],
   diff: [
     ...FAILING_SPEC,
+    ...NOTED_SPEC,
     [`${EXIT.ok}`, "both versions have the same behaviours and verdicts"],
     [`${EXIT.different}`, "the behaviours or the verdicts differ"],
     [`${EXIT.stopped}`, "undecided: the comparison stopped at a limit"],
   ],
   replay: [
     ...FAILING_SPEC,
+    ...NOTED_SPEC,
     [`${EXIT.option}`, "the file or an option is invalid, or a step is ambiguous"],
     [`${EXIT.ok}`, "all steps were replayed, and any outcome that the file expects occurred"],
     [`${EXIT.different}`, "a step is not enabled, or the outcome is not as expected"],

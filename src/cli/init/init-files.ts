@@ -3,6 +3,7 @@
 import { shellWord } from "../../check/system/shell.ts";
 import { jsonText } from "../terminal.ts";
 import { type Dependency, manifestMistake, packed, wrongDependency } from "./dependency.ts";
+import { configLacks } from "./existing-config.ts";
 import type { Start } from "./start.ts";
 
 export interface InitFile {
@@ -134,10 +135,7 @@ export function initFiles(
       path: "dscheck.config.ts",
       content: () => start.config,
       what: "the checks that dscheck ci runs",
-      lacks: (present) =>
-        present.includes(start.spec)
-          ? null
-          : `does not list ${start.spec}, so dscheck ci does not check that spec`,
+      lacks: (present) => configLacks(present.toString(), start.spec),
     },
     {
       path: ".github/workflows/dscheck.yml",

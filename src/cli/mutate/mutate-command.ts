@@ -3,12 +3,14 @@
 import { EXIT, UserError } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
+import { withNotes } from "../../check/notes/note-policy.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { startRunner } from "../../check/run/runner.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { mutate } from "../../mutate/mutate.ts";
 import { readMutants } from "../../mutate/read-mutants.ts";
 import { clock, plural } from "../../report/layout.ts";
+import { notesText } from "../../report/text/notes-text.ts";
 import type { Arguments } from "../arguments.ts";
 import { commandOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
@@ -26,10 +28,13 @@ export async function mutateCommand(given: Arguments, json: boolean): Promise<nu
   ]);
   if (interrupted.aborted) return EXIT.interrupted;
   mustHold(checked);
-  const document = await mutate(checked, mutants, { options, began, onProgress: progress() });
+  const mutated = await mutate(checked, mutants, { options, began, onProgress: progress() });
   if (process.stderr.isTTY) process.stderr.write("\r\x1b[K");
   await stopHandlingInterrupts();
-  await print(json ? jsonText(document) : mutationText(document, paint(), width()));
+  // Only the notes of the unchanged spec count, because a mutant is wrong on purpose.
+  const document = withNotes(mutated, checked.run.notes, options.notePolicy);
+  const notes = notesText(document, options.notePolicy, { paint: paint(), width: width() });
+  await print(json ? jsonText(document) : mutationText(document, paint(), width()) + notes);
   return document.exitCode;
 }
 

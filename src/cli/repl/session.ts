@@ -5,6 +5,7 @@
 import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { printNote } from "../../check/notes/note-log.ts";
 import { shellWord } from "../../check/system/shell.ts";
 import { linkText, type Path, type StateAnswer } from "../../explore/api.ts";
 import { plural } from "../../report/layout.ts";
@@ -328,7 +329,7 @@ export class Session {
 }
 
 function startThread(): ReplThread {
-  return new SpecThread(new URL("./repl-thread.js", import.meta.url), { printsNotes: true });
+  return new SpecThread(new URL("./repl-thread.js", import.meta.url), { onNote: printNote });
 }
 
 function numberIn(text: string, command: CommandName): number {

@@ -1,10 +1,14 @@
 /** `dscheck replay`: replays a scenario or a recorded trace step by step against the current spec. */
 
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { NoteLog } from "../../check/notes/note-log.ts";
+import { withNotes } from "../../check/notes/note-policy.ts";
 import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { REPORT_KINDS } from "../../report/formats/kinds.ts";
+import { notesText } from "../../report/text/notes-text.ts";
 import type { Arguments } from "../arguments.ts";
 import { expectKinds, reportTargets, writeReports } from "../check/report-files.ts";
+import { notePolicyIn } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { replayText } from "./replay-text.ts";
 
@@ -16,15 +20,23 @@ const REPLAY_KINDS = Object.keys(REPORT_KINDS).filter(
 export async function replayCommand(given: Arguments, json: boolean): Promise<number> {
   const targets = await reportTargets(given);
   expectKinds(targets, REPLAY_KINDS, "replay");
+  const notePolicy = notePolicyIn(given);
+  const log = new NoteLog(notePolicy);
   interruptible();
   const thread = new SpecThread<typeof import("./replay-file.ts")>(
     new URL("./replay-file.js", import.meta.url),
-    { printsNotes: true },
+    { onNote: log.add },
   );
-  const { report, ending, input } = await thread.callOnce("replayFile", given);
+  const replayed = await thread.callOnce("replayFile", given);
   await stopHandlingInterrupts();
-  const printed = await writeReports(targets, input);
+  const report = withNotes(replayed.report, log.notes, notePolicy);
+  const run = { ...replayed.input.run, notes: log.notes, ...(notePolicy && { notePolicy }) };
+  const printed = await writeReports(targets, { ...replayed.input, run });
   const options = { paint: paint(), width: width(), fullStates: given.flags.has("full-states") };
-  await print(json ? jsonText(report) : replayText(input.run, report, ending, options) + printed);
+  await print(
+    json
+      ? jsonText(report)
+      : replayText(run, report, replayed.ending, options) + notesText(report, notePolicy, options) + printed,
+  );
   return report.exitCode;
 }

@@ -8,7 +8,7 @@ import { changedPairs } from "../../diff/paired.ts";
 import { queuedOf, setsInWords } from "../../report/counts.ts";
 import type { CheckReport, ReportedViolation } from "../../report/formats/json.ts";
 import { columns, grouped, hang, plural } from "../../report/layout.ts";
-import { notesOf } from "../../report/notes.ts";
+import { noteFields } from "../../report/notes.ts";
 import { boundsInWords, coverageInWords } from "../../report/text/coverage-text.ts";
 import { noteLines } from "../../report/text/notes-text.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
@@ -20,7 +20,7 @@ export function differenceText(before: CheckReport, after: FinishedRun, options:
   const { run, result, report } = after;
   const rows = differences(before, report);
   const remarks = [
-    ...noteLines(notesOf(run, result), run.notePolicy, options),
+    ...noteLines(noteFields(run.notes, run.notePolicy), run.notePolicy, options),
     ...typesLines(run.types, options),
   ];
   if (rows.length === 0) return [`No difference: ${inShort(report)}.`, ...remarks, ""].join("\n");

@@ -5,6 +5,7 @@ import { callSite } from "../../spec/call-site.ts";
 import { takeFailedAssertion, takeSpecError, UnsupportedError, withoutHooks } from "../../spec/errors.ts";
 import type { PropertyKind } from "../../spec/model/definitions.ts";
 import { INITIAL_PREDICATE } from "../../spec/model/wording.ts";
+import { runningFunction } from "../../spec/notes.ts";
 import { Disabled } from "../../spec/state/state-variable.ts";
 import { takeOrderRead, traversals } from "../../spec/values/order-reads.ts";
 import { show } from "../../spec/values/show.ts";
@@ -82,7 +83,7 @@ export function call<T>(
   const traversalsBefore = traversals();
   watcher?.begins(kind, name);
   try {
-    made = body();
+    made = runningFunction.during(name, body);
   } catch (thrown) {
     made = new Thrown(thrown);
   }

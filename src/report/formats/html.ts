@@ -11,7 +11,7 @@ import type { ShownTrace, Snapshot } from "../../viewer/source.ts";
 import { countFacts } from "../counts.ts";
 import { duration, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
-import { notesInWords, notesOf } from "../notes.ts";
+import { noteFields, notesInWords } from "../notes.ts";
 import { storyOf } from "../story.ts";
 import { tracesOf } from "../text/findings.ts";
 import { headline } from "../text/trace-text.ts";
@@ -94,7 +94,7 @@ function snapshotOf({ run, result }: ReportInput): Snapshot {
       },
     };
   });
-  const notes = notesInWords(notesOf(run, result), run.notePolicy).join(" ");
+  const notes = notesInWords(noteFields(run.notes, run.notePolicy), run.notePolicy).join(" ");
   const types = typesInWords(run.types, true).join(" ");
   const symmetry = result.symmetry.length === 0 ? "none" : result.symmetry.join(", ");
   const { version, spec, file, parameters, command, declared, networks, budgets, meanings } = run;

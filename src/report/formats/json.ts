@@ -24,7 +24,7 @@ import {
 } from "../changes.ts";
 import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
-import { type Note, notesOf } from "../notes.ts";
+import { type NoteFields, noteFields } from "../notes.ts";
 import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { violatedBy } from "../text/findings.ts";
@@ -94,7 +94,7 @@ export interface ReportedError {
   readonly action: string | null;
 }
 
-export interface CheckReport extends TlaFiles {
+export interface CheckReport extends NoteFields, TlaFiles {
   readonly dscheck: string;
   readonly schemaVersion: typeof SCHEMA_VERSION;
   /** The spec's name; null if the spec could not be loaded. */
@@ -142,8 +142,6 @@ export interface CheckReport extends TlaFiles {
   /** The TLA+ construct that forced a search in TLC's order, with one worker and no cache; absent if none. */
   readonly inOrder?: string;
   readonly warnings: readonly Warning[];
-  /** Suspicions that can also hit a correct spec, except those of `allowNotes`; absent if there are none. */
-  readonly notes?: readonly Note[];
   /** The result of the type check; absent if it is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The limit or interrupt that ended the run without a verdict, or null. */
@@ -184,7 +182,6 @@ export function checkReport(
   fullStates: boolean,
 ): CheckReport {
   const assumed = assumptionsOf(run, result);
-  const notes = notesOf(run, result);
   return {
     dscheck: run.version,
     schemaVersion: SCHEMA_VERSION,
@@ -231,7 +228,7 @@ export function checkReport(
     secondOpinion: result.secondOpinion ?? null,
     ...(result.inOrder === undefined ? {} : { inOrder: result.inOrder }),
     warnings: warningsOf(run, result),
-    ...(notes.length === 0 ? {} : { notes }),
+    ...noteFields(run.notes, run.notePolicy),
     stopped: result.stopped,
     ...(result.sampled === undefined ? {} : { sampled: result.sampled }),
     ...(result.simulation && { simulation: result.simulation }),

@@ -11,7 +11,7 @@
 import type { Finding, PropertyResult } from "../../search/result.ts";
 import type { Place, Violation } from "../../step/trace.ts";
 import { plural } from "../layout.ts";
-import { idOfNote, type Note, type NotePolicy, notesInWords, notesOf } from "../notes.ts";
+import { type NotePolicy, notesInWords, notesOf, type ReportedNote } from "../notes.ts";
 import { printable } from "../printable.ts";
 import { isComplete, type RunInfo, sawAll, unsoundReduction, whyNotChecked } from "../run-info.ts";
 import { repositoryPath } from "../source-root.ts";
@@ -171,7 +171,7 @@ function casesOf(input: ReportInput): Case[] {
     cases.push(
       runCase(`expected ${expected.outcome}`, "expected", "failure", "not the expected outcome", verdict),
     );
-  cases.push(...notesOf(run, result).map((note) => noteCase(note, run.notePolicy)));
+  cases.push(...notesOf(run).map((note) => noteCase(note, run.notePolicy)));
   return run.types === undefined ? cases : [...cases, ...typesCases(run.types)];
 }
 
@@ -182,10 +182,10 @@ function findingCase({ name, status, violation }: Finding, input: ReportInput): 
 }
 
 /** A note that does not fail the check is a skipped case, which fails no build. */
-function noteCase(note: Note, policy: NotePolicy | undefined): Case {
+function noteCase(note: ReportedNote, policy: NotePolicy | undefined): Case {
   const outcome = policy?.isStrict === true ? "failure" : "skipped";
-  const text = notesInWords([note], policy).join("\n");
-  return { ...runCase(`note ${idOfNote(note)}`, "note", outcome, note.message, text), place: note.location };
+  const text = notesInWords({ notes: [note] }, policy).join("\n");
+  return { ...runCase(`note ${note.id}`, "note", outcome, note.message, text), place: note.location };
 }
 
 /** Like a note, a type error that does not fail the check is a skipped case. Without an error, only the mode "error" has a case. */

@@ -8,7 +8,7 @@ import { countFacts } from "../counts.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital, grouped, plural } from "../layout.ts";
 import { inNotation, stepName } from "../notation.ts";
-import { notesInWords, notesOf } from "../notes.ts";
+import { noteFields, notesInWords } from "../notes.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { storyOf } from "../story.ts";
@@ -94,13 +94,15 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number):
     ...[...shown, ...leftOut(warnings.length - shown.length, "more warning")].flatMap((text) => [text, ""]),
     `**${escaped(cutLine(verdictInWords(run, result)))}**`,
     "",
-    ...[...noteParagraphs({ run, result }), ...typesParagraphs(run.types)].flatMap((text) => [text, ""]),
+    ...[...noteParagraphs({ run }), ...typesParagraphs(run.types)].flatMap((text) => [text, ""]),
     ...table(["", ""], rows),
   ].join("\n");
 }
 
-export function noteParagraphs({ run, result }: Pick<ReportInput, "run" | "result">): string[] {
-  return notesInWords(notesOf(run, result), run.notePolicy).map((text) => `Note: ${escaped(cutLine(text))}`);
+export function noteParagraphs({ run }: Pick<ReportInput, "run">): string[] {
+  return notesInWords(noteFields(run.notes, run.notePolicy), run.notePolicy).map(
+    (text) => `Note: ${escaped(cutLine(text))}`,
+  );
 }
 
 export function typesParagraphs(types: TypeCheck | undefined): string[] {

@@ -8,7 +8,7 @@ import { assumptionsText } from "../assumptions.ts";
 import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
 import { inNotation, stepName } from "../notation.ts";
-import { idOfNote, notesOf } from "../notes.ts";
+import { notesOf } from "../notes.ts";
 import { isComplete, type RunInfo, whyNotChecked } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { readSummaries } from "../text/step-summary.ts";
@@ -114,12 +114,12 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
     const message = lines(`${title}.`, sentence(run.meanings[name] ?? ""));
     if (level !== null) say({ kind, level, name, title, message, place: location ?? top });
   }
-  for (const note of notesOf(run, result))
+  for (const note of notesOf(run))
     say({
       kind: "note",
       level: run.notePolicy?.isStrict === true ? "error" : "warning",
-      name: idOfNote(note),
-      title: `Note ${idOfNote(note)}`,
+      name: note.id,
+      title: `Note ${note.id}`,
       message: `${note.message}.`,
       place: note.location ?? top,
     });

@@ -6,6 +6,7 @@ import type {
   Violation,
   ViolationKind,
 } from "../../step/trace.ts";
+import type { NoteFields } from "../notes.ts";
 import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { effectRows } from "../text/trace-text.ts";
 import {
@@ -44,7 +45,7 @@ export interface Override {
   readonly used: number | boolean | string;
 }
 
-export interface ReplayReport extends TlaFiles {
+export interface ReplayReport extends TlaFiles, NoteFields {
   readonly dscheck: string;
   readonly schemaVersion: typeof SCHEMA_VERSION;
   readonly spec: string;

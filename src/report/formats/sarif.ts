@@ -131,7 +131,7 @@ export function sarifDocument(input: ReportInput, identity: "parameters" | "spec
   const isResult = ({ kind }: Remark): boolean => !["stopped", "not-checked", "assumed"].includes(kind);
   const results = remarks.filter(isResult);
   const rules = [...propertyRules(input), ...ownRules(results)];
-  const strictFailure = typeFailure(run.types) ?? noteFailure(notesOf(run, result), run.notePolicy);
+  const strictFailure = typeFailure(run.types) ?? noteFailure(notesOf(run), run.notePolicy);
   const failsOnlyByStrictness = strictFailure !== null && !remarks.some(({ kind }) => kind === "error");
   const notified = remarks.filter((remark) => remark.kind === "error" || !isResult(remark));
   return {

@@ -1,16 +1,29 @@
 /** The `Note` lines of a text report. */
 import { hang, keepingWhole } from "../layout.ts";
-import { idOfNote, type Note, type NotePolicy, notesInWords } from "../notes.ts";
+import { type NoteFields, type NotePolicy, notesInWords } from "../notes.ts";
 import type { TextOptions } from "./trace-text.ts";
 
 export function noteLines(
-  notes: readonly Note[],
+  fields: NoteFields,
   policy: NotePolicy | undefined,
   { paint, width }: Pick<TextOptions, "paint" | "width">,
 ): string[] {
-  const whole = notes.flatMap((note) => [idOfNote(note), ...(note.location ? [note.location.file] : [])]);
+  const { notes = [] } = fields;
+  const whole = notes.flatMap((note) => [note.id, ...(note.location ? [note.location.file] : [])]);
   const lines = keepingWhole(whole, () =>
-    notesInWords(notes, policy).flatMap((text) => hang("Note".padEnd(10), text, width)),
+    notesInWords(fields, policy).flatMap((text) => hang("Note".padEnd(10), text, width)),
   );
+  if (notes.length === 0) return lines;
   return lines.map(policy?.isStrict === true ? paint.bad : paint.unsure);
+}
+
+/** Returns the lines as a text to append to the output of a command. */
+export function notesText(
+  fields: NoteFields,
+  policy: NotePolicy | undefined,
+  style: Pick<TextOptions, "paint" | "width">,
+): string {
+  return noteLines(fields, policy, style)
+    .map((line) => `${line}\n`)
+    .join("");
 }

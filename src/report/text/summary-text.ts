@@ -3,7 +3,7 @@
 import type { SearchResult } from "../../search/result.ts";
 import { setsInWords } from "../counts.ts";
 import { bytes, duration, grouped, hang, listed, plural } from "../layout.ts";
-import { notesOf } from "../notes.ts";
+import { noteFields } from "../notes.ts";
 import { type Beyond, type Expected, isComplete, type RunInfo } from "../run-info.ts";
 import { warningsOf, warningText } from "../warnings.ts";
 import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.ts";
@@ -42,7 +42,7 @@ export function summaryLines(
     ).flatMap((one) => causeLines(one, run, options)),
     ...row("Expected", expected === null ? [] : [`${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]),
     ...row("Verdict", [verdictInWords(run, result)]).map(colour),
-    ...noteLines(notesOf(run, result), run.notePolicy, options),
+    ...noteLines(noteFields(run.notes, run.notePolicy), run.notePolicy, options),
     ...typesLines(run.types, options),
   ];
   // A counterexample is valid whatever the bounds are. They matter only if some property is said to hold.

@@ -75,6 +75,7 @@ export class JsonWriter {
     return isObject && this.#isOutput ? "{}" : "[]";
   }
 
+  /** The note names no action. Actions share cached expressions, so the name would depend on the workers. */
   #noteOpen(name: keyof typeof OPEN_TEXTS): void {
     if (this.#isOutput)
       note("json-output", name, `in printed or written output, ${OPEN_TEXTS[name]}`, this.#place);
