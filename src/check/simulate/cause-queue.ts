@@ -1,7 +1,8 @@
 /** Confirms the failures of a continuing round one after another, while its workers go on walking. */
 import { isDeepStrictEqual } from "node:util";
 import type { Candidate } from "../../search/walks/round.ts";
-import { confirmCause } from "./confirm-cause.ts";
+import { confirm } from "./confirm.ts";
+import type { Outcome } from "./ending.ts";
 import { type Suspect, suspectOf } from "./findings.ts";
 import type { SimulationState } from "./state.ts";
 
@@ -12,6 +13,7 @@ export class CauseQueue {
   readonly #open = new Map<number, Candidate>();
   readonly #ending = new AbortController();
   #confirmed: Promise<void> = Promise.resolve();
+  #outcome: Outcome = null;
   #error: { readonly thrown: unknown } | null = null;
 
   constructor(state: SimulationState, keepsIgnored: boolean) {
@@ -22,6 +24,11 @@ export class CauseQueue {
   /** Aborted if a confirmation has ended the simulation. */
   get signal(): AbortSignal {
     return this.#ending.signal;
+  }
+
+  /** The outcome of the last confirmation. */
+  get outcome(): Outcome {
+    return this.#outcome;
   }
 
   add(candidate: Candidate): void {
@@ -46,12 +53,12 @@ export class CauseQueue {
     const suspect = suspectOf(candidate, this.#keepsIgnored);
     try {
       // The progress line stays that of the walks.
-      await confirmCause(state, suspect, candidate.route!.caused!, { onProgress: () => {} });
+      this.#outcome = await confirm(state, suspect, { onProgress: () => {} });
     } catch (thrown) {
       this.#error = { thrown };
     }
     if (state.findings.suspect !== suspect) this.#open.delete(candidate.walk);
-    if (state.last !== null || this.#error !== null) this.#ending.abort();
+    if (this.#outcome !== null || this.#error !== null) this.#ending.abort();
     this.#noteOpenFailure();
   }
 

@@ -1,4 +1,5 @@
 /** The failures that a simulation has found, and the keys that repeat them. */
+import type { Caused } from "../../search/walks/causes/traced.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
 import type { Candidate, ParameterValues } from "../../search/walks/round.ts";
 import type { Violation } from "../../step/trace.ts";
@@ -13,6 +14,8 @@ export interface Suspect {
   readonly key: Key;
   /** The parameters that the key needs instead of the given ones. */
   readonly parameters: ParameterValues;
+  /** Set if a worker has named the failure's cause. */
+  readonly caused?: Caused;
 }
 
 /** `keepsIgnored`: whether all walks of the candidate's round kept the messages that `m.ignore` drops. */
@@ -26,6 +29,7 @@ export function suspectOf({ walk, failure, route }: Candidate, keepsIgnored: boo
       ...(route.testsProgress && { testsProgress: true }),
     },
     parameters: route.parameters,
+    ...(route.caused && { caused: route.caused }),
   };
 }
 

@@ -6,8 +6,9 @@ import type { LevelsKind } from "../../search/kind/search-kind.ts";
 import type { SearchedNeighbour, SearchResult } from "../../search/result.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { type DepthKey, keysText } from "../options/repeat-keys.ts";
+import { type Ending, endedBy, type Outcome } from "./ending.ts";
 import { withParameters } from "./findings.ts";
-import { isExhaustive, withoutVerdict } from "./outcome.ts";
+import { isExhaustive } from "./outcome.ts";
 import { record, searchWith } from "./round.ts";
 import type { Neighbour, Searched, SimulationState } from "./state.ts";
 
@@ -32,27 +33,33 @@ export function openNeighbours({ neighbours }: SimulationState): Neighbour[] {
 }
 
 /** Gives each open neighbour an equal share of the time that is left until `until`. */
-export async function searchNeighbours(state: SimulationState, until: number): Promise<void> {
+export async function searchNeighbours(state: SimulationState, until: number): Promise<Outcome> {
   for (let hasSearched = true; hasSearched; ) {
     hasSearched = false;
     const open = openNeighbours(state);
     for (const [at, neighbour] of open.entries()) {
       const seconds = (until - state.seconds) / (open.length - at);
-      if (!state.isOpen(until) || seconds <= RETRY_FACTOR * neighbour.secondsHad) continue;
+      if (state.seconds >= until || seconds <= RETRY_FACTOR * neighbour.secondsHad) continue;
       neighbour.secondsHad = seconds;
-      await searchNeighbour(state, neighbour, state.seconds + seconds);
+      const outcome = await searchNeighbour(state, neighbour, state.seconds + seconds);
+      if (outcome !== null) return outcome;
       hasSearched = true;
     }
   }
+  return null;
 }
 
 /** Runs the search that a key names, and records its findings. */
-export async function searchToDepth(state: SimulationState, key: DepthKey): Promise<void> {
+export async function searchToDepth(state: SimulationState, key: DepthKey): Promise<Outcome> {
   const changes = { kind: WHOLE_LEVELS, depthMax: key.depth, statesMax: null };
-  record(state, key, await searchWith(state, changes, state.secondsMax));
+  return record(state, key, await searchWith(state, changes, state.secondsMax));
 }
 
-async function searchNeighbour(state: SimulationState, neighbour: Neighbour, until: number): Promise<void> {
+async function searchNeighbour(
+  state: SimulationState,
+  neighbour: Neighbour,
+  until: number,
+): Promise<Outcome> {
   const given = state.options;
   state.options = optionsOf(neighbour, given);
   state.neighbour = neighbour;
@@ -65,8 +72,8 @@ async function searchNeighbour(state: SimulationState, neighbour: Neighbour, unt
   state.options = given;
   for (const { name, verdict } of found.properties)
     if (verdict === "reached") state.totals.sum.reached.add(name);
-  if (found.stopped?.by === "interrupt")
-    state.last = { ...state.widest!, found: withoutVerdict(state.widest!.found, found.stopped) };
+  if (found.stopped?.by !== "interrupt") return null;
+  return { by: "limit", searched: state.widest!, stopped: found.stopped };
 }
 
 function optionsOf({ parameter, value, properties }: Neighbour, given: CheckedOptions): CheckedOptions {
@@ -104,13 +111,13 @@ function outcomeOf(found: SearchResult): SearchedNeighbour["outcome"] {
   return by === "states" || by === "depth" || by === "seconds" || by === "interrupt" ? by : "memory";
 }
 
-/** Ends the simulation with the search of a neighbour, whose parameters stay. */
-function endWith(state: SimulationState, round: Searched): void {
+/** Records the search of a neighbour that ends the simulation. Its parameters stay. */
+function endWith(state: SimulationState, round: Searched): Ending {
   const key = keyOf(round.found, state.options);
   const { vary, ...given } = state.options.given;
   state.options = { ...state.options, given: { ...given, repeat: keysText([key]) } };
   record(state, key, round);
-  state.last = round;
+  return endedBy(round);
 }
 
 /** Returns the key of a search that ends in the same way. A lasso depends on the levels in which it was sought. */

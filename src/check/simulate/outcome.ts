@@ -1,10 +1,7 @@
-/** Combines the searches of a simulation into one result. */
-import type { BoundResult, SearchFailure, SearchResult } from "../../search/result.ts";
+/** Reads and changes the result of one search. */
+import type { BoundResult, SearchResult } from "../../search/result.ts";
 import { verdictOfViolation } from "../../search/summary.ts";
 import type { Violation } from "../../step/trace.ts";
-import { errorData } from "../error-data.ts";
-import { EXIT } from "../errors.ts";
-import { foundNothing } from "../exit-code.ts";
 
 /** Returns whether a search has expanded every reachable state. */
 export function isExhaustive({ stopped, sampled, failure }: SearchResult): boolean {
@@ -31,46 +28,6 @@ export function withViolations(result: SearchResult, found: readonly Violation[]
   );
   const verdict = result.failure === null ? verdictOfViolation(violations[0]) : result.verdict;
   return { ...result, verdict, violations, properties };
-}
-
-/** Marks a result that has found nothing as no pass, if `why` is not null. */
-export function withEvidence(result: SearchResult, why: string | null): SearchResult {
-  const { verdict, unconfirmed } = result;
-  const isOutOfTime = result.stopped?.by === "seconds" && result.stopped.unended === undefined;
-  const isEmpty = foundNothing(result) || (verdict === "stopped" && isOutOfTime && unconfirmed === undefined);
-  if (why === null || !isEmpty) return result;
-  const stopped = result.stopped && {
-    ...result.stopped,
-    message: `the simulation shows nothing, because ${why}`,
-  };
-  return { ...result, stopped, noEvidence: why };
-}
-
-const KIND_OF_CODE: ReadonlyMap<number, SearchFailure["kind"]> = new Map([
-  [EXIT.rule, "rule"],
-  [EXIT.system, "system"],
-  [EXIT.internal, "internal"],
-]);
-
-/** Returns the result of a simulation that a thrown error has ended. */
-export function failedBy(result: SearchResult, error: unknown): SearchResult {
-  const { code, message, stack } = errorData(error);
-  return failed(result, KIND_OF_CODE.get(code) ?? "spec", stack ?? message);
-}
-
-/** Returns the result of a guided search that did not find the failure of its walk. */
-export function notRepeated(result: SearchResult, name: string): SearchResult {
-  const message = `${name} failed in a random walk, but not when the walk was repeated; the spec's functions must depend only on the state, and not on module variables. If they do so, please report this as a bug in dscheck`;
-  return failed(result, "rule", message);
-}
-
-function failed(result: SearchResult, kind: SearchFailure["kind"], message: string): SearchResult {
-  return {
-    ...result,
-    verdict: "failed",
-    stopped: null,
-    failure: { kind, message, action: null, location: null },
-  };
 }
 
 /** Returns how much of each budget the traces need. A search with these limits contains all of them. */

@@ -2,11 +2,13 @@
 import { isDeepStrictEqual } from "node:util";
 import type { SearchResult } from "../../search/result.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
+import { foundNothing } from "../exit-code.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { CauseBook } from "./cause-book.ts";
+import type { Outcome } from "./ending.ts";
 import { missingEvidence } from "./evidence.ts";
 import type { Tolerated } from "./findings.ts";
-import { isExhaustive, spentBudgets, withEvidence, withoutVerdict, withViolations } from "./outcome.ts";
+import { isExhaustive, spentBudgets, withoutVerdict, withViolations } from "./outcome.ts";
 import { type Searched, type SimulationState, WIDTH_MIN } from "./state.ts";
 
 const NOTHING_FOUND = {
@@ -23,17 +25,17 @@ export interface Simulated extends Searched {
   readonly causes: CauseBook | null;
 }
 
-export function resultOf(state: SimulationState): Simulated {
+export function resultOf(state: SimulationState, ending: Outcome): Simulated {
   const { options, findings, totals } = state;
-  const round = state.last ?? state.widest!;
-  const { unconfirmed: _, ...searched } = round.found;
+  const round = ending?.searched ?? state.widest!;
+  const { unconfirmed: _, ...searched } = resultAtEnd(state, ending);
   const timed: SearchResult = {
     ...searched,
     ...(findings.suspect && { unconfirmed: [...new Set(findings.suspects.map(({ failure }) => failure))] }),
     seconds: state.seconds,
     memory: { ...searched.memory, peakBytes: state.peakBytes },
   };
-  const isOneSearch = standsAlone(state, timed);
+  const isOneSearch = ending !== null && standsAlone(state, timed);
   const found = isOneSearch ? timed : combined(state, timed);
   const why = missingEvidence(found, {
     options: options.search,
@@ -54,6 +56,39 @@ export function resultOf(state: SimulationState): Simulated {
   };
 }
 
+/** Returns the result of the last or the widest search, with the verdict that the ending allows. */
+function resultAtEnd({ widest, totals }: SimulationState, ending: Outcome): SearchResult {
+  const { found } = ending?.searched ?? widest!;
+  if (ending === null) {
+    const hasSkipped = totals.sum.walks > 0 || found.sampled !== undefined;
+    return withoutVerdict(
+      found,
+      hasSkipped || found.stopped?.by !== "seconds" ? NOTHING_FOUND : found.stopped,
+    );
+  }
+  switch (ending.by) {
+    case "search":
+      return found;
+    case "limit":
+      return withoutVerdict(found, ending.stopped);
+    case "error":
+      return { ...found, verdict: "failed", failure: ending.failure, stopped: ending.stopped };
+  }
+}
+
+/** Marks a result that has found nothing as no pass, if `why` is not null. */
+function withEvidence(result: SearchResult, why: string | null): SearchResult {
+  const { verdict, unconfirmed } = result;
+  const isOutOfTime = result.stopped?.by === "seconds" && result.stopped.unended === undefined;
+  const isEmpty = foundNothing(result) || (verdict === "stopped" && isOutOfTime && unconfirmed === undefined);
+  if (why === null || !isEmpty) return result;
+  const stopped = result.stopped && {
+    ...result.stopped,
+    message: `the simulation shows nothing, because ${why}`,
+  };
+  return { ...result, stopped, noEvidence: why };
+}
+
 /** Returns the tolerated stalls, except those whose property has a verdict. */
 function openStalls({ findings, full, widest }: SimulationState, { violations }: SearchResult): Tolerated[] {
   return findings.tolerated.filter(({ violation: { property }, parameters }) => {
@@ -64,8 +99,8 @@ function openStalls({ findings, full, widest }: SimulationState, { violations }:
 }
 
 /** Returns whether the result of the last search needs no addition from the walks or the other searches. */
-function standsAlone({ last, findings, totals, neighbours }: SimulationState, timed: SearchResult): boolean {
-  if (last === null || findings.suspect !== null) return false;
+function standsAlone({ findings, totals, neighbours }: SimulationState, timed: SearchResult): boolean {
+  if (findings.suspect !== null) return false;
   if (findings.causes !== null && !findings.isEmpty) return false;
   if (neighbours.some(({ outcome }) => outcome === "failed")) return false;
   // Walks ignore a VIEW, so they can find a violation that even an exhaustive search misses.
@@ -86,13 +121,10 @@ function withoutViolations(result: SearchResult, hasNew: boolean): SearchResult 
 }
 
 /** Adds the walks, and the findings of all searches, to the result of the last or the widest search. */
-function combined(state: SimulationState, timed: SearchResult): SearchResult {
+function combined(state: SimulationState, searched: SearchResult): SearchResult {
   const { findings, totals, ignoreOff } = state;
   const { violations, suspect, repeat } = findings;
   const neighbours = state.neighbours.map(({ secondsHad, properties, ...searched }) => searched);
-  const hasSkipped = totals.sum.walks > 0 || timed.sampled !== undefined;
-  const stopped = hasSkipped || timed.stopped?.by !== "seconds" ? NOTHING_FOUND : timed.stopped;
-  const searched = state.last === null ? withoutVerdict(timed, stopped) : timed;
   const result = withViolations(
     findings.causes === null || searched.violations.length === 0
       ? searched

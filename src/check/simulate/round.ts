@@ -4,12 +4,15 @@ import { TLA_DECLARATION } from "../../search/spec-calls.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { Key } from "../options/repeat-keys.ts";
 import { CauseBook } from "./cause-book.ts";
+import { endedBy, type Outcome } from "./ending.ts";
 import type { Searched, SimulationState } from "./state.ts";
+
+export type SearchChanges = Pick<SearchOptions, "kind"> & Partial<SearchOptions>;
 
 /** Searches with the user's options and `changes`, at most until the time `until`. */
 export async function searchWith(
   state: SimulationState,
-  changes: Pick<SearchOptions, "kind"> & Partial<SearchOptions>,
+  changes: SearchChanges,
   until: number,
   hooks: SearchHooks = {},
 ): Promise<Searched> {
@@ -53,15 +56,15 @@ function causeBookFor({ search, known = [] }: CheckedOptions, { loadedInfo }: Se
   return new CauseBook({ listed: known, routine, direct, rules, hasSelection: search.properties !== null });
 }
 
-/** Records the findings of the search that a key names, and notes whether that search ends the simulation. */
-export function record(state: SimulationState, key: Key, round: Searched): void {
+/** Records the findings of the search that a key names. */
+export function record(state: SimulationState, key: Key, round: Searched): Outcome {
   const { findings, totals } = state;
   const { violations, properties, unconfirmed } = round.found;
   if (findings.add(key, violations, state.seconds)) state.settleSuspect();
   for (const { name, verdict } of properties) if (verdict === "reached") totals.sum.reached.add(name);
   const failure = findings.firstUnknown(unconfirmed);
   if (failure !== undefined) findings.suspect ??= { failure, key, parameters: {} };
-  if (failure !== undefined || isFinal(state, round.found, "width" in key)) state.last = round;
+  return failure !== undefined || isFinal(state, round.found, "width" in key) ? endedBy(round) : null;
 }
 
 function isFinal({ options, widest }: SimulationState, found: SearchResult, isOfLevels: boolean): boolean {

@@ -5,6 +5,7 @@
  * While a neighbour of `--vary` is not fully searched, walks get half of the time. Neighbours take no steps from the walks'
  * budget of states.
  */
+import type { Outcome } from "./ending.ts";
 import { sampleLevels, WIDENING } from "./levels.ts";
 import { openNeighbours, searchNeighbours } from "./neighbours.ts";
 import type { SimulationState } from "./state.ts";
@@ -26,31 +27,43 @@ const CYCLE_STATES = 100_000;
 const MANY_VIEWS = 1_000;
 const STEPS_PER_VIEW_MAX = 100;
 
-export async function alternateByStates(state: SimulationState): Promise<void> {
-  const until = state.secondsMax;
-  for (let states = CYCLE_STATES; hasWork(state); states *= WIDENING) {
-    await walkUntil(state, { until, ...(state.width !== null && { untilStates: states }) });
-    await searchNeighbours(state, until);
-    if (wantsSample(state) && state.isOpen(until)) await sampleLevels(state, state.width!, until);
-  }
+export function alternate(state: SimulationState): Promise<Outcome> {
+  return state.options.search.secondsMax === null ? alternateByStates(state) : alternateByTime(state);
 }
 
-export async function alternateByTime(state: SimulationState): Promise<void> {
+async function alternateByStates(state: SimulationState): Promise<Outcome> {
+  const until = state.secondsMax;
+  for (let states = CYCLE_STATES; hasWork(state); states *= WIDENING) {
+    const outcome =
+      (await walkUntil(state, { until, ...(state.width !== null && { untilStates: states }) })) ??
+      (await searchNeighbours(state, until)) ??
+      (wantsSample(state) ? await sampleLevels(state, state.width!, until) : null);
+    if (outcome !== null) return outcome;
+  }
+  return null;
+}
+
+async function alternateByTime(state: SimulationState): Promise<Outcome> {
   for (let seconds = CYCLE_SECONDS; hasWork(state); seconds *= 2) {
     const end = Math.min(state.seconds + seconds, state.secondsMax);
-    if (openNeighbours(state).length > 0) await beginWithNeighbours(state, end - state.seconds);
-    if (hasWork(state)) await runCycle(state, end - state.seconds);
+    const outcome =
+      (await beginWithNeighbours(state, end - state.seconds)) ?? (await runCycle(state, end - state.seconds));
+    if (outcome !== null) return outcome;
   }
+  return null;
 }
 
 /** Walks come first, because they find most bugs sooner. `seconds` is the length of the cycle. */
-async function beginWithNeighbours(state: SimulationState, seconds: number): Promise<void> {
-  await walkUntil(state, { until: state.seconds + EARLY_WALK_SHARE * seconds, endsIfStale: true });
-  await searchNeighbours(state, Math.min(state.seconds + NEIGHBOUR_SHARE * seconds, state.secondsMax));
+async function beginWithNeighbours(state: SimulationState, seconds: number): Promise<Outcome> {
+  if (openNeighbours(state).length === 0) return null;
+  return (
+    (await walkUntil(state, { until: state.seconds + EARLY_WALK_SHARE * seconds, endsIfStale: true })) ??
+    (await searchNeighbours(state, Math.min(state.seconds + NEIGHBOUR_SHARE * seconds, state.secondsMax)))
+  );
 }
 
 function hasWork(state: SimulationState): boolean {
-  return state.isOpen(state.secondsMax) && (wantsSample(state) || state.canWalk);
+  return state.seconds < state.secondsMax && (wantsSample(state) || state.canWalk);
 }
 
 function isOnLibrary({ widest }: SimulationState): boolean {
@@ -75,16 +88,26 @@ interface Cycle {
   readonly end: number;
 }
 
-async function runCycle(state: SimulationState, seconds: number): Promise<void> {
+async function runCycle(state: SimulationState, seconds: number): Promise<Outcome> {
+  if (!hasWork(state)) return null;
   // Each round starts new driver processes, and levels are slow on a library. So only stale walks give way to them.
   const isFirstOnLibrary = isOnLibrary(state) && state.nextWalk === 0;
   if (isFirstOnLibrary) return walkUntil(state, { until: state.secondsMax, endsIfStale: true });
   const start = state.seconds;
   const cycle = { middle: start + seconds / 2, shareEnd: start + WALK_SHARE * seconds, end: start + seconds };
-  if (state.width !== null) await walkUntil(state, { until: cycle.shareEnd, endsIfStale: true });
-  const until = endOfLevels(state, cycle);
-  while (state.width !== null && state.isOpen(until)) await sampleLevels(state, state.width, until);
-  await walkUntil(state, { until: cycle.end });
+  return (
+    (state.width === null ? null : await walkUntil(state, { until: cycle.shareEnd, endsIfStale: true })) ??
+    (await sampleUntil(state, endOfLevels(state, cycle))) ??
+    (await walkUntil(state, { until: cycle.end }))
+  );
+}
+
+async function sampleUntil(state: SimulationState, until: number): Promise<Outcome> {
+  while (state.width !== null && state.seconds < until) {
+    const outcome = await sampleLevels(state, state.width, until);
+    if (outcome !== null) return outcome;
+  }
+  return null;
 }
 
 /** Returns the time until which the levels run, after the first walks of a cycle have ended. */

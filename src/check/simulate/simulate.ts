@@ -12,14 +12,14 @@
  */
 import type { CheckedOptions } from "../options/options.ts";
 import type { Key } from "../options/repeat-keys.ts";
-import { searchAlong } from "./confirm.ts";
+import { endedBy, endedByThrow, type Outcome } from "./ending.ts";
+import { searchAlong } from "./guided.ts";
 import { searchLevels, searchNarrowLevels } from "./levels.ts";
-import { findNeighbours, searchToDepth } from "./neighbours.ts";
-import { failedBy } from "./outcome.ts";
+import { searchToDepth } from "./neighbours.ts";
 import { resultOf, type Simulated } from "./result.ts";
-import { alternateByStates, alternateByTime } from "./schedule.ts";
+import { alternate } from "./schedule.ts";
 import { type Search, type SimulationHooks, SimulationState } from "./state.ts";
-import { takeRound, walkBeyondBounds, walkForOtherCauses } from "./walks.ts";
+import { repeatWalk, walkBeyondBounds, walkForOtherCauses } from "./walks.ts";
 
 /** After an interrupt, a search that confirms a failure gets this time. CI systems kill a job 7 to 10 s after their first signal. */
 const CONFIRM_GRACE_MS = 5000;
@@ -34,36 +34,42 @@ export async function simulate(
   const startGrace = (): void => void setTimeout(() => state.graceOver.abort(), CONFIRM_GRACE_MS).unref();
   hooks.signal?.addEventListener("abort", startGrace);
   try {
-    if (options.repeat !== undefined) await repeat(state, options.repeat);
-    if (state.last === null) await searchNarrowLevels(state);
-    findNeighbours(state);
-    await (options.search.secondsMax === null ? alternateByStates(state) : alternateByTime(state));
-    await walkBeyondBounds(state);
-    await walkForOtherCauses(state);
-  } catch (error) {
-    // Each search loads the spec again. That fails if a driver no longer starts, and must not hide a finding.
-    if (state.latest === null || state.findings.isEmpty) throw error;
-    state.last = { ...state.latest, found: failedBy(state.latest.found, error) };
+    return resultOf(state, await runStages(state).catch((error) => afterThrow(state, error)));
   } finally {
     hooks.signal?.removeEventListener("abort", startGrace);
   }
-  return resultOf(state);
 }
 
-/** Runs the searches that the keys name. If they find nothing new, as after a repair, the simulation runs as usual. */
-async function repeat(state: SimulationState, keys: readonly Key[]): Promise<void> {
-  for (const key of keys) if (state.last === null) await repeatKey(state, key);
-  if (state.findings.hasNew) state.last ??= state.latest;
-  state.isNotRepeated =
-    state.last === null && state.findings.isEmpty && state.findings.tolerated.length === 0;
+/** Runs the stages until one returns an ending. Returns null if the time or the budget of states runs out first. */
+async function runStages(state: SimulationState): Promise<Outcome> {
+  const ending = (await repeat(state)) ?? (await searchNarrowLevels(state)) ?? (await alternate(state));
+  if (ending === null) return null;
+  // Walks may still find more than a search that has covered the model.
+  return (await walkBeyondBounds(state, ending)) ?? (await walkForOtherCauses(state, ending)) ?? ending;
 }
 
-async function repeatKey(state: SimulationState, key: Key): Promise<void> {
-  if ("width" in key) await searchLevels(state, key, state.secondsMax);
-  else if ("depth" in key) await searchToDepth(state, key);
-  else if ("guide" in key) await searchAlong(state, key);
-  else {
-    const walk = { firstWalk: key.walk, statesMax: 1, endsIfStale: false };
-    await takeRound(state, walk, state.confirmUntil, key.keepsIgnored);
+/** Each search loads the spec again. That fails if a driver no longer starts, and must not hide a finding. */
+function afterThrow({ latest, findings }: SimulationState, error: unknown): Outcome {
+  if (latest === null || findings.isEmpty) throw error;
+  return endedByThrow(latest, error);
+}
+
+/** Runs the searches that `--repeat` names. If they find nothing new, as after a repair, the simulation runs as usual. */
+async function repeat(state: SimulationState): Promise<Outcome> {
+  const { options, findings } = state;
+  if (options.repeat === undefined) return null;
+  for (const key of options.repeat) {
+    const outcome = await repeatKey(state, key);
+    if (outcome !== null) return outcome;
   }
+  if (findings.hasNew) return endedBy(state.latest!);
+  state.isNotRepeated = findings.isEmpty && findings.tolerated.length === 0;
+  return null;
+}
+
+async function repeatKey(state: SimulationState, key: Key): Promise<Outcome> {
+  if ("width" in key) return (await searchLevels(state, key, state.secondsMax)).outcome;
+  if ("depth" in key) return searchToDepth(state, key);
+  if ("guide" in key) return (await searchAlong(state, key)).outcome;
+  return repeatWalk(state, key.walk, key.keepsIgnored);
 }

@@ -59,8 +59,6 @@ export class SimulationState {
   readonly graceOver = new AbortController();
   readonly #startedAt = performance.now();
 
-  /** The search that has ended the simulation. */
-  last: Searched | null = null;
   /** The most recent search, of any kind. */
   latest: Searched | null = null;
   /** The widest search of levels so far. It supplies the counts if nothing is found. */
@@ -121,11 +119,6 @@ export class SimulationState {
 
   isWarning(failure: string): boolean {
     return this.totals.scope.warnings.includes(failure);
-  }
-
-  /** Returns whether a stage that must end at `until` may start another search. */
-  isOpen(until: number): boolean {
-    return this.last === null && this.seconds < until;
   }
 
   /** Records and reports a failure that has no confirmed trace yet. */

@@ -4,9 +4,8 @@ import type { WalksKind } from "../../search/kind/search-kind.ts";
 import { ROUND_STATES_MAX, type WalkReport, type WalkRound } from "../../search/walks/round.ts";
 import { CauseQueue } from "./cause-queue.ts";
 import { confirm } from "./confirm.ts";
-import { confirmCause } from "./confirm-cause.ts";
+import type { Ending, Outcome } from "./ending.ts";
 import { suspectOf } from "./findings.ts";
-import { withoutVerdict } from "./outcome.ts";
 import { searchWith } from "./round.ts";
 import { RoundEnds } from "./round-ends.ts";
 import type { Searched, SimulationState } from "./state.ts";
@@ -30,50 +29,65 @@ interface WalkLimits {
   readonly endsIfStale?: boolean;
 }
 
+interface RoundResult {
+  readonly outcome: Outcome;
+  /** False if a limit has ended the round. */
+  readonly isEndedByWalk: boolean;
+}
+
 /** Takes rounds of walks until a round ends without a failure, or a failure ends the simulation. */
-export async function walkUntil(state: SimulationState, limits: WalkLimits): Promise<void> {
+export async function walkUntil(state: SimulationState, limits: WalkLimits): Promise<Outcome> {
   const { until, untilStates = state.statesMax, endsIfStale = false } = limits;
   const statesLeft = (): number => Math.min(untilStates, state.statesMax) - state.totals.stateCount;
-  for (let hasFailed = true; hasFailed && state.canWalk && statesLeft() > 0 && state.isOpen(until); ) {
+  while (state.canWalk && statesLeft() > 0 && state.seconds < until) {
     const statesMax = Number.isFinite(statesLeft()) ? Math.min(statesLeft(), ROUND_STATES_MAX) : null;
     const walks = { firstWalk: state.nextWalk, statesMax, endsIfStale };
-    hasFailed = await takeRound(state, walks, until, state.ignoreOff !== undefined);
+    const { outcome, isEndedByWalk } = await takeRound(state, walks, until, state.ignoreOff !== undefined);
+    if (outcome !== null || !isEndedByWalk) return outcome;
   }
+  return null;
+}
+
+/** Takes the walk with this number again, even after the time limit. */
+export async function repeatWalk(
+  state: SimulationState,
+  walk: number,
+  keepsIgnored: boolean,
+): Promise<Outcome> {
+  const walks = { firstWalk: walk, statesMax: 1, endsIfStale: false };
+  return (await takeRound(state, walks, state.confirmUntil, keepsIgnored)).outcome;
 }
 
 /** If a search has covered the model but a bound has left a temporal property undecided, lets walks look for a stall. */
-export async function walkBeyondBounds(state: SimulationState): Promise<void> {
-  const { last, totals } = state;
-  if (last?.found.stopped?.by !== "bounds" || last.found.violations.length > 0) return;
-  if (last.loadedInfo?.implementation !== undefined || last.loadedInfo?.declared.notation !== undefined)
-    return;
-  state.last = null;
-  await walkUntil(state, { until: state.secondsMax, untilStates: totals.stateCount + UNDECIDED_STATES });
-  state.last ??= last;
+export async function walkBeyondBounds(state: SimulationState, { by, searched }: Ending): Promise<Outcome> {
+  const { found, loadedInfo } = searched;
+  if (by !== "search" || found.stopped?.by !== "bounds" || found.violations.length > 0) return null;
+  if (loadedInfo?.implementation !== undefined || loadedInfo?.declared.notation !== undefined) return null;
+  return walkUntil(state, {
+    until: state.secondsMax,
+    untilStates: state.totals.stateCount + UNDECIDED_STATES,
+  });
 }
 
 /** A search reports each property once. So if it has covered a library and found failures, walks look for other causes. */
-export async function walkForOtherCauses(state: SimulationState): Promise<void> {
-  const { last, totals, findings } = state;
-  if (last === null || findings.causes === null || findings.causes.traced.length === 0) return;
-  if (last.found !== state.full || findings.suspect !== null) return;
-  state.last = null;
-  await walkUntil(state, { until: state.secondsMax, untilStates: totals.stateCount + COVERED_STATES });
-  state.last ??= last;
+export async function walkForOtherCauses(state: SimulationState, { by, searched }: Ending): Promise<Outcome> {
+  const { totals, findings } = state;
+  if (findings.causes === null || findings.causes.traced.length === 0) return null;
+  if (by !== "search" || searched.found !== state.full || findings.suspect !== null) return null;
+  return walkUntil(state, { until: state.secondsMax, untilStates: totals.stateCount + COVERED_STATES });
 }
 
-/** Takes walks, and confirms their failures. Returns whether a walk has ended the round. */
-export async function takeRound(
+/** Takes walks, and confirms their failures. */
+async function takeRound(
   state: SimulationState,
   walks: Walks,
   until: number,
   keepsIgnored: boolean,
-): Promise<boolean> {
+): Promise<RoundResult> {
   // Without a time limit, the result must not depend on which worker is faster.
   if (state.findings.causes === null || state.options.search.secondsMax === null)
     return walkToFirstFailure(state, walks, until, keepsIgnored);
-  await takeContinuingRound(state, walks, until, keepsIgnored);
-  return false;
+  return { outcome: await takeContinuingRound(state, walks, until, keepsIgnored), isEndedByWalk: false };
 }
 
 function roundOf(state: SimulationState, walks: Walks): WalkRound {
@@ -97,7 +111,7 @@ async function takeContinuingRound(
   walks: Walks,
   until: number,
   keepsIgnored: boolean,
-): Promise<void> {
+): Promise<Outcome> {
   const queue = new CauseQueue(state, keepsIgnored);
   const onWalks = (report: WalkReport): void => {
     state.totals.add(report, state.seconds);
@@ -108,16 +122,16 @@ async function takeContinuingRound(
   const walkRound = { ...roundOf(state, walks), channel: randomUUID() };
   const kind: WalksKind = { name: "walks", round: walkRound, keepsIgnored };
   const round = await searchWith(state, { kind }, until, { onWalks, signal }).finally(() => queue.drained());
-  noteEndOfRound(state, round, state.last !== null);
+  return outcomeOfRound(state, round, queue.outcome, queue.outcome !== null);
 }
 
-/** Takes walks until one fails, and confirms that failure. Returns whether a walk has ended the round. */
+/** Takes walks until one fails, and confirms that failure. */
 async function walkToFirstFailure(
   state: SimulationState,
   walks: Walks,
   until: number,
   keepsIgnored: boolean,
-): Promise<boolean> {
+): Promise<RoundResult> {
   const { options, findings } = state;
   const ends = new RoundEnds();
   const onWalks = (report: WalkReport): void => {
@@ -139,33 +153,34 @@ async function walkToFirstFailure(
   // After an error or an interrupt, the suspect stays, and the report names it.
   const isOrderly = round.found.failure === null && (round.found.stopped?.by ?? "seconds") === "seconds";
   if (isOvertaken && isOrderly) state.settleSuspect();
-  const suspect = first && suspectOf(first, keepsIgnored);
-  if (suspect !== null && "guide" in suspect.key && (isOrderly || !isOvertaken)) {
-    const caused = first?.route?.caused;
-    await (caused ? confirmCause(state, suspect, caused) : confirm(state, suspect, suspect.key));
-  }
-  noteEndOfRound(state, round, first !== null && first.route !== null);
+  const hasRoute = first !== null && first.route !== null;
+  const confirmed =
+    hasRoute && (isOrderly || !isOvertaken) ? await confirm(state, suspectOf(first, keepsIgnored)) : null;
+  let outcome = outcomeOfRound(state, round, confirmed, hasRoute);
   // Without a time limit, the next round reaches the overtaken walk, unless that walk lies beyond the budget.
-  if (isOvertaken && state.last === null && options.search.secondsMax !== null)
-    await takeRound(
-      state,
-      { firstWalk: failing.walk, statesMax: 1, endsIfStale: false },
-      state.confirmUntil,
-      keepsIgnored,
-    );
-  return walk !== null;
+  if (isOvertaken && options.search.secondsMax !== null)
+    outcome ??= await repeatWalk(state, failing.walk, keepsIgnored);
+  return { outcome, isEndedByWalk: walk !== null };
 }
 
 /**
- * Ends the simulation if an error or a limit has ended a round of walks. An error counts even beside a violation.
- * `hasRoute`: whether the route of a failure has ended the round instead.
+ * An error or a limit that has ended a round of walks also ends the simulation. An error counts even beside a violation.
+ * `confirmed`: the outcome of confirming the round's failures. `hasRoute`: whether such a failure has ended the round.
  */
-function noteEndOfRound(state: SimulationState, round: Searched, hasRoute: boolean): void {
+function outcomeOfRound(
+  state: SimulationState,
+  round: Searched,
+  confirmed: Outcome,
+  hasRoute: boolean,
+): Outcome {
   const { failure, stopped } = round.found;
-  const ended = state.last ?? (hasRoute ? state.latest! : round);
-  if (failure !== null) state.last = { ...ended, found: { ...ended.found, verdict: "failed", failure } };
-  if (failure !== null || hasRoute) return;
+  if (failure !== null) {
+    if (confirmed?.by === "error") return { ...confirmed, failure };
+    const searched = confirmed?.searched ?? (hasRoute ? state.latest! : round);
+    return { by: "error", searched, failure, stopped: searched.found.stopped };
+  }
+  if (hasRoute) return confirmed;
   const isStopped = stopped !== null && (stopped.by !== "seconds" || stopped.unended !== undefined);
-  if (isStopped || state.findings.suspect !== null)
-    state.last = { ...round, found: withoutVerdict((state.widest ?? round).found, stopped) };
+  if (!isStopped && state.findings.suspect === null) return null;
+  return { by: "limit", searched: { ...round, found: (state.widest ?? round).found }, stopped };
 }
