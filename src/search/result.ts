@@ -344,6 +344,8 @@ export interface WalkCoverage {
     readonly walks: number;
     readonly steps: number;
   };
+  /** The fair runs that the spec has ended while a goal was open. Absent if there are none. */
+  readonly unfinishedRuns?: readonly UnfinishedRuns[];
   /** The number of distinct values that steps gave to variables other than networks, counted by their hashes. */
   readonly values: number;
   /** When the last of these values was reported. */
@@ -462,4 +464,13 @@ export interface SearchHooks {
   readonly onRestart?: (why: string) => void;
   /** Called when a checkpoint cannot be written. With `isOver` the search has ended, and its progress is lost. */
   readonly onCheckpointFailed?: (why: string, isOver: boolean) => void;
+}
+
+/** Why a fair run has no result: the spec fails or is slow beyond its bounds, or the run's rounds are too large. */
+export type ProgressObstacle = "error" | "slow" | "large";
+
+export interface UnfinishedRuns {
+  readonly property: string;
+  readonly obstacle: ProgressObstacle;
+  readonly runs: number;
 }

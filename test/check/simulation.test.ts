@@ -7,7 +7,8 @@ import { simulate } from "../../src/check/simulate/simulate.ts";
 import type { SearchKind } from "../../src/search/kind/search-kind.ts";
 import type { PropertyResult, SearchResult } from "../../src/search/result.ts";
 import { TLA_DECLARATION } from "../../src/search/spec-calls.ts";
-import { emptyReport } from "../../src/search/walks/round.ts";
+import type { Answer } from "../../src/search/walks/progress/answers.ts";
+import { emptyReport, type WalkReport } from "../../src/search/walks/round.ts";
 import { result, violation } from "../report/results.ts";
 
 const sampled = { width: 1000, seed: 1 };
@@ -174,4 +175,48 @@ test.each<[string, boolean, PropertyResult[], RawOptions]>([
 ])("whether walks that check %s are a pass: %s", async (_, isPass, properties, options) => {
   const { found } = await simulated([{ ...AT_LIMIT, properties }], false, { maxStates: 9, ...options });
   expect(passes(found)).toBe(isPass);
+});
+
+/** Runs a timed simulation that requires the progress of Done. Its rounds of walks give these reports in turn. */
+async function withProgressReports(reports: Partial<WalkReport>[]) {
+  const firstWalks: number[] = [];
+  const given = { simulate: true, requireProgress: true, maxSeconds: 600, maxStates: 9 };
+  const scope = { varied: {}, checked: ["Safe"], warnings: [], temporal: ["Done"], dropping: [] };
+  const properties = [SAFE, property("Done", "eventually")];
+  const { found } = await simulate(
+    checkOptions(given, "program"),
+    1,
+    {},
+    async (_, { onWalks }, { kind }) => {
+      if (kind.name !== "walks")
+        return searched(kind.name === "guided" ? VIOLATED : { ...AT_LIMIT, properties });
+      firstWalks.push(kind.round.firstWalk);
+      onWalks!({ ...emptyReport(), walks: 8, steps: 9, scope, ...reports.shift() });
+      return searched(result({ verdict: "stopped" }));
+    },
+  );
+  return { found, firstWalks };
+}
+
+const answered = (...answers: Answer[]) => new Map([["Done", new Map(answers.map((one) => [one, 1]))]]);
+
+test.each<[Answer[], boolean]>([
+  [[], false],
+  [["stopped"], false],
+  [["large"], false],
+  [["idle", "error"], false],
+  [["idle", "stopped"], false],
+  [["idle"], true],
+  [["decided", "error"], true],
+])("whether fair runs with the answers %j are evidence of required progress: %s", async (answers, isPass) => {
+  const { found } = await withProgressReports([{ answers: answered(...answers) }]);
+  expect(passes(found)).toBe(isPass);
+});
+
+test("the longest progress test that a time limit has cut short is repeated before a pass", async () => {
+  const cutTests = [3, 7].map((walk) => ({ walk, patience: 1, properties: ["Done"], fairSteps: 100 * walk }));
+  const first = { answers: answered("decided", "stopped"), cutTests };
+  const harmless = await withProgressReports([first, {}]);
+  expect([harmless.firstWalks, passes(harmless.found)]).toEqual([[0, 7], true]);
+  expect((await withProgressReports([first, { candidate: CANDIDATE }])).found.verdict).toBe("violated");
 });

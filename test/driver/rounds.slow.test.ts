@@ -20,6 +20,8 @@ async function causesOfRound(changes: Partial<WalkRound>): Promise<Caused[]> {
     shrinkSecondsMax: null,
     varies: false,
     patience: 1,
+    holding: [],
+    refuted: [],
     known: [],
     causes: { traced: [], listed: [], routine: ["Write", "Trunc", "Sync"], direct: [] },
     seen: new SharedArrayBuffer(1024),

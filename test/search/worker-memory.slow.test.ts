@@ -83,6 +83,8 @@ test("workers leave random walks when memory becomes scarce, and the first one c
     endsIfStale: false,
     varies: false,
     patience: 1,
+    holding: [],
+    refuted: [],
     known: [],
     seen,
     walking: new SharedArrayBuffer(4 * 3),

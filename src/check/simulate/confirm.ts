@@ -28,10 +28,17 @@ export async function confirm(
     signal: state.graceOver.signal,
   });
   if (shows === "failure") return outcome;
+  // A stall that cannot fail the simulation must not do so by using up the time.
+  if (!isAnnounced && key.testsProgress === true && round.found.stopped?.by === "seconds") {
+    state.options = given;
+    state.totals.noteSlowStall(failure);
+    return null;
+  }
   // The suspect stays, and the report names it.
   if (shows === "nothing" && isCut(round.found)) return endedBy(round);
   state.options = given;
   if (isAnnounced) state.settleSuspect();
+  if (shows === "refuted") state.refuted.add(failure);
   if (shows !== "nothing") return outcome;
   const isDueToDropping = caused === undefined && !key.keepsIgnored && round.found.ignoreOff !== undefined;
   if (!isDueToDropping) return endedByError(round, "rule", notRepeated(failure));

@@ -13,11 +13,13 @@ export interface Effort {
   readonly hasAssertions: boolean;
   /** Whether the walks were to go beyond the given parameters. */
   readonly varies: boolean;
-  /** The steps of all walks, and the properties that the walks check. */
+  /** The steps of all walks, and the properties that the walks check or a search has decided. */
   readonly steps: number;
   readonly checked: readonly string[];
   /** A search for which `skipsNothing` is true, or null. */
   readonly full: SearchResult | null;
+  /** Why the required progress has no evidence, or null. */
+  readonly missingProgress: string | null;
 }
 
 /** Returns whether a search has expanded every state that a walk with the same parameters can reach. */
@@ -30,6 +32,7 @@ export function missingEvidence(result: SearchResult, effort: Effort): string | 
   const { options, deadlockChecked, hasAssertions, varies, steps, checked, full } = effort;
   const needsWalks = full === null || (varies && isOutOfTime(result, options));
   if (steps === 0 && needsWalks) return whyNoWalk(result, options);
+  if (effort.missingProgress !== null) return effort.missingProgress;
   const selected = result.properties.filter(({ name }) => options.properties?.includes(name) ?? true);
   if (selected.length === 0)
     return deadlockChecked || hasAssertions
@@ -38,9 +41,7 @@ export function missingEvidence(result: SearchResult, effort: Effort): string | 
   // Without --property, the spec's assertions are among the things that the user wants checked.
   if (hasAssertions && options.properties === null) return null;
   const isChecked = ({ name, kind, role }: PropertyResult): boolean =>
-    ((kind === "invariant" || kind === "step") && role === undefined) ||
-    checked.includes(name) ||
-    full?.properties.some((one) => one.name === name && ["holds", "vacuous"].includes(one.verdict)) === true;
+    ((kind === "invariant" || kind === "step") && role === undefined) || checked.includes(name);
   if (selected.some(isChecked) || reachesAllGoals(selected)) return null;
   if (result.verdict === "holds" || result.verdict === "holds-within") return null;
   const names = listed(selected.map(({ name }) => name));

@@ -1,7 +1,7 @@
 /** The failures that a simulation has found, and the keys that repeat them. */
 import type { Caused } from "../../search/walks/causes/traced.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
-import type { Candidate, ParameterValues } from "../../search/walks/round.ts";
+import { type Candidate, type Holding, holdingWith, type ParameterValues } from "../../search/walks/round.ts";
 import type { Violation } from "../../step/trace.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -43,8 +43,8 @@ export interface Tolerated {
 }
 
 export class Findings {
-  readonly violations: Violation[] = [];
-  readonly tolerated: Tolerated[] = [];
+  violations: Violation[] = [];
+  tolerated: Tolerated[] = [];
   suspect: Suspect | null = null;
   /** The failures that waited behind `suspect` when the simulation ended. */
   waiting: readonly Suspect[] = [];
@@ -107,6 +107,17 @@ export class Findings {
       given: { ...given, properties: [violation.property], repeat: keysText([key]) },
     };
     this.tolerated.push({ violation, parameters, repeating });
+  }
+
+  /** A run continues after a failing stall only without `--vary`, so such a stall has the parameters of every later search. */
+  withdrawStalls(holding: readonly Holding[]): void {
+    const stays = ({ kind, property }: Violation, names: readonly string[]): boolean =>
+      kind !== "no-progress" || !names.includes(property);
+    const all = holding.map(({ property }) => property);
+    this.violations = this.violations.filter((one) => stays(one, all));
+    this.tolerated = this.tolerated.filter((one) =>
+      stays(one.violation, holdingWith(holding, one.parameters)),
+    );
   }
 
   /** Records a confirmed failure whose cause a worker has named. */

@@ -7,12 +7,13 @@ import type { Violation } from "../../step/trace.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 import { endedBy, type Outcome } from "./ending.ts";
 import { withoutVerdict, withViolations } from "./outcome.ts";
+import { decideStall } from "./progress/stall-search.ts";
 import { record, type SearchChanges, searchWith } from "./round.ts";
 import type { Searched, SimulationState } from "./state.ts";
 
 export interface Guided {
-  /** "tolerated": a stall or a warning that does not fail the simulation. */
-  readonly shows: "failure" | "tolerated" | "nothing";
+  /** "tolerated": a stall or a warning that does not fail the simulation. "refuted": a stall whose property holds. */
+  readonly shows: "failure" | "tolerated" | "refuted" | "nothing";
   readonly round: Searched;
   readonly outcome: Outcome;
 }
@@ -40,7 +41,7 @@ export async function searchAlong(
   hooks: SearchHooks = {},
 ): Promise<Guided> {
   const { findings } = state;
-  const { searched, stuck } = await followPath(state, key, hooks);
+  const { searched, stuck, isRefuted } = await followAndDecide(state, key, hooks);
   const isTolerated = stuck !== undefined && state.tolerates(failureName(stuck));
   if (isTolerated) findings.tolerate(stuck, key, state.options, searched.loadedInfo!.parameters);
   const round = stuck === undefined || isTolerated ? searched : withStuck(searched, stuck, state.seed);
@@ -48,7 +49,8 @@ export async function searchAlong(
   const knownCount = findings.names.length;
   const outcome = record(state, key, round);
   if (findings.names.length > knownCount) return { shows: "failure", round, outcome };
-  return { shows: isTolerated ? "tolerated" : "nothing", round, outcome };
+  if (isTolerated) return { shows: "tolerated", round, outcome };
+  return { shows: isRefuted && !isCut(round.found) ? "refuted" : "nothing", round, outcome };
 }
 
 interface Followed {
@@ -57,8 +59,27 @@ interface Followed {
   readonly stuck: Violation | undefined;
 }
 
-async function followPath(state: SimulationState, key: GuideKey, hooks: SearchHooks): Promise<Followed> {
-  const guided = guidedBy(state, key);
+/** A path may have stalls of several properties. So it is followed again after a search has refuted one. */
+async function followAndDecide(
+  state: SimulationState,
+  key: GuideKey,
+  hooks: SearchHooks,
+): Promise<Followed & { readonly isRefuted: boolean }> {
+  const refuted: string[] = [];
+  for (;;) {
+    const guided = guidedBy(state, key, [...state.findings.known, ...refuted]);
+    const { searched, stuck } = await followPath(state, guided, hooks);
+    const decided = stuck?.kind === "no-progress" ? await decideStall(state, stuck) : stuck;
+    if (decided !== null) return { searched, stuck: decided, isRefuted: refuted.length > 0 };
+    refuted.push(failureName(stuck!));
+  }
+}
+
+async function followPath(
+  state: SimulationState,
+  guided: SearchChanges,
+  hooks: SearchHooks,
+): Promise<Followed> {
   const reported: Violation[] = [];
   const onStuck = (violation: Violation): void => void reported.push(violation);
   const search = (): Promise<Searched> =>

@@ -57,6 +57,7 @@ export async function searchLevels(
   // The time ran out between a finding and its trace.
   if (stopped?.by === "seconds" && !stopped.unended && findings.firstUnknown(unconfirmed) !== undefined)
     round = await searchWith(state, { kind }, state.confirmUntil, { onFound });
+  state.noteHolding(round);
   state.settleSuspect();
   const outcome = record(state, key, round);
   if (skipsNothing(round.found)) state.full = round.found;

@@ -2,18 +2,14 @@
  * With `--vary`, exhaustive searches of the neighbours of the given parameters. A neighbour has one budget or bound raised
  * by one. Walks may miss a bug that needs a rare order of steps, even if the bug is that close.
  */
-import type { LevelsKind } from "../../search/kind/search-kind.ts";
 import type { SearchedNeighbour, SearchResult } from "../../search/result.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { type DepthKey, keysText } from "../options/repeat-keys.ts";
 import { type Ending, endedBy, type Outcome } from "./ending.ts";
 import { withParameters } from "./findings.ts";
 import { isExhaustive } from "./outcome.ts";
-import { record, searchWith } from "./round.ts";
+import { record, searchWith, WHOLE_LEVELS } from "./round.ts";
 import type { Neighbour, Searched, SimulationState } from "./state.ts";
-
-/** The counts of such a search do not depend on the timing of its workers. */
-const WHOLE_LEVELS: LevelsKind = { name: "levels", completesLevels: true };
 
 /** The process may keep the memory of a finished search for a while, and later walks need room too. */
 const MEMORY_SHARE = 0.5;
@@ -66,6 +62,7 @@ async function searchNeighbour(
   const round = await searchKeepingFindings(state, until);
   const { found } = round;
   state.neighbour = null;
+  state.noteHolding(round);
   state.settleSuspect();
   noteOutcome(neighbour, found);
   if (neighbour.outcome === "failed" || found.stopped?.unended !== undefined) return endWith(state, round);

@@ -1,5 +1,5 @@
 /** Builds the result of a simulation that has ended. */
-import { isDeepStrictEqual } from "node:util";
+
 import type { SearchResult } from "../../search/result.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
 import { foundNothing } from "../exit-code.ts";
@@ -9,6 +9,7 @@ import type { Outcome } from "./ending.ts";
 import { missingEvidence } from "./evidence.ts";
 import type { Tolerated } from "./findings.ts";
 import { isExhaustive, spentBudgets, withoutVerdict, withViolations } from "./outcome.ts";
+import { missingProgress } from "./progress/required.ts";
 import { type Searched, type SimulationState, WIDTH_MIN } from "./state.ts";
 
 const NOTHING_FOUND = {
@@ -43,8 +44,9 @@ export function resultOf(state: SimulationState, ending: Outcome): Simulated {
     hasAssertions: round.loadedInfo?.hasAssertions === true,
     varies: options.varies === true,
     steps: totals.sum.steps,
-    checked: [...totals.scope.checked, ...totals.tested],
+    checked: [...totals.scope.checked, ...totals.tested, ...state.holdingAsGiven],
     full: state.full,
+    missingProgress: missingProgress(state),
   });
   const repeating = isOneSearch ? options : findings.repeating(options);
   return {
@@ -89,13 +91,11 @@ function withEvidence(result: SearchResult, why: string | null): SearchResult {
   return { ...result, stopped, noEvidence: why };
 }
 
-/** Returns the tolerated stalls, except those whose property has a verdict. */
-function openStalls({ findings, full, widest }: SimulationState, { violations }: SearchResult): Tolerated[] {
-  return findings.tolerated.filter(({ violation: { property }, parameters }) => {
-    const holds = full?.properties.some(({ name, verdict }) => name === property && verdict === "holds");
-    const isRefuted = holds === true && isDeepStrictEqual(parameters, widest?.loadedInfo?.parameters);
-    return !isRefuted && violations.every((one) => one.property !== property);
-  });
+/** Returns the tolerated findings, except those whose property has a counterexample. */
+function openStalls({ findings }: SimulationState, { violations }: SearchResult): Tolerated[] {
+  return findings.tolerated.filter(({ violation }) =>
+    violations.every((one) => one.property !== violation.property),
+  );
 }
 
 /** Returns whether the result of the last search needs no addition from the walks or the other searches. */

@@ -19,7 +19,7 @@ import { searchToDepth } from "./neighbours.ts";
 import { resultOf, type Simulated } from "./result.ts";
 import { alternate } from "./schedule.ts";
 import { type Search, type SimulationHooks, SimulationState } from "./state.ts";
-import { repeatWalk, walkBeyondBounds, walkForOtherCauses } from "./walks.ts";
+import { finishProgressTests, repeatWalk, walkBeyondBounds, walkForOtherCauses } from "./walks.ts";
 
 /** After an interrupt, a search that confirms a failure gets this time. CI systems kill a job 7 to 10 s after their first signal. */
 const CONFIRM_GRACE_MS = 5000;
@@ -43,7 +43,7 @@ export async function simulate(
 /** Runs the stages until one returns an ending. Returns null if the time or the budget of states runs out first. */
 async function runStages(state: SimulationState): Promise<Outcome> {
   const ending = (await repeat(state)) ?? (await searchNarrowLevels(state)) ?? (await alternate(state));
-  if (ending === null) return null;
+  if (ending === null) return finishProgressTests(state);
   // Walks may still find more than a search that has covered the model.
   return (await walkBeyondBounds(state, ending)) ?? (await walkForOtherCauses(state, ending)) ?? ending;
 }

@@ -8,6 +8,7 @@ import type {
   SearchResult,
 } from "../../search/result.ts";
 import { isStallName } from "../../search/walks/failure-names.ts";
+import { type Holding, holdingWith } from "../../search/walks/round.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { Findings, type Suspect } from "./findings.ts";
 import { WalkTotals } from "./totals.ts";
@@ -71,7 +72,9 @@ export class SimulationState {
   /** The neighbour that is being searched. */
   neighbour: Neighbour | null = null;
   nextWalk = 0;
-  /** See `WalkRound.patience`. */
+  /** See the fields of `WalkRound` with these names. */
+  readonly holding: Holding[] = [];
+  readonly refuted = new Set<string>();
   patience = 1;
   /** Set if a search has switched `m.ignore` off. Later walks then keep all messages. */
   ignoreOff: SearchResult["ignoreOff"];
@@ -112,9 +115,27 @@ export class SimulationState {
 
   /** Returns whether a failure is a stall or a warning that is only reported, and does not fail the simulation. */
   tolerates(failure: string): boolean {
-    const { search, requiresProgress } = this.options;
-    if (this.isWarning(failure)) return true;
-    return isStallName(failure) && search.properties === null && requiresProgress !== true;
+    return this.isWarning(failure) || (isStallName(failure) && !this.requiresProgress);
+  }
+
+  /** Selecting a temporal property requires its progress too. */
+  get requiresProgress(): boolean {
+    return this.options.requiresProgress === true || this.options.search.properties !== null;
+  }
+
+  /** The properties that a search has shown to hold with the given parameters. */
+  get holdingAsGiven(): string[] {
+    return holdingWith(this.holding, this.widest?.loadedInfo?.parameters ?? {});
+  }
+
+  /** Records the properties that hold in a search, and withdraws their stalls. Returns their names. */
+  noteHolding({ found, loadedInfo }: Searched): string[] {
+    const holding = found.properties
+      .filter(({ verdict }) => found.failure === null && (verdict === "holds" || verdict === "vacuous"))
+      .map(({ name }) => ({ property: name, parameters: loadedInfo?.parameters ?? {} }));
+    this.holding.push(...holding);
+    this.findings.withdrawStalls(holding);
+    return holding.map(({ property }) => property);
   }
 
   isWarning(failure: string): boolean {

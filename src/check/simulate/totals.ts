@@ -1,5 +1,7 @@
 /** Adds up the workers' reports of all rounds of walks. */
-import type { SearchResult, WalkCoverage } from "../../search/result.ts";
+import type { SearchResult, UnfinishedRuns, WalkCoverage } from "../../search/result.ts";
+import { stallName } from "../../search/walks/failure-names.ts";
+import { addAnswer, addAnswers, isTested, obstaclesOf } from "../../search/walks/progress/answers.ts";
 import { emptyReport, type WalkReport, type WalkScope } from "../../search/walks/round.ts";
 
 export class WalkTotals {
@@ -16,7 +18,13 @@ export class WalkTotals {
 
   /** The temporal properties on which the progress test has had a result. */
   get tested(): readonly string[] {
-    return this.sum.progressTests === 0 ? [] : this.scope.temporal;
+    return this.scope.temporal.filter((property) => isTested(this.sum.answers, property));
+  }
+
+  get unfinishedRuns(): UnfinishedRuns[] {
+    return this.scope.temporal.flatMap((property) =>
+      obstaclesOf(this.sum.answers, property).map((one) => ({ property, ...one })),
+    );
   }
 
   add(report: WalkReport, seconds: number): void {
@@ -29,10 +37,18 @@ export class WalkTotals {
     sum.newValues += report.newValues;
     sum.progressTests += report.progressTests;
     sum.fairSteps += report.fairSteps;
+    addAnswers(sum.answers, report.answers);
+    sum.cutTests.push(...report.cutTests);
     for (const [action, count] of report.taken) sum.taken.set(action, (sum.taken.get(action) ?? 0) + count);
     for (const goal of report.reached) sum.reached.add(goal);
     this.scope = report.scope ?? this.scope;
     if (report.newValues > 0) this.#lastNew = { walk: sum.walks, seconds };
+  }
+
+  /** Counts a stall whose confirmation has run out of time as a fair run without a result. */
+  noteSlowStall(failure: string): void {
+    for (const property of this.scope.temporal)
+      if (stallName(property) === failure) addAnswer(this.sum.answers, property, "slow");
   }
 
   /** Returns the result of a sampled search, with the actions and goals that the walks have covered. */
@@ -73,6 +89,7 @@ export class WalkTotals {
       ...(this.tested.length > 0 && {
         progress: { properties: this.tested, walks: progressTests, steps: fairSteps },
       }),
+      ...(this.unfinishedRuns.length > 0 && { unfinishedRuns: this.unfinishedRuns }),
       values: newValues,
       lastNew: this.#lastNew,
       neverTaken: this.#neverTaken(result),

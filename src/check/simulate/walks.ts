@@ -6,6 +6,7 @@ import { CauseQueue } from "./cause-queue.ts";
 import { confirm } from "./confirm.ts";
 import type { Ending, Outcome } from "./ending.ts";
 import { suspectOf } from "./findings.ts";
+import { hasProgressTest, untestedProperties } from "./progress/required.ts";
 import { searchWith } from "./round.ts";
 import { RoundEnds } from "./round-ends.ts";
 import type { Searched, SimulationState } from "./state.ts";
@@ -53,16 +54,38 @@ export async function repeatWalk(
   state: SimulationState,
   walk: number,
   keepsIgnored: boolean,
+  until = state.confirmUntil,
 ): Promise<Outcome> {
   const walks = { firstWalk: walk, statesMax: 1, endsIfStale: false };
-  return (await takeRound(state, walks, state.confirmUntil, keepsIgnored)).outcome;
+  return (await takeRound(state, walks, until, keepsIgnored)).outcome;
 }
 
-/** If a search has covered the model but a bound has left a temporal property undecided, lets walks look for a stall. */
+/**
+ * A stall takes long to test, so a time limit is likely to cut short just that test. If nothing else keeps the run from
+ * passing, this repeats the longest such test of each property.
+ */
+export async function finishProgressTests(state: SimulationState): Promise<Outcome> {
+  const { sum } = state.totals;
+  if (!state.requiresProgress || state.findings.hasNew || untestedProperties(state).length > 0) return null;
+  const until = state.confirmUntil;
+  while (sum.cutTests.length > 0) {
+    const [longest] = sum.cutTests.toSorted((a, b) => b.fairSteps - a.fairSteps);
+    state.patience = longest.patience;
+    const outcome = await repeatWalk(state, longest.walk, state.ignoreOff !== undefined, until);
+    if (outcome !== null || state.seconds >= until) return outcome;
+    sum.cutTests = sum.cutTests.filter(({ properties }) =>
+      properties.some((name) => !longest.properties.includes(name)),
+    );
+  }
+  return null;
+}
+
+/** If a search has covered the model but a bound or the depth has left a temporal property undecided, lets walks look for a stall. */
 export async function walkBeyondBounds(state: SimulationState, { by, searched }: Ending): Promise<Outcome> {
-  const { found, loadedInfo } = searched;
-  if (by !== "search" || found.stopped?.by !== "bounds" || found.violations.length > 0) return null;
-  if (loadedInfo?.implementation !== undefined || loadedInfo?.declared.notation !== undefined) return null;
+  const { stopped, violations } = searched.found;
+  const isUndecided =
+    stopped?.by === "bounds" || (stopped?.by === "depth" && untestedProperties(state).length > 0);
+  if (by !== "search" || !isUndecided || violations.length > 0 || !hasProgressTest(searched)) return null;
   return walkUntil(state, {
     until: state.secondsMax,
     untilStates: state.totals.stateCount + UNDECIDED_STATES,
@@ -99,6 +122,8 @@ function roundOf(state: SimulationState, walks: Walks): WalkRound {
     varies: options.varies === true,
     patience: state.patience,
     known: findings.known,
+    holding: state.holding,
+    refuted: [...state.refuted],
     ...(findings.causes && { causes: findings.causes.known }),
     seen: state.seen,
     walking: new SharedArrayBuffer(4 * options.search.workers),
@@ -154,9 +179,13 @@ async function walkToFirstFailure(
   const isOrderly = round.found.failure === null && (round.found.stopped?.by ?? "seconds") === "seconds";
   if (isOvertaken && isOrderly) state.settleSuspect();
   const hasRoute = first !== null && first.route !== null;
+  const refutedCount = state.refuted.size;
   const confirmed =
     hasRoute && (isOrderly || !isOvertaken) ? await confirm(state, suspectOf(first, keepsIgnored)) : null;
   let outcome = outcomeOfRound(state, round, confirmed, hasRoute);
+  // The search has refuted the stall only for the lowered parameters, and not for those of the walk.
+  if (state.refuted.size > refutedCount && options.varies === true)
+    outcome ??= await repeatWalk(state, walk!, keepsIgnored);
   // Without a time limit, the next round reaches the overtaken walk, unless that walk lies beyond the budget.
   if (isOvertaken && options.search.secondsMax !== null)
     outcome ??= await repeatWalk(state, failing.walk, keepsIgnored);

@@ -1,5 +1,5 @@
 /** Describes what `--simulate` covered, and the budgets that its counterexamples spent. */
-import type { SearchedNeighbour, SearchResult, WalkCoverage } from "../../search/result.ts";
+import type { ProgressObstacle, SearchedNeighbour, SearchResult, WalkCoverage } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { isTemporal } from "../lasso.ts";
 import { duration, grouped, listed, plural } from "../layout.ts";
@@ -54,9 +54,33 @@ export function stallsInWords(stalls: readonly Violation[]): string {
   return `long runs of the fair actions did not reach the goal of ${listed(goals)}`;
 }
 
-/** Returns the sentences on the findings that do not fail a simulation; none if it has no such finding. */
+/** Returns the sentences on the findings and gaps that do not fail a simulation; none if it has none. */
 export function toleratedInWords(result: SearchResult): string[] {
-  return [...toleratedStallsInWords(result), ...ruleWarningsInWords(result)];
+  return [
+    ...toleratedStallsInWords(result),
+    ...ruleWarningsInWords(result),
+    ...unfinishedRunsInWords(result),
+  ];
+}
+
+const OBSTACLES: Readonly<Record<ProgressObstacle, string>> = {
+  error: "the spec fails beyond its bounds; remove the assertion or extend the table that ends at a bound",
+  slow: "the spec is too slow beyond its bounds; make its functions cheaper for large values",
+  large: "a round of the fair actions has too many steps or too much data; use fewer nodes or smaller values",
+};
+
+/** Returns the cause and its remedy. */
+export function obstacleInWords(obstacle: ProgressObstacle): string {
+  return OBSTACLES[obstacle];
+}
+
+/** A correct spec can have such runs too, so they only qualify a pass. */
+function unfinishedRunsInWords({ simulation, verdict, noEvidence }: SearchResult): string[] {
+  if (verdict !== "stopped" || noEvidence !== undefined) return [];
+  return (simulation?.unfinishedRuns ?? []).map(
+    ({ property, obstacle, runs }) =>
+      `A stall of ${property} may be hidden: ${plural(runs, "fair run")} had no result, because ${OBSTACLES[obstacle]}.`,
+  );
 }
 
 function ruleWarningsInWords({ ruleWarnings }: SearchResult): string[] {

@@ -1,4 +1,5 @@
 /** Counts what one worker's walks cover, and reports it to the main thread a few times a second. */
+import { addAnswers, hasResult } from "./progress/answers.ts";
 import type { SampledTest } from "./progress/sampling.ts";
 import { emptyReport, type WalkReport } from "./round.ts";
 import type { Path, WalkedSystem } from "./system.ts";
@@ -19,7 +20,7 @@ interface EndedWalk {
   readonly reached: readonly string[];
   readonly isCut: boolean;
   readonly isSkipped: boolean;
-  readonly tested: Pick<SampledTest, "outcome" | "fairSteps"> | null;
+  readonly tested: Pick<SampledTest, "answers" | "cut" | "fairSteps"> | null;
 }
 
 export class Coverage {
@@ -89,9 +90,16 @@ export class Coverage {
     if (isCut) report.cutWalks++;
     if (isSkipped) report.skippedWalks++;
     report.newValues += newValues;
-    if (tested !== null && tested.outcome !== "blocked") report.progressTests++;
-    report.fairSteps += tested?.fairSteps ?? 0;
+    if (tested !== null) this.#countTest(tested);
     this.#advanceWindow(actions.length + 1, newValues);
+  }
+
+  #countTest({ answers, cut, fairSteps }: NonNullable<EndedWalk["tested"]>): void {
+    const { report } = this;
+    if (cut !== null) report.cutTests.push(cut);
+    else if (hasResult(answers)) report.progressTests++;
+    addAnswers(report.answers, answers);
+    report.fairSteps += fairSteps;
   }
 
   #advanceWindow(steps: number, newValues: number): void {

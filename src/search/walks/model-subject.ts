@@ -95,7 +95,12 @@ export class ModelSubject implements Subject<Ids> {
   }
 
   testProgress(path: Path<Ids>, walk: number): SampledTest | null {
-    const tested = this.#progress.test(this.#systems.get(this.#lastWalked)!, path, walk);
+    const tested = this.#progress.test(
+      this.#systems.get(this.#lastWalked)!,
+      path,
+      walk,
+      this.#last.variant.parameters,
+    );
     this.#finding = tested?.finding ?? null;
     return tested;
   }
@@ -126,7 +131,7 @@ export class ModelSubject implements Subject<Ids> {
       path: new Shrinker(system, random, () => isOver() || reproduction.isSpent).shrunk(best.path),
     };
     if (isReported(shrunk)) best = shrunk;
-    if (this.#liveVariants === null) return;
+    if (this.#liveVariants === null || this.#round.refuted.includes(finding.failure)) return;
     const systemOf = (other: Variant): ModelSystem => reproduction.watch(this.#newSystem(other, true, null));
     const depthMax = depthOfWalks(this.#setup.options);
     isReported(

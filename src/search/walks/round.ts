@@ -1,8 +1,32 @@
 /** The plain data that the main thread and the workers exchange for one round of walks. */
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { Caused, KnownCauses } from "./causes/traced.ts";
+import type { Answers } from "./progress/answers.ts";
 
 export type ParameterValues = Readonly<Record<string, ParameterValue>>;
+
+/** A property that an exhaustive search has found to hold with these parameters. */
+export interface Holding {
+  readonly property: string;
+  readonly parameters: ParameterValues;
+}
+
+/** Returns the properties that are known to hold with these parameters. */
+export function holdingWith(holding: readonly Holding[], values: ParameterValues): string[] {
+  return holding
+    .filter(({ parameters }) =>
+      Object.keys({ ...parameters, ...values }).every((name) => parameters[name] === values[name]),
+    )
+    .map(({ property }) => property);
+}
+
+/** A progress test that a limit has ended while these properties had overdue goals. */
+export interface CutTest {
+  readonly walk: number;
+  readonly patience: number;
+  readonly properties: readonly string[];
+  readonly fairSteps: number;
+}
 
 export interface WalkRound {
   readonly seed: number;
@@ -20,6 +44,10 @@ export interface WalkRound {
   readonly patience: number;
   /** The names of the failures that are already reported. */
   readonly known: readonly string[];
+  /** A stall of one of these properties would be a false alarm. */
+  readonly holding: readonly Holding[];
+  /** The stalls that a search has refuted once. Their parameters are not lowered, which could turn a real stall into that one. */
+  readonly refuted: readonly string[];
   /** Set if the simulation reports each cause separately; see causes/examiner.ts. */
   readonly causes?: KnownCauses;
   /**
@@ -69,6 +97,8 @@ export interface WalkReport {
   /** The number of walks on which the progress test had a result, and the steps of all its fair runs. */
   progressTests: number;
   fairSteps: number;
+  readonly answers: Answers;
+  cutTests: CutTest[];
   /** The number of steps of each action. */
   readonly taken: Map<string, number>;
   readonly reached: Set<string>;
@@ -111,6 +141,8 @@ export function emptyReport(): WalkReport {
     newValues: 0,
     progressTests: 0,
     fairSteps: 0,
+    answers: new Map(),
+    cutTests: [],
     taken: new Map(),
     reached: new Set(),
   };

@@ -5,24 +5,21 @@
  * An event is a step that spends a budget or crosses a bound, such as a timeout. A run takes one event at a time, after
  * the other steps have settled. Otherwise every server would time out in every round, and no leader would last.
  */
+import type { ProgressObstacle } from "../../result.ts";
 import type { Ids } from "../model-steps.ts";
 import type { Random } from "../random.ts";
 import type { Move, Offer, Step } from "../system.ts";
 import { BROKEN, beyondBounds } from "./beyond-bounds.ts";
 import type { FairMoves } from "./fair-moves.ts";
 import { type Goals, isSameState, type Point } from "./goals.ts";
+import type { Pace } from "./pace.ts";
+import type { RunStyle } from "./run-styles.ts";
 
-/**
- * An event follows this many rounds even if the other steps never settle, as with heartbeats. An uneven run doubles the
- * period each time, because each event may undo the work of the rounds before it.
- */
+/** An event follows about this many rounds even if the other steps never settle, as with heartbeats. */
 const EVENT_PERIOD = 8;
 
 /** A link delivers up to this many messages of one type in a turn, so that its queue does not grow. */
 const DELIVERIES_MAX = 8;
-
-/** The share of the weakly fair local actions that an uneven run treats as events. A timeout need not have a budget. */
-export const LATE_SHARE = 0.4;
 
 export class FairRun {
   /** The number of rounds that have begun. */
@@ -30,30 +27,36 @@ export class FairRun {
   /** The number of steps since the run first crossed a bound, a budget or a constraint, including that step. */
   stepsBeyond = 0;
   /** Set if the run has ended because it cannot tell what the system would do beyond a bound. */
-  isBlocked = false;
+  obstacle: ProgressObstacle | null = null;
   readonly #moves: FairMoves;
   readonly #random: Random;
   /** The kinds of move whose steps are all events. */
-  readonly #late = new Set<number>();
-  readonly #isUneven: boolean;
+  readonly #late: Set<number>;
+  readonly #style: RunStyle;
+  readonly #pace: Pace | undefined;
   #ids: Ids;
   #isBeyond = false;
   #isOutside = false;
 
-  /** `lateShare`: see LATE_SHARE. A run is uneven if it is above 0. */
-  constructor(moves: FairMoves, ids: Ids, random: Random, lateShare: number) {
+  constructor(moves: FairMoves, ids: Ids, style: RunStyle, pace?: Pace) {
     this.#moves = moves;
     this.#ids = ids;
-    this.#random = random;
-    this.#isUneven = lateShare > 0;
-    const local = moves.all.filter(({ role, kind }) => role !== "delivery" && !moves.strong.has(kind));
-    for (const kind of new Set(this.#isUneven ? local.map((move) => move.kind) : []))
-      if (random.chance(lateShare)) this.#late.add(kind);
+    this.#random = style.random;
+    this.#late = new Set(style.late);
+    this.#style = style;
+    this.#pace = pace;
+    pace?.beginRun();
+  }
+
+  get isBlocked(): boolean {
+    return this.obstacle !== null;
   }
 
   /** Yields the steps until no fair action is enabled. The caller must stop at a step that threw. */
   *steps(): Generator<Step<Ids>> {
+    const { slowsDown, isIrregular, staysWithin } = this.#style;
     let period = EVENT_PERIOD;
+    let eventRound = period;
     for (let hasMoved = true; hasMoved; ) {
       this.rounds++;
       hasMoved = false;
@@ -63,8 +66,10 @@ export class FairRun {
           yield step;
         }
       if (this.isBlocked) return;
-      if (hasMoved && this.rounds % period !== 0) continue;
-      if (hasMoved && this.#isUneven) period *= 2;
+      if (staysWithin || (hasMoved && this.rounds < eventRound)) continue;
+      if (hasMoved && slowsDown) period *= 2;
+      eventRound = this.rounds - (this.rounds % period) + period;
+      if (isIrregular) eventRound += this.#random.below(EVENT_PERIOD);
       const event = this.#attempted(() => this.#event());
       if (this.isBlocked) return;
       if (event === null) continue;
@@ -78,11 +83,18 @@ export class FairRun {
     return this.#attempted(() => goals.after(before, step));
   }
 
-  /** Beyond the bounds, an error of the spec blocks the run. The result is then null. */
+  /** Beyond the bounds, a spec that fails or becomes slow blocks the run. The result is then null. */
   #attempted<Result>(evaluate: () => Result): Result | null {
-    const result = this.#isBeyond ? beyondBounds(this.#moves.system.engine, evaluate) : evaluate();
-    if (result !== BROKEN) return result;
-    this.isBlocked = true;
+    if (!this.#isBeyond) return evaluate();
+    const pace = this.#pace;
+    if (pace !== undefined && this.stepsBeyond > pace.stepsBeyondMax) return this.#block("slow");
+    const guarded = (): Result | typeof BROKEN => beyondBounds(this.#moves.system.engine, evaluate);
+    const result = pace === undefined ? guarded() : pace.timed(this.stepsBeyond, guarded);
+    return result === BROKEN ? this.#block("error") : result;
+  }
+
+  #block(obstacle: ProgressObstacle): null {
+    this.obstacle = obstacle;
     return null;
   }
 
@@ -105,7 +117,7 @@ export class FairRun {
   }
 
   #isOrdinary({ offer, spendsBudget, to }: Step<Ids>): boolean {
-    if (spendsBudget || this.#late.has(offer.move.kind)) return false;
+    if ((spendsBudget && !this.#style.staysWithin) || this.#late.has(offer.move.kind)) return false;
     return this.#isOutside || this.#moves.isInside(to);
   }
 
@@ -122,7 +134,7 @@ export class FairRun {
     const thrown = within.find(({ threw }) => threw);
     if (thrown !== undefined) return thrown;
     const lifted = this.#moves.liftedSteps(this.#ids, offer, this.stepsBeyond + 2);
-    this.isBlocked = lifted === null;
+    if (lifted === null) this.#block("error");
     const beyond = (lifted ?? []).filter((step) => !within.some(({ to }) => isSameState(to, step.to)));
     const events = [...within.filter((step) => !this.#isOrdinary(step)), ...beyond];
     if (events.length === 0) return null;

@@ -10,11 +10,14 @@ import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import { Random } from "../random.ts";
 import { NO_NODE, type Path } from "../system.ts";
+import { type Answer, type Answers, addAnswer } from "./answers.ts";
 import { FairMoves } from "./fair-moves.ts";
-import { FairRun, LATE_SHARE } from "./fair-run.ts";
+import { FairRun } from "./fair-run.ts";
 import { type Goal, Goals, type Point, pointsAfter } from "./goals.ts";
 import { type Lasso, Lassos } from "./lassos.ts";
-import { type Effort, PATIENT, type Patience, type Stall, Stalls } from "./stalls.ts";
+import { RunGoals } from "./run-goals.ts";
+import { drawStyle } from "./run-styles.ts";
+import { type Effort, PATIENT, type Patience, type Stall, type StalledRun, Stalls } from "./stalls.ts";
 
 /** The limit of a fair run that looks for a lasso. */
 export const RUN_STEPS = 400;
@@ -43,14 +46,17 @@ interface Seen {
 interface Screened extends Seen {
   /** The goals that are open at `end`, and have stayed open for most of the run. */
   readonly overdue: readonly Goal[];
-  /** Whether the run ended before it could tell. */
-  readonly isBlocked: boolean;
+  /** By property. */
+  readonly answers: Map<string, Answer>;
 }
 
 export interface WalkTest {
   readonly finding: ProgressFinding | null;
-  /** "slow": a goal was overdue, but a longer run met it. "blocked": the fair run could not tell. */
-  readonly outcome: "tested" | "slow" | "blocked";
+  readonly answers: Answers;
+  /** Whether a goal was overdue, but the long runs showed no stall. */
+  readonly isSlow: boolean;
+  /** The properties with an overdue goal, if a limit of the simulation has ended the long runs. */
+  readonly suspected: readonly string[];
 }
 
 export interface ProgressTestOptions {
@@ -91,24 +97,44 @@ export class ProgressTest {
    * the runs together are as long as the walk.
    */
   afterWalk(path: Path<Ids>, random: Random, stepsMax: number): WalkTest {
+    const answers: Answers = new Map();
+    const ended = (finding: ProgressFinding | null): WalkTest => {
+      if (finding !== null && finding.kind !== "error")
+        addAnswer(answers, finding.goal.check.name, "decided");
+      return { finding, answers, isSlow: false, suspected: [] };
+    };
     const walked = this.#along(path);
-    if (walked.finding !== null) return { finding: walked.finding, outcome: "tested" };
+    if (walked.finding !== null) return ended(walked.finding);
     const { effort } = this.#options;
     const until = effort.steps + path.steps.length;
-    let outcome: WalkTest["outcome"] = "blocked";
     for (const from of this.#beginnings(walked.end, random)) {
+      if (effort.mustStop()) break;
       const disturbed = random.chance(0.5) ? this.#disturbed(from, random) : { finding: null, end: from };
-      if (disturbed.finding !== null) return { finding: disturbed.finding, outcome: "tested" };
-      const { finding, end, overdue, isBlocked } = this.#screen(disturbed.end, random, stepsMax);
-      if (finding !== null) return { finding, outcome: "tested" };
-      if (overdue.length > 0) {
-        const stall = this.#stallAt(end, overdue, PATIENT);
-        return { finding: stall, outcome: stall === null ? "slow" : "tested" };
-      }
-      if (!isBlocked) outcome = "tested";
+      if (disturbed.finding !== null) return ended(disturbed.finding);
+      const screened = this.#screen(disturbed.end, random, stepsMax);
+      if (screened.finding !== null) return ended(screened.finding);
+      const overdue = propertiesOf(screened.overdue);
+      for (const [property, answer] of screened.answers)
+        if (!overdue.includes(property)) addAnswer(answers, property, answer);
+      if (overdue.length > 0) return this.#testOverdue(screened, answers);
       if (effort.steps >= until) break;
     }
-    return { finding: null, outcome };
+    return ended(null);
+  }
+
+  /** Gives the overdue goals the long runs, and adds the answers for their properties. */
+  #testOverdue({ end, overdue }: Screened, answers: Answers): WalkTest {
+    const run = this.#stalls.at(end, overdue, PATIENT);
+    const open = propertiesOf(run.open);
+    for (const property of propertiesOf(overdue))
+      if (!open.includes(property)) addAnswer(answers, property, "decided");
+    if (run.answer === "stalled") {
+      // The finding names only the first property, so the others get no answer.
+      addAnswer(answers, open[0], "decided");
+      return { finding: stallOf(end, run), answers, isSlow: false, suspected: [] };
+    }
+    for (const property of open) addAnswer(answers, property, run.answer);
+    return { finding: null, answers, isSlow: true, suspected: run.answer === "stopped" ? open : [] };
   }
 
   /** Returns the states of a walk in random order, but mostly those first that have an open goal. */
@@ -145,7 +171,8 @@ export class ProgressTest {
     const { finding, end } = this.#along(path);
     const found = finding ?? this.#screen(end, new Random(0, 0), RUN_STEPS / 4, false).finding;
     if (found !== null || patience === null) return found;
-    return this.#stallAt(end, this.#mayStall(this.#goals.openSince(end.index, end)), patience);
+    const run = this.#stalls.at(end, this.#mayStall(this.#goals.openSince(end.index, end)), patience);
+    return run.answer === "stalled" ? stallOf(end, run) : null;
   }
 
   #along({ start, steps }: Path<Ids>): Seen {
@@ -163,28 +190,30 @@ export class ProgressTest {
 
   #screen(from: Point, random: Random, stepsMax: number, seeksStall = true): Screened {
     const { effort } = this.#options;
-    const run = new FairRun(this.#moves, from.ids, random, random.chance(0.3) ? LATE_SHARE : 0);
+    const run = new FairRun(this.#moves, from.ids, drawStyle(this.#moves, random), effort.pace);
+    const goals = new RunGoals(this.#goals.all, from);
     let [end, point, lastOpenRound] = [from, from, 0];
-    const ended = (finding: ProgressFinding | null, isBlocked = false): Screened => {
-      return { finding, end, overdue: [], isBlocked };
+    const ended = (finding: ProgressFinding | null, cutBy: Answer | null = null): Screened => {
+      return { finding, end, overdue: [], answers: goals.answers(cutBy) };
     };
     for (const step of run.steps()) {
       effort.steps++;
       const isReal = run.stepsBeyond === 0;
-      if (step.threw) return ended(isReal ? this.#errorAt(end, step.offer.move.words[0]) : null, true);
-      if (effort.mustStop() || (!isReal && !seeksStall)) return ended(null, true);
+      if (step.threw) return ended(isReal ? this.#errorAt(end, step.offer.move.words[0]) : null, "error");
+      if (effort.mustStop() || (!isReal && !seeksStall)) return ended(null, "stopped");
       const next = run.pointAfter(this.#goals, point, step);
-      if (next === null) return ended(null, true);
+      if (next === null) return ended(null, run.obstacle);
       point = next;
       if (isReal) end = point;
       const finding = isReal ? this.#foundAt(point) : null;
-      if (finding !== null || point.thrower !== null) return ended(finding, finding === null);
+      if (finding !== null || point.thrower !== null) return ended(finding, "error");
+      goals.advance(point);
       if (point.since.some((index) => index >= 0)) lastOpenRound = run.rounds;
       if (run.rounds > lastOpenRound + CALM_ROUNDS) return ended(null);
       if (point.index - from.index >= stepsMax) break;
     }
     const finding = end === point ? named(this.#lassos.stoppingAt(end)) : null;
-    if (finding !== null || run.isBlocked) return ended(finding, finding === null);
+    if (finding !== null || run.isBlocked) return ended(finding, run.obstacle);
     const isCut = point.index - from.index >= stepsMax;
     const dueBy = Math.min(end.index, isCut ? from.index + stepsMax / 2 : end.index);
     return { ...ended(null), overdue: this.#mayStall(this.#goals.openSince(dueBy, point)) };
@@ -192,11 +221,6 @@ export class ProgressTest {
 
   #mayStall(goals: readonly Goal[]): Goal[] {
     return goals.filter(({ check }) => !this.#options.known.includes(stallName(check.name)));
-  }
-
-  #stallAt(end: Point, open: readonly Goal[], patience: Patience): ProgressFinding | null {
-    const stall = this.#stalls.at(end, open, patience);
-    return stall && { kind: "stall", failure: stallName(stall.goal.check.name), ...stall };
   }
 
   #foundAt(point: Point): ProgressFinding | null {
@@ -208,6 +232,15 @@ export class ProgressTest {
   #errorAt(end: Point, failure: string | null): ProgressFinding | null {
     return failure === null || this.#options.known.includes(failure) ? null : { kind: "error", failure, end };
   }
+}
+
+function propertiesOf(goals: readonly Goal[]): string[] {
+  return [...new Set(goals.map(({ check }) => check.name))];
+}
+
+function stallOf(end: Point, run: StalledRun): ProgressFinding {
+  const [goal] = run.open;
+  return { kind: "stall", failure: stallName(goal.check.name), goal, end, run };
 }
 
 function named(lasso: Lasso | null): ProgressFinding | null {

@@ -7,6 +7,7 @@ import type { ModelSystem } from "../model-system.ts";
 import type { Random } from "../random.ts";
 import { Shrinker } from "../shrink.ts";
 import type { Path } from "../system.ts";
+import { Pace } from "./pace.ts";
 import { type ProgressFinding, ProgressTest, pathOf } from "./progress-test.ts";
 import { BRIEF, type Effort, PATIENT } from "./stalls.ts";
 
@@ -25,7 +26,7 @@ export class Reproduction {
   constructor(finding: ProgressFinding, known: readonly string[], mustStop: () => boolean) {
     this.#finding = finding;
     this.#known = known;
-    this.#effort = { steps: 0, mustStop };
+    this.#effort = { steps: 0, mustStop, pace: new Pace() };
   }
 
   /** Whether the system that was watched last has used up its steps. */

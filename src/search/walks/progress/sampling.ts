@@ -4,12 +4,14 @@
  */
 import type { Model } from "../../../spec/model/model.ts";
 import type { SearchOptions } from "../../result.ts";
+import { stallName } from "../failure-names.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import { Random } from "../random.ts";
-import type { WalkRound } from "../round.ts";
+import { type CutTest, holdingWith, type ParameterValues, type WalkRound } from "../round.ts";
 import type { Path } from "../system.ts";
 import { isTestable } from "./goals.ts";
+import { Pace } from "./pace.ts";
 import { ProgressTest, RUN_STEPS, type WalkTest } from "./progress-test.ts";
 import type { Effort } from "./stalls.ts";
 
@@ -18,6 +20,7 @@ const PERIOD = 4;
 
 export interface SampledTest extends WalkTest {
   readonly fairSteps: number;
+  readonly cut: CutTest | null;
   /** Whether later rounds need more patience, so that the long runs stay rare; see `WalkRound.patience`. */
   readonly isImpatient: boolean;
 }
@@ -42,23 +45,28 @@ export class ProgressSampling {
     this.isExclusive = (options.properties ?? declared.map(({ name }) => name)).every((name) =>
       tested.includes(name),
     );
-    this.#effort = { steps: 0, mustStop };
+    this.#effort = { steps: 0, mustStop, pace: new Pace() };
   }
 
   isTested(walk: number): boolean {
     return this.isExclusive || walk % (PERIOD * this.#round.patience) === 0;
   }
 
-  /** Returns null if the walk with this number is not tested. */
-  test(system: ModelSystem, path: Path<Ids>, walk: number): SampledTest | null {
-    const { seed, known, patience } = this.#round;
+  /** Returns null if the walk with this number is not tested. `parameters` are those of the system. */
+  test(system: ModelSystem, path: Path<Ids>, walk: number, parameters: ParameterValues): SampledTest | null {
+    const { seed, holding, patience } = this.#round;
     if (!this.isTested(walk)) return null;
-    if (!this.#tests.has(system))
+    if (!this.#tests.has(system)) {
+      const known = [...this.#round.known, ...holdingWith(holding, parameters).map(stallName)];
       this.#tests.set(system, ProgressTest.of(system, { known, effort: this.#effort }));
+    }
     this.#effort.steps = 0;
     const tested = this.#tests.get(system)?.afterWalk(path, new Random(seed, ~walk), RUN_STEPS * patience);
     if (tested === undefined) return null;
-    const isImpatient = tested.outcome === "slow" && !this.isExclusive && !this.#effort.mustStop();
-    return { ...tested, fairSteps: this.#effort.steps, isImpatient };
+    const isImpatient = tested.isSlow && !this.isExclusive && !this.#effort.mustStop();
+    const fairSteps = this.#effort.steps;
+    const cut =
+      tested.suspected.length === 0 ? null : { walk, patience, properties: tested.suspected, fairSteps };
+    return { ...tested, cut, fairSteps, isImpatient };
   }
 }

@@ -2,29 +2,29 @@
  * Decides "no progress": a goal stays open in several long fair runs from one state. The runs cross the spec's bounds,
  * so their steps are no behaviour of the model, and a stall proves nothing. They depend only on the state.
  */
+
+import type { ProgressObstacle } from "../../result.ts";
 import type { Ids } from "../model-steps.ts";
-import { Random } from "../random.ts";
 import type { Step } from "../system.ts";
 import type { FairMoves } from "./fair-moves.ts";
-import { FairRun, LATE_SHARE } from "./fair-run.ts";
+import { FairRun } from "./fair-run.ts";
 import type { Goal, Goals, Point } from "./goals.ts";
+import type { Pace } from "./pace.ts";
+import { type RunStyle, refutingStyles, stallStyles } from "./run-styles.ts";
 
-/** The rounds of each fair run from one state. */
-export type Patience = readonly number[];
+/** The rounds of the long run from a state, and of each other run. */
+export interface Patience {
+  readonly long: number;
+  readonly short: number;
+}
 
-/** For each run. One run delays all weakly fair local actions, so that the strongly fair ones are never disturbed. */
-const LATE_SHARES = [0, 0, 1, ...new Array<number>(5).fill(LATE_SHARE)];
-
-const RUN_COUNT = LATE_SHARES.length;
 const ROUNDS = 100;
-const LONG_ROUNDS = 1000;
-const BRIEF_ROUNDS = 25;
 
 /** The patience of a report. */
-export const PATIENT: Patience = [LONG_ROUNDS, ...new Array<number>(RUN_COUNT - 1).fill(ROUNDS)];
+export const PATIENT: Patience = { long: 1000, short: ROUNDS };
 
 /** The beginnings of the same runs, for the shrinker. */
-export const BRIEF: Patience = new Array<number>(RUN_COUNT).fill(BRIEF_ROUNDS);
+export const BRIEF: Patience = { long: 25, short: 25 };
 
 /** A run ends early at these limits, and then counts only if it has had ROUNDS rounds. Values can grow with each step. */
 const STEPS_MAX = 20_000;
@@ -37,16 +37,25 @@ const KNOWN_MAX = 5000;
 export interface Effort {
   steps: number;
   readonly mustStop: () => boolean;
+  /** Without it, the runs continue however slow the spec becomes. */
+  readonly pace?: Pace;
 }
 
 export interface Stall {
   readonly goal: Goal;
   readonly end: Point;
-  /** The first of the runs. */
+  /** The long run. */
   readonly run: StalledRun;
 }
 
+/** The end of runs that show no stall: they have met all goals, or cannot tell about those that are still `open`. */
+export interface NoStall {
+  readonly answer: "decided" | "stopped" | ProgressObstacle;
+  readonly open: readonly Goal[];
+}
+
 export interface StalledRun {
+  readonly answer: "stalled";
   readonly open: readonly Goal[];
   readonly rounds: number;
   readonly isBeyond: boolean;
@@ -58,7 +67,7 @@ export class Stalls {
   readonly #moves: FairMoves;
   readonly #goals: Goals;
   readonly #effort: Effort;
-  readonly #known = new Map<string, StalledRun | null>();
+  readonly #known = new Map<string, StalledRun | NoStall>();
 
   constructor(moves: FairMoves, goals: Goals, effort: Effort) {
     this.#moves = moves;
@@ -66,55 +75,64 @@ export class Stalls {
     this.#effort = effort;
   }
 
-  /** Returns a stall if one of the goals `open` stays open in every run from `end`. */
-  at(end: Point, open: readonly Goal[], patience: Patience): Stall | null {
-    const key = [patience, end.ids, open.map(({ ordinal }) => ordinal)].join(" ");
+  /** Returns the long run if one of the goals `open` stays open in every run from `end`. */
+  at(end: Point, open: readonly Goal[], patience: Patience): StalledRun | NoStall {
+    const key = [patience.long, end.ids, open.map(({ ordinal }) => ordinal)].join(" ");
     if (this.#known.size >= KNOWN_MAX) this.#known.clear();
     // The shrinker reaches the same states again and again. Walks do not use the cache, or their counts would depend on it.
     const known = patience === BRIEF ? this.#known.get(key) : undefined;
     const run = known === undefined ? this.#runs(end, open, patience) : known;
     this.#known.set(key, run);
-    return run && { goal: run.open[0], end, run };
-  }
-
-  #runs(end: Point, open: readonly Goal[], patience: Patience): StalledRun | null {
-    let run: StalledRun | null = null;
-    // The long run is the most expensive, so it comes last.
-    for (let number = patience.length - 1; number >= 0; number--) {
-      run = this.#run(end, run?.open ?? open, number, patience[number]);
-      if (run === null) return null;
-    }
     return run;
   }
 
-  /** Returns null if the run meets all the goals, or cannot tell. */
-  #run(from: Point, goals: readonly Goal[], number: number, roundsMax: number): StalledRun | null {
-    const run = new FairRun(this.#moves, from.ids, new Random(0, number), LATE_SHARES[number]);
+  #runs(end: Point, goals: readonly Goal[], patience: Patience): StalledRun | NoStall {
+    const [long, ...short] = stallStyles(this.#moves);
+    let open = goals;
+    for (const style of short.reverse()) {
+      const run = this.#run(end, open, style, patience.short);
+      if (run.answer !== "stalled") return run;
+      open = run.open;
+    }
+    // These runs only remove the goals that they meet. An obstacle in one of them hides no stall.
+    for (const style of refutingStyles(this.#moves)) open = this.#run(end, open, style, patience.short).open;
+    if (open.length > 0 && this.#effort.mustStop()) return { answer: "stopped", open };
+    // The long run is the most expensive, so it comes last.
+    return this.#run(end, open, long, patience.long);
+  }
+
+  #run(from: Point, goals: readonly Goal[], style: RunStyle, roundsMax: number): StalledRun | NoStall {
+    const run = new FairRun(this.#moves, from.ids, style, this.#effort.pace);
     const lastRounds = new Map<string, number>();
     let [point, open, writtenBytes] = [from, goals, 0];
+    let lastRound = roundsMax;
     const ended = (actions: string[]): StalledRun => ({
+      answer: "stalled",
       open,
       rounds: Math.min(run.rounds, roundsMax),
       isBeyond: run.stepsBeyond > 0,
       actions: actions.sort(),
     });
-    if (open.length === 0) return null;
+    if (open.length === 0) return { answer: "decided", open };
     for (const step of run.steps()) {
-      if (step.threw || this.#effort.mustStop()) return null;
+      if (step.threw) return { answer: "error", open };
+      if (this.#effort.mustStop()) return { answer: "stopped", open };
       this.#effort.steps++;
       writtenBytes += this.#bytesWritten(point.ids, step);
       const next = run.pointAfter(this.#goals, { ...point, before: null }, step);
-      if (next === null) return null;
+      if (next === null || next.thrower !== null) return { answer: run.obstacle ?? "error", open };
       point = next;
       open = open.filter(({ ordinal }) => point.since[ordinal] >= 0);
-      if (open.length === 0 || point.thrower !== null) return null;
+      if (open.length === 0) return { answer: "decided", open };
+      // Budgets are finite, so a run within the bounds can wait until they are spent.
+      if (style.staysWithin && step.spendsBudget) lastRound = run.rounds + roundsMax;
       lastRounds.set(step.offer.move.words[0], run.rounds);
       const isFull = point.index - from.index >= STEPS_MAX || writtenBytes >= WRITTEN_BYTES_MAX;
-      if (isFull && run.rounds < Math.min(ROUNDS, roundsMax)) return null;
-      if (isFull || run.rounds > roundsMax)
+      if (isFull && run.rounds < Math.min(ROUNDS, roundsMax)) return { answer: "large", open };
+      if (isFull || run.rounds > lastRound)
         return ended([...lastRounds].filter(([, round]) => 2 * round > run.rounds).map(([name]) => name));
     }
-    return run.isBlocked ? null : ended([]);
+    return run.obstacle === null ? ended([]) : { answer: run.obstacle, open };
   }
 
   #bytesWritten(from: Ids, { to }: Step<Ids>): number {

@@ -13,6 +13,7 @@ import type { ModelSystem } from "../model-system.ts";
 import type { Path } from "../system.ts";
 import { isSameState, type Point, pointsAfter } from "./goals.ts";
 import { type ProgressFinding, ProgressTest } from "./progress-test.ts";
+import { STALL_RUN_COUNT } from "./run-styles.ts";
 import { PATIENT, type StalledRun } from "./stalls.ts";
 
 export interface TestedPath {
@@ -92,5 +93,5 @@ function stallText({ rounds, isBeyond, actions }: StalledRun): string {
     actions.length === 0
       ? "One run ended with no fair action enabled"
       : `The longest had ${rounds} rounds, and kept taking ${actions.join(", ")}`;
-  return `From the last state, ${PATIENT.length} runs of the fair actions${where} did not reach the goal. ${end}.`;
+  return `From the last state, ${STALL_RUN_COUNT} runs of the fair actions${where} did not reach the goal. ${end}.`;
 }
