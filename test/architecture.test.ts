@@ -92,7 +92,7 @@ const PATCHES = "src/guard/patches/index.ts";
 const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   util: [],
   formats: [],
-  spec: ["src/spec/", "immutable"],
+  spec: ["src/spec/", "immutable", "acorn"],
   tla: ["src/tla/", "src/spec/", PATCHES, "immutable"],
   store: ["src/engine/store/"],
   engine: ["src/engine/", "src/spec/", "immutable"],
@@ -437,7 +437,7 @@ describe("layers", () => {
       "worker-threads-pool": ["src/search/search.ts"],
       esbuild: ["src/check/load/compile.ts"],
       yaml: ["src/cli/replay/scenario-file.ts"],
-      acorn: ["src/check/load/typescript-syntax.ts", "src/guard/lint/syntax.ts"],
+      acorn: ["src/check/load/typescript-syntax.ts", "src/guard/lint/syntax.ts", "src/spec/syntax-tree.ts"],
       "eslint-scope": ["src/guard/lint/parsed-module.ts"],
       "@sveltejs/acorn-typescript": ["src/check/load/typescript-syntax.ts"],
     });

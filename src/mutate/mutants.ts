@@ -7,6 +7,7 @@
 
 import { parse } from "../check/load/typescript-syntax.ts";
 import { type Node, type NodeOf, partsOf } from "../guard/lint/syntax.ts";
+import { methodCallOf } from "../spec/syntax-tree.ts";
 import type { Edit } from "./edit.ts";
 
 export type Operator =
@@ -41,7 +42,18 @@ const UPDATES: ReadonlySet<string> = new Set(
 );
 
 /** Matches `next = next.record(...);`. Such a statement only writes history for properties, so it is not mutated. */
-const RECORDS = /^\w+ = \w+\.record\([^;]*;$/;
+function onlyRecords(statement: Node): boolean {
+  if (statement.type === "BlockStatement")
+    return statement.body.length > 0 && statement.body.every(onlyRecords);
+  if (statement.type !== "ExpressionStatement") return false;
+  const { expression } = statement;
+  return expression.type === "AssignmentExpression" && isRecording(expression.right);
+}
+
+function isRecording(node: Node): boolean {
+  const call = methodCallOf(node);
+  return call?.name === "record" && (call.object.type === "Identifier" || isRecording(call.object));
+}
 
 const BOUNDARIES: Readonly<Record<string, string>> = { "<": "<=", "<=": "<", ">": ">=", ">=": ">" };
 const COMPARISONS: ReadonlySet<string> = new Set(["===", "!==", "==", "!=", ...Object.keys(BOUNDARIES)]);
@@ -128,7 +140,7 @@ class MutantFinder {
 
   #visitIf(node: NodeOf<"IfStatement">): void {
     const { test, consequent, alternate } = node;
-    if (RECORDS.test(this.#textOf(consequent))) return;
+    if (!alternate && onlyRecords(consequent)) return;
     const statement = { start: node.start, end: node.end, text: "" };
     if (alternate) this.#addCondition(test);
     else this.#add(leaves(consequent) ? "guard" : "condition", test, "false", statement);

@@ -193,3 +193,14 @@ describe("a search of engine 14", () => {
     expect(subjectsOf(code, imported, packaged)).toEqual([]);
   });
 });
+
+test.each([
+  ['m.stepProperty("Fresh", test, { sees: { Read: [] } });', ["the stuttering steps that a property sees"]],
+  ['m.stepProperty("Fresh", test);', []],
+])("a search of engine 15 with %s restarts for %j", (code, subjects) => {
+  const module = new ParsedModule(`\n// own.ts\n${code}`, [{ name: "own.ts", path: "own.ts", isOwn: true }]);
+  const model = { sets: [], variables: [], actions: [], instances: 0, checks: [], limits: [], kinds: [] };
+  expect(correctionsSince(15, { search: { model, tables: {} }, words: [], tla: null, module })).toEqual(
+    subjects,
+  );
+});

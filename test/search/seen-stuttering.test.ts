@@ -160,6 +160,19 @@ test.each([
   ["(s) => s.get(x) < 2 ? s.set(x, 2) : s", false],
   ["(s) => { s = s.set(x, 1); return s; }", false],
   ["(s) => others", false],
+  [`(s) => { assert(s.get(up), "the cache's value"); return s; }`, true],
+  ["(s) => { /* s.set(x, 1) */ return s; // done\n}", true],
+  ["function read(s) { return s; }", true],
+  ["{ read(s) { return s; } }.read", true],
+  ["function* (s) { if (s.get(up)) yield s; }", true],
+  ["($) => !$.get(up) ? null : [$]", true],
+  ["(s) => { if (s.get(x).s) return s; return all.some((s) => f({ s })) && s; }", true],
+  ["(s) => f({ s }) || s", false],
+  ["(s, _, t = s.set(x, 1)) => s.get(up) ? t : s", false],
+  ["(s) => s[get](x, 1) || s", false],
+  ["(s) => { const f = () => s; return f().set(x, 1) || s; }", false],
+  ["function (s) { return arguments[0].set(x, 1) || s; }", false],
+  ["((s) => s).bind(null)", false],
 ])("whether %s only reads is %s", (text, expected) => {
   expect(onlyReads(new Function(`return ${text}`)())).toBe(expected);
 });

@@ -266,7 +266,23 @@ test.each([
   ["(s, /* ) */ limit = f(1, 2)) => limit", "default"],
   ["(s, ...more) => more", "any"],
   ["(...all) => all", "any"],
+  ['function (s) { return f("no arguments", s.arguments); }', "none"],
+  ["function (s /* , limit */, /* more */ ...more) {}", "any"],
+  ["(s = /[(]/, limit = 1) => limit", "default"],
+  ["{ ['a,b'](s, limit = 1) {} }['a,b']", "default"],
   ["function (s) { return arguments[1]; }", "any"],
 ])("the parameter after the first of %s is %s", (text, expected) => {
   expect(extraParameterOf(new Function(`return ${text}`)(), 1)).toBe(expected);
+});
+
+test.each([
+  ["() => null?.held", true],
+  ["() => ({}).lease?.held", true],
+  ["function () { return null?.held; }", true],
+  ['() => void "held?."', false],
+  ["() => { [1].some((lease) => lease?.held); }", false],
+])("whether the test %s may return undefined is %s", (text, isAllowed) => {
+  const declare = () => modelOf((m) => void m.scalarset("node", 2).some(new Function(`return ${text}`)()));
+  if (isAllowed) expect(declare).not.toThrow();
+  else expect(declare).toThrow("did you forget return?");
 });

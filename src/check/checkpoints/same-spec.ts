@@ -7,6 +7,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, extname, join, relative } from "node:path";
 import { ENGINE } from "../../formats.ts";
+import { tokensOf } from "../../guard/lint/syntax.ts";
 import { IMPORT_DATA } from "../combinations/reasons.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import {
@@ -106,8 +107,7 @@ function compilerSettings({ inputs }: BundleFile): string[] {
     if (found.has(file) || !existsSync(file)) return;
     const text = contentOf(file) as string;
     found.set(file, text);
-    const [, bases = ""] = /"extends"\s*:\s*(\[[^\]]*\]|"[^"]*")/.exec(text) ?? [];
-    for (const [, base] of bases.matchAll(/"(\.[^"]+)"/g))
+    for (const base of basesOf(text).filter((path) => path.startsWith(".")))
       add(join(dirname(file), extname(base) === ".json" ? base : `${base}.json`));
   };
   for (const input of inputs.some(isTla) ? [] : inputs) {
@@ -168,4 +168,14 @@ export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers
   if (first === undefined) return null;
   const place = join(dirname(path), first);
   return `that may read files, and dscheck cannot detect changes to such files. The spec may read files because ${displayPath(place)} imports either a Node.js module for file or network access, or a path that is computed at run time`;
+}
+
+/** Returns the paths in the field `extends` of a `tsconfig.json`, which may have comments. */
+function basesOf(settings: string): string[] {
+  const tokens = tokensOf(settings);
+  const at = tokens.findIndex(({ value }, n) => value === "extends" && tokens[n + 1]?.label === ":");
+  if (at === -1) return [];
+  const rest = tokens.slice(at + 2);
+  const end = rest[0]?.label === "[" ? rest.findIndex(({ label }) => label === "]") : 1;
+  return rest.slice(0, end).flatMap(({ label, value }) => (label === "string" ? [String(value)] : []));
 }

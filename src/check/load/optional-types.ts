@@ -14,7 +14,8 @@ export function optionalParametersIn(sources: readonly string[]): string[] {
 
 /** Returns the optional names that stand directly inside this kind of bracket. */
 function optionalIn(source: string, bracket: "{" | "("): string[] {
-  if (!source.includes("?:")) return [];
+  // This only saves time: nothing but white space or a comment can stand between the two tokens.
+  if (!/\?\s*[:/]/.test(source)) return [];
   const tokens = tokensOf(source);
   const names: string[] = [];
   const open: string[] = [];

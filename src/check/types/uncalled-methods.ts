@@ -8,17 +8,18 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, parse, relative } from "node:path";
+import { isFunction, type Node, nodesOf } from "../../spec/syntax-tree.ts";
+import { orElse } from "../errors.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { NotChecked } from "./compiler.ts";
 import { type Diagnostic, quotedIn } from "./diagnostics.ts";
 import { type Aliases, compileProject } from "./project.ts";
 
-/** Matches an `isEmpty` that ends an expression. After a cast, the type says nothing about the value. */
-const SUSPECT = /(?<=\.(?<!\bas [^()]*\)\.)isEmpty)(?=\s*(?:[)\]},;:]|&&|\|\||\?\s|$))/g;
+/** A file without this pattern has no suspect, and needs no parser. */
+const MAY_BE_UNCALLED = /\bisEmpty\b(?!\()/;
 const PROBE = "?.call satisfies never";
 
-/** The distance in characters within which a test of a method may guard its call. */
-const NEARBY = 120;
+const CASTS = ["TSAsExpression", "TSTypeAssertion"];
 
 const NOT_SATISFIED = 1360;
 /** The compiler's code for `if (log.isEmpty)`. */
@@ -27,6 +28,7 @@ const MESSAGE = "This condition is always false, because isEmpty is a method. Di
 
 interface Suspect {
   readonly file: string;
+  /** The text of the file with its probes. */
   readonly text: string;
 }
 
@@ -36,10 +38,8 @@ export async function uncalledMethods(
   paths: Aliases,
   signal: AbortSignal,
 ): Promise<Diagnostic[]> {
-  const suspects = files
-    .filter((file) => /\.m?ts$/i.test(file))
-    .map((file) => ({ file, text: usingFiles(() => readFileSync(file, "utf8")) }))
-    .filter(({ text }) => withProbes(text) !== text);
+  const sources = files.filter((file) => /\.m?ts$/i.test(file));
+  const suspects = (await Promise.all(sources.map(suspectOf))).filter((suspect) => suspect !== null);
   if (suspects.length === 0) return [];
   const directory = temporaryDirectory("dscheck-types");
   try {
@@ -58,23 +58,47 @@ export async function uncalledMethods(
 function writeCopy(directory: string, { file, text }: Suspect): string {
   const copy = join(directory, relative(parse(file).root, file));
   mkdirSync(dirname(copy), { recursive: true });
-  writeFileSync(copy, withProbes(text));
+  writeFileSync(copy, text);
   return copy;
 }
 
-function withProbes(text: string): string {
-  return text.replaceAll(SUSPECT, (_, at: number) => (guardsCall(text, at) ? "" : PROBE));
+async function suspectOf(file: string): Promise<Suspect | null> {
+  const source = usingFiles(() => readFileSync(file, "utf8"));
+  if (!MAY_BE_UNCALLED.test(source)) return null;
+  const syntax = await import("../load/typescript-syntax.ts");
+  // If the parser lacks some syntax of the file, the lint rule still makes its note.
+  const nodes = orElse(() => nodesOf(syntax.parse(source)), []);
+  const members = nodes.flatMap(negatedIsEmpty).filter((member) => !guardsCall(member, nodes, source));
+  if (members.length === 0) return null;
+  const ends = members.map(({ end }) => end).sort((a, b) => a - b);
+  const pieces = [0, ...ends].map((start, at) => source.slice(start, ends[at]));
+  return { file, text: pieces.join(PROBE) };
 }
 
-/** Matches `!all.isEmpty || all.isEmpty()`, which tests whether the method exists. `end` is the end of the suspect. */
-function guardsCall(text: string, end: number): boolean {
-  const [member] = /\w+\.isEmpty$/.exec(text.slice(Math.max(0, end - NEARBY), end)) ?? [];
-  return member !== undefined && text.slice(end, end + NEARBY).includes(`${member}(`);
+/** Returns the operand of `!x.isEmpty`. After a cast, the type says nothing about the value. */
+function negatedIsEmpty(node: Node): Node[] {
+  if (node.type !== "UnaryExpression" || node.operator !== "!") return [];
+  const member = node.argument.type === "ChainExpression" ? node.argument.expression : node.argument;
+  if (member.type !== "MemberExpression" || CASTS.includes(member.object.type)) return [];
+  const { property, computed } = member;
+  return !computed && property.type === "Identifier" && property.name === "isEmpty" ? [member] : [];
+}
+
+/** Whether the same function calls the member later, as in `!all.isEmpty || all.isEmpty()`, which tests that it exists. */
+function guardsCall(member: Node, nodes: readonly Node[], source: string): boolean {
+  const textOf = ({ start, end }: Node): string => source.slice(start, end);
+  const around = nodes.findLast(
+    (one) => isFunction(one) && one.start <= member.start && member.end <= one.end,
+  );
+  return nodesOf(around ?? nodes[0]).some(
+    (one) =>
+      one.type === "CallExpression" && one.start >= member.end && textOf(one.callee) === textOf(member),
+  );
 }
 
 /** Returns the mistake that a probe shows, at the start of its `isEmpty`. */
 function inOriginal({ file, text }: Suspect, { location: { line, column } }: Diagnostic): Diagnostic {
-  const probed = withProbes(text).split("\n")[line - 1] ?? "";
+  const probed = text.split("\n")[line - 1] ?? "";
   const before = probed.slice(0, column).replaceAll(PROBE, "");
   const location = { file, line, column: Math.max(0, before.lastIndexOf("isEmpty")) + 1 };
   return { code: NOT_CALLED, lines: [MESSAGE], location };

@@ -7,6 +7,11 @@ import { isFunction, type Node } from "../../guard/lint/syntax.ts";
 import type { Correction } from "./evidence.ts";
 import { mayCompareIdSets } from "./id-set-flow.ts";
 
+export const OF_SEEN_STUTTERING: Correction = {
+  subject: "the stuttering steps that a property sees",
+  affects: ({ module }) => names(module, ["sees"]),
+};
+
 export const OF_ENGINE_15: readonly Correction[] = [
   {
     // Engine 14 overlooked some of these comparisons when it decided to continue a search.
@@ -14,7 +19,7 @@ export const OF_ENGINE_15: readonly Correction[] = [
     affects: ({ module, mayBeContinued = false }) => mayBeContinued && mayCompareIdSets(module),
   },
   { subject: "default values of a callback's parameters", affects: ({ module }) => hasDefault(module) },
-  { subject: "the stuttering steps that a property sees", affects: ({ module }) => names(module, ["sees"]) },
+  OF_SEEN_STUTTERING,
   {
     subject: "Raft's reductions with replaced rules",
     affects: ({ module }) =>

@@ -8,6 +8,7 @@
  */
 import { keyName, type ParsedModule, propertyName } from "../../guard/lint/parsed-module.ts";
 import { isFunction, type Node, type NodeOf, PRIMITIVE } from "../../guard/lint/syntax.ts";
+import { resultsOf } from "../../spec/syntax-tree.ts";
 
 /** A set of ids, or a list of such sets. */
 type Kind = "set" | "family";
@@ -157,14 +158,11 @@ class IdSetFlow {
     const called = this.#module.declaredValueOf(callee);
     if (called === null || !isFunction(called) || called.params.length !== 1) return false;
     const reads = this.#readsOf(called.params[0]);
-    const start = `Object.assign(${this.#module.textOf(called.params[0])}, {`;
-    return (
-      reads.length === 1 &&
-      this.#module
-        .textOf(called.body)
-        .replace(/^\{\s*return /, "")
-        .startsWith(start)
-    );
+    const [result, ...others] = resultsOf(called);
+    if (reads.length !== 1 || result?.type !== "CallExpression" || others.length > 0) return false;
+    const [target, marks] = result.arguments;
+    const isAssign = this.#module.textOf(result.callee) === "Object.assign";
+    return isAssign && target === reads[0] && marks?.type === "ObjectExpression";
   }
 
   /** Whether an object is used only as the ranges of actions and properties. */

@@ -31,6 +31,7 @@ import { dataFiles } from "../../check/load/data-files.ts";
 import { isTla } from "../../check/load/tla-files.ts";
 import { pathInside, slashed } from "../../check/paths.ts";
 import { FORMATS } from "../../formats.ts";
+import { tokensOf } from "../../guard/lint/syntax.ts";
 import { decoded } from "../../report/decoded.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { replaceFile } from "../../search/checkpoint/replace-file.ts";
@@ -65,13 +66,18 @@ export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
       ),
       options: decisiveOptions(check),
     };
-    const readsData = bundled.inputs.some((file) =>
-      (isTla(file) ? /Deserialize|CSVRe/ : /\.\s*implementation\b/).test(decoded(readFileSync(file))),
-    );
+    const readsData = bundled.inputs.some(mayReadData);
     return { hash: hashOf(JSON.stringify(decides)), readsData };
   } finally {
     bundled.dispose();
   }
+}
+
+/** A wrong "yes" only repeats a check. So any use of a name counts, as in `m["implementation"]`. */
+function mayReadData(file: string): boolean {
+  const text = decoded(readFileSync(file));
+  if (isTla(file)) return /Deserialize|CSVRe/.test(text);
+  return text.includes("implementation") && tokensOf(text).some(({ value }) => value === "implementation");
 }
 
 /** Names a file. The installed dscheck's specs have the same name in the base revision, where they are outside `root`. */

@@ -11,7 +11,9 @@
 import { type Call, ClockFlow, isClock } from "./clock-flow.ts";
 import { RUNTIME } from "./hooks.ts";
 import type { Rule } from "./rule.ts";
-import type { Node } from "./syntax.ts";
+import { hasPart, type Node } from "./syntax.ts";
+
+const JUMPS = ["ReturnStatement", "BreakStatement", "ContinueStatement"];
 
 export const printedClocks: Rule = (module) => {
   const tested = new Set<Node>();
@@ -42,7 +44,7 @@ export const printedClocks: Rule = (module) => {
       const begin = `{ const __since = ${RUNTIME}.prints.count; try `;
       const rethrow = ` catch (error) { throw ${RUNTIME}.catchable(error, __since); } }`;
       // A `finally` that jumps also drops an error.
-      const jumps = node.finalizer && /\b(return|break|continue)\b/.test(module.textOf(node.finalizer));
+      const jumps = node.finalizer && hasPart(node.finalizer, ({ type }) => JUMPS.includes(type));
       for (const block of [(node.handler || jumps) && node.block, jumps && node.handler?.body])
         if (block) module.edits.wrapOutermost(block, begin, rethrow);
     }

@@ -45,7 +45,7 @@ export function addAction(model: Declarations, name: string, given: readonly unk
     receive: null,
     run: at === 0 ? unranged(model, run) : run,
     // A restart changes its node's status, whatever its function does.
-    ...(!options?.fault && onlyReads(run) && { isReadOnly: true }),
+    ...(!options?.fault && { isReadOnly: () => onlyReads(run) }),
   });
 }
 

@@ -91,8 +91,8 @@ export interface ActionDefinition {
   readonly by?: readonly string[];
   /** The parameters or message fields that step properties see. Absent if no property sees the action (sees.ts). */
   readonly seenArguments?: readonly string[];
-  /** Set if the text of the action's function shows that it cannot change the state (stuttering.ts). */
-  readonly isReadOnly?: true;
+  /** Whether the syntax of the action's function shows that it cannot change the state (stuttering.ts). */
+  readonly isReadOnly?: () => boolean;
   /** The action's function. `argument` is an object of its parameters or, for a delivery, the message. */
   readonly run: (state: State, argument: unknown) => Outcome;
   /** `run` without the test whether a fault disables the action. Absent if no fault can disable it. */

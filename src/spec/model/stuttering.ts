@@ -7,12 +7,22 @@
  */
 import { orFailedAssertion, takeSpecError } from "../errors.ts";
 import { note } from "../notes.ts";
+import {
+  askingTree,
+  methodCallOf,
+  type Node,
+  nodesOf,
+  partsOf,
+  readsArguments,
+  resultsOf,
+  usesOf,
+} from "../syntax-tree.ts";
 import type { ActionDefinition, PropertyDefinition, StutteringRule } from "./definitions.ts";
 
 /** Returns the rule for an action that the property sees. */
 export function ruleFor({ stuttering }: PropertyDefinition, action: ActionDefinition): StutteringRule {
   if (stuttering !== undefined) return stuttering ? "checked" : "exempt";
-  return action.isReadOnly === true ? "checked" : "noted";
+  return action.isReadOnly?.() === true ? "checked" : "noted";
 }
 
 /** Returns the rule for any action of a sealed model. */
@@ -20,21 +30,36 @@ export function stutteringRule({ stutteringRules }: PropertyDefinition, action: 
   return stutteringRules?.get(action) ?? "exempt";
 }
 
-/** Matches the last branch of a function if it disables the action: `: undefined` or `return;`. */
-const DISABLED_END = /(?::|\breturn)\s*(?:void 0|undefined|null|false)?[\s;}]*$/;
-
-/** Matches an arrow function whose last expression is its first parameter. The groups are that name and the body. */
-const RETURNS_FIRST = /^\(?\s*(\w+)\b[^=]*=>([\s\S]*)\b\1[\s;}]*$/;
+const READING_METHODS = ["get", "left", "mailbox", "unignored", "sent", "channel", "within"];
 
 /**
- * Whether a function's text shows that it cannot change the state: `(s) => s`, perhaps after guards that only call the
- * reading methods of `s`. A function that passes `s` to a helper does not count.
+ * Whether a function's syntax shows that it cannot change the state: it returns its first parameter, and otherwise only
+ * calls that parameter's reading methods. A function that passes the state to a helper does not count.
  */
-export function onlyReads(run: ActionDefinition["run"]): boolean {
-  const [, state, body] = RETURNS_FIRST.exec(String(run).replace(DISABLED_END, "")) ?? [];
-  if (state === undefined) return false;
-  const otherUse = new RegExp(`\\b${state}\\b(?!\\.(?:get|left|mailbox|unignored|sent|channel|within)\\()`);
-  return !otherUse.test(body);
+export const onlyReads: (run: ActionDefinition["run"]) => boolean = askingTree((tree) => {
+  const state = tree?.params.at(0);
+  if (tree === null || state?.type !== "Identifier" || readsArguments(tree)) return false;
+  const uses = [...tree.params.slice(1), tree.body].flatMap((part) => usesOf(state.name, part));
+  const returned = resultsOf(tree).flatMap(outcomesOf);
+  const calls = nodesOf(tree).flatMap((node) => methodCallOf(node) ?? []);
+  const read = calls.filter(({ name }) => READING_METHODS.includes(name)).map(({ object }) => object);
+  const others = uses.filter((use) => !read.includes(use));
+  return others.length > 0 && others.every((use) => returned.includes(use));
+});
+
+/** Returns the parts of a returned expression whose values may become the action's outcomes. */
+function outcomesOf(result: Node): Node[] {
+  switch (result.type) {
+    case "ConditionalExpression":
+      return [result.consequent, result.alternate].flatMap(outcomesOf);
+    case "LogicalExpression":
+    case "ArrayExpression":
+      return partsOf(result).flatMap(outcomesOf);
+    case "SequenceExpression":
+      return outcomesOf(result.expressions.at(-1)!);
+    default:
+      return [result];
+  }
 }
 
 /** Makes a note unless `test` returns true. It hides every error, because the test need not expect this step. */

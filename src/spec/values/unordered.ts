@@ -15,6 +15,7 @@ import { Map as ImmutableMap, Set as ImmutableSet, is, isSet } from "immutable";
 import { unboundText } from "../bound-methods.ts";
 import { RuleError } from "../errors.ts";
 import { note } from "../notes.ts";
+import { askingTree, isFunction, nodesOf, resultsOf } from "../syntax-tree.ts";
 import { deferred } from "./deferred.ts";
 import { mustTestAll } from "./early-stops.ts";
 import { noteOrderRead } from "./order-reads.ts";
@@ -454,13 +455,20 @@ export class NoSubsets<T> extends Unordered<T> {
   }
 }
 
+/** Whether a function returns a value, and has `?.` in its own result or in that of a nested function. */
+const returnsOptionalChain = askingTree((tree) => {
+  if (tree === null || resultsOf(tree).length === 0) return false;
+  const results = nodesOf(tree).filter(isFunction).flatMap(resultsOf);
+  return results.flatMap(nodesOf).some(({ type }) => type === "ChainExpression");
+});
+
 /**
  * Converts the result of a test to a boolean. Refuses promises, objects and `undefined`, except that a test with
  * optional chaining, such as `(i) => leases.get(i)?.held`, may return `undefined` for false.
  */
-function isYes(answer: unknown, method: string, test: unknown): boolean {
+function isYes(answer: unknown, method: string, test: object): boolean {
   if (answer === true || answer === false) return answer;
-  if (answer === undefined && /=>[^{}]*\?\./.test(String(test))) return false;
+  if (answer === undefined && returnsOptionalChain(test)) return false;
   const what =
     answer === undefined
       ? "nothing; did you forget return?"
