@@ -4,7 +4,7 @@ import { AddressSpaceError } from "../search/reserve.ts";
 import type { SearchFailure, SearchResult } from "../search/result.ts";
 import { AssumptionError, EvaluationError, ParameterError, RuleError, SpecError } from "../spec/errors.ts";
 import { isTemporal } from "../spec/model/definitions.ts";
-import type { Violation, ViolationKind } from "../step/trace.ts";
+import { isOfProperty, type Violation, type ViolationKind } from "../step/trace.ts";
 import { EXIT, UserError } from "./errors.ts";
 
 const CODE_OF_VIOLATION: Readonly<Record<ViolationKind, number>> = {
@@ -123,7 +123,10 @@ export function traceLengthOf(
 ): number | null {
   const [outcome, ...rest] = expect.split(":");
   const name = rest.length === 0 ? null : rest.join(":");
-  const found = violations.find(({ kind, property }) =>
+  // As in `isMet`, a name that a property shares with an action means the property.
+  const ofProperty = violations.filter((one) => name !== null && isOfProperty(one, name));
+  const candidates = outcome === "violated" ? [...ofProperty, ...violations] : violations;
+  const found = candidates.find(({ kind, property }) =>
     outcome === "deadlock"
       ? kind === "deadlock"
       : outcome !== "violated" ||

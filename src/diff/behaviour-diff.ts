@@ -7,7 +7,7 @@ import { type ReportedStep, reportedStep } from "../report/formats/json.ts";
 import type { RunInfo } from "../report/run-info.ts";
 import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../search/result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import type { TraceStep } from "../step/trace.ts";
+import { isOfProperty, type TraceStep } from "../step/trace.ts";
 import type { CodeChanges } from "./declared-texts.ts";
 import type { Inclusion } from "./inclusion.ts";
 import { changedPairs, changeOf, type Pair } from "./paired.ts";
@@ -199,7 +199,7 @@ function propertyChanges(results: Results): PropertyChange[] {
 
 /** Returns the length of the shortest counterexample or witness of a property; null if there is none. */
 function stepsOf({ violations, reached }: SearchResult, name: string): number | null {
-  const violation = violations.find(({ property }) => property === name);
+  const violation = violations.find((one) => isOfProperty(one, name));
   if (violation !== undefined) return violation.trace.length - 1;
   return reached.find(({ property }) => property === name)?.steps ?? null;
 }

@@ -267,7 +267,9 @@ export class ResultData {
   #properties(): PropertyResult[] {
     const { model, memory, checks, findings } = this.#engine;
     const violations = findings.violations();
-    const violated = new Set(violations.map((finding) => finding.name));
+    // An action may have the name of a property.
+    const ofProperties = violations.filter(({ kind }) => kind !== "action-error" && kind !== "deadlock");
+    const violated = new Set(ofProperties.map((finding) => finding.name));
     const { control, levels } = memory;
     // A temporal violation does not imply that all levels were expanded, because a partial check may find it.
     const wasAllExpanded =

@@ -77,7 +77,8 @@ export class WorkerReports {
     if (violations.length > 0 && !keepGoing) return result;
     // The workers also record an action as failed if its driver dies. That is the search's error, and no finding.
     const unconfirmed = [...this.#found].filter(
-      (name) => name !== failure?.action && violations.every(({ property }) => property !== name),
+      (name) =>
+        name !== failure?.action && violations.every((one) => (one.failureName ?? one.property) !== name),
     );
     return unconfirmed.length === 0 ? result : { ...result, unconfirmed };
   }

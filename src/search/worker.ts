@@ -33,6 +33,7 @@ import { type WalkLink, walkInTeam } from "./ordered/walk-program.ts";
 import { PHASE, type Phases } from "./phase.ts";
 import { makeRoom, reindex } from "./table-growth.ts";
 import { reportCauses, tracePhases } from "./trace/phases.ts";
+import { nameOfFinding } from "./walks/failure-names.ts";
 
 export type { Outcomes } from "./result-data.ts";
 
@@ -144,7 +145,8 @@ export class WorkerProgram {
   #reportFindings(): void {
     const { engine, options, reporter } = this.#context;
     const findings = engine.findings.violations().slice(0, options.keepGoing ? undefined : 1);
-    if (findings.length > this.#foundCount) reporter.found?.(findings.map(({ name }) => name));
+    if (findings.length > this.#foundCount)
+      reporter.found?.(findings.map((one) => nameOfFinding(this.engine.model, one)));
     this.#foundCount = findings.length;
   }
 

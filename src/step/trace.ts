@@ -226,10 +226,32 @@ export const OUTCOMES: Readonly<Record<ViolationKind, string | null>> = {
   scenario: "reached",
 };
 
+/** The fields that say what has failed. An action may have the name of a property, so the name alone does not say it. */
+interface Failed {
+  readonly kind: string;
+  readonly property: string;
+}
+
+export function isOfAction({ kind }: Pick<Failed, "kind">): boolean {
+  return kind === "assertion" || kind === "action-error";
+}
+
+/** Whether a failure belongs to the property with this name, and not to an action or a deadlock. */
+export function isOfProperty(failed: Failed, name: string): boolean {
+  return failed.property === name && !isOfAction(failed) && failed.kind !== "deadlock";
+}
+
+/** Returns the description of the property that has failed; "" if there is none. */
+export function meaningOf(failed: Failed, meanings: Readonly<Record<string, string>>): string {
+  return isOfProperty(failed, failed.property) ? (meanings[failed.property] ?? "") : "";
+}
+
 export interface Violation {
   readonly kind: ViolationKind;
   /** The name of the property, the name of the action that threw or failed an assertion, or "deadlock". */
   readonly property: string;
+  /** The name of an action's failure within a search, if it differs from `property`; see `failureOfAction`. @internal */
+  readonly failureName?: string;
   /** Set if the error was thrown by a constraint (named by `property`) or by the property's `premise` function. */
   readonly question?: "constraint" | "premise";
   /** The parameter values for which the property failed, such as `(n1, n2)`; empty if it has no parameters. */

@@ -17,7 +17,7 @@ import type {
   UnloadedSpec,
 } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, search as searchInThreads } from "../../search/search.ts";
-import type { Violation } from "../../step/trace.ts";
+import { isOfAction, type Violation } from "../../step/trace.ts";
 import { mayHaveRepair } from "../compare/repair.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
@@ -264,10 +264,11 @@ function withSourcePlaces(
   selected: readonly string[] | null,
 ): SearchResult {
   const { actions, properties } = run.declared;
-  const declared = new Map([...actions, ...properties].map(({ name, location }) => [name, location]));
+  const declarationOf = (failed: Violation) =>
+    (isOfAction(failed) ? actions : properties).findLast(({ name }) => name === failed.property);
   const inSource = (violation: Violation): Violation => ({
     ...violation,
-    location: sourcePlace(violation.location, bundled) ?? declared.get(violation.property) ?? null,
+    location: sourcePlace(violation.location, bundled) ?? declarationOf(violation)?.location ?? null,
     message: bundled.rewrite(violation.message),
     ...(violation.falseConjunct && { falseConjunct: subformulaInSource(violation.falseConjunct) }),
     trace: stepsInSource(violation.trace, bundled),

@@ -2,7 +2,7 @@
 import type { GuidedKind } from "../../search/kind/search-kind.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
-import type { Violation } from "../../step/trace.ts";
+import { isOfProperty, type Violation } from "../../step/trace.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 import { type Suspect, withParameters } from "./findings.ts";
 import { notRepeated, withoutVerdict, withViolations } from "./outcome.ts";
@@ -93,7 +93,7 @@ function withRules({ findings: { causes }, latest }: SimulationState): { propert
 /** Returns whether a lasso or stall counts: the search has audited its path, and has no violation of the property. */
 function survives({ property }: Violation, { failure, stopped, violations }: SearchResult): boolean {
   const hasEnded = stopped === null || stopped.by === "sample" || stopped.by === "bounds";
-  return failure === null && hasEnded && violations.every((one) => one.property !== property);
+  return failure === null && hasEnded && violations.every((one) => !isOfProperty(one, property));
 }
 
 function withStuck(found: SearchResult, violation: Violation, seed: number): SearchResult {

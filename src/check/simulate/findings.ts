@@ -120,7 +120,7 @@ export class Findings {
   firstUnknown(properties: readonly string[] = []): string | undefined {
     const confirmed = this.causes?.traced.map(({ violation }) => violation) ?? this.violations;
     return properties.find((name) =>
-      confirmed.every(({ kind, property }) => property !== name || kind === "no-progress"),
+      confirmed.every((one) => (one.failureName ?? one.property) !== name || one.kind === "no-progress"),
     );
   }
 

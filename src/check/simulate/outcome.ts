@@ -1,7 +1,7 @@
 /** Combines the searches of a simulation into one result. */
 import type { BoundResult, SearchFailure, SearchResult } from "../../search/result.ts";
 import { verdictOfViolation } from "../../search/summary.ts";
-import type { Violation } from "../../step/trace.ts";
+import { isOfProperty, type Violation } from "../../step/trace.ts";
 import { errorData } from "../error-data.ts";
 import { EXIT } from "../errors.ts";
 import { foundNothing } from "../exit-code.ts";
@@ -23,11 +23,13 @@ export function withoutVerdict(result: SearchResult, stopped: SearchResult["stop
 export function withViolations(result: SearchResult, found: readonly Violation[]): SearchResult {
   if (found.length === 0) return result;
   const proved = found.filter(({ kind }) => kind !== "no-progress");
-  const stalls = found.filter(({ property }) => proved.every((one) => one.property !== property));
+  const stalls = found.filter(
+    ({ kind, property }) => kind === "no-progress" && !proved.some((one) => isOfProperty(one, property)),
+  );
   // A stall comes last, so that a proof decides the verdict.
   const violations = [...proved.toSorted((a, b) => a.trace.length - b.trace.length), ...stalls];
   const properties = result.properties.map((one) =>
-    proved.some(({ property }) => property === one.name) ? { ...one, verdict: "violated" as const } : one,
+    proved.some((failed) => isOfProperty(failed, one.name)) ? { ...one, verdict: "violated" as const } : one,
   );
   const verdict = result.failure === null ? verdictOfViolation(violations[0]) : result.verdict;
   return { ...result, verdict, violations, properties };

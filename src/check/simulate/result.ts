@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { SearchResult } from "../../search/result.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
+import { isOfProperty } from "../../step/trace.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { CauseBook } from "./cause-book.ts";
 import { missingEvidence } from "./evidence.ts";
@@ -59,7 +60,7 @@ function openStalls({ findings, full, widest }: SimulationState, { violations }:
   return findings.tolerated.filter(({ violation: { property }, parameters }) => {
     const holds = full?.properties.some(({ name, verdict }) => name === property && verdict === "holds");
     const isRefuted = holds === true && isDeepStrictEqual(parameters, widest?.loadedInfo?.parameters);
-    return !isRefuted && violations.every((one) => one.property !== property);
+    return !isRefuted && violations.every((one) => !isOfProperty(one, property));
   });
 }
 

@@ -10,6 +10,7 @@
 
 import type { CheckReport } from "../../report/formats/json.ts";
 import type { PropertyResult } from "../../search/result.ts";
+import { isOfAction } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";
 
 export type Budgets = Readonly<Record<string, number>>;
@@ -88,8 +89,10 @@ export async function minimalFaults(
     }
     checked++;
     for (const claim of report.assumed ?? []) assumed.add(claim);
-    for (const { property, steps } of report.violations)
-      if (!isBroken(property)) addTo(breaking, property, { faults: budgets, steps });
+    for (const { kind, property, steps } of report.violations) {
+      const name = isOfAction({ kind }) && declared.includes(property) ? `action ${property}` : property;
+      if (!isBroken(name)) addTo(breaking, name, { faults: budgets, steps });
+    }
     const isOpen = report.properties.some(
       ({ kind, verdict }) => kind !== "reachable" && verdict === "undecided",
     );

@@ -15,7 +15,7 @@ import {
   violationLines,
   whyLines,
 } from "../../report/text/trace-text.ts";
-import type { Itf, TraceMessage, ViolationKind } from "../../step/trace.ts";
+import { type Itf, meaningOf, type TraceMessage, type ViolationKind } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";
 
 /** How many enabled steps are listed automatically. The command `steps` lists them all. */
@@ -73,7 +73,7 @@ export function replText(run: ModelAnswer["run"], { paint, width }: Pick<TextOpt
 
   function failureLines(failure: FailureNow, { steps }: StateAnswer): string[] {
     const violation = { ...failure, trace: steps };
-    const meaning = run.meanings[failure.property] ?? "";
+    const meaning = meaningOf(failure, run.meanings);
     return [
       ...hang("", headline(violation), width).map(paint.bad),
       ...[meaning, failure.message]

@@ -12,7 +12,14 @@ import type {
   ToleratedStall,
   Verdict,
 } from "../../search/result.ts";
-import type { FairProcess, Itf, ItfState, TraceStep, Violation } from "../../step/trace.ts";
+import {
+  type FairProcess,
+  type Itf,
+  type ItfState,
+  meaningOf,
+  type TraceStep,
+  type Violation,
+} from "../../step/trace.ts";
 import { assumptionsOf } from "../assumptions.ts";
 import {
   type Change,
@@ -281,7 +288,7 @@ function reportedViolation(violation: Violation, run: RunInfo, fullStates: boole
     location,
     ...(violation.falseConjunct && { falseConjunct: violation.falseConjunct }),
     title: headline(violation),
-    meaning: run.meanings[property] ?? "",
+    meaning: meaningOf(violation, run.meanings),
     story: storyOf(violation, run),
     steps: Math.max(0, trace.length - 1),
     trace: trace.map((step, at) => reportedStep(trace, step, at, run.networks, fullStates)),

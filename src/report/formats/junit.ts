@@ -9,7 +9,7 @@
  */
 
 import type { Finding, PropertyResult } from "../../search/result.ts";
-import type { Place, Violation } from "../../step/trace.ts";
+import { isOfAction, isOfProperty, type Place, type Violation } from "../../step/trace.ts";
 import { plural } from "../layout.ts";
 import { idOfNote, type Note, type NotePolicy, notesInWords, notesOf } from "../notes.ts";
 import { printable } from "../printable.ts";
@@ -160,8 +160,7 @@ function casesOf(input: ReportInput): Case[] {
   } else if (result.skipIdle !== undefined || result.reduce !== undefined)
     cases.push(runCase("deadlock", "deadlock", "skipped", verdict));
   for (const violation of result.violations)
-    if (violation.kind === "assertion" || violation.kind === "action-error")
-      cases.push(violationCase(`action ${violation.property}`, violation, input));
+    if (isOfAction(violation)) cases.push(violationCase(`action ${violation.property}`, violation, input));
   cases.push(...(result.findings ?? []).map((finding) => findingCase(finding, input)));
   if (failure !== null) cases.push(runCase("check", failure.kind, "error", failure.message, verdict));
   // A "vacuous" warning gets no test case of its own, because its property's test case reports it.
@@ -207,7 +206,7 @@ function propertyCase(property: PropertyResult, input: ReportInput): Case {
 
 function caseByVerdict({ name, kind, verdict, why }: PropertyResult, input: ReportInput): Case {
   const { run, result, expected } = input;
-  const violation = result.violations.find((one) => one.property === name && one.kind !== "action-error");
+  const violation = result.violations.find((one) => isOfProperty(one, name));
   if (violation !== undefined) return violationCase(name, violation, input);
   const place = placeOf(name, run.declared.properties);
   const meaning = run.meanings[name] ?? "";

@@ -3,7 +3,7 @@
  * To fit, a page first omits diagrams, then initial states, then steps from the middle of a trace, each with a note.
  */
 
-import type { Ending, Place, TraceStep, Violation } from "../../step/trace.ts";
+import { type Ending, meaningOf, type Place, type TraceStep, type Violation } from "../../step/trace.ts";
 import { countFacts } from "../counts.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital, grouped, plural } from "../layout.ts";
@@ -157,7 +157,7 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
   const { trace, location, ending } = violation;
   const last = trace.length - 1;
   const story = storyOf(violation, run);
-  const meaning = violation.kind === "deadlock" ? "" : (run.meanings[violation.property] ?? "");
+  const meaning = meaningOf(violation, run.meanings);
   const lines = [
     `### ${escaped(shortTitle(violation, run))}`,
     "",

@@ -3,7 +3,7 @@
  * and GitHub annotations are built from them. If `--expect` was met, the expected failures become notices.
  */
 
-import type { Ending, Place, TraceStep, Violation } from "../../step/trace.ts";
+import { type Ending, meaningOf, type Place, type TraceStep, type Violation } from "../../step/trace.ts";
 import { assumptionsText } from "../assumptions.ts";
 import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
@@ -172,7 +172,7 @@ export function shortTitle(violation: Violation, run: RunInfo): string {
 
 function violationMessage(violation: Violation, run: RunInfo): string {
   const { trace, kind, ending } = violation;
-  const meaning = run.meanings[violation.property] ?? "";
+  const meaning = meaningOf(violation, run.meanings);
   const story = storyOf(violation, run);
   const reads = readSummaries(violation, run).map(
     ({ what, value, writtenAt }) =>

@@ -2,7 +2,7 @@
  * A trace as a scenario file. An ambiguous step gets its arguments or a choice number. The violation becomes the
  * `expect` line. All parameters are written out, so that the trace stays the same when a default changes.
  */
-import type { Itf, TraceStep, Violation } from "../../step/trace.ts";
+import { type Itf, meaningOf, type TraceStep, type Violation } from "../../step/trace.ts";
 import { claimOf } from "../claim.ts";
 import { recordFields } from "../itf.ts";
 import { deliveredIn } from "../library.ts";
@@ -13,7 +13,7 @@ import { choiceFields, comment, literal } from "./literals.ts";
 
 export function scenarioFile(run: RunInfo, violation: Violation, specPath: string): string {
   const { kind, property, trace, ending } = violation;
-  const meaning = run.meanings[property] ?? "";
+  const meaning = meaningOf(violation, run.meanings);
   const place = trace[0]?.choice?.place ?? null;
   const claim = claimOf(kind, property);
   const parameters = Object.entries(run.parameters);

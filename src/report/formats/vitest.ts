@@ -2,7 +2,7 @@
  * A trace as a vitest test that replays the steps, and asserts the effect of each step and the final violation. The
  * test passes while the spec has the bug, and fails at the first difference.
  */
-import type { TraceStep, Violation } from "../../step/trace.ts";
+import { meaningOf, type TraceStep, type Violation } from "../../step/trace.ts";
 import { claimOf } from "../claim.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
@@ -16,6 +16,7 @@ const OWN_URL = ["import", "meta", "url"].join(".");
 
 export function vitestFile(run: RunInfo, violation: Violation, specPath: string): string {
   const { kind, property, instance, location, trace, ending } = violation;
+  const meaning = meaningOf(violation, run.meanings);
   const claim = claimOf(kind, property);
   const initial = trace[0]?.choice?.place ?? null;
   const title = inNotation(run, () => headline({ ...violation, location: null }));
@@ -35,7 +36,7 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
         ];
   const lines = [
     comment("//", `${title}${location === null ? "" : ` (${location.file}:${location.line})`}.`),
-    ...(run.meanings[property] ? [comment("//", run.meanings[property])] : []),
+    ...(meaning ? [comment("//", meaning)] : []),
     comment("//", `Written by dscheck ${run.version}: ${run.command}`),
     ending === undefined
       ? "// This test passes while the spec has the bug. After a fix, a step below is disabled or has a different effect."

@@ -1,7 +1,15 @@
 /** A counterexample as text: what each step did and changed, and why the property failed at the end. */
 
 import type { SearchResult } from "../../search/result.ts";
-import type { Ending, Itf, ItfState, TraceMessage, TraceStep, Violation } from "../../step/trace.ts";
+import {
+  type Ending,
+  type Itf,
+  type ItfState,
+  meaningOf,
+  type TraceMessage,
+  type TraceStep,
+  type Violation,
+} from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
 import { type Change, changesBesideMessages, isSetChange, itemTexts, staysInNetwork } from "../changes.ts";
 import {
@@ -81,12 +89,11 @@ export function violationLines(
 
 function linesOf(violation: Violation, run: TracedModel, options: TextOptions, origin: Origin): string[] {
   const { paint, width } = options;
-  const meaning = run.meanings[violation.property];
+  const meaning = meaningOf(violation, run.meanings);
   const lines = hang("", headline(violation), width).map(
     violation.kind === "scenario" ? paint.strong : paint.bad,
   );
-  if (violation.kind !== "deadlock" && meaning !== undefined && meaning !== "")
-    lines.push(...hangProse("  ", meaning, width));
+  if (meaning !== "") lines.push(...hangProse("  ", meaning, width));
   if (violation.message !== "") lines.push(...hangProse("  ", violation.message, width));
   if (violation.falseConjunct !== undefined) {
     const { text, location } = violation.falseConjunct;

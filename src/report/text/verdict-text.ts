@@ -1,6 +1,6 @@
 /** The verdict as a sentence, for all report formats. It never claims more than "holds" within named bounds. */
 import type { Finding, PropertyResult, SearchResult } from "../../search/result.ts";
-import type { Violation } from "../../step/trace.ts";
+import { isOfProperty, type Violation } from "../../step/trace.ts";
 import { assumptionsText, claimsAbsence } from "../assumptions.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
@@ -119,7 +119,7 @@ function refinementInWords(
   { verdict, violations, properties }: SearchResult,
 ): string | null {
   const [first] = violations;
-  if (first?.property === REFINES && !isError(first)) {
+  if (first !== undefined && isOfProperty(first, REFINES) && !isError(first)) {
     const others = violations.length === 1 ? "" : ` ${violationsInWords(violations.slice(1), [])}`;
     return `DOES NOT REFINE after ${plural(first.trace.length - 1, "step")}: ${first.message.split("\n", 1)[0]}${others}`;
   }
@@ -172,7 +172,7 @@ function violationsInWords(violations: readonly Violation[], properties: readonl
     return `${KIND_IN_WORDS[violation.kind](violation)}${length}${thrown}`;
   });
   const untraced = properties.filter(
-    ({ name, verdict }) => verdict === "violated" && !violations.some((v) => v.property === name),
+    ({ name, verdict }) => verdict === "violated" && !violations.some((one) => isOfProperty(one, name)),
   );
   const also =
     untraced.length === 0

@@ -8,7 +8,7 @@ import { SpecError } from "../../spec/errors.ts";
 import { appliedView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Counts, OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
-import type { Violation } from "../../step/trace.ts";
+import { isOfProperty, type Violation } from "../../step/trace.ts";
 import { isDepthFirst, type SearchKind, sampleOf } from "../kind/search-kind.ts";
 import { EXIT_BOUND, type PropertyResult, type SearchOptions } from "../result.ts";
 import { constraintBound, type Outcomes, ResultData } from "../result-data.ts";
@@ -113,7 +113,7 @@ export function reportOf(engine: Engine, options: SearchOptions, found: OrderedR
     crossChecked: null,
   });
   const verdictOf = ({ name, kind }: PropertyResult): PropertyResult["verdict"] => {
-    if (found.findings.some(({ property }) => property === name)) return "violated";
+    if (found.findings.some((one) => isOfProperty(one, name))) return "violated";
     if (stop !== STOP.none || !isOpen || end === "periodic") return "undecided";
     return kind === "temporal" ? (found.decisions.get(name) ?? "undecided") : "holds";
   };

@@ -1,4 +1,6 @@
 /** Checks the states and steps of a box, and computes the boxes that its global steps lead to. */
+
+import { failureOfAction } from "../walks/failure-names.ts";
 import type { BoxSpace } from "./box-space.ts";
 import { type Call, Calls, type Effect } from "./calls.ts";
 import { Closure } from "./closure.ts";
@@ -76,7 +78,7 @@ export class Expansion {
     this.#space.trees.walk(call.tree, box, ({ outcomes, threw }) => {
       if (threw) {
         this.#space.engine.findings.noteActionError(call.instance.action.ordinal);
-        this.failures.add(call.instance.action.name);
+        this.failures.add(failureOfAction(this.#space.engine.model, call.instance.action.name));
       }
       for (const { effect, isLocal } of outcomes)
         if ((takesAll || !isLocal) && this.#canPay(effect, box)) this.#applyInOrder(effect, box, results);

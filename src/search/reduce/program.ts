@@ -19,6 +19,7 @@ import { PHASE } from "../phase.ts";
 import { restartOf } from "../restart/in-thread.ts";
 import type { PropertyResult } from "../result.ts";
 import type { Outcomes } from "../result-data.ts";
+import { failureName } from "../walks/failure-names.ts";
 import type { WorkerProgram } from "../worker.ts";
 import { type BoxSearch, searchBoxes } from "./box-search.ts";
 import { ReduceOffWanted, RoundsOffWanted, whyNotReduced } from "./reduce-off.ts";
@@ -125,7 +126,7 @@ export class ReducedProgram {
       outcomes: () => {},
       causes: reporter.causes,
       violation: (place, violation) => {
-        this.#traced.add(violation.property);
+        this.#traced.add(failureName(violation));
         reporter.violation(place, violation);
       },
       refusal: ({ error }) => {

@@ -7,6 +7,7 @@ import { equalWords } from "../../engine/parts/words.ts";
 import { hashOfState } from "../bfs/breadth-first.ts";
 import type { Reporter, WorkerContext } from "../context.ts";
 import type { GuidedKind } from "../kind/search-kind.ts";
+import { failureOfAction } from "../walks/failure-names.ts";
 import type { Ids } from "../walks/model-steps.ts";
 import { engineMemory } from "../walks/model-subject.ts";
 import { ModelSystem } from "../walks/model-system.ts";
@@ -53,8 +54,9 @@ export function tracingProgram(
 
 /** Returns the model as a system in which only this property, constraint or action can fail. */
 function systemFor({ engine: { model }, options }: WorkerContext, name: string): ModelSystem {
-  const names = [...model.properties, ...model.constraints, ...model.actions].map((one) => one.name);
-  const known = names.filter((other) => other !== name);
+  const names = [...model.properties, ...model.constraints].map((one) => one.name);
+  const actions = model.actions.map((one) => failureOfAction(model, one.name));
+  const known = [...names, ...actions].filter((other) => other !== name);
   const memory = engineMemory(model, options, ENGINE_COUNT);
   return new ModelSystem(model, memory, { properties: options.properties, deadlock: false, known });
 }

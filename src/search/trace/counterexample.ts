@@ -31,6 +31,7 @@ import { type Parts, Stepper, type Successor } from "../../step/stepper.ts";
 import { falseConjunctIn } from "../../step/subformulas.ts";
 import type { TraceStep, Violation } from "../../step/trace.ts";
 import { traceStep, withRelevance } from "../../step/trace-step.ts";
+import { nameOfFinding } from "../walks/failure-names.ts";
 import { withAllMessages } from "./all-messages.ts";
 import { expectSameOnFreshNodes } from "./fresh-nodes.ts";
 import { shortened } from "./shorten.ts";
@@ -308,9 +309,11 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Pat
   const asked = finding.check?.kind;
   const explain = finding.check?.property?.explain;
   const [before, after] = [values.at(asked === "step" ? -2 : -1)!, values.at(-1)!];
+  const failureName = nameOfFinding(context.model, finding);
   const violation: Violation = {
     kind: error instanceof AssertionFailure && finding.kind === "action-error" ? "assertion" : finding.kind,
     property: finding.name,
+    ...(failureName !== finding.name && { failureName }),
     ...(finding.kind === "invariant" && finding.check!.property!.isInitial ? { isInitial: true } : {}),
     ...(asked === "constraint" || asked === "premise" ? { question: asked } : {}),
     instance,

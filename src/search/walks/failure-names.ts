@@ -1,6 +1,9 @@
 /** A simulation reports each failure once. A failure is a property, except for stalls and for the crashes of a library. */
+
+import type { Finding } from "../../engine/properties/findings.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
+import type { Violation } from "../../step/trace.ts";
 
 /** Returns the rules that walks report without failing. There are none if the user has selected properties. */
 export function warningsOf({ properties }: Model, selected: readonly string[] | null): PropertyDefinition[] {
@@ -28,6 +31,22 @@ export function isCrashName(name: string): boolean {
 
 export const DEADLOCK = "deadlock";
 
+/**
+ * Names the failure of an action. If a property has the same name, the two failures must not hide each other.
+ * The findings of a library differ already, because their names have the text of the assertion.
+ * In TLA+, a name has only one definition.
+ */
+export function failureOfAction(model: Model, action: string): string {
+  const { properties, constraints, driverHooks, frontEnd } = model;
+  if (driverHooks !== null || frontEnd !== null) return action;
+  const isShared = action === DEADLOCK || [...properties, ...constraints].some(({ name }) => name === action);
+  return isShared ? `action ${action}` : action;
+}
+
+export function nameOfFinding(model: Model, { kind, name }: Finding): string {
+  return kind === "action-error" ? failureOfAction(model, name) : name;
+}
+
 const CRASH_INTRODUCTION = "the library crashed: ";
 
 /** Returns the message of a violation of NoCrash. */
@@ -46,9 +65,9 @@ export function isStallName(name: string): boolean {
   return name.startsWith(STALL_INTRODUCTION);
 }
 
-export function failureName(failure: { kind?: string; property: string; message: string }): string {
+export function failureName(failure: Pick<Violation, "property" | "message"> & Partial<Violation>): string {
   const { kind, property, message } = failure;
   if (kind === "no-progress") return stallName(property);
   const isCrash = property === NO_CRASH && message.startsWith(CRASH_INTRODUCTION);
-  return isCrash ? crashName(message.slice(CRASH_INTRODUCTION.length)) : property;
+  return isCrash ? crashName(message.slice(CRASH_INTRODUCTION.length)) : (failure.failureName ?? property);
 }

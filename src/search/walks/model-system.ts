@@ -14,7 +14,7 @@ import type { SharedMemory } from "../../engine/store/memory.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { isInside } from "../trace/counterexample.ts";
-import { DEADLOCK } from "./failure-names.ts";
+import { DEADLOCK, failureOfAction } from "./failure-names.ts";
 import { type Ids, ModelSteps } from "./model-steps.ts";
 import type { Checked, Path, Step, WalkedSystem } from "./system.ts";
 
@@ -73,7 +73,7 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
     const { model, checks, findings } = this.engine;
     const action = offer.move.kind;
     if (threw) {
-      const { name } = model.actions[action];
+      const name = failureOfAction(model, model.actions[action].name);
       return this.#options.known.includes(name) ? "outside" : { failure: name };
     }
     this.makeRoom();

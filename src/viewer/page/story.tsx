@@ -1,12 +1,13 @@
 /** The summary at the top of the page: the failed property, its meaning, and the steps that led to the failure. */
 import type { ComponentChildren } from "preact";
+import { meaningOf } from "../../step/trace.ts";
 import { addressOf, carriedIn } from "../link.ts";
 import type { UiState } from "../ui-state.ts";
 
 export function Story({ ui }: { readonly ui: UiState }) {
   const { title, failure } = ui.trace.value;
   const [, what = title, place = ""] = /^(.*?)( \((?:(?! \().)+:\d+\))?$/s.exec(title)!;
-  const meaning = failure === null ? undefined : ui.snapshot.value.subject.meanings[failure.property];
+  const meaning = failure === null ? undefined : meaningOf(failure, ui.snapshot.value.subject.meanings);
   return (
     <section class={failure === null ? "story" : "story failed"} aria-label="What happened">
       <p class="title">
