@@ -2,7 +2,13 @@
 import { isError } from "../../report/text/verdict-text.ts";
 import type { Finding, SearchResult } from "../../search/result.ts";
 import { type Alarm, causeOf, covers, type NamedStep, simplestOf } from "../../search/walks/causes/names.ts";
-import { type Caused, isListed, type KnownCauses, needsTrace } from "../../search/walks/causes/traced.ts";
+import {
+  type Caused,
+  coversByFirstLine,
+  isListed,
+  type KnownCauses,
+  needsTrace,
+} from "../../search/walks/causes/traced.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
 import type { AttemptedStep, Violation } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
@@ -38,7 +44,7 @@ export class CauseBook {
 
   /** Returns whether a failure fails the simulation. An error of the spec always does. */
   fails(one: Traced): boolean {
-    return isError(one.violation) || (!one.isWarning && !isListed(one, this.naming.listed));
+    return isError(one.violation) || (!one.isWarning && !isListed(one, this.known));
   }
 
   /** Names the violations of a search that no walk has prepared. Returns those that need a trace, which it records. */
@@ -73,7 +79,9 @@ export class CauseBook {
       this.#finding(findingOf(all[0]), all, commandOf),
     );
     const names = this.traced.flatMap(({ cause }) => [cause.name, cause.ownName, cause.finding]);
-    const unmatchedKnown = listed.filter((entry) => !names.some((name) => covers(entry, name)));
+    const unmatchedKnown = listed
+      .filter((entry) => !names.some((name) => covers(entry, name)))
+      .filter((entry) => !causes.some((cause) => coversByFirstLine(entry, cause, this.traced)));
     return {
       findings: findings.sort((a, b) => STATUSES.indexOf(a.status) - STATUSES.indexOf(b.status)),
       ...(isWhole && unmatchedKnown.length > 0 && { unmatchedKnown }),
@@ -90,7 +98,7 @@ export class CauseBook {
       name,
       ...(shown.isHalfShrunk && { isHalfShrunk: true }),
       ...(isPartlyListed && { newName: shown.cause.name }),
-      status: this.fails(shown) ? "new" : isListed(shown, this.naming.listed) ? "known" : "warning",
+      status: this.fails(shown) ? "new" : isListed(shown, this.known) ? "known" : "warning",
       names: [...new Set(all.map(({ cause }) => cause.name))],
       violation: shown.violation,
       others: others.map(({ violation }) => violation),

@@ -112,7 +112,10 @@ export class Findings {
   }
 
   #note(traced: Traced): void {
-    if (this.causes!.fails(traced)) this.violations.push(traced.violation);
+    // A new text may make an entry of --known ambiguous, so an earlier finding may fail only now.
+    for (const one of this.causes!.traced)
+      if (this.causes!.fails(one) && !this.violations.includes(one.violation))
+        this.violations.push(one.violation);
     if (!this.#keys.includes(traced.key)) this.#keys.push(traced.key);
   }
 

@@ -4,6 +4,7 @@ import type { Finding } from "../../engine/properties/findings.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Violation } from "../../step/trace.ts";
+import { nameOfText } from "./causes/error-texts.ts";
 
 /** Returns the rules that walks report without failing. There are none if the user has selected properties. */
 export function warningsOf({ properties }: Model, selected: readonly string[] | null): PropertyDefinition[] {
@@ -12,17 +13,8 @@ export function warningsOf({ properties }: Model, selected: readonly string[] | 
 
 export const NO_CRASH = "NoCrash";
 
-/** Returns the first line of a text without its numbers, such as indexes and addresses. */
-export function withoutNumbers(text: string): string {
-  return text
-    .split("\n")[0]
-    .replace(/\b(?:0x)?[a-f]*\d[\da-f]*\b|\d+/gi, "#")
-    .replace(/#(?:[\s,]+#)+/g, "#");
-}
-
-/** Two crashes are one failure if their first lines differ only in numbers. */
 export function crashName(text: string): string {
-  return `${NO_CRASH} (${withoutNumbers(text)})`;
+  return `${NO_CRASH} (${nameOfText(text)})`;
 }
 
 export function isCrashName(name: string): boolean {

@@ -4,7 +4,8 @@
  *
  * A name is a heuristic. In doubt it separates two failures, because a known name would otherwise hide a new bug.
  */
-import { DEADLOCK, isCrashName, withoutNumbers } from "../failure-names.ts";
+import { DEADLOCK, isCrashName } from "../failure-names.ts";
+import { nameOfText } from "./error-texts.ts";
 
 export interface NamedStep {
   readonly action: string;
@@ -52,7 +53,7 @@ export function siteOf(alarm: Alarm, step: NamedStep | undefined): string {
 
 /** Only their texts tell the assertions and errors of one action or property apart. */
 function subjectOf({ failure, thrown }: Alarm): string {
-  return thrown === null ? failure : `${failure} (${withoutNumbers(thrown)})`;
+  return thrown === null ? failure : `${failure} (${nameOfText(thrown)})`;
 }
 
 function rareActions(steps: readonly NamedStep[], routine: readonly string[]): string[] {

@@ -1,4 +1,6 @@
 /** Decides which failures of a library deserve a trace of their own. Each trace needs a search that confirms it, so it is dear. */
+
+import { shortName } from "./error-texts.ts";
 import { type Cause, covers, type NameOptions } from "./names.ts";
 
 /** A failure with its cause. */
@@ -20,19 +22,43 @@ export interface KnownCauses extends NameOptions {
   readonly listed: readonly string[];
 }
 
-export function isListed({ cause }: Pick<Caused, "cause">, listed: readonly string[]): boolean {
-  return listed.some((entry) => covers(entry, cause.name) || covers(entry, cause.ownName));
+export function isListed({ cause }: Pick<Caused, "cause">, { listed, traced }: KnownCauses): boolean {
+  return listed.some((entry) => coversInFull(entry, cause) || coversByFirstLine(entry, cause, traced));
+}
+
+function coversInFull(entry: string, { name, ownName }: Cause): boolean {
+  return covers(entry, name) || covers(entry, ownName);
+}
+
+function fitsFirstLine(entry: string, { name, ownName }: Cause): boolean {
+  return covers(entry, shortName(name)) || covers(entry, shortName(ownName));
+}
+
+/** An entry may have only the first line of a text. If it then fits two texts, it covers neither: one may be a new bug. */
+export function coversByFirstLine(entry: string, cause: Cause, traced: readonly Caused[]): boolean {
+  const isRival = (other: Cause): boolean =>
+    other.subject !== cause.subject &&
+    shortName(other.subject) === shortName(cause.subject) &&
+    fitsFirstLine(entry, other);
+  return fitsFirstLine(entry, cause) && !traced.some((other) => isRival(other.cause));
 }
 
 /**
  * Every finding has a trace. So have its first harm, every violated property, every text of an assertion or an error,
  * and the reason why the run fails.
  */
-export function needsTrace(one: Caused, { traced, listed }: KnownCauses): boolean {
+export function needsTrace(one: Caused, known: KnownCauses): boolean {
+  const { traced } = known;
   const ofFinding = traced.filter(({ cause }) => cause.finding === one.cause.finding);
   if (ofFinding.length === 0) return true;
   if (one.isWarning) return false;
   const harms = ofFinding.filter(({ isWarning }) => !isWarning);
   if (harms.length === 0 || traced.every(({ cause }) => cause.subject !== one.cause.subject)) return true;
-  return !isListed(one, listed) && harms.every((harm) => isListed(harm, listed));
+  if (!isListed(one, known) && harms.every((harm) => isListed(harm, known))) return true;
+  // Only a trace records that an entry has met this text, so that the entry accepts no other text with its first line.
+  const isFirstFor = (entry: string): boolean =>
+    fitsFirstLine(entry, one.cause) &&
+    !coversInFull(entry, one.cause) &&
+    !harms.some(({ cause }) => cause.subject === one.cause.subject && fitsFirstLine(entry, cause));
+  return known.listed.some(isFirstFor);
 }
