@@ -139,7 +139,8 @@ export function parseArguments(words: readonly string[]): Arguments {
   if (words[0] === "help") return parseArguments([...words.slice(1), "--help"]);
   const names = Object.keys(OPTIONS);
   refuseSingleDash(words);
-  const parsed: Record<string, unknown> & { readonly _: readonly unknown[] } = Parser([...words], {
+  const { plain, lists } = withoutLists(words);
+  const parsed: Record<string, unknown> & { readonly _: readonly unknown[] } = Parser(plain, {
     boolean: names.filter((name) => OPTIONS[name].value === undefined),
     string: names.filter((name) => OPTIONS[name].value !== undefined),
     alias: { help: ["h"] },
@@ -158,7 +159,7 @@ export function parseArguments(words: readonly string[]): Arguments {
   const command = isRefining ? "check" : asked;
   const unfit = isRefining && ["base", "observe", "max-pairs"].find((name) => parsed[name] !== undefined);
   if (unfit) throw wrongOption(`--${unfit} has no effect with --refines; remove one`);
-  const values = new Map<string, readonly string[]>();
+  const values = new Map<string, readonly string[]>(lists);
   const flags = new Set<string>();
   for (const [name, given] of Object.entries(parsed)) {
     if (name === "_" || name === "$0" || name === "h" || given === undefined) continue;
@@ -167,6 +168,21 @@ export function parseArguments(words: readonly string[]): Arguments {
     else values.set(name, texts);
   }
   return { command, named, spec: specOf(command, rest, flags), specs: rest, values, flags };
+}
+
+/** Turns each `--flag=a,b` of a switch that takes names into `--flag`, and collects the names. yargs would drop them. */
+function withoutLists(words: readonly string[]): { plain: string[]; lists: Map<string, string[]> } {
+  const lists = new Map<string, string[]>();
+  const plain = words.map((word) => {
+    const [, flag = "", text = ""] = /^--([\w-]+)=(?!(?:true|false)$)(.*)$/s.exec(word) ?? [];
+    if (OPTIONS[flag]?.takesNames !== true) return word;
+    const names = text.split(",").map((name) => name.trim());
+    if (names.includes(""))
+      throw wrongOption(`${word} lacks a name; write --${flag}=NAME,NAME or only --${flag}`);
+    lists.set(flag, [...(lists.get(flag) ?? []), ...names]);
+    return `--${flag}`;
+  });
+  return { plain, lists };
 }
 
 /** Rejects TLC-style options: yargs would read `-deadlock` as eight one-letter options. */
@@ -210,6 +226,12 @@ function specOf(command: Command, rest: readonly string[], flags: ReadonlySet<st
   if (rest.length > takes && /^\w+=/.test(rest[takes]))
     throw wrongOption(
       `unexpected argument ${rest[takes]}; a value with spaces needs quotes, as in --faults "crash=1, loss=1"`,
+    );
+  const listing = [...flags].find((flag) => OPTIONS[flag].takesNames);
+  const list = rest.findLast((word) => /^[\w,]+$/.test(word));
+  if (rest.length > takes && listing !== undefined && list !== undefined)
+    throw wrongOption(
+      `unexpected argument ${list}; to give names to --${listing}, write --${listing}=${list}`,
     );
   if (rest.length > takes)
     throw wrongOption(

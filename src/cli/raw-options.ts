@@ -22,7 +22,7 @@ export function rawOptions({ values, flags }: Arguments): RawOptions {
       return [name, on?.repeatable === true ? [] : false];
     }
     if (on === undefined) return [name, undefined];
-    if (on.value === undefined) return [name, flags.has(on.name) ? true : undefined];
+    if (on.value === undefined) return [name, flags.has(on.name) ? (texts ?? true) : undefined];
     return [name, on.repeatable === true ? texts : texts?.[0]];
   });
   // Only `dscheck resume` sets this flag; it is not a command-line option.
@@ -49,9 +49,12 @@ export function commandOptions(given: Arguments): CheckedOptions {
 
 /** Returns the given options as the words of a command line. */
 export function givenWords({ values, flags }: Arguments, omitted: readonly string[] = []): string[] {
-  const kept = [...values].filter(([name]) => !omitted.includes(name));
+  const kept = [...values].filter(([name]) => !omitted.includes(name) && !flags.has(name));
   const words = kept.flatMap(([name, texts]) => texts.flatMap((text) => [`--${name}`, text]));
-  return [...words, ...[...flags].map((name) => `--${name}`)];
+  const switches = [...flags].map((name) =>
+    values.has(name) ? `--${name}=${values.get(name)}` : `--${name}`,
+  );
+  return [...words, ...switches];
 }
 
 /** The options that a command with several checks passes on to each check. */

@@ -9,7 +9,7 @@ import type { Note, Observation } from "../spec/notes.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
-import type { WalkReport } from "./walks/round.ts";
+import type { FixedSizes, WalkReport } from "./walks/round.ts";
 
 // Reports may import types from this file, but not from the spec layer.
 export type { AppliedFault, Note, Remark, Sample };
@@ -355,6 +355,8 @@ export interface WalkCoverage {
   readonly undivided?: readonly string[];
   /** With `--vary`: the values that each varied parameter had. */
   readonly varied?: Readonly<Record<string, readonly (number | boolean | string)[]>>;
+  /** With `--vary`: the sizes that were the same in all walks. */
+  readonly fixed?: FixedSizes;
 }
 
 /** The failures of a library that have one cause. */

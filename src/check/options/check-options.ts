@@ -54,8 +54,8 @@ export interface CheckOptions {
   readonly split?: boolean;
   /** Look for violations with random walks, in a model that is too large to search. Proves nothing. */
   readonly simulate?: boolean;
-  /** With `simulate`: also try other numbers of nodes, and larger budgets. */
-  readonly vary?: boolean;
+  /** With `simulate`: also try other numbers of nodes, and larger budgets. A list names the only parameters to vary. */
+  readonly vary?: boolean | readonly string[];
   /** With `simulate`: "no progress" towards a temporal property fails the check, even if the property is not selected. */
   readonly requireProgress?: boolean;
   /** With `simulate` on a library: the names of the findings that do not fail the check. It implies `continue`. */

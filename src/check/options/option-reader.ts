@@ -44,6 +44,14 @@ export class OptionReader {
     return given;
   }
 
+  flagOrNames(key: keyof CheckOptions): boolean | readonly string[] {
+    const given = this.raw[key];
+    if (given === undefined || typeof given === "boolean") return given === true;
+    if (!Array.isArray(given) || given.length === 0)
+      throw this.wrong(key, `expected true, false or a list with at least one name, got ${show(given)}`);
+    return this.names(key)!;
+  }
+
   choice<Choice extends string>(key: keyof CheckOptions, choices: readonly Choice[]): Choice | null {
     const given = this.raw[key];
     if (given === undefined) return null;

@@ -36,6 +36,8 @@ export interface Flag {
   /** The placeholder for the flag's value in the help. A flag without a value is a switch. */
   readonly value?: string;
   readonly repeatable?: true;
+  /** Set for a switch that also has the form `--flag=a,b`. Without the `=`, a name could not be told from the spec. */
+  readonly takesNames?: true;
   readonly help: string;
   /** Replaces `help` for commands in which the flag has a different meaning. */
   readonly helpOf?: Partial<Readonly<Record<Command, string>>>;
@@ -189,7 +191,8 @@ export const OPTION_TABLE = {
   },
   vary: {
     of: ["check"],
-    help: "with --simulate: also try other numbers of nodes and larger budgets, and report the smallest that fail",
+    takesNames: true,
+    help: "with --simulate: also try other numbers of nodes and larger budgets, and report the smallest that fail; --vary=A,B varies only the parameters A and B",
   },
   requireProgress: {
     of: ["check"],
@@ -415,6 +418,7 @@ export function optionWords(
       return [`--${off.name}`];
     // No flag can express this value. It must be the default, so it needs no argument.
     if (on === undefined || value === false || (value === true && on.value !== undefined)) return [];
+    if (on.takesNames && Array.isArray(value)) return [`--${on.name}=${value.join(",")}`];
     if (on.value === undefined) return [`--${on.name}`];
     return (Array.isArray(value) ? value : [value]).flatMap((one) => [`--${on.name}`, String(one)]);
   });

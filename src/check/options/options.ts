@@ -44,6 +44,8 @@ export interface CheckedOptions {
   /** For a simulation: whether walks vary the parameters, and the searches to repeat. */
   readonly varies?: boolean;
   readonly repeat?: readonly Key[];
+  /** The parameters to vary, if the user has named them. */
+  readonly varied?: readonly string[];
   /** Set if a stall fails a simulation although no property is selected. */
   readonly requiresProgress?: true;
   /** The names of the findings of a library that do not fail a simulation. */
@@ -120,17 +122,18 @@ function readSearchKind(reader: OptionReader): SearchKind {
   };
 }
 
-function readSimulation(reader: OptionReader): Pick<CheckedOptions, "varies" | "repeat"> {
-  const varies = reader.flag("vary", false);
+function readSimulation(reader: OptionReader): Pick<CheckedOptions, "varies" | "varied" | "repeat"> {
+  const vary = reader.flagOrNames("vary");
+  const varying = typeof vary === "boolean" ? { varies: vary } : { varies: true, varied: vary };
   const text = reader.raw.repeat;
-  if (!varies && text === undefined) return {};
-  if (text === undefined) return { varies };
+  if (vary === false && text === undefined) return {};
+  if (text === undefined) return varying;
   const repeat = typeof text === "string" ? parseKeys(text) : null;
   if (repeat === null)
     throw wrongOption(
       `${reader.label("repeat")}: ${JSON.stringify(text)} is not a key; copy the key from the command that the simulation printed`,
     );
-  return { varies, repeat };
+  return { ...varying, repeat };
 }
 
 function readNotePolicy(reader: OptionReader): Pick<CheckedOptions, "notePolicy"> {

@@ -64,6 +64,9 @@ async function repeatKey(state: SimulationState, key: Key): Promise<void> {
   else if ("guide" in key) await searchAlong(state, key);
   else {
     const walk = { firstWalk: key.walk, statesMax: 1, endsIfStale: false };
-    await takeRound(state, walk, state.confirmUntil, key.keepsIgnored);
+    const hasFailed = await takeRound(state, walk, state.confirmUntil, key.keepsIgnored);
+    // The key may come from a release that varied no size but `nodes`.
+    if (!hasFailed && state.last === null && state.options.given.vary === true)
+      await takeRound(state, { ...walk, choice: "nodes" }, state.confirmUntil, key.keepsIgnored);
   }
 }

@@ -54,7 +54,7 @@ export async function neededParameters(request: NeededRequest): Promise<Needed> 
   const { spec } = loaded;
   const given = { parameters, model: loaded.instantiate(parameters) };
   const hasLasso = violations.some(({ kind }) => kind === "temporal");
-  const variants = new Variants(spec, given, options.properties, hasLasso);
+  const variants = new Variants(spec, given, options.properties, { isForLiveness: hasLasso });
   const [violation, ...others] = violations;
   // A search on a library is slow, and one probe cannot stand for several failures.
   const canProbe = given.model.driverHooks === null && others.length === 0;

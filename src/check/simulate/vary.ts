@@ -1,24 +1,34 @@
 import type { NeighbourToSearch } from "../../report/run-info.ts";
 import { canStart, type Variant, Variants } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
+import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import { wrongOption } from "../errors.ts";
 import { labelOf } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 
-/** Returns the neighbours of the given parameters. Throws a UserError if `--vary` would change no parameter of the spec. */
+/** Returns the neighbours of the given parameters. Throws a UserError if `--vary` would change no parameter, or not a named one. */
 export function neighboursOf(
   spec: Spec,
   given: Variant,
-  { search, caller }: CheckedOptions,
+  { search, caller, varied }: CheckedOptions,
 ): NeighbourToSearch[] {
   const label = labelOf("vary", caller);
   // No variant of a spec can start if the spec itself cannot. The search then reports the real error.
   if (!canStart(given)) return [];
-  const variants = new Variants(spec, given, search.properties);
-  if (variants.generous().every((variant) => variant === given))
+  for (const name of varied ?? []) expectVariable(name, spec, given, label);
+  const variants = new Variants(spec, given, search.properties, { choice: varied ?? "cluster" });
+  const walked = variants.generous();
+  const unchanged = varied?.find((name) =>
+    walked.every((one) => one.parameters[name] === given.parameters[name]),
+  );
+  if (unchanged !== undefined)
     throw wrongOption(
-      `${label} has no effect: ${spec.name} has no parameter nodes, and no parameter of a budget, that can change; remove the option`,
+      `${label}: ${spec.name} accepts no larger value for ${unchanged} than ${given.parameters[unchanged]}; raise its max, or remove the name`,
+    );
+  if (walked.every((variant) => variant === given))
+    throw wrongOption(
+      `${label} has no effect: ${spec.name} has no parameter of a size or a budget that can change; name the parameters to vary, or remove the option`,
     );
   return [...variants.neighbours()].flatMap(([parameter, variant]) => {
     const neighbour = { parameter, value: Number(variant.parameters[parameter]) };
@@ -28,4 +38,19 @@ export function neighboursOf(
     // Without a selection, the search still checks assertions and deadlocks.
     return others.length > 0 || search.properties === null ? [{ ...neighbour, properties: others }] : [];
   });
+}
+
+function expectVariable(name: string, spec: Spec, { parameters }: Variant, label: string): void {
+  const names = Object.keys(parameters);
+  if (!names.includes(name))
+    throw wrongOption(`${label}: ${spec.name} has no parameter ${name}${didYouMean(name, names)}`);
+  const value = parameters[name];
+  if (typeof value !== "number")
+    throw wrongOption(
+      `${label}: ${name} is ${JSON.stringify(value)}, but only integers can be varied; remove the name`,
+    );
+  if (value === 0)
+    throw wrongOption(
+      `${label}: ${name} is 0, and nothing that is off gets switched on; set it to 1, or remove the name`,
+    );
 }

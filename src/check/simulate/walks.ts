@@ -21,7 +21,7 @@ const PATIENCE_FACTOR = 4;
 const UNDECIDED_STATES = 20_000;
 const COVERED_STATES = 5_000;
 
-type Walks = Pick<WalkRound, "firstWalk" | "statesMax" | "endsIfStale">;
+type Walks = Pick<WalkRound, "firstWalk" | "statesMax" | "endsIfStale" | "choice">;
 
 /** The limits of some walks: the time of the simulation, and the states of all its walks, at which they end. */
 interface WalkLimits {
@@ -79,6 +79,7 @@ export async function takeRound(
 function roundOf(state: SimulationState, walks: Walks): WalkRound {
   const { options, findings } = state;
   return {
+    choice: options.varied ?? "cluster",
     ...walks,
     seed: state.seed,
     shrinkSecondsMax: options.search.secondsMax === null ? null : SHRINK_SECONDS_MAX,

@@ -17,7 +17,7 @@ const OPTIONS: Partial<CheckConfig> = {
 };
 
 export const SIMULATION_COMMENT = [
-  "Random walks look for bugs beyond the bounds above: vary raises the budgets, and a parameter named nodes.",
+  "Random walks look for bugs beyond the bounds above: vary raises the budgets and the number of nodes.",
   "requireProgress fails the check if the fair actions do not reach the goal of a temporal property.",
   "maxStates limits the work, so the result is the same on every machine. Raise it to search longer.",
 ];

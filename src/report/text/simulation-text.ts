@@ -16,6 +16,7 @@ export function walksInWords(result: SearchResult): string[] {
     checked,
     progress,
     varied = {},
+    fixed,
     isNotRepeated,
     unconfirmed,
     keepsIgnored,
@@ -26,6 +27,7 @@ export function walksInWords(result: SearchResult): string[] {
   texts.unshift(`${plural(walks, "walk")} with ${plural(steps, "step")}`);
   const values = Object.entries(varied).map(([name, all]) => `${name}=${all.join("/")}`);
   if (values.length > 0) texts.push(`tried ${values.join(", ")}`);
+  if (fixed !== undefined) texts.push(fixedInWords(fixed));
   if (violations.length > 0 || failure !== null || unconfirmed !== undefined) return texts;
   const unchecked = properties.filter(
     ({ name, kind, role }) =>
@@ -40,6 +42,14 @@ export function walksInWords(result: SearchResult): string[] {
     ...(progress === undefined ? [] : [progressInWords(progress)]),
     `not checked: ${[...names, "whether a property is vacuous"].join(", ")}`,
   ];
+}
+
+function fixedInWords({ parameters, idSets }: NonNullable<WalkCoverage["fixed"]>): string {
+  const values = Object.entries(parameters).map(([name, value]) => `${name}=${value}`);
+  const sets = Object.entries(idSets).map(([name, size]) => plural(size, `${name} id`));
+  if (values.length + sets.length === 0) return "left no size fixed";
+  const hint = values.length === 0 ? "" : " (--vary=A,B chooses the parameters)";
+  return `left fixed: ${[...values, ...sets].join(", ")}${hint}`;
 }
 
 function progressInWords({ properties, walks, steps }: NonNullable<WalkCoverage["progress"]>): string {

@@ -36,6 +36,7 @@ const FILL_WHILE_SHRINKING = 0.6;
 
 export class ModelSubject implements Subject<Ids> {
   readonly varied: WalkScope["varied"];
+  readonly fixed: WalkScope["fixed"];
   readonly staleStepsMax = Number.POSITIVE_INFINITY;
   readonly #setup: WalkerSetup;
   readonly #round: WalkRound;
@@ -62,16 +63,21 @@ export class ModelSubject implements Subject<Ids> {
     this.#last = { variant: given, keepsIgnored: false };
     const isStopped = (): boolean => setup.memory.control[CONTROL.interrupt] !== STOP.none;
     this.#progress = new ProgressSampling(given.model, options, round, isStopped);
-    this.#variants = round.varies ? new Variants(spec, given, options.properties) : null;
+    const { choice } = round;
+    this.#variants = round.varies ? new Variants(spec, given, options.properties, { choice }) : null;
     // Generous budgets may outlast a walk, which then misses a bug that needs a spent budget.
     this.#untested = [...new Set([given, ...(this.#variants?.generous() ?? [])])];
     const testsVariants = round.varies && testedProperties(given.model, options).length > 0;
-    this.#liveVariants = testsVariants ? new Variants(spec, given, options.properties, true) : null;
+    this.#liveVariants = testsVariants
+      ? new Variants(spec, given, options.properties, { choice, isForLiveness: true })
+      : null;
     const tolerable = this.#liveVariants?.generous().map((one) => sameIn(this.#untested, one) ?? one);
     this.#tested = tolerable === undefined ? this.#untested : [...new Set([given, ...tolerable])];
     const isOnlyTested = tolerable !== undefined && this.#progress.isExclusive;
     this.#walked = isOnlyTested ? this.#tested : [...new Set([...this.#untested, ...this.#tested])];
     this.varied = variedValues(this.#walked);
+    const models = this.#walked.map(({ model }) => model);
+    this.fixed = this.#variants?.sizes.fixedIn(models, Object.keys(this.varied));
     for (const variant of setup.keepsIgnored ? [] : this.#walked)
       if (variant.model.ignores.length > 0)
         this.#keeping.set(variant, { ...variant, model: spec.instantiate(variant.parameters) });

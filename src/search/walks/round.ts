@@ -16,6 +16,7 @@ export interface WalkRound {
   readonly endsIfStale: boolean;
   /** Whether the walks vary the spec's parameters; see variants.ts. */
   readonly varies: boolean;
+  readonly choice?: VariedChoice;
   /** The progress test takes this many times its usual steps, on as many times fewer walks. */
   readonly patience: number;
   /** The names of the failures that are already reported. */
@@ -33,13 +34,28 @@ export interface WalkRound {
   readonly walking: SharedArrayBuffer;
 }
 
+/**
+ * The parameters that walks vary: those of a list, or all budgets and bounds and some sizes. With "nodes", the only size
+ * is the parameter `nodes`. With "cluster", a spec without that parameter varies all sizes, because any may be its cluster's.
+ */
+export type VariedChoice = "nodes" | "cluster" | readonly string[];
+
 /** The workers count a round's states in 32 bits. */
 export const ROUND_STATES_MAX = 2 ** 30;
+
+/** The sizes that `--vary` has left as they were given. */
+export interface FixedSizes {
+  /** The integer parameters with their values, except faults and those that are 0. */
+  readonly parameters: Readonly<Record<string, number>>;
+  /** The sets of ids, with their numbers of members. */
+  readonly idSets: Readonly<Record<string, number>>;
+}
 
 /** The facts that are the same for all walks of a round. */
 export interface WalkScope {
   /** The parameters that are varied, with their values. */
   readonly varied: Readonly<Record<string, readonly ParameterValue[]>>;
+  readonly fixed?: FixedSizes | undefined;
   /** In TLA+: the names under which walks count the alternatives inside an action, by the name of that action. */
   readonly alternatives?: ReadonlyMap<string, readonly string[]> | undefined;
   /** In TLA+: the actions and alternatives whose inner actions walks cannot count. */

@@ -36,7 +36,10 @@ export function withSmallestParameters(
   lowering: Lowering,
 ): Reproduced {
   const { random, mustStop } = lowering;
-  let best = variants.hasNodes ? withFewestNodes(found, variants, lowering) : found;
+  let best = variants.sizing.reduce(
+    (smaller, name) => withFewestNodes(smaller, name, variants, lowering),
+    found,
+  );
   if (best !== found) best = { ...best, path: new Shrinker(best.system, random, mustStop).shrunk(best.path) };
   return withLowestLimits(best, variants, lowering);
 }
@@ -50,9 +53,14 @@ export function withLowestLimits(found: Reproduced, variants: Variants, lowering
 }
 
 /** Tries every count, because a bug may need an even or an odd number of nodes. */
-function withFewestNodes(found: Reproduced, variants: Variants, lowering: Lowering): Reproduced {
-  for (let count = variants.lowest("nodes"); count < Number(found.variant.parameters.nodes); count++) {
-    const variant = variants.with(found.variant, "nodes", count);
+function withFewestNodes(
+  found: Reproduced,
+  name: string,
+  variants: Variants,
+  lowering: Lowering,
+): Reproduced {
+  for (let count = variants.lowest(name); count < Number(found.variant.parameters[name]); count++) {
+    const variant = variants.with(found.variant, name, count);
     // Other quorums often need other steps.
     const smaller =
       reproducedIn(variant, found, lowering) ??

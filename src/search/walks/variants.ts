@@ -5,7 +5,9 @@
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { Stepper } from "../../step/stepper.ts";
-import type { ParameterValues } from "./round.ts";
+import { firstByKey } from "../../util/maps.ts";
+import type { ParameterValues, VariedChoice } from "./round.ts";
+import { Sizes } from "./sizes.ts";
 
 const NODE_COUNTS = [3, 4, 5, 7];
 const BUDGET_FACTOR = 4;
@@ -16,36 +18,86 @@ export interface Variant {
   readonly model: Model;
 }
 
+export interface VariantOptions {
+  /** The default is "nodes". */
+  readonly choice?: VariedChoice | undefined;
+  /** If set, there are only the variants that `isTolerable` accepts. */
+  readonly isForLiveness?: boolean;
+}
+
 export class Variants {
   readonly given: Variant;
   /** The parameters of budgets and bounds. */
   readonly limiting: readonly string[];
+  /** The parameters that are varied like a number of nodes. */
+  readonly sizing: readonly string[] = [];
   readonly hasNodes: boolean;
+  readonly sizes: Sizes;
   readonly #spec: Spec;
   readonly #selected: readonly string[];
   readonly #isForLiveness: boolean;
 
-  /**
-   * `selected`: the properties that the user has selected. Every variant must declare them. With `isForLiveness`, there
-   * are only the variants that `isTolerable` accepts.
-   */
-  constructor(spec: Spec, given: Variant, selected: readonly string[] | null, isForLiveness = false) {
+  /** `selected`: the properties that the user has selected. Every variant must declare them. */
+  constructor(spec: Spec, given: Variant, selected: readonly string[] | null, options: VariantOptions = {}) {
+    const { choice = "nodes", isForLiveness = false } = options;
     this.#spec = spec;
     this.#isForLiveness = isForLiveness;
     this.given = given;
     this.#selected = selected ?? [];
     this.hasNodes = spec.parameters.nodes?.type === "integer";
-    this.limiting = Object.keys(given.parameters).filter(
-      (name) => name !== "nodes" && this.limitsChangedBy(name).length > 0,
+    this.sizes = new Sizes(spec, given.parameters, given.model);
+    const allowed = Object.keys(given.parameters).filter(
+      (name) => typeof choice === "string" || choice.includes(name),
+    );
+    this.sizing = allowed.filter((name) => this.#isSize(name, choice));
+    this.limiting = allowed.filter(
+      (name) => !this.sizing.includes(name) && this.limitsChangedBy(name).length > 0,
     );
   }
 
-  /** Returns the variants to walk on. */
+  #isSize(name: string, choice: VariedChoice): boolean {
+    if (name === "nodes") return this.hasNodes;
+    if (choice === "nodes" || (choice === "cluster" && this.hasNodes)) return false;
+    if (!this.sizes.candidates.includes(name) || this.given.model.frontEnd !== null) return false;
+    // A single member, such as the only writer, is rather an assumption of the protocol than a cluster.
+    const growsSet = this.sizes.grownBy(name).some(({ size }) => size > 1);
+    if (growsSet && this.given.model.idSets.length > 0) return true;
+    return (growsSet || choice !== "cluster") && this.limitsChangedBy(name).length === 0;
+  }
+
+  /** Returns the variants to walk on. Each size changes alone, and then all change together. */
   generous(): Variant[] {
-    const { given } = this;
-    const counts = this.hasNodes ? NODE_COUNTS.filter((count) => count !== given.parameters.nodes) : [];
-    const sized = [given, ...counts.flatMap((count) => this.with(given, "nodes", count) ?? [])];
+    const rows = this.sizing.map((name) => this.#resized(name));
+    const all = [this.given, ...rows.flat(), ...this.#combined(rows)];
+    const sized = firstByKey(all, ({ parameters }) => JSON.stringify(parameters));
     return sized.map((first) => this.limiting.reduce((variant, name) => this.#raised(variant, name), first));
+  }
+
+  /** Returns the variants with other values of one size. */
+  #resized(name: string): Variant[] {
+    const value = Number(this.given.parameters[name]);
+    const accepted = (values: readonly number[]): Variant[] =>
+      values.flatMap((other) => (other === value ? [] : (this.with(this.given, name, other) ?? [])));
+    if (name === "nodes") return accepted(NODE_COUNTS);
+    // The usual counts do not suit a parameter such as the f of 3f + 1 nodes.
+    const [steep] = this.sizes.grownBy(name).filter(({ rate }) => rate > 1);
+    const isCount = steep === undefined || value >= NODE_COUNTS[0];
+    const values = isCount
+      ? NODE_COUNTS
+      : NODE_COUNTS.map((count) => value + (count - steep.size) / steep.rate);
+    const usual = accepted(values.filter((other) => Number.isInteger(other) && other > 0));
+    return usual.length > 0 ? usual : accepted([value + 1]);
+  }
+
+  /** `rows` has the variants of each size. Combines the first values of all rows, then the second values, and so on. */
+  #combined(rows: readonly (readonly Variant[])[]): Variant[] {
+    if (rows.length < 2) return [];
+    return NODE_COUNTS.map((_, column) =>
+      this.sizing.reduce((variant, name, row) => {
+        const { parameters } = rows[row].at(column) ?? rows[row].at(-1) ?? variant;
+        return this.with(variant, name, Number(parameters[name])) ?? variant;
+      }, this.given),
+    );
   }
 
   /** Returns the variants in which one parameter of a budget or bound is raised by one, by that parameter. */
@@ -59,7 +111,7 @@ export class Variants {
 
   /** Returns the lowest value to try for a parameter. With one or two nodes, a failure often has another cause. */
   lowest(name: string): number {
-    return name === "nodes" ? Math.min(Number(this.given.parameters.nodes), NODE_COUNTS[0]) : 0;
+    return this.sizing.includes(name) ? Math.min(Number(this.given.parameters[name]), NODE_COUNTS[0]) : 0;
   }
 
   /** The fewest nodes for checking a repair. Below its default, even a correct protocol may fail, as with Byzantine nodes. */
@@ -87,7 +139,7 @@ export class Variants {
    */
   isTolerable({ parameters, model }: Variant): boolean {
     const limits = limitsOf(this.given.model);
-    const hasFewerNodes = this.hasNodes && parameters.nodes < this.given.parameters.nodes;
+    const hasFewerNodes = this.sizing.some((name) => parameters[name] < this.given.parameters[name]);
     return model.variables.every(
       ({ fault, limit, name }) => !fault || limit <= (hasFewerNodes ? 0 : (limits.get(name) ?? 0)),
     );

@@ -172,7 +172,12 @@ class Walker<State> {
 
 function scopeOf(
   { given: { model }, options, keepsIgnored }: WalkerSetup,
-  { varied, alternatives, undivided }: Pick<Subject<unknown>, "varied" | "alternatives" | "undivided">,
+  {
+    varied,
+    fixed,
+    alternatives,
+    undivided,
+  }: Pick<Subject<unknown>, "varied" | "fixed" | "alternatives" | "undivided">,
 ): WalkScope {
   const safety = model
     .checkedProperties(options.properties)
@@ -180,6 +185,7 @@ function scopeOf(
   const dropping = keepsIgnored ? [] : model.ignores.map(({ network }) => network.name);
   return {
     varied,
+    fixed,
     alternatives,
     undivided,
     checked: [...new Set(safety.map(({ name }) => name))],
