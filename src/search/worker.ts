@@ -146,7 +146,7 @@ export class WorkerProgram {
     const { engine, options, reporter } = this.#context;
     const findings = engine.findings.violations().slice(0, options.keepGoing ? undefined : 1);
     if (findings.length > this.#foundCount)
-      reporter.found?.(findings.map((one) => nameOfFinding(this.engine.model, one)));
+      reporter.found?.(findings.map((one) => nameOfFinding(engine.model, one)));
     this.#foundCount = findings.length;
   }
 

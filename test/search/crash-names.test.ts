@@ -1,5 +1,6 @@
 /** The names of crashes whose texts have several lines, and the entries of `--known` that accept them. */
 import { describe, expect, test } from "vitest";
+import { withoutLineNumbers } from "../../src/search/walks/causes/error-texts.ts";
 import { causeOf } from "../../src/search/walks/causes/names.ts";
 import { type Caused, isListed, needsTrace } from "../../src/search/walks/causes/traced.ts";
 import { crashName } from "../../src/search/walks/failure-names.ts";
@@ -61,24 +62,36 @@ stack backtrace:
 describe.each(Object.entries(TEXTS))("a crash of %s", (_, textOf) => {
   const name = crashName(textOf(CRASH));
 
-  test.each([{ message: "no term" }, { where: "compact" }])("gets another name with %o", (change) => {
-    expect(crashName(textOf({ ...CRASH, ...change }))).not.toBe(name);
-  });
+  test.each([{ message: "no term" }, { where: "compact" }, { line: 18 }])(
+    "gets another name with %o",
+    (change) => {
+      expect(crashName(textOf({ ...CRASH, ...change }))).not.toBe(name);
+    },
+  );
 
-  test("keeps its name on another machine, and after an edit", () => {
-    expect(crashName(textOf({ ...CRASH, root: "/srv/build/raft", line: 204 }))).toBe(name);
+  test("keeps all but its line numbers on another machine, and after an edit", () => {
+    const moved = crashName(textOf({ ...CRASH, root: "/srv/build/raft", line: 204 }));
+    expect(withoutLineNumbers(moved)).toBe(withoutLineNumbers(name));
   });
 });
 
 test("names never change, because users list them in --known", () => {
   expect(crashName("index 7 of /var/log\n")).toBe("NoCrash (index # of /var/log)");
-  expect(Object.values(TEXTS).map((textOf) => crashName(textOf(CRASH)))).toMatchInlineSnapshot();
+  expect(Object.values(TEXTS).map((textOf) => crashName(textOf(CRASH)))).toMatchInlineSnapshot(`
+    [
+      "NoCrash (Traceback (most recent call last): {KeyError: 'no entry' in append ~278800415:17})",
+      "NoCrash (java.lang.RuntimeException: step failed {Caused by: java.lang.NullPointerException: no entry in raft.Node.step ~2270858727:17})",
+      "NoCrash (panic: step failed [recovered] {panic: no entry in example.org/raft.(log).append ~3436943278:17})",
+      "NoCrash (thread 'main' panicked at src/log.rs:#:#: {no entry in raft::log::Log::append ~2554821669:17})",
+      "NoCrash (AssertionError [ERR_ASSERTION]: Expected values to be strictly equal: {'no entry' !== 'entry' in Log.append ~321366518:17})",
+    ]
+  `);
 });
 
-describe("an entry of --known with only the first line", () => {
+describe("an entry of --known that fits only roughly", () => {
   const naming = { routine: [], direct: [] };
   const listed = ["NoCrash (panic) at Put", "NoCrash (panic) at Get"];
-  const after = (...traced: Caused[]) => ({ ...naming, listed, traced });
+  const having = (...traced: Caused[]) => ({ ...naming, listed, traced });
 
   function crash(text: string, action = "Put"): Caused {
     const alarm = { failure: crashName(text), warning: null, thrown: null, stepCount: 1 };
@@ -88,17 +101,23 @@ describe("an entry of --known with only the first line", () => {
   const one = crash("panic\nno entry");
 
   test("accepts the only crash that fits it", () => {
-    expect(isListed(one, after(one, crash("panic\nno term", "Get")))).toBe(true);
-    expect(needsTrace(one, after(one))).toBe(false);
+    expect(isListed(one, having(one, crash("panic\nno term", "Get")))).toBe(true);
+    expect(needsTrace(one, having(one))).toBe(false);
   });
 
   test.each(["panic\nno term", "panic"])("does not accept it beside %j, but its whole name does", (text) => {
-    const known = after(one, crash(text));
+    const known = having(one, crash(text));
     expect(isListed(one, known)).toBe(false);
     expect(isListed(one, { ...known, listed: [one.cause.name] })).toBe(true);
   });
 
+  test("accepts a crash that has moved, but no second crash in its function", () => {
+    const [old, moved] = [17, 30].map((line) => crash(TEXTS.Java({ ...CRASH, line })));
+    expect(isListed(moved, { ...having(moved), listed: [old.cause.name] })).toBe(true);
+    expect(isListed(moved, { ...having(moved, old), listed: [old.cause.name] })).toBe(false);
+  });
+
   test("gets a trace of its own, so that it accepts no other crash later", () => {
-    expect(needsTrace(one, after(crash("panic\nno entry", "Get")))).toBe(true);
+    expect(needsTrace(one, having(crash("panic\nno entry", "Get")))).toBe(true);
   });
 });

@@ -4,7 +4,7 @@ import type { Finding, SearchResult } from "../../search/result.ts";
 import { type Alarm, causeOf, covers, type NamedStep, simplestOf } from "../../search/walks/causes/names.ts";
 import {
   type Caused,
-  coversByFirstLine,
+  coversRoughly,
   isListed,
   type KnownCauses,
   needsTrace,
@@ -81,7 +81,7 @@ export class CauseBook {
     const names = this.traced.flatMap(({ cause }) => [cause.name, cause.ownName, cause.finding]);
     const unmatchedKnown = listed
       .filter((entry) => !names.some((name) => covers(entry, name)))
-      .filter((entry) => !causes.some((cause) => coversByFirstLine(entry, cause, this.traced)));
+      .filter((entry) => !causes.some((cause) => coversRoughly(entry, cause, this.traced)));
     return {
       findings: findings.sort((a, b) => STATUSES.indexOf(a.status) - STATUSES.indexOf(b.status)),
       ...(isWhole && unmatchedKnown.length > 0 && { unmatchedKnown }),

@@ -1,6 +1,5 @@
 /** Finds the parameters that set the sizes of a model, by declaring it with other values. No name matters here. */
 
-import { orElse } from "../../check/errors.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { FixedSizes, ParameterValues } from "./round.ts";
@@ -47,9 +46,7 @@ export class Sizes {
   /** Returns the sets that grow with a parameter; none if another set shrinks, as the honest nodes do with more traitors. */
   grownBy(name: string): Growth[] {
     for (const change of PROBED_CHANGES) {
-      const values = { ...this.#parameters, [name]: Number(this.#parameters[name]) + change };
-      // A spec may refuse a value with any error.
-      const other = orElse(() => sizesOf(this.#spec.instantiate(this.#spec.resolve(values))), null);
+      const other = this.#sizesWith(name, Number(this.#parameters[name]) + change);
       if (other === null) continue;
       const all = [...sizesOf(this.#model)].map(([set, size]) => ({
         set,
@@ -59,6 +56,15 @@ export class Sizes {
       return all.some(({ rate }) => rate < 0) ? [] : all.filter(({ rate }) => rate > 0);
     }
     return [];
+  }
+
+  #sizesWith(name: string, value: number): Map<string, number> | null {
+    try {
+      return sizesOf(this.#spec.instantiate(this.#spec.resolve({ ...this.#parameters, [name]: value })));
+    } catch {
+      // A spec may refuse a value with any error.
+      return null;
+    }
   }
 
   /** Returns the sizes that all walked models share. Any integer may be a size, so all candidates count. */

@@ -7,16 +7,14 @@ import type { UiState } from "../ui-state.ts";
 export function Story({ ui }: { readonly ui: UiState }) {
   const { title, failure } = ui.trace.value;
   const [, what = title, place = ""] = /^(.*?)( \((?:(?! \().)+:\d+\))?$/s.exec(title)!;
-  const meaning = failure === null ? undefined : meaningOf(failure, ui.snapshot.value.subject.meanings);
+  const meaning = failure === null ? "" : meaningOf(failure, ui.snapshot.value.subject.meanings);
   return (
     <section class={failure === null ? "story" : "story failed"} aria-label="What happened">
       <p class="title">
         {what}
         <span class="place">{place}</span>
       </p>
-      {failure !== null && failure.kind !== "deadlock" && meaning !== undefined && (
-        <p class="meaning">{meaning}</p>
-      )}
+      {meaning !== "" && <p class="meaning">{meaning}</p>}
       {failure !== null && failure.message !== "" && <p class="message">{failure.message}</p>}
       {failure?.story?.map((sentence) => (
         <p key={sentence}>{withLinks(ui, sentence)}</p>

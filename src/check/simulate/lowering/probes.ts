@@ -106,7 +106,8 @@ export class Probes {
     };
     return unlessSpecFails(() => {
       const found =
-        this.#similarIn(variant, lowering) ?? foundByWalks(variant, violation.property, STEPS_MAX, lowering);
+        this.#similarIn(variant, lowering) ??
+        foundByWalks(variant, violation.failureName ?? violation.property, STEPS_MAX, lowering);
       if (found === null) return null;
       const shrinker = new Shrinker(found.system, this.#random, lowering.mustStop, SHRINK_WORK_MAX);
       this.#known = withLowestLimits({ ...found, path: shrinker.shrunk(found.path) }, variants, lowering);

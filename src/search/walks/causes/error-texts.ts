@@ -2,9 +2,11 @@
  * Names the text of a crash, an assertion or an error. Two texts are one failure if they have the same name.
  *
  * A text of one line is named by that line. In a longer text, the first line often says nothing, as in a traceback of
- * Python. Its name adds a suffix with a hash of all messages, and of the innermost frames of each stack. Names omit what
+ * Python. Its name adds a suffix with a hash of all messages, and of the innermost frames of each stack. The hash omits what
  * differs between machines and builds: numbers, directories, and the frames of the language's runtime. A line of unknown
  * form counts as a message, so in doubt two texts get two names.
+ *
+ * Only the line number tells two null pointers in one function apart. It follows the hash, because edits change it.
  */
 import { hashOfText } from "../../../engine/parts/words.ts";
 
@@ -49,6 +51,7 @@ interface Frame {
   readonly name: string;
   /** The function, file and code of the frame. */
   readonly key: string;
+  readonly line: string | undefined;
 }
 
 /** A line of a message, and the stack that follows it, innermost frame first. */
@@ -58,19 +61,30 @@ interface Section {
 }
 
 /** Matches the suffix of a name. No other part of a text's name has a digit. */
-const SUFFIX = / \{[^{}]*~\d+\}/g;
+const SUFFIX = / \{[^{}]*~[\d:]+\}/g;
+
+/** Matches the line number in a frame, or in the first line of a panic of Rust. */
+const LINE_NUMBER = /(?<=\.[a-z]+:|", line )\d+/;
 
 export function nameOfText(text: string): string {
   const firstLine = withoutNumbers(text.split("\n")[0]);
   if (!text.trimEnd().includes("\n")) return firstLine;
   const sections = sectionsOf(text);
   const keys = sections.flatMap(({ message, frames }) => [message, ...innermost(frames)]);
-  return `${firstLine} {${hintOf(sections)}~${hashOfText([...new Set(keys)].join("\n")) >>> 0}}`;
+  const hash = hashOfText([...new Set(keys)].join("\n")) >>> 0;
+  const ofPanic = LINE_NUMBER.exec(/panicked at .*/.exec(text)?.[0] ?? "")?.[0];
+  const lines = new Set([ofPanic, ...sections.map(({ frames }) => frames.at(0)?.line)]);
+  lines.delete(undefined);
+  return `${firstLine} {${hintOf(sections)}~${[hash, ...lines].join(":")}}`;
 }
 
 /** Reduces each text within the name of a finding to its first line. */
 export function shortName(name: string): string {
   return name.replaceAll(SUFFIX, "");
+}
+
+export function withoutLineNumbers(name: string): string {
+  return name.replaceAll(/(?<=~\d+)(?::\d+)+(?=\})/g, "");
 }
 
 function sectionsOf(text: string): Section[] {
@@ -91,8 +105,11 @@ function readNext(rest: string, sections: Section[]): number {
     const { name = "", file = "", code = "" } = match.groups!;
     const key = [name, file.split(/[\\/]/).at(-1)!, code].map(portable).join(" ");
     const { frames } = sections.at(-1)!;
+    // In Go, the frames above the panic belong to the function that has recovered from it.
+    if (match[0].startsWith("panic(")) frames.length = 0;
+    const line = LINE_NUMBER.exec(match[0])?.[0];
     if (!runtime.test(match[0]))
-      frames.splice(isInnermostLast ? 0 : frames.length, 0, { name: portable(name), key });
+      frames.splice(isInnermostLast ? 0 : frames.length, 0, { name: portable(name), key, line });
     return match[0].length;
   }
   const end = rest.indexOf("\n");

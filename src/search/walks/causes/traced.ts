@@ -1,6 +1,6 @@
 /** Decides which failures of a library deserve a trace of their own. Each trace needs a search that confirms it, so it is dear. */
 
-import { shortName } from "./error-texts.ts";
+import { shortName, withoutLineNumbers } from "./error-texts.ts";
 import { type Cause, covers, type NameOptions } from "./names.ts";
 
 /** A failure with its cause. */
@@ -23,24 +23,28 @@ export interface KnownCauses extends NameOptions {
 }
 
 export function isListed({ cause }: Pick<Caused, "cause">, { listed, traced }: KnownCauses): boolean {
-  return listed.some((entry) => coversInFull(entry, cause) || coversByFirstLine(entry, cause, traced));
+  return listed.some((entry) => coversInFull(entry, cause) || coversRoughly(entry, cause, traced));
 }
 
 function coversInFull(entry: string, { name, ownName }: Cause): boolean {
   return covers(entry, name) || covers(entry, ownName);
 }
 
-function fitsFirstLine(entry: string, { name, ownName }: Cause): boolean {
-  return covers(entry, shortName(name)) || covers(entry, shortName(ownName));
+function fitsRoughly(entry: string, { name, ownName }: Cause): boolean {
+  const forms = [name, ownName].flatMap((one) => [shortName(one), withoutLineNumbers(one)]);
+  return forms.some((form) => covers(withoutLineNumbers(entry), form));
 }
 
-/** An entry may have only the first line of a text. If it then fits two texts, it covers neither: one may be a new bug. */
-export function coversByFirstLine(entry: string, cause: Cause, traced: readonly Caused[]): boolean {
+/**
+ * An entry may have only the first line of a text, or outdated line numbers. If it then fits two texts, it covers
+ * neither, because one may be a new bug.
+ */
+export function coversRoughly(entry: string, cause: Cause, traced: readonly Caused[]): boolean {
   const isRival = (other: Cause): boolean =>
     other.subject !== cause.subject &&
     shortName(other.subject) === shortName(cause.subject) &&
-    fitsFirstLine(entry, other);
-  return fitsFirstLine(entry, cause) && !traced.some((other) => isRival(other.cause));
+    fitsRoughly(entry, other);
+  return fitsRoughly(entry, cause) && !traced.some((other) => isRival(other.cause));
 }
 
 /**
@@ -55,10 +59,10 @@ export function needsTrace(one: Caused, known: KnownCauses): boolean {
   const harms = ofFinding.filter(({ isWarning }) => !isWarning);
   if (harms.length === 0 || traced.every(({ cause }) => cause.subject !== one.cause.subject)) return true;
   if (!isListed(one, known) && harms.every((harm) => isListed(harm, known))) return true;
-  // Only a trace records that an entry has met this text, so that the entry accepts no other text with its first line.
+  // Only a trace records that an entry has met this text, so that the entry accepts no other text.
   const isFirstFor = (entry: string): boolean =>
-    fitsFirstLine(entry, one.cause) &&
+    fitsRoughly(entry, one.cause) &&
     !coversInFull(entry, one.cause) &&
-    !harms.some(({ cause }) => cause.subject === one.cause.subject && fitsFirstLine(entry, cause));
+    !harms.some(({ cause }) => cause.subject === one.cause.subject && fitsRoughly(entry, cause));
   return known.listed.some(isFirstFor);
 }
