@@ -22,13 +22,13 @@ export function neighboursOf(
   const unchanged = varied?.find((name) =>
     walked.every((one) => one.parameters[name] === given.parameters[name]),
   );
-  if (unchanged !== undefined)
+  if (unchanged !== undefined && given.model.frontEnd === null)
     throw wrongOption(
       `${label}: ${spec.name} accepts no larger value for ${unchanged} than ${given.parameters[unchanged]}; raise its max, or remove the name`,
     );
   if (walked.every((variant) => variant === given))
     throw wrongOption(
-      `${label} has no effect: ${spec.name} has no parameter of a size or a budget that can change; name the parameters to vary, or remove the option`,
+      `${label} has no effect: ${spec.name} has no parameter of a size or a budget that can change; remove the option`,
     );
   return [...variants.neighbours()].flatMap(([parameter, variant]) => {
     const neighbour = { parameter, value: Number(variant.parameters[parameter]) };

@@ -24,10 +24,16 @@ export function findingTableLines(findings: readonly Finding[], { paint, width }
   const rows = findingRows(findings).map((row) => row.slice(0, -1));
   const violated = findingRows(findings).map((row) => row.at(-1)!);
   const indent = " ".repeat(columns(rows, "  ", Number.POSITIVE_INFINITY)[0].indexOf("name") + 2);
+  // No line is wrapped, so that the user can copy a name to --known.
   const lines = columns(rows, "  ", Number.POSITIVE_INFINITY).flatMap((line, at) =>
     at === 0
       ? [line]
-      : [line, ...detailsOf(findings[at - 1], violated[at]).flatMap((text) => hang(indent, text, width))],
+      : [
+          line,
+          ...detailsOf(findings[at - 1], violated[at]).flatMap((text) =>
+            hang(indent, text, Number.POSITIVE_INFINITY),
+          ),
+        ],
   );
   const advice = "--report scenario=FILE writes a scenario for each finding. --known NAME accepts one.";
   return [paint.strong("Findings"), ...lines, ...hang("  ", advice, width)];

@@ -1,9 +1,8 @@
 /** A simulation reports each failure once. A failure is a property, except for stalls and for the crashes of a library. */
 
-import type { Finding } from "../../engine/properties/findings.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Violation } from "../../step/trace.ts";
+import type { Violation, ViolationKind } from "../../step/trace.ts";
 import { nameOfText } from "./causes/error-texts.ts";
 
 /** Returns the rules that walks report without failing. There are none if the user has selected properties. */
@@ -35,7 +34,10 @@ export function failureOfAction(model: Model, action: string): string {
   return isShared ? `action ${action}` : action;
 }
 
-export function nameOfFinding(model: Model, { kind, name }: Finding): string {
+export function nameOfFinding(
+  model: Model,
+  { kind, name }: { readonly kind: ViolationKind; readonly name: string },
+): string {
   return kind === "action-error" ? failureOfAction(model, name) : name;
 }
 
