@@ -7,8 +7,7 @@ import type { Searched } from "./state.ts";
 /** The reason to end a simulation. `searched` supplies the counts of the report. */
 export type Ending = {
   readonly searched: Searched;
-} & /** The result of that search stands: a verdict, an error or a limit. */
-(
+} /** The result of that search stands: a verdict, an error or a limit. */ & (
   | { readonly by: "search" }
   /** A limit or an interrupt has stopped other work, so no property holds. */
   | { readonly by: "limit"; readonly stopped: SearchResult["stopped"] }

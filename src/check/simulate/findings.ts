@@ -127,7 +127,10 @@ export class Findings {
   }
 
   #note(traced: Traced): void {
-    if (this.causes!.fails(traced)) this.violations.push(traced.violation);
+    // A new text may make an entry of --known ambiguous, so an earlier finding may fail only now.
+    for (const one of this.causes!.traced)
+      if (this.causes!.fails(one) && !this.violations.includes(one.violation))
+        this.violations.push(one.violation);
     if (!this.#keys.includes(traced.key)) this.#keys.push(traced.key);
   }
 
@@ -135,7 +138,7 @@ export class Findings {
   firstUnknown(properties: readonly string[] = []): string | undefined {
     const confirmed = this.causes?.traced.map(({ violation }) => violation) ?? this.violations;
     return properties.find((name) =>
-      confirmed.every(({ kind, property }) => property !== name || kind === "no-progress"),
+      confirmed.every((one) => (one.failureName ?? one.property) !== name || one.kind === "no-progress"),
     );
   }
 

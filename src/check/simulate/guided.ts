@@ -3,7 +3,7 @@ import { isError } from "../../report/text/verdict-text.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
 import type { Caused } from "../../search/walks/causes/traced.ts";
 import { failureName, NO_CRASH } from "../../search/walks/failure-names.ts";
-import type { Violation } from "../../step/trace.ts";
+import { isOfProperty, type Violation } from "../../step/trace.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 import { endedBy, type Outcome } from "./ending.ts";
 import { withoutVerdict, withViolations } from "./outcome.ts";
@@ -99,7 +99,7 @@ function withRules({ findings: { causes }, latest }: SimulationState): { propert
 
 /** Returns whether a lasso or stall counts: the search has audited its path, and has no violation of the property. */
 function survives({ property }: Violation, found: SearchResult): boolean {
-  return !isCut(found) && found.violations.every((one) => one.property !== property);
+  return !isCut(found) && found.violations.every((one) => !isOfProperty(one, property));
 }
 
 function withStuck({ found, loadedInfo }: Searched, violation: Violation, seed: number): Searched {

@@ -2,6 +2,7 @@
 
 import type { SearchResult } from "../../search/result.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
+import { isOfProperty } from "../../step/trace.ts";
 import { foundNothing } from "../exit-code.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { CauseBook } from "./cause-book.ts";
@@ -94,7 +95,7 @@ function withEvidence(result: SearchResult, why: string | null): SearchResult {
 /** Returns the tolerated findings, except those whose property has a counterexample. */
 function openStalls({ findings }: SimulationState, { violations }: SearchResult): Tolerated[] {
   return findings.tolerated.filter(({ violation }) =>
-    violations.every((one) => one.property !== violation.property),
+    violations.every((one) => !isOfProperty(one, violation.property)),
   );
 }
 

@@ -19,7 +19,7 @@ import { searchToDepth } from "./neighbours.ts";
 import { resultOf, type Simulated } from "./result.ts";
 import { alternate } from "./schedule.ts";
 import { type Search, type SimulationHooks, SimulationState } from "./state.ts";
-import { finishProgressTests, repeatWalk, walkBeyondBounds, walkForOtherCauses } from "./walks.ts";
+import { finishProgressTests, repeatWalkKey, walkBeyondBounds, walkForOtherCauses } from "./walks.ts";
 
 /** After an interrupt, a search that confirms a failure gets this time. CI systems kill a job 7 to 10 s after their first signal. */
 const CONFIRM_GRACE_MS = 5000;
@@ -71,5 +71,5 @@ async function repeatKey(state: SimulationState, key: Key): Promise<Outcome> {
   if ("width" in key) return (await searchLevels(state, key, state.secondsMax)).outcome;
   if ("depth" in key) return searchToDepth(state, key);
   if ("guide" in key) return (await searchAlong(state, key)).outcome;
-  return repeatWalk(state, key.walk, key.keepsIgnored);
+  return repeatWalkKey(state, key);
 }

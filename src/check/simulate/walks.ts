@@ -2,6 +2,7 @@
 import { randomUUID } from "node:crypto";
 import type { WalksKind } from "../../search/kind/search-kind.ts";
 import { ROUND_STATES_MAX, type WalkReport, type WalkRound } from "../../search/walks/round.ts";
+import type { WalkKey } from "../options/repeat-keys.ts";
 import { CauseQueue } from "./cause-queue.ts";
 import { confirm } from "./confirm.ts";
 import type { Ending, Outcome } from "./ending.ts";
@@ -21,7 +22,7 @@ const PATIENCE_FACTOR = 4;
 const UNDECIDED_STATES = 20_000;
 const COVERED_STATES = 5_000;
 
-type Walks = Pick<WalkRound, "firstWalk" | "statesMax" | "endsIfStale">;
+type Walks = Pick<WalkRound, "firstWalk" | "statesMax" | "endsIfStale" | "choice">;
 
 /** The limits of some walks: the time of the simulation, and the states of all its walks, at which they end. */
 interface WalkLimits {
@@ -50,14 +51,28 @@ export async function walkUntil(state: SimulationState, limits: WalkLimits): Pro
 }
 
 /** Takes the walk with this number again, even after the time limit. */
-export async function repeatWalk(
+async function repeatWalk(
   state: SimulationState,
   walk: number,
   keepsIgnored: boolean,
   until = state.confirmUntil,
 ): Promise<Outcome> {
-  const walks = { firstWalk: walk, statesMax: 1, endsIfStale: false };
-  return (await takeRound(state, walks, until, keepsIgnored)).outcome;
+  return (await takeRound(state, onlyWalk(walk), until, keepsIgnored)).outcome;
+}
+
+export async function repeatWalkKey(
+  state: SimulationState,
+  { walk, keepsIgnored }: WalkKey,
+): Promise<Outcome> {
+  const { outcome, isEndedByWalk } = await takeRound(state, onlyWalk(walk), state.confirmUntil, keepsIgnored);
+  if (outcome !== null || isEndedByWalk || state.options.given.vary !== true) return outcome;
+  // The key may come from a release that varied no size but `nodes`.
+  const older: Walks = { ...onlyWalk(walk), choice: "nodes" };
+  return (await takeRound(state, older, state.confirmUntil, keepsIgnored)).outcome;
+}
+
+function onlyWalk(walk: number): Walks {
+  return { firstWalk: walk, statesMax: 1, endsIfStale: false };
 }
 
 /**
@@ -116,6 +131,7 @@ async function takeRound(
 function roundOf(state: SimulationState, walks: Walks): WalkRound {
   const { options, findings } = state;
   return {
+    choice: options.varied ?? "cluster",
     ...walks,
     seed: state.seed,
     shrinkSecondsMax: options.search.secondsMax === null ? null : SHRINK_SECONDS_MAX,

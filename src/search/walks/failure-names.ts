@@ -1,6 +1,9 @@
 /** A simulation reports each failure once. A failure is a property, except for stalls and for the crashes of a library. */
+
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
+import type { Violation, ViolationKind } from "../../step/trace.ts";
+import { nameOfText } from "./causes/error-texts.ts";
 
 /** Returns the rules that walks report without failing. There are none if the user has selected properties. */
 export function warningsOf({ properties }: Model, selected: readonly string[] | null): PropertyDefinition[] {
@@ -9,17 +12,8 @@ export function warningsOf({ properties }: Model, selected: readonly string[] | 
 
 export const NO_CRASH = "NoCrash";
 
-/** Returns the first line of a text without its numbers, such as indexes and addresses. */
-export function withoutNumbers(text: string): string {
-  return text
-    .split("\n")[0]
-    .replace(/\b(?:0x)?[a-f]*\d[\da-f]*\b|\d+/gi, "#")
-    .replace(/#(?:[\s,]+#)+/g, "#");
-}
-
-/** Two crashes are one failure if their first lines differ only in numbers. */
 export function crashName(text: string): string {
-  return `${NO_CRASH} (${withoutNumbers(text)})`;
+  return `${NO_CRASH} (${nameOfText(text)})`;
 }
 
 export function isCrashName(name: string): boolean {
@@ -27,6 +21,25 @@ export function isCrashName(name: string): boolean {
 }
 
 export const DEADLOCK = "deadlock";
+
+/**
+ * Names the failure of an action. If a property has the same name, the two failures must not hide each other.
+ * The findings of a library differ already, because their names have the text of the assertion.
+ * In TLA+, a name has only one definition.
+ */
+export function failureOfAction(model: Model, action: string): string {
+  const { properties, constraints, driverHooks, frontEnd } = model;
+  if (driverHooks !== null || frontEnd !== null) return action;
+  const isShared = action === DEADLOCK || [...properties, ...constraints].some(({ name }) => name === action);
+  return isShared ? `action ${action}` : action;
+}
+
+export function nameOfFinding(
+  model: Model,
+  { kind, name }: { readonly kind: ViolationKind; readonly name: string },
+): string {
+  return kind === "action-error" ? failureOfAction(model, name) : name;
+}
 
 const CRASH_INTRODUCTION = "the library crashed: ";
 
@@ -46,9 +59,9 @@ export function isStallName(name: string): boolean {
   return name.startsWith(STALL_INTRODUCTION);
 }
 
-export function failureName(failure: { kind?: string; property: string; message: string }): string {
+export function failureName(failure: Pick<Violation, "property" | "message"> & Partial<Violation>): string {
   const { kind, property, message } = failure;
   if (kind === "no-progress") return stallName(property);
   const isCrash = property === NO_CRASH && message.startsWith(CRASH_INTRODUCTION);
-  return isCrash ? crashName(message.slice(CRASH_INTRODUCTION.length)) : property;
+  return isCrash ? crashName(message.slice(CRASH_INTRODUCTION.length)) : (failure.failureName ?? property);
 }
