@@ -9,6 +9,7 @@ import type { Note, Observation } from "../spec/notes.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
+import type { ProgressObstacle } from "./walks/progress/answers.ts";
 import type { FixedSizes, WalkReport } from "./walks/round.ts";
 
 // Reports may import types from this file, but not from the spec layer.
@@ -468,8 +469,7 @@ export interface SearchHooks {
   readonly onCheckpointFailed?: (why: string, isOver: boolean) => void;
 }
 
-/** Why a fair run has no result: the spec fails or is slow beyond its bounds, or the run's rounds are too large. */
-export type ProgressObstacle = "error" | "slow" | "large";
+export type { ProgressObstacle };
 
 export interface UnfinishedRuns {
   readonly property: string;

@@ -1,7 +1,7 @@
 /** A known trace leads to a failure with lower budgets where a short search and new walks do not. */
 import { expect, test } from "vitest";
-import { Descent } from "../../src/check/simulate/lowering/descent.ts";
-import { Probes } from "../../src/check/simulate/lowering/probes.ts";
+import { Descent } from "../../src/search/walks/lowering/descent.ts";
+import { Probes } from "../../src/search/walks/lowering/probes.ts";
 import { Variants } from "../../src/search/walks/variants.ts";
 import { defineSpec, type Spec } from "../../src/spec/define-spec.ts";
 import { integer } from "../../src/spec/parameters.ts";

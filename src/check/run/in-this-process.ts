@@ -38,7 +38,7 @@ import { restartingSimulation } from "../restart/restarting-simulation.ts";
 import { splittingSearch } from "../restart/splitting-search.ts";
 import type { Traced } from "../simulate/cause-book.ts";
 import type { Tolerated } from "../simulate/findings.ts";
-import { withExhaustiveSearch } from "../simulate/spent.ts";
+import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
 import type { Searched } from "../simulate/state.ts";
 import { packageVersion } from "../version.ts";
 import type { Pass } from "./beyond.ts";

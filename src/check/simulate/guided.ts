@@ -7,8 +7,8 @@ import { isOfProperty, type Violation } from "../../step/trace.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 import { endedBy, type Outcome } from "./ending.ts";
 import { withoutVerdict, withViolations } from "./outcome.ts";
-import { decideStall } from "./progress/stall-search.ts";
 import { record, type SearchChanges, searchWith } from "./round.ts";
+import { decideStall } from "./stall-search.ts";
 import type { Searched, SimulationState } from "./state.ts";
 
 export interface Guided {

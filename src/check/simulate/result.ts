@@ -10,7 +10,7 @@ import type { Outcome } from "./ending.ts";
 import { missingEvidence } from "./evidence.ts";
 import type { Tolerated } from "./findings.ts";
 import { isExhaustive, spentBudgets, withoutVerdict, withViolations } from "./outcome.ts";
-import { missingProgress } from "./progress/required.ts";
+import { missingProgress } from "./required-progress.ts";
 import { type Searched, type SimulationState, WIDTH_MIN } from "./state.ts";
 
 const NOTHING_FOUND = {

@@ -7,7 +7,7 @@ import { CauseQueue } from "./cause-queue.ts";
 import { confirm } from "./confirm.ts";
 import type { Ending, Outcome } from "./ending.ts";
 import { suspectOf } from "./findings.ts";
-import { hasProgressTest, untestedProperties } from "./progress/required.ts";
+import { hasProgressTest, untestedProperties } from "./required-progress.ts";
 import { searchWith } from "./round.ts";
 import { RoundEnds } from "./round-ends.ts";
 import type { Searched, SimulationState } from "./state.ts";

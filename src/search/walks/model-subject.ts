@@ -6,6 +6,12 @@ import { reserve } from "../reserve.ts";
 import type { SearchOptions } from "../result.ts";
 import { memoryNeeds, wipeMemory } from "../worker.ts";
 import { guideOf } from "./guide.ts";
+import {
+  type Lowering,
+  type Reproduced,
+  reproducedIn,
+  withSmallestParameters,
+} from "./lowering/along-path.ts";
 import type { Ids } from "./model-steps.ts";
 import { keepMessages, ModelSystem } from "./model-system.ts";
 import { type ProgressFinding, pathOf } from "./progress/progress-test.ts";
@@ -15,7 +21,6 @@ import type { Random } from "./random.ts";
 import type { Route, WalkRound, WalkScope } from "./round.ts";
 import { drawSchedule } from "./schedule.ts";
 import { Shrinker } from "./shrink.ts";
-import { type Lowering, type Reproduced, reproducedIn, withSmallestParameters } from "./smallest.ts";
 import { depthOfWalks, type Shrinking, type Subject, type WalkerSetup } from "./subject.ts";
 import type { Path } from "./system.ts";
 import { type Variant, Variants } from "./variants.ts";

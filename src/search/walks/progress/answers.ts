@@ -1,6 +1,8 @@
 /** What the fair runs have shown about each temporal property. A property counts as tested only on this evidence. */
 import { cached } from "../../../util/maps.ts";
-import type { ProgressObstacle } from "../../result.ts";
+
+/** Why a fair run has no result: the spec fails or is slow beyond its bounds, or the run's rounds are too large. */
+export type ProgressObstacle = "error" | "slow" | "large";
 
 /**
  * The answer of one fair run for one property.

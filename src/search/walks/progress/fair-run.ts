@@ -5,10 +5,11 @@
  * An event is a step that spends a budget or crosses a bound, such as a timeout. A run takes one event at a time, after
  * the other steps have settled. Otherwise every server would time out in every round, and no leader would last.
  */
-import type { ProgressObstacle } from "../../result.ts";
+
 import type { Ids } from "../model-steps.ts";
 import type { Random } from "../random.ts";
 import type { Move, Offer, Step } from "../system.ts";
+import type { ProgressObstacle } from "./answers.ts";
 import { BROKEN, beyondBounds } from "./beyond-bounds.ts";
 import type { FairMoves } from "./fair-moves.ts";
 import { type Goals, isSameState, type Point } from "./goals.ts";

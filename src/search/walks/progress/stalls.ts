@@ -3,9 +3,9 @@
  * so their steps are no behaviour of the model, and a stall proves nothing. They depend only on the state.
  */
 
-import type { ProgressObstacle } from "../../result.ts";
 import type { Ids } from "../model-steps.ts";
 import type { Step } from "../system.ts";
+import type { ProgressObstacle } from "./answers.ts";
 import type { FairMoves } from "./fair-moves.ts";
 import { FairRun } from "./fair-run.ts";
 import type { Goal, Goals, Point } from "./goals.ts";

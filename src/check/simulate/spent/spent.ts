@@ -1,17 +1,17 @@
 /** Adds to a simulation's counterexamples the exhaustive search that contains them, with which a user checks a repair. */
-import type { RunInfo } from "../../report/run-info.ts";
-import type { SearchOptions, SearchResult } from "../../search/result.ts";
-import { failureName } from "../../search/walks/failure-names.ts";
-import { errorData } from "../error-data.ts";
-import { EXIT, writeInternalError } from "../errors.ts";
-import { isMet } from "../exit-code.ts";
-import type { BundleFile } from "../load/bundle.ts";
-import { SpecThread } from "../load/spec-thread.ts";
-import { commandFor } from "../options/check-words.ts";
-import type { CheckedOptions } from "../options/options.ts";
-import { withParameters } from "./findings.ts";
+import type { RunInfo } from "../../../report/run-info.ts";
+import type { SearchOptions, SearchResult } from "../../../search/result.ts";
+import { failureName } from "../../../search/walks/failure-names.ts";
+import { errorData } from "../../error-data.ts";
+import { EXIT, writeInternalError } from "../../errors.ts";
+import { isMet } from "../../exit-code.ts";
+import type { BundleFile } from "../../load/bundle.ts";
+import { SpecThread } from "../../load/spec-thread.ts";
+import { commandFor } from "../../options/check-words.ts";
+import type { CheckedOptions } from "../../options/options.ts";
+import { withParameters } from "../findings.ts";
+import type { SimulationHooks } from "../state.ts";
 import type { Needed, NeededRequest } from "./spent-thread.ts";
-import type { SimulationHooks } from "./state.ts";
 
 /** One call of the thread takes seconds. The limit ends a spec that never returns for other parameters. */
 const CALL_SECONDS_MAX = 60;

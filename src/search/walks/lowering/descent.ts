@@ -2,8 +2,9 @@
  * Lowers the parameters of a failure below those that its trace needs. Another trace may need fewer nodes or smaller
  * budgets, so each step looks for the failure anew (probes.ts).
  */
-import type { Variant, Variants } from "../../../search/walks/variants.ts";
+
 import type { Violation } from "../../../step/trace.ts";
+import type { Variant, Variants } from "../variants.ts";
 import type { Probes } from "./probes.ts";
 
 /** The descent ends after this many searches, and after this many series of walks. */

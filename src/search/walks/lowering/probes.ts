@@ -4,27 +4,27 @@
  * and steps, so every run gives the same result.
  */
 import { CapacityError } from "../../../engine/parts/capacity-error.ts";
-import { FOR_MESSAGES, withRestarts } from "../../../search/restart/in-thread.ts";
-import { adjusted } from "../../../search/restart/restart.ts";
-import type { SearchOptions } from "../../../search/result.ts";
-import { engineMemory } from "../../../search/walks/model-subject.ts";
-import { keepMessages, ModelSystem } from "../../../search/walks/model-system.ts";
-import { Random } from "../../../search/walks/random.ts";
-import { Shrinker } from "../../../search/walks/shrink.ts";
+import type { Spec } from "../../../spec/define-spec.ts";
+import { EvaluationError, RuleError, SpecError } from "../../../spec/errors.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import type { Violation } from "../../../step/trace.ts";
+import { FOR_MESSAGES, withRestarts } from "../../restart/in-thread.ts";
+import { adjusted } from "../../restart/restart.ts";
+import type { SearchOptions } from "../../result.ts";
+import { type Outcomes, WorkerProgram } from "../../worker.ts";
+import { engineMemory } from "../model-subject.ts";
+import { keepMessages, ModelSystem } from "../model-system.ts";
+import { Random } from "../random.ts";
+import { Shrinker } from "../shrink.ts";
+import { depthOfWalks } from "../subject.ts";
+import type { Variant, Variants } from "../variants.ts";
 import {
   foundByWalks,
   type Lowering,
   type Reproduced,
   startableSystem,
   withLowestLimits,
-} from "../../../search/walks/smallest.ts";
-import { depthOfWalks } from "../../../search/walks/subject.ts";
-import type { Variant, Variants } from "../../../search/walks/variants.ts";
-import { type Outcomes, WorkerProgram } from "../../../search/worker.ts";
-import type { Spec } from "../../../spec/define-spec.ts";
-import { EvaluationError, RuleError, SpecError } from "../../../spec/errors.ts";
-import type { Model } from "../../../spec/model/model.ts";
-import type { Violation } from "../../../step/trace.ts";
+} from "./along-path.ts";
 import { pathOf, similarPath } from "./similar-paths.ts";
 
 /** The limits of one search, of the walks on one variant, and of the work that shrinks a failing walk. */

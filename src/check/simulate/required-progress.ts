@@ -1,8 +1,8 @@
 /** A simulation that requires progress passes only if each temporal property was tested, or decided by a search. */
-import { listed } from "../../../report/layout.ts";
-import { obstacleInWords } from "../../../report/text/simulation-text.ts";
-import { isTestable } from "../../../search/walks/progress/goals.ts";
-import type { Searched, SimulationState } from "../state.ts";
+import { listed } from "../../report/layout.ts";
+import { obstacleInWords } from "../../report/text/simulation-text.ts";
+import { isTestable } from "../../search/walks/progress/goals.ts";
+import type { Searched, SimulationState } from "./state.ts";
 
 /** TLA+ specs and real libraries get no progress test. */
 export function hasProgressTest({ loadedInfo }: Searched): boolean {

@@ -3,15 +3,15 @@
  * bug is rare, because most of the path stays.
  */
 import { isDeepStrictEqual } from "node:util";
-import type { Ids } from "../../../search/walks/model-steps.ts";
-import type { ModelSystem } from "../../../search/walks/model-system.ts";
-import { Follower, type Plan, planOf } from "../../../search/walks/plan.ts";
-import type { Random } from "../../../search/walks/random.ts";
-import { Shrinker } from "../../../search/walks/shrink.ts";
-import type { Lowering, Reproduced } from "../../../search/walks/smallest.ts";
-import { lastState, type Path, type Step } from "../../../search/walks/system.ts";
 import { Stepper } from "../../../step/stepper.ts";
 import type { TraceStep, Violation } from "../../../step/trace.ts";
+import type { Ids } from "../model-steps.ts";
+import type { ModelSystem } from "../model-system.ts";
+import { Follower, type Plan, planOf } from "../plan.ts";
+import type { Random } from "../random.ts";
+import { Shrinker } from "../shrink.ts";
+import { lastState, type Path, type Step } from "../system.ts";
+import type { Lowering, Reproduced } from "./along-path.ts";
 
 /** The number of changed paths to try. */
 const TRIES_MAX = 3000;

@@ -1,15 +1,16 @@
 /** Lowers the parameters of a failure that `--vary` has found, as far as the failure can be reproduced. */
 
-import { SpecError } from "../../spec/errors.ts";
-import type { Ids } from "./model-steps.ts";
-import type { ModelSystem } from "./model-system.ts";
-import { Follower, planOf } from "./plan.ts";
-import type { Random } from "./random.ts";
-import { MixedSchedule } from "./schedule.ts";
-import { Shrinker } from "./shrink.ts";
-import type { Path } from "./system.ts";
-import type { Variant, Variants } from "./variants.ts";
-import { walk } from "./walk.ts";
+import { SpecError } from "../../../spec/errors.ts";
+import type { Ids } from "../model-steps.ts";
+import type { ModelSystem } from "../model-system.ts";
+import { Follower, planOf } from "../plan.ts";
+import type { Random } from "../random.ts";
+import { MixedSchedule } from "../schedule.ts";
+import { Shrinker } from "../shrink.ts";
+import type { Path } from "../system.ts";
+import type { Variant, Variants } from "../variants.ts";
+import { walk } from "../walk.ts";
+import { lowestLimits } from "./lowest-limits.ts";
 
 /** The number of random ways to give the steps of a path to fewer nodes. */
 const RENAMINGS_MAX = 300;
@@ -46,10 +47,7 @@ export function withSmallestParameters(
 
 /** Lowers the parameters of budgets and bounds as far as the path allows. */
 export function withLowestLimits(found: Reproduced, variants: Variants, lowering: Lowering): Reproduced {
-  return variants.limiting.reduce(
-    (smaller, name) => withLowestLimit(smaller, name, variants, lowering),
-    found,
-  );
+  return lowestLimits(found, variants, (variant, best) => reproducedIn(variant, best, lowering));
 }
 
 /** Tries every count, because a bug may need an even or an odd number of nodes. */
@@ -68,22 +66,6 @@ function withFewestNodes(
     if (smaller !== null) return smaller;
   }
   return found;
-}
-
-function withLowestLimit(
-  found: Reproduced,
-  name: string,
-  variants: Variants,
-  lowering: Lowering,
-): Reproduced {
-  let best = found;
-  for (let low = variants.lowest(name); low < Number(best.variant.parameters[name]); ) {
-    const middle = Math.floor((low + Number(best.variant.parameters[name])) / 2);
-    const smaller = reproducedIn(variants.with(best.variant, name, middle), best, lowering);
-    if (smaller === null) low = middle + 1;
-    else best = smaller;
-  }
-  return best;
 }
 
 /** Returns null if a walk cannot start in the variant, for example because a property fails during `m.startAfter`. */

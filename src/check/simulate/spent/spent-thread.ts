@@ -1,0 +1,91 @@
+/** The thread program that finds low parameters for the line `Spent`, with the methods of search/walks/lowering. */
+
+import type { SearchOptions } from "../../../search/result.ts";
+import { lowestFor, type Traces } from "../../../search/walks/lowering/along-trace.ts";
+import { Descent } from "../../../search/walks/lowering/descent.ts";
+import { Probes } from "../../../search/walks/lowering/probes.ts";
+import type { ParameterValues } from "../../../search/walks/round.ts";
+import { type Variant, Variants } from "../../../search/walks/variants.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import type { Violation } from "../../../step/trace.ts";
+import { type BundleFile, openBundle } from "../../load/bundle.ts";
+import { openSpec } from "../../load/load-spec.ts";
+import { spentIn } from "../outcome.ts";
+
+export interface NeededRequest extends Traces {
+  readonly file: string;
+  readonly bundle: BundleFile;
+  readonly parameters: ParameterValues;
+  readonly options: SearchOptions;
+  readonly seed: number;
+}
+
+export interface Needed {
+  readonly parameters: ParameterValues;
+  /** The values that the reported traces need, for those of `parameters` that are lower. Absent if there are none. */
+  readonly ofTrace?: ParameterValues;
+  /** The budgets of `spent` that depend on no parameter. */
+  readonly fixedBudgets: readonly string[];
+}
+
+/** The answers of `lowerParameters`. */
+let later: Iterator<Needed> = [].values();
+
+/** Returns the parameters that the traces need. */
+export async function neededParameters(request: NeededRequest): Promise<Needed> {
+  const { file, bundle, parameters, options, seed, spent, violations, ignoreOff } = request;
+  const loaded = await openSpec(file, openBundle(bundle));
+  const { spec } = loaded;
+  const given = { parameters, model: loaded.instantiate(parameters) };
+  const hasLasso = violations.some(({ kind }) => kind === "temporal");
+  const variants = new Variants(spec, given, options.properties, { isForLiveness: hasLasso });
+  const [violation, ...others] = violations;
+  // A search on a library is slow, and one probe cannot stand for several failures.
+  const canProbe = given.model.driverHooks === null && others.length === 0;
+  const probes = canProbe ? new Probes({ spec, variants, violation, options, seed }) : null;
+  // A lasso is not replayed, so only a search shows whether a lower parameter has changed more than a budget.
+  const isLasso = violation.kind === "temporal";
+  const lowest = lowestFor(variants, given, request);
+  const ofTrace = isLasso && lowest !== given && probes?.search(lowest) === "absent" ? given : lowest;
+  const settable = variants.limiting.flatMap((name) => variants.limitsChangedBy(name));
+  const fixedBudgets = Object.keys(spent).filter((name) => !settable.includes(name));
+  const needed = (best: Variant): Needed => ({ ...valuesOf(variants, best, ofTrace), fixedBudgets });
+  const lowestForOther = (variant: Variant, other: Violation): Variant =>
+    isLasso
+      ? variant
+      : lowestFor(variants, variant, {
+          spent: spentBy(variant.model, other),
+          violations: [other],
+          ignoreOff,
+        });
+  if (probes !== null) later = afterEachStep(new Descent(ofTrace, variants, probes, lowestForOther), needed);
+  return needed(ofTrace);
+}
+
+/** Looks once for a trace with lower parameters. Returns the lowest so far; null if there is nothing left to try. */
+export function lowerParameters(): Needed | null {
+  const { done, value } = later.next();
+  return done ? null : value;
+}
+
+function* afterEachStep(descent: Descent, needed: (lowest: Variant) => Needed): Generator<Needed> {
+  for (const _ of descent.steps()) yield needed(descent.best);
+}
+
+function valuesOf({ limiting }: Variants, lowest: Variant, ofTrace: Variant): Omit<Needed, "fixedBudgets"> {
+  const differs = (name: string): boolean => lowest.parameters[name] !== ofTrace.parameters[name];
+  const names = differs("nodes") ? ["nodes", ...limiting] : limiting;
+  const picked = ({ parameters }: Variant, chosen: readonly string[]): ParameterValues =>
+    Object.fromEntries(chosen.map((name) => [name, parameters[name]]));
+  return {
+    parameters: picked(lowest, names),
+    ...(names.some(differs) && { ofTrace: picked(ofTrace, names.filter(differs)) }),
+  };
+}
+
+function spentBy({ variables }: Model, violation: Violation): Traces["spent"] {
+  return spentIn(
+    variables.filter(({ role }) => role === "budget"),
+    [violation],
+  );
+}
