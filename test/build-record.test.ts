@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { isBuilt, recordBuild, sourcesHash } from "../src/build-record.js";
+import { isBuilt, recordBuild, sourcesHash } from "../src/build/build-record.js";
 import { Scratch } from "./cli/binary.ts";
 
 const FILES = {

@@ -10,7 +10,7 @@ import { ROOT, Scratch, usersEnvironment } from "./cli/binary.ts";
 import { COMPILER } from "./support/compiler.ts";
 
 const INSTALL_MS = 180_000;
-/** Made by src/viewer/build.js and src/immutable-types.js, not by the compiler. */
+/** Made by src/viewer/build.js and src/build/immutable-types.js, not by the compiler. */
 const BUNDLED = [
   ...["explore.js", "viewer.css", "viewer.js"].map((name) => `dist/viewer/${name}`),
   "dist/check/types/immutable.d.cts",

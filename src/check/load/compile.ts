@@ -22,7 +22,7 @@ const PACKAGE_URL = new URL("../../..", import.meta.url);
 const ENTRY_URL = new URL("dist/index.js", PACKAGE_URL).href;
 const WRAPPED_URL = new URL("dist/spec/immutable.js", PACKAGE_URL).href;
 export const RUNTIME_URL = new URL("dist/guard/runtime/index.js", PACKAGE_URL).href;
-// The build of Immutable.js that the engine uses; see src/pack.js.
+// The build of Immutable.js that the engine uses; see src/build/pack.js.
 const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
 
 /** The URLs of dscheck and Immutable.js in a bundle. They depend on the machine, and do not affect results. */
@@ -67,7 +67,7 @@ export async function compile(
       charset: "utf8",
       // CommonJS packages in the bundle call require() for Node's own modules.
       banner: {
-        // `import.meta.url` is written in pieces, because src/pack.js would otherwise replace it.
+        // `import.meta.url` is written in pieces, because src/build/pack.js would otherwise replace it.
         js: `import { createRequire as __createRequire } from "node:module"; const require = __createRequire(${["import", "meta", "url"].join(".")});`,
       },
       plugins: [entryIs(path, entry), ownPackages(), ...(entry === null ? [] : [abstractCopies]), ...others],

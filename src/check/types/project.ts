@@ -27,7 +27,7 @@ const PACKAGE = fileURLToPath(new URL("../../../", import.meta.url));
 export const OWN_ALIASES: Aliases = {
   dscheck: [join(PACKAGE, "dist/index.d.ts")],
   "dscheck/specs/*": [join(PACKAGE, "specs/*")],
-  // src/immutable-types.js writes this file.
+  // src/build/immutable-types.js writes this file.
   immutable: [join(PACKAGE, "dist/check/types/immutable.d.cts")],
 };
 

@@ -11,7 +11,7 @@ import { headline } from "../text/trace-text.ts";
 import { choiceFields, comment, key, literal, text } from "./literals.ts";
 import { effectLines } from "./replay-json.ts";
 
-/** The text `import.meta.url`, built from pieces because src/pack.js would replace it if it were written whole. */
+/** The text `import.meta.url`, built from pieces because src/build/pack.js would replace it if it were written whole. */
 const OWN_URL = ["import", "meta", "url"].join(".");
 
 export function vitestFile(run: RunInfo, violation: Violation, specPath: string): string {

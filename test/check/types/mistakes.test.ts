@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { checkTypes } from "../../../src/check/types/check-types.ts";
-import { withVariance } from "../../../src/immutable-types.js";
+import { withVariance } from "../../../src/build/immutable-types.js";
 import { type TypeCheck, typesInWords } from "../../../src/report/type-check.ts";
 import { ROOT, Scratch } from "../../cli/binary.ts";
 

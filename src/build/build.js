@@ -12,7 +12,7 @@ import { fileURLToPath } from "node:url";
 import { isBuilt, recordBuild, sourcesHash } from "./build-record.js";
 import { writeImmutableTypes } from "./immutable-types.js";
 
-const root = fileURLToPath(new URL("../", import.meta.url));
+const root = fileURLToPath(new URL("../../", import.meta.url));
 
 if (isBuilt(root)) {
   console.log("dist is up to date (run npm run clean to force a rebuild)");
@@ -31,6 +31,6 @@ if (isBuilt(root)) {
     copyFileSync(join(root, "src/check/spark", name), join(root, "dist/check/spark", name));
   writeImmutableTypes(root);
   await import("./pack.js");
-  await import("./viewer/build.js");
+  await import("../viewer/build.js");
   recordBuild(root, sources);
 }

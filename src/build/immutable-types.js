@@ -21,7 +21,7 @@ export function withVariance(declarations) {
   const count = declarations.match(COLLECTION)?.length ?? 0;
   if (count !== COLLECTION_COUNT)
     throw new Error(
-      `Immutable.js declares ${count} collections instead of ${COLLECTION_COUNT}; update src/immutable-types.js`,
+      `Immutable.js declares ${count} collections instead of ${COLLECTION_COUNT}; update src/build/immutable-types.js`,
     );
   return declarations.replace(
     COLLECTION,
