@@ -1,13 +1,14 @@
 /**
  * Packs the command and the entry points of threads and processes, because loading hundreds of small modules takes
  * longer than checking a small model. Each packed module replaces the compiler's output at the same path. Shared code
- * goes to dist/chunks, along with the small dependencies and their licences. This file is JavaScript because the build
- * runs it on the oldest supported Node.js.
+ * goes to dist/chunks, along with the small dependencies and their licences; link.js turns the chunks into scripts.
+ * This file is JavaScript because the build runs it on the oldest supported Node.js.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { link } from "./link.js";
 
 const dist = fileURLToPath(new URL("../../dist/", import.meta.url));
 const root = dirname(dist);
@@ -80,8 +81,11 @@ const { metafile } = await build({
   logLevel: "warning",
 });
 
-for (const name of Object.keys(metafile.outputs))
-  writeFileSync(join(root, name), withPreamble(withConstants(readFileSync(join(root, name), "utf8"))));
+const outputs = Object.keys(metafile.outputs).map((path) => [
+  path.slice("dist/".length),
+  withPreamble(withConstants(readFileSync(join(root, path), "utf8"))),
+]);
+for (const [name, text] of link(new Map(outputs))) writeFileSync(join(dist, name), text);
 
 /**
  * Turns the constants of the engine back into `const`, which speeds up the search loop. esbuild declares all top-level

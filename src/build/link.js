@@ -1,0 +1,142 @@
+/**
+ * Turns the packed chunks into scripts, which load-chunk.js runs. The threads of one check load hundreds of chunks, and
+ * Node.js takes much longer to load an ES module than to compile its text.
+ *
+ * A chunk becomes the body of a function that returns its exports. An entry point stays an ES module. In both, imports
+ * become constants, which V8 can fold in the search loop; esbuild's CommonJS format would call a getter at each use.
+ * Only an `export let` is read through a getter. A name from a built-in module keeps the value that it had when the
+ * chunk was loaded, even after `syncBuiltinESMExports`.
+ */
+import { readFileSync } from "node:fs";
+import { isBuiltin } from "node:module";
+import { posix } from "node:path";
+import { compileFunction } from "node:vm";
+import { PackedModule } from "./packed-module.js";
+
+const LOADER = "chunks/load-chunk.js";
+
+const quoted = JSON.stringify;
+
+/**
+ * Returns the files to write, including the loader.
+ * @param {ReadonlyMap<string, string>} packed the texts of esbuild's modules, by their paths relative to dist
+ * @returns {Map<string, string>}
+ */
+export function link(packed) {
+  const modules = new Map([...packed].map(([name, text]) => [name, new PackedModule(name, text)]));
+  const linked = new Map([[LOADER, readFileSync(new URL("load-chunk.js", import.meta.url), "utf8")]]);
+  for (const module of modules.values())
+    linked.set(module.name, module.isChunk ? scriptOf(module, modules) : entryOf(module, modules));
+  return linked;
+}
+
+function entryOf(module, modules) {
+  const loader = `./${posix.relative(posix.dirname(module.name), LOADER)}`;
+  const packages = packagesOf(module, modules).flatMap((specifier, at) => [
+    `import * as $package${at} from ${quoted(specifier)};`,
+    `$loader.packages.set(${quoted(specifier)}, $package${at});`,
+  ]);
+  return [`import * as $loader from ${quoted(loader)};`, ...packages, bodyOf(module, modules, [])].join("\n");
+}
+
+function scriptOf(module, modules) {
+  const body = bodyOf(module, modules, [
+    ...module.exportLists.map((list) => replacing(list, "")),
+    ...module.metas.map((meta) => replacing(meta, "$meta")),
+  ]);
+  const members = [...module.exports].map(([name, local]) =>
+    module.assigns(local) ? `get ${name}() { return ${local}; }` : `${name}: ${local}`,
+  );
+  const script = `"use strict";\n${body}\nreturn { ${members.join(", ")} };\n`;
+  // Only an entry point may have a top-level `await`. In a chunk, it must fail the build, and not a later command.
+  compileFunction(script, [], { filename: module.name });
+  return script;
+}
+
+/** Returns the module's text with `edits`, and with calls of the loader instead of its imports. */
+function bodyOf(module, modules, edits) {
+  const imports = module.imports.map((node) => linkedImport(node, module, modules));
+  const text = edited(module.text, [
+    ...edits,
+    ...imports.flatMap((one) => one.edits),
+    ...module.lazyImports.flatMap((node) => lazyImportEdits(node, module, modules)),
+  ]);
+  return [...imports.map(({ declaration }) => declaration), text].join("\n");
+}
+
+/** Returns the declaration that replaces a static import at the top of the module, and the edits of the module's text. */
+function linkedImport(node, module, modules) {
+  const specifier = node.source.value;
+  const chunk = chunkAt(specifier, module, modules);
+  const namespace = `$import${module.imports.indexOf(node)}`;
+  const constants = [`${namespace} = ${loadingOf(specifier, chunk)}`];
+  const edits = [replacing(node, "")];
+  for (const { type, local, imported } of node.specifiers) {
+    const name = imported?.name ?? "default";
+    const isWhole = type === "ImportNamespaceSpecifier" || (name === "default" && isBuiltin(specifier));
+    const value = isWhole ? namespace : `${namespace}.${name}`;
+    if (!isWhole && chunk?.assigns(chunk.exports.get(name)))
+      edits.push(...liveUses(local.name, value, module));
+    else constants.push(`${local.name} = ${value}`);
+  }
+  return { declaration: `const ${constants.join(", ")};`, edits };
+}
+
+function loadingOf(specifier, chunk) {
+  if (chunk !== null) return `$loader.load(${quoted(posix.basename(chunk.name))})`;
+  return `$loader.${isBuiltin(specifier) ? "builtIn" : "packages.get"}(${quoted(specifier)})`;
+}
+
+/** Returns the edits that make each use of an imported variable read its current value. */
+function liveUses(local, value, module) {
+  if ([...module.exports.values()].includes(local))
+    throw new Error(
+      `dist/${module.name} re-exports the variable ${local}; export a function that returns it`,
+    );
+  return module.usesOf(local).map((use) => replacing(use, use.isShorthand ? `${local}: ${value}` : value));
+}
+
+function lazyImportEdits(node, module, modules) {
+  const chunk = node.source.type === "Literal" ? chunkAt(node.source.value, module, modules) : null;
+  if (chunk !== null) {
+    const name = quoted(posix.basename(chunk.name));
+    return [replacing(node, `$loader.loadLazily(${name}, ${quoted(packagesOf(chunk, modules))})`)];
+  }
+  const keyword = { start: node.start, end: node.start + "import".length };
+  return module.isChunk ? [replacing(keyword, "$loader.import")] : [];
+}
+
+/** Returns the chunk that a specifier in `module` names; null for a package, a built-in module or an entry point. */
+function chunkAt(specifier, module, modules) {
+  if (!specifier.startsWith(".")) return null;
+  const target = modules.get(posix.join(posix.dirname(module.name), specifier));
+  return target.isChunk ? target : null;
+}
+
+/** Returns the packages that a module imports statically, either itself or through chunks. */
+function packagesOf(first, modules) {
+  const reached = new Set([first]);
+  const packages = new Set();
+  for (const module of reached)
+    for (const { source } of module.imports) {
+      const chunk = chunkAt(source.value, module, modules);
+      if (chunk !== null) reached.add(chunk);
+      else if (!isBuiltin(source.value)) packages.add(source.value);
+    }
+  return [...packages];
+}
+
+function replacing({ start, end }, replacement) {
+  return { start, end, replacement };
+}
+
+/** Applies edits that do not overlap. */
+function edited(text, edits) {
+  let result = "";
+  let at = 0;
+  for (const { start, end, replacement } of edits.toSorted((a, b) => a.start - b.start)) {
+    result += text.slice(at, start) + replacement;
+    at = end;
+  }
+  return result + text.slice(at);
+}

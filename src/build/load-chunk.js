@@ -1,0 +1,50 @@
+/**
+ * Runs the chunks, which link.js has turned into scripts, each once in a thread. The build copies this file to
+ * dist/chunks, so a specifier means the same here as in a chunk.
+ *
+ * Nothing is cached on disk. Packages outside dist, such as Immutable.js, remain ES modules that Node.js loads, so the
+ * engine and a spec share one instance.
+ */
+
+// An `import` of a built-in module would also load all its lazy parts.
+export const builtIn = process.getBuiltinModule;
+
+const { readFile, readFileSync } = builtIn("node:fs");
+const { fileURLToPath } = builtIn("node:url");
+const { promisify } = builtIn("node:util");
+const { compileFunction } = builtIn("node:vm");
+
+const DIRECTORY_URL = new URL(".", import.meta.url).href;
+const DIRECTORY = fileURLToPath(DIRECTORY_URL);
+
+/** The exports of the chunks that have run, by file name. */
+const chunks = new Map();
+
+/** The exports of packages, by specifier. A chunk cannot wait for a package, so its importer adds them first. */
+export const packages = new Map();
+
+/** Replaces a static import of a chunk. */
+export function load(name) {
+  return chunks.get(name) ?? run(name, readFileSync(DIRECTORY + name, "utf8"));
+}
+
+/** Replaces `import()` of a chunk. `specifiers` names the packages that the chunk imports, directly or not. */
+export async function loadLazily(name, specifiers) {
+  if (chunks.has(name)) return chunks.get(name);
+  for (const specifier of specifiers)
+    if (!packages.has(specifier)) packages.set(specifier, await import(specifier));
+  // As during an `import()`, the event loop can handle signals, messages and timers meanwhile.
+  const text = await promisify(readFile)(DIRECTORY + name, "utf8");
+  return chunks.get(name) ?? run(name, text);
+}
+
+const loader = { builtIn, packages, load, loadLazily, import: (specifier) => import(specifier) };
+
+function run(name, text) {
+  const url = DIRECTORY_URL + name;
+  const meta = { url, resolve: (specifier) => import.meta.resolve(specifier) };
+  // By this file name, spec/call-site.ts and check/spark/data-reads.ts recognize the stack frames of dscheck.
+  const exported = compileFunction(text, ["$loader", "$meta"], { filename: url })(loader, meta);
+  chunks.set(name, exported);
+  return exported;
+}
