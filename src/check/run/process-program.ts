@@ -10,10 +10,13 @@ import { removeDirectory, useTemporaryRoot } from "../system/temporary-directory
 import { type CheckHooks, checkHere } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
 
-// Node.js 20 spends a third of a short search on JIT compilation in background threads. These flags limit inlining and
-// loop peeling, which halves that cost and does not slow long searches. Worker threads inherit the flags. They make no
-// difference from Node.js 22 on, which tries a faster compiler first.
-if (Number.parseInt(process.versions.node, 10) < 22) {
+/**
+ * Node.js 20 spends a third of a short search on JIT compilation in background threads. These flags limit inlining and
+ * loop peeling, which halves that cost and does not slow long searches. They make no difference from Node.js 22 on,
+ * which tries a faster compiler first. They also apply to running threads, so add only flags of heuristics.
+ */
+function tuneCompiler(): void {
+  if (Number.parseInt(process.versions.node, 10) >= 22) return;
   setFlagsFromString("--max-inlined-bytecode-size-cumulative=450");
   setFlagsFromString("--interrupt-budget=100000");
   setFlagsFromString("--no-turbo-loop-peeling");
@@ -55,6 +58,8 @@ function residentBytes(pid: number): number {
 }
 
 hideHugePages(process.env);
+// After any flag has changed, Node.js compiles its built-in modules without its cache. So the first worker loads first.
+process.once("worker", (thread) => thread.once("message", tuneCompiler));
 process.on("message", (message: ToProcess) => {
   if (message.type === "check") void answer(message);
   else stopping.abort();
