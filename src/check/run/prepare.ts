@@ -1,7 +1,6 @@
 /** Runs in the first worker of a check: loads the spec, and validates the options against it. */
 
 import { watchEnvironment } from "../../guard/patches/environment-reads.ts";
-import type { RunInfo } from "../../report/run-info.ts";
 import type { Variant } from "../../search/walks/variants.ts";
 import type { Prepared } from "../../search/worker-thread.ts";
 import { errorData } from "../error-data.ts";
@@ -27,7 +26,8 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     allowWrites();
     const bundled = openBundle(bundle);
     const loaded = await openSpec(file, bundled);
-    const { parameters, model, neighbours } = variantFor(loaded, options);
+    const { parameters, model } = variantFor(loaded, options);
+    const neighbours = options.varies ? neighboursOf(loaded.spec, { parameters, model }, options) : null;
     const loadInfo = { ...runInfo(loaded, model, parameters, options), ...(neighbours && { neighbours }) };
     return { spec: { moduleUrl: bundled.url, parameters }, model, loadInfo };
   } catch (error) {
@@ -36,13 +36,9 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
 }
 
 /** Declares the model that the options ask for. Throws if the spec refuses them. */
-export function variantFor(
-  loaded: LoadedFile,
-  options: CheckedOptions,
-): Variant & Pick<RunInfo, "neighbours"> {
+export function variantFor(loaded: LoadedFile, options: CheckedOptions): Variant {
   const parameters = loaded.resolve(givenParameters(loaded.spec, options));
   const model = loaded.instantiate(parameters);
   checkAgainstModel(loaded.spec, model, options);
-  if (!options.varies) return { parameters, model };
-  return { parameters, model, neighbours: neighboursOf(loaded.spec, { parameters, model }, options) };
+  return { parameters, model };
 }

@@ -67,6 +67,12 @@ export class Variants {
     return Math.max(NODE_COUNTS[0], Number(this.#spec.parameters.nodes.default));
   }
 
+  /** Whether the spec accepts another number of nodes. Unlike `generous`, this stops at the first such variant. */
+  hasOtherNodeCount(): boolean {
+    const counts = NODE_COUNTS.filter((count) => count !== this.given.parameters.nodes);
+    return this.hasNodes && counts.some((count) => this.with(this.given, "nodes", count) !== null);
+  }
+
   /** Returns a variant with one parameter changed; null if the spec does not allow that value, or cannot start with it. */
   with({ parameters: old }: Variant, name: string, value: number): Variant | null {
     try {
