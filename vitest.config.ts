@@ -1,6 +1,9 @@
 import { availableParallelism } from "node:os";
 import { configDefaults, defineConfig, type UserWorkspaceConfig } from "vitest/config";
+import { IS_FULL } from "./test/support/full.ts";
+import { quickFilesAlone } from "./test/support/sharing/own-process.ts";
 import { testConfig } from "./test/support/test-config.ts";
+import { V8_FLAGS } from "./test/support/v8-flags.mjs";
 
 // They need a browser, Spark, Go, a grammar, or hours: npm run test:browser, test:spark, test:systems, test:grammar, test:nightly.
 const OTHERS = [
@@ -13,12 +16,21 @@ const OTHERS = [
 
 const SLOW = "test/**/*.slow.test.ts";
 
-function project(name: string, include: string, exclude: readonly string[]): UserWorkspaceConfig {
+/** The quick files that cannot share a process. */
+const ALONE = quickFilesAlone();
+
+function project(name: string, include: string[], exclude: readonly string[]): UserWorkspaceConfig {
+  // A quick file would spend most of its time on starting and importing. A slow file would gain little from sharing.
+  const isolate = name !== "quick" || IS_FULL;
   return testConfig({
     name,
-    include: [include],
+    include,
+    isolate,
+    // Also in shuffled order, no isolated file may come between the others, because it would end their process.
+    sequence: { groupOrder: isolate ? 1 : 0 },
+    execArgv: isolate ? [] : V8_FLAGS,
     exclude: [...configDefaults.exclude, ...OTHERS, ...exclude],
-    setupFiles: ["test/support/limit-commands.ts"],
+    setupFiles: isolate ? ["test/support/limit-commands.ts"] : [],
     // Thousands of checks would each start the compiler. The tests of types, and those that act as a new user, undo this.
     env: { DSCHECK_TYPES: "off" },
     testTimeout: 180_000,
@@ -32,6 +44,10 @@ export default defineConfig({
     // Windows has memory for only two searches at a time (src/check/system/memory.ts), and some tests run two.
     maxWorkers: process.platform === "win32" ? 1 : Math.max(2, availableParallelism() - 1),
     // The projects do not extend this configuration, because their copy of `maxWorkers` would override --maxWorkers.
-    projects: [project("quick", "test/**/*.test.ts", [SLOW]), project("slow", SLOW, [])],
+    projects: [
+      project("quick", ["test/**/*.test.ts"], [SLOW, ...ALONE]),
+      project("alone", ALONE, []),
+      project("slow", [SLOW], []),
+    ],
   },
 });

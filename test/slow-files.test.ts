@@ -17,7 +17,8 @@ test("every test file is either quick or slow, by what vitest itself finds", () 
     encoding: "utf8",
   });
   const listed = (JSON.parse(stdout) as { file: string; projectName: string }[]).map(
-    ({ file, projectName }) => `${projectName} ${slashed(relative(ROOT, file))}`,
+    ({ file, projectName }) =>
+      `${projectName === "alone" ? "quick" : projectName} ${slashed(relative(ROOT, file))}`,
   );
   const files = readdirSync(join(ROOT, "test"), { recursive: true, encoding: "utf8" })
     .map((name) => slashed(join("test", name)))

@@ -18,7 +18,7 @@ const WORDS_FOR_NEW_PROCESS = /^(repl|explore|spark|-|--watch|--max-memory(=.*)?
 /** Node.js or the C library reads these only at the start. A test that sets TMPDIR checks what is left after the exit. */
 const VARIABLES_FOR_NEW_PROCESS = /^(NODE_|GLIBC_|LC_|LANG$|TZ$|TMPDIR$)/;
 
-/** Runs `dscheck` with words, by default in the repository's root. Uses the file's warm process where it can. */
+/** Runs `dscheck` with words, by default in the repository's root. Uses the warm process where it can. */
 export function dscheck(words: readonly string[], cwd = ROOT, environment: NodeJS.ProcessEnv = {}): Ran {
   const needsNewProcess =
     words.some((word) => WORDS_FOR_NEW_PROCESS.test(word)) ||

@@ -2,6 +2,7 @@
 import { fileURLToPath } from "node:url";
 import { mergeConfig, type TestUserConfig, type ViteUserConfig } from "vitest/config";
 import { keepThreadPoolAwake } from "../../src/check/system/thread-pool.ts";
+import { fileTimes } from "./file-times.ts";
 import { plainExports } from "./plain-exports.ts";
 
 // vitest's own process reads every file that a test imports.
@@ -10,12 +11,12 @@ keepThreadPoolAwake();
 /** Returns a configuration for tests that import the source of dscheck. */
 export function testConfig(test: TestUserConfig): ViteUserConfig {
   const shared: ViteUserConfig = {
-    plugins: [plainExports],
+    plugins: [plainExports, fileTimes],
     resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
     test: {
       // Otherwise each use of a name from immutable goes through a Proxy.
       deps: { interopDefault: false },
-      setupFiles: ["test/support/patches.ts"],
+      setupFiles: [test.isolate === false ? "test/support/sharing/next-file.ts" : "test/support/patches.ts"],
     },
   };
   return mergeConfig(shared, { test });

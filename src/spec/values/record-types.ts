@@ -35,6 +35,11 @@ const isCopying = new Scoped(false);
 /** The factories of the second copy of the spec's module, which the cross-check loads. */
 const copies = new Map<RecordType, Factory>();
 
+/** @internal Lets one thread run several test files, whose record types may have equal names. */
+export function forgetRecordTypes(): void {
+  for (const table of [byKey, byConstructor, allFields, copies]) table.clear();
+}
+
 /** Returns a type's factory in the cross-check's copy of the spec, so that `instanceof` and defaults work there. */
 export function factoryOfCopy(type: RecordType): Factory {
   return copies.get(type) ?? type.make;

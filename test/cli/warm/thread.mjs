@@ -3,28 +3,18 @@ import { fork } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { workerData } from "node:worker_threads";
+import { V8_FLAGS } from "../../support/v8-flags.mjs";
 
 const { port, answered } = workerData;
 const MARK = randomUUID();
 const ENDING = new RegExp(`${MARK}(\\d+)\n$`);
-
-/** The tests keep all cores busy, so threads of the garbage collector only add work. */
-const FLAGS = ["--expose-gc", "--single-threaded-gc", "--min-semi-space-size=16"];
-
-/** Most commands end before much optimization would pay off. Later versions try a faster compiler first. */
-const FLAGS_OF_NODE_20 = [
-  "--interrupt-budget=1000000",
-  "--max-inlined-bytecode-size-cumulative=450",
-  "--no-turbo-loop-peeling",
-  "--no-allocation-site-pretenuring",
-];
 
 let child = null;
 
 function start(env) {
   const started = fork(new URL("./program.mjs", import.meta.url), [MARK], {
     env,
-    execArgv: process.version.startsWith("v20.") ? [...FLAGS, ...FLAGS_OF_NODE_20] : FLAGS,
+    execArgv: V8_FLAGS,
     stdio: ["ignore", "pipe", "pipe", "ipc"],
   });
   started.stdout.setEncoding("utf8");

@@ -1,6 +1,6 @@
 /**
  * Runs commands in one process that stays alive, which saves starting two processes and loading their modules.
- * Each test file has its own process, so no result depends on the order of the files.
+ * Test files that share a process also share its warm process.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
 import { commandLimitMs, hungCommand } from "../../support/command-limit.ts";
