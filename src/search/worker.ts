@@ -110,6 +110,12 @@ export class WorkerProgram {
     if (specErrors.first !== null) context.reporter.refusal(specErrors.first);
   }
 
+  /** Call this before `run` if another search decides the goals and premises. They are then not evaluated. */
+  retireGoals(): void {
+    for (const check of this.#context.engine.checks.all)
+      if (check.kind === "reachable" || check.kind === "premise") check.active = false;
+  }
+
   /** Takes the place of `run` for `dscheck tlc -simulate`. */
   async walk(walks: Walks, link: WalkLink): Promise<void> {
     const report = await walkInTeam(this.#context.engine, this.#context.options, walks, link);

@@ -36,7 +36,7 @@ let listener: ((observation: Observation) => void) | null = null;
  */
 export function note(kind: string, name: string, message: string, location?: SourceLocation | null): void {
   const key = `note ${kind}:${name}`;
-  if (observations.has(key)) return;
+  if (isKnown(key)) return;
   const made = { kind, name, message, location: location === undefined ? callSite() : location };
   observe(key, { type: "note", note: made });
 }
@@ -49,7 +49,7 @@ export function recordingUse<Given extends readonly unknown[], Result>(
   let isUsed = false;
   function recording(this: unknown, ...given: Given): Result {
     if (!isUsed) observe(`used ${name}`, { type: "used", name });
-    isUsed = true;
+    isUsed ||= holder === null;
     return Reflect.apply(watched, this, given);
   }
   watchedFunctions.set(recording, watched);
@@ -78,8 +78,33 @@ export function takeObservations(): Observation[] {
   return taken;
 }
 
-function observe(key: string, observation: Observation): void {
-  if (observations.has(key)) return;
+/** Takes the observations of code that may run on unreachable states. It can pass them to `observe` later. */
+export interface Holder {
+  /** The keys that it needs no longer. It gets each other observation every time. */
+  readonly known: ReadonlySet<unknown>;
+  readonly hold: (key: string, observation: Observation) => void;
+}
+
+let holder: Holder | null = null;
+
+/** Calls `run`, and gives its observations to `next` instead of this thread's list. */
+export function holdingObservations<Result>(next: Holder, run: () => Result): Result {
+  const outer = holder;
+  holder = next;
+  try {
+    return run();
+  } finally {
+    holder = outer;
+  }
+}
+
+function isKnown(key: string): boolean {
+  return observations.has(key) || holder?.known.has(key) === true;
+}
+
+export function observe(key: string, observation: Observation): void {
+  if (isKnown(key)) return;
+  if (holder !== null) return holder.hold(key, observation);
   observations.set(key, observation);
   listener?.(observation);
 }

@@ -1,7 +1,6 @@
 /** The loop of the reduced search: expands the stored boxes in the order of their discovery, in one thread. */
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS } from "../../engine/store/memory.ts";
-import type { RoundsDefinition } from "../../spec/model/definitions.ts";
 import { refuseAllOutside } from "../bfs/initial-states.ts";
 import type { WorkerContext } from "../context.ts";
 import { BoxSpace } from "./box-space.ts";
@@ -11,7 +10,7 @@ import { Expansion } from "./expansion.ts";
 import type { Box } from "./local-sets.ts";
 import { Locality, LocalityChanged } from "./locality.ts";
 import { ReduceOffWanted } from "./reduce-off.ts";
-import { Rounds } from "./rounds/rounds.ts";
+import { Rounds, type RoundsSetup } from "./rounds/rounds.ts";
 import { type StatePath, Witnesses } from "./witnesses.ts";
 
 /** If this many boxes have had no local step, the ordinary search takes over, because it is faster for each state. */
@@ -24,7 +23,7 @@ export type FailurePaths = Map<string, StatePath | null>;
 export function searchBoxes(
   context: WorkerContext,
   starts: readonly Int32Array[],
-  rounds: RoundsDefinition | null,
+  rounds: RoundsSetup | null,
 ): BoxSearch {
   const { engine } = context;
   const components = new Components(engine.model);

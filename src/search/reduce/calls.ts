@@ -8,7 +8,7 @@ import type { BoxSpace } from "./box-space.ts";
 import type { Evaluated, Tree } from "./box-trees.ts";
 import type { Write } from "./changes.ts";
 import type { Cell } from "./components.ts";
-import { evaluatedRow } from "./evaluated-row.ts";
+import { type EvaluatedRow, evaluatedRow } from "./evaluated-row.ts";
 import type { Mapping, View } from "./local-sets.ts";
 import type { Pending } from "./outboxes.ts";
 import { ABSENT, PairMap, Rows } from "./tables.ts";
@@ -56,8 +56,13 @@ interface SlotWrite {
   readonly isTaking: boolean;
 }
 
-/** Gets each new evaluation, with all reads on the path to it. */
-type OnEvaluation = (call: Call, effects: readonly Effect[], reads: readonly View[]) => void;
+/** Lets the rounds watch the evaluations of actions. */
+export interface CallWatcher {
+  /** Replaces `evaluatedRow`. */
+  evaluate(call: Call, state: Int32Array): EvaluatedRow;
+  /** Gets each new evaluation, with all reads on the path to it. */
+  admit(call: Call, effects: readonly Effect[], reads: readonly View[]): void;
+}
 
 export class Calls {
   readonly all: Call[] = [];
@@ -65,7 +70,7 @@ export class Calls {
   readonly spontaneous: readonly Call[];
   readonly #engine: Engine;
   readonly #space: BoxSpace;
-  readonly #onEvaluation: OnEvaluation;
+  readonly #watcher: CallWatcher | null;
   readonly #callIds = new PairMap();
   /** By slot and content of its inbox: an index of `#deliveries`. */
   readonly #deliveryIds = new PairMap();
@@ -75,8 +80,8 @@ export class Calls {
   readonly #effects: Effect[] = [];
   #effectCount = 0;
 
-  constructor(space: BoxSpace, onEvaluation: OnEvaluation) {
-    this.#onEvaluation = onEvaluation;
+  constructor(space: BoxSpace, watcher: CallWatcher | null) {
+    this.#watcher = watcher;
     this.#engine = space.engine;
     this.#space = space;
     const { instances } = space.engine.transitions;
@@ -126,7 +131,8 @@ export class Calls {
   #evaluate(call: Call, state: Int32Array): Evaluated<Evaluation> {
     const { instance, message } = call;
     const { transitions } = this.#engine;
-    const { reads, writes, threw } = evaluatedRow(this.#space, instance, message, state);
+    const { reads, writes, threw } =
+      this.#watcher?.evaluate(call, state) ?? evaluatedRow(this.#space, instance, message, state);
     // A row has no labels.
     const isSeen = instance.action.seenArguments !== undefined && writes.length > 0;
     const effects = isSeen
@@ -138,7 +144,7 @@ export class Calls {
   }
 
   #outcomes(call: Call, effects: readonly Effect[], reads: readonly View[]): Outcome[] {
-    this.#onEvaluation(call, effects, reads);
+    this.#watcher?.admit(call, effects, reads);
     return effects.map((effect) => ({
       effect,
       isLocal:

@@ -12,6 +12,8 @@ export interface EvaluatedRow {
   /** For each outcome: its writes; see `CompiledOutcome.steps`. */
   readonly writes: readonly Int32Array[];
   readonly threw: boolean;
+  /** The bounds that the evaluation has hit, as bits. */
+  readonly boundsHit: number;
 }
 
 /** Also records the bounds that the evaluation has hit. */
@@ -24,7 +26,8 @@ export function evaluatedRow(
   const { transitions, memory, model } = engine;
   const start = transitions.evaluate(instance, message, state);
   const { rows } = transitions.trees;
-  memory.control[BFS.boundsHit] |= rows[start + ROW.boundsHit];
+  const boundsHit = rows[start + ROW.boundsHit];
+  memory.control[BFS.boundsHit] |= boundsHit;
   const reads: View[] = [];
   let at = start + ROW.reads;
   for (const end = at + rows[start + ROW.readCount]; at < end; at++) {
@@ -38,5 +41,5 @@ export function evaluatedRow(
     writes.push(rows.slice(at + 2, end));
     at = end;
   }
-  return { reads, writes, threw: rows[start + ROW.error] !== 0 };
+  return { reads, writes, threw: rows[start + ROW.error] !== 0, boundsHit };
 }

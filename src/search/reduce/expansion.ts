@@ -25,7 +25,7 @@ export class Expansion {
     const onFailure = (name: string): void => void this.failures.add(name);
     this.#space = space;
     this.#rounds = rounds;
-    this.#calls = new Calls(space, (...evaluation) => rounds?.acts.admit(...evaluation));
+    this.#calls = new Calls(space, rounds);
     this.closure = new Closure(space, this.#calls, rounds);
     this.states = new StateChecks(space, rounds?.readers ?? null, onFailure);
     this.#steps = new StepChecks(space, this.closure, this.states, onFailure);

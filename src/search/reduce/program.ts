@@ -7,7 +7,6 @@
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
-import type { RoundsDefinition } from "../../spec/model/definitions.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { noInitialState } from "../../spec/model/wording.ts";
@@ -22,6 +21,8 @@ import type { Outcomes } from "../result-data.ts";
 import type { WorkerProgram } from "../worker.ts";
 import { type BoxSearch, searchBoxes } from "./box-search.ts";
 import { ReduceOffWanted, RoundsOffWanted, whyNotReduced } from "./reduce-off.ts";
+import { Remarks } from "./rounds/remarks.ts";
+import type { RoundsSetup } from "./rounds/rounds.ts";
 import { tracingProgram } from "./traces.ts";
 
 /** The size of the engine's index of states, which stays empty. */
@@ -34,7 +35,7 @@ export class ReducedProgram {
   readonly #unchecked: readonly PropertyResult[];
   /** The names of the properties that have a trace. */
   readonly #traced = new Set<string>();
-  readonly #rounds: RoundsDefinition | null;
+  readonly #rounds: RoundsSetup | null;
   #areRoundsTested = false;
   #tracing: WorkerProgram | null = null;
 
@@ -47,9 +48,10 @@ export class ReducedProgram {
     this.#unchecked = selected
       .filter(({ kind }) => isTemporal(kind))
       .map(({ name, kind }) => ({ name, kind, verdict: "not-checked" }));
-    this.#rounds = options.roundsOff ? null : model.roundsDefinition;
     const own = { ...options, properties, workers: 1, secondOpinion: false };
     this.#context = new WorkerContext(model, { ...setup, options: own }, reporter);
+    const definition = options.roundsOff ? null : model.roundsDefinition;
+    this.#rounds = definition && { definition, remarks: new Remarks(this.#context.engine) };
   }
 
   run(): void {
@@ -69,13 +71,19 @@ export class ReducedProgram {
   }
 
   #run(): void {
-    const { control, specErrors, reporter } = this.#context;
+    const { control, reporter } = this.#context;
+    const search = this.#rounds?.remarks.during(() => this.#search()) ?? this.#search();
+    if (search.paths.size > 0 && control[CONTROL.interrupt] !== STOP.interrupt) this.#trace(search);
+    reporter.outcomes(this.#outcomes());
+  }
+
+  #search(): BoxSearch {
+    const { specErrors } = this.#context;
     const search = searchBoxes(this.#context, this.#begin(), this.#rounds);
     this.search = search;
     if (!specErrors.any) this.#audit(search);
     if (specErrors.first !== null) throw specErrors.first.error;
-    if (search.paths.size > 0 && control[CONTROL.interrupt] !== STOP.interrupt) this.#trace(search);
-    reporter.outcomes(this.#outcomes());
+    return search;
   }
 
   /** Returns the initial states. */
@@ -95,7 +103,7 @@ export class ReducedProgram {
   }
 
   /** Finishes the audit, and tests the rounds. The control words tell watch.ts how far the search is, as in audit/phases.ts. */
-  #audit({ rounds, paths }: BoxSearch): void {
+  #audit({ rounds, paths, store }: BoxSearch): void {
     const context = this.#context;
     const { control } = context;
     noteMissingSenders(context);
@@ -103,11 +111,12 @@ export class ReducedProgram {
     control[CONTROL.stoppedBy] = control[CONTROL.interrupt];
     control[CONTROL.interrupt] = STOP.none;
     context.enter(PHASE.audit);
-    context.audit.finish();
+    if (this.#rounds === null) context.audit.finish();
+    else this.#rounds.remarks.ofAudit(() => context.audit.finish());
     const hasSeenAll =
       control[CONTROL.stoppedBy] === STOP.none && (paths.size === 0 || context.options.keepGoing);
     if (rounds !== null && hasSeenAll && !context.specErrors.any)
-      this.#areRoundsTested = rounds.finish(() => context.mustStop);
+      this.#areRoundsTested = rounds.finish(store, () => context.mustStop);
     context.enter(PHASE.end);
     if (control[AUDIT.unshown] !== 0 || (hasSeenAll && this.#hasUntestedRounds))
       control[CONTROL.stoppedBy] ||= control[CONTROL.interrupt];

@@ -4,6 +4,7 @@ import { type CheckAnswer, FOUND } from "../../engine/properties/checks.ts";
 import type { BoxSpace } from "./box-space.ts";
 import type { Evaluated, Tree } from "./box-trees.ts";
 import type { Box, View } from "./local-sets.ts";
+import { ReduceOffWanted } from "./reduce-off.ts";
 import type { Readers } from "./rounds/readers.ts";
 
 /** Gets the name of a property, constraint or action that fails. */
@@ -94,11 +95,25 @@ export class StateChecks {
       question.isIrreflexive = true;
       this.stepVersion++;
       checks.reads.noteIrreflexive(check);
-    } else if (answer !== (check.kind === "invariant")) {
-      // Findings record a goal or premise that is true like an invariant that is false.
-      findings.noteFound(check, typeof answer === "boolean" ? FOUND.false : FOUND.error);
-      if (answer !== true) this.#onFailure(check.name);
+    } else if (check.kind !== "invariant") this.#noteGoal(check, answer);
+    else if (answer !== true) {
+      findings.noteFound(check, answer === false ? FOUND.false : FOUND.error);
+      this.#onFailure(check.name);
     }
+  }
+
+  /**
+   * A goal or premise may throw in the states that are deeper than the first one in which it is true. Boxes have no depth,
+   * so only the ordinary search can judge an error.
+   */
+  #noteGoal(check: Check, answer: CheckAnswer): void {
+    if (answer === false) return;
+    // Findings record a goal or premise that is true like an invariant that is false.
+    if (answer === true) return this.#space.engine.findings.noteFound(check, FOUND.false);
+    // If a forgotten field may be the cause, it is enough to give up the rounds.
+    this.readers?.test();
+    const subject = check.kind === "premise" ? "the premise of" : "the goal";
+    throw new ReduceOffWanted(`${subject} ${check.name} throws in some states`);
   }
 
   #ask({ check, instance, slots }: Question, state: Int32Array): Evaluated<CheckAnswer> {
@@ -129,8 +144,8 @@ export class StateChecks {
   /** Evaluates an instance in a state, and appends its reads to `reads`. */
   #answer(check: Check, instance: CheckInstance, state: Int32Array, reads: View[]): CheckAnswer {
     const { engine, trees } = this.#space;
-    const path = engine.checks.pathOf(check, instance, state);
-    this.readers?.note(check, instance, engine.checks.ownReads(path));
+    const evaluate = () => engine.checks.pathOf(check, instance, state);
+    const path = this.readers?.watch(check, instance, evaluate) ?? evaluate();
     for (const { slot, position } of engine.checks.allReads(path)) reads.push(trees.view(slot, position));
     return path.answer;
   }

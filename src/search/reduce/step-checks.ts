@@ -131,8 +131,8 @@ export class StepChecks {
     if (after === null || (isStuttering && !check.stuttering.has(effect.action)))
       return { reads: wholeStep(), leaf: () => 0 };
     const label = effect.label !== null && isStuttering ? { ...effect.label, isStuttering } : effect.label;
-    const path = engine.checks.pathOf(check, instanceOn(check, instance, label), before, after);
-    this.#states.readers?.note(check, instance, engine.checks.ownReads(path));
+    const evaluate = () => engine.checks.pathOf(check, instanceOn(check, instance, label), before, after);
+    const path = this.#states.readers?.watch(check, instance, evaluate) ?? evaluate();
     const reads = engine.checks
       .allReads(path)
       .flatMap(({ slot, side, position }) =>

@@ -40,7 +40,7 @@ export function tracingProgram(
     const path = replayed(system, states, matcher(search, system.engine));
     if (path === null) return null;
     const shrinker = new Shrinker(system, new Random(SEED, 0), () => context.mustStop);
-    // A walk does not see a premise that throws, so only the guided search can find that failure.
+    // With rounds, the real states may lack the failure.
     const { start, steps } = path.failure === null ? path : shrinker.shrunk(path);
     for (const state of [system.starts[start], ...steps.map(({ to }) => to)])
       guided.add(hashOfState(system.engine.parts, state, SEED));
@@ -48,7 +48,10 @@ export function tracingProgram(
   const kind: GuidedKind = { name: "guided", guide: "", seed: SEED, known: [], keepsIgnored: false };
   const memory = engineMemory(engine.model, options, ENGINE_COUNT);
   const tracing = { ...options, kind, symmetry: false, statesMax: null };
-  return new WorkerProgram(engine.model, { memory, options: tracing, worker: 0, guided }, reporter);
+  const program = new WorkerProgram(engine.model, { memory, options: tracing, worker: 0, guided }, reporter);
+  // A goal that was reached beside these paths may throw on them.
+  program.retireGoals();
+  return program;
 }
 
 /** Returns the model as a system in which only this property, constraint or action can fail. */

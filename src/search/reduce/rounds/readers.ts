@@ -3,28 +3,39 @@
  * a step property reads only one node, and holds if that node does not change.
  */
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
+import type { Path } from "../../../engine/properties/checks.ts";
 import type { NodeRead } from "../../../engine/properties/read-sets.ts";
 import { cached } from "../../../util/maps.ts";
 import type { BoxSpace } from "../box-space.ts";
 import { RoundsOffWanted } from "../reduce-off.ts";
 import { ALL_FIELDS, type Clock, maskOf } from "./clock.ts";
+import type { Remarks } from "./remarks.ts";
 
 export class Readers {
   readonly #space: BoxSpace;
   readonly #clock: Clock;
+  readonly #remarks: Remarks;
   /** The mask of the fields of records that each check has read. */
   readonly #fields = new Map<Check, number>();
   /** For an instance of a step property: the slot that it reads. */
   readonly #slots = new Map<CheckInstance, number>();
 
-  constructor(space: BoxSpace, clock: Clock) {
+  constructor(space: BoxSpace, clock: Clock, remarks: Remarks) {
     this.#space = space;
     this.#clock = clock;
+    this.#remarks = remarks;
     const seeing = space.engine.checks.all.find(({ seen }) => seen.size > 0);
     if (seeing !== undefined) throw new RoundsOffWanted(`step property ${seeing.name} has the option sees`);
   }
 
-  note(check: Check, instance: CheckInstance, reads: readonly NodeRead[]): void {
+  /** Evaluates an instance of a property, and tests its reads. */
+  watch(check: Check, instance: CheckInstance, evaluate: () => Path): Path {
+    const path = this.#remarks.ofProperty(evaluate);
+    this.#note(check, instance, this.#space.engine.checks.ownReads(path));
+    return path;
+  }
+
+  #note(check: Check, instance: CheckInstance, reads: readonly NodeRead[]): void {
     for (const { slot, kind, position } of reads) {
       const variable = this.#space.engine.model.variables[kind];
       const isRecord = variable === this.#clock.variable;

@@ -9,23 +9,34 @@
 import { EMPTY_LINK } from "../../../engine/parts/part-values.ts";
 import type { RoundsDefinition } from "../../../spec/model/definitions.ts";
 import type { BoxSpace } from "../box-space.ts";
-import type { Effect } from "../calls.ts";
+import type { BoxStore } from "../box-store.ts";
+import type { Call, CallWatcher, Effect } from "../calls.ts";
 import { CENTRE, type Cell } from "../components.ts";
-import type { Box, Mapping } from "../local-sets.ts";
+import { type EvaluatedRow, evaluatedRow } from "../evaluated-row.ts";
+import type { Box, Mapping, View } from "../local-sets.ts";
 import { RoundsOffWanted } from "../reduce-off.ts";
 import { ABSENT, PairMap } from "../tables.ts";
 import { Acts, ANY_ROUND } from "./acts.ts";
 import { Clock } from "./clock.ts";
 import { Events } from "./events.ts";
 import { Readers } from "./readers.ts";
+import type { Remarks } from "./remarks.ts";
+import { Suspects } from "./suspects.ts";
 import { Trials } from "./trials.ts";
 
-export class Rounds {
+/** What a search with rounds keeps when it starts again for new local steps. */
+export interface RoundsSetup {
+  readonly definition: RoundsDefinition;
+  readonly remarks: Remarks;
+}
+
+export class Rounds implements CallWatcher {
   readonly acts: Acts;
   readonly readers: Readers;
   readonly #space: BoxSpace;
   readonly #clock: Clock;
   readonly #events: Events;
+  readonly #remarks: Remarks;
   readonly #start: Int32Array;
   /** The records of the nodes. */
   readonly #cells: readonly Cell[];
@@ -34,12 +45,13 @@ export class Rounds {
   /** By set and effect: a row of `LocalSets.splits`, which groups the members by the round of the step. */
   readonly #splits = new PairMap();
 
-  constructor(space: BoxSpace, definition: RoundsDefinition, starts: readonly Int32Array[]) {
+  constructor(space: BoxSpace, { definition, remarks }: RoundsSetup, starts: readonly Int32Array[]) {
     const { engine, changes, sets } = space;
     this.#space = space;
+    this.#remarks = remarks;
     this.#clock = new Clock(engine, definition);
     this.acts = new Acts(engine, this.#clock, changes, sets.components);
-    this.readers = new Readers(space, this.#clock);
+    this.readers = new Readers(space, this.#clock, remarks);
     this.#events = new Events(engine);
     this.#start = starts[0];
     this.#cells = this.#clock.variable.slots.map((slot) => sets.components.cellAt[slot]);
@@ -59,6 +71,21 @@ export class Rounds {
     for (const cell of this.#cells)
       round = Math.max(round, this.#clock.ofRecord(sets.partIn(sets.firstOf(box[cell.component]), cell)));
     return round;
+  }
+
+  evaluate({ instance, message }: Call, state: Int32Array): EvaluatedRow {
+    const remarks = this.#remarks;
+    const { row, made } = remarks.ofAction(() => evaluatedRow(this.#space, instance, message, state));
+    for (const remark of made) {
+      const slot = row.reads.find(({ cell }) => this.#mayBeForgotten(cell, state))?.cell.slot;
+      if (slot === undefined) remarks.confirm(remark);
+      else remarks.suspect(remark, { instance, message, slot, record: state[slot] });
+    }
+    return row;
+  }
+
+  admit(call: Call, effects: readonly Effect[], reads: readonly View[]): void {
+    this.acts.admit(call, effects, reads);
   }
 
   /** Tests a local step. It is always of the current round, like its message. */
@@ -106,13 +133,42 @@ export class Rounds {
   }
 
   /** Runs the tests that need the whole search. Returns false if `mustEnd` has ended them. */
-  finish(mustEnd: () => boolean): boolean {
+  finish(store: BoxStore, mustEnd: () => boolean): boolean {
     this.readers.test();
     this.#noteBudgets();
-    const trials = new Trials(this.#space, this.#clock, this.#start, mustEnd);
+    const remarks = this.#remarks;
+    const start = this.#start;
+    remarks.isExact = false;
+    const trials = new Trials(this.#space, this.#clock, { start, remarks, mustEnd });
     if (!this.#events.test(this.#clock.swaps, mustEnd) || !trials.run(this.acts.sent)) return false;
     this.#expectKnownCoverage(trials);
+    const recordsAt = (slot: number): Set<number> => this.#realRecords(store, slot);
+    if (!new Suspects(this.#space, this.#clock, remarks, { start, recordsAt }).decide(mustEnd)) return false;
+    remarks.expectNoDoubt();
     return true;
+  }
+
+  /** Only a node that lags behind another has forgotten anything. */
+  #mayBeForgotten({ variable, slot }: Cell, state: Int32Array): boolean {
+    const clock = this.#clock;
+    if (this.#remarks.isExact || variable !== clock.variable) return false;
+    return variable.slots.some((other) => clock.ofRecord(state[other]) > clock.ofRecord(state[slot]));
+  }
+
+  /** Returns the records that a slot has had while their round was open. */
+  #realRecords(store: BoxStore, slot: number): Set<number> {
+    const { sets } = this.#space;
+    const cell = sets.components.cellAt[slot];
+    const records = new Set<number>();
+    for (let index = 0; index < store.count; index++) {
+      const box = store.boxAt(index);
+      const round = this.roundOf(box);
+      for (const local of sets.sets.list(box[cell.component])) {
+        const record = sets.partIn(local, cell);
+        if (this.#clock.ofRecord(record) === round) records.add(record);
+      }
+    }
+    return records;
   }
 
   /** An action that is never enabled can fail `dscheck ci`, and a trial cannot tell whether its step is reachable. */
@@ -174,6 +230,7 @@ export class Rounds {
         if (variable === this.#clock.network) row[position] = EMPTY_LINK;
       if (forgets) {
         const forgotten = this.#clock.forgotten(record.slot, row[record.position]);
+        if (forgotten !== row[record.position]) this.#remarks.isExact = false;
         // The audit of `m.ignore` must know the value. Forgetting is no step, so the audit gets no change.
         engine.transitions.onChange?.(record.slot, forgotten, forgotten, this.#start, null);
         row[record.position] = forgotten;

@@ -15,11 +15,12 @@ import type { Addressed } from "../../../spec/state/variables.ts";
 import { cached } from "../../../util/maps.ts";
 import type { BoxSpace } from "../box-space.ts";
 import type { Cell } from "../components.ts";
-import { evaluatedRow } from "../evaluated-row.ts";
+import { type EvaluatedRow, evaluatedRow } from "../evaluated-row.ts";
 import { RoundsOffWanted } from "../reduce-off.ts";
 import { Rows } from "../tables.ts";
 import { isOfAction, off } from "./acts.ts";
 import { ALL_FIELDS, type Clock, maskOf } from "./clock.ts";
+import type { Remarks } from "./remarks.ts";
 
 /** A record, and the form that the search has instead. */
 interface Sample {
@@ -48,9 +49,16 @@ interface Outcome {
   readonly others: string;
 }
 
+interface TrialsSetup {
+  readonly start: Int32Array;
+  readonly remarks: Remarks;
+  readonly mustEnd: () => boolean;
+}
+
 export class Trials {
   readonly #space: BoxSpace;
   readonly #clock: Clock;
+  readonly #remarks: Remarks;
   readonly #state: Int32Array;
   readonly #mustEnd: () => boolean;
   /** The fields that have decided the current trial. */
@@ -60,7 +68,8 @@ export class Trials {
   /** The actions that have a step without effect on a forgotten record, but not on the real one. */
   readonly mayBeUntaken = new Set<number>();
 
-  constructor(space: BoxSpace, clock: Clock, start: Int32Array, mustEnd: () => boolean) {
+  constructor(space: BoxSpace, clock: Clock, { start, remarks, mustEnd }: TrialsSetup) {
+    this.#remarks = remarks;
     this.#space = space;
     this.#clock = clock;
     this.#state = start.slice();
@@ -187,9 +196,7 @@ export class Trials {
 
   /** Returns the outcomes in which the node of `cell` acts. */
   #outcomes(one: Try, cell: Cell, record: number): Outcome[] {
-    this.#space.trees.makeRoom();
-    this.#state[cell.slot] = record;
-    const { writes, threw, ...row } = evaluatedRow(this.#space, one.instance, one.message, this.#state);
+    const { writes, threw, ...row } = this.#evaluate(one, cell, record);
     const reads = row.reads.filter(isOfAction);
     // The first read of an instance is the same in every state, so another node takes this action.
     if (one.message < 0 && reads.length > 0 && reads[0].cell !== cell) return [];
@@ -202,6 +209,17 @@ export class Trials {
       (steps) => reads.length > 0 || writesOf({ steps }).some(({ slot }) => slot === cell.slot),
     );
     return acting.map((steps) => this.#outcomeOf(one, cell, record, steps));
+  }
+
+  #evaluate({ instance, message }: Try, cell: Cell, record: number): EvaluatedRow {
+    this.#space.trees.makeRoom();
+    this.#state[cell.slot] = record;
+    const { row, made } = this.#remarks.ofAction(() =>
+      evaluatedRow(this.#space, instance, message, this.#state),
+    );
+    // The search has already evaluated each action without a message on each real record.
+    if (message >= 0) for (const remark of made) this.#remarks.doubt(remark);
+    return row;
   }
 
   #outcomeOf({ instance, message }: Try, cell: Cell, record: number, steps: Int32Array): Outcome {
