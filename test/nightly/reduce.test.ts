@@ -1,7 +1,10 @@
 /** `--reduce` against the recorded checks of the manifest, and against the other searches on many random specs. */
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
-import { compareRounds, reducedCountOf, seedsFrom } from "../search/reduce/compare.ts";
+import { compareCombinations } from "../search/reduce/combinations/compare.ts";
+import { withRounds } from "../search/reduce/combinations/with-rounds.ts";
+import { withoutRounds } from "../search/reduce/combinations/without-rounds.ts";
+import { compareAll, compareRounds, seedsFrom } from "../search/reduce/compare.ts";
 import { randomProtocol } from "../search/reduce/random-protocol.ts";
 import { randomRounds } from "../search/reduce/random-rounds.ts";
 import { compareCount, compareViolation } from "../search/reduce/rows.ts";
@@ -40,12 +43,26 @@ test.for(violated)("the violation is found: %s %j, properties %j", async ([, , ,
 });
 
 test("random protocols of requests and replies agree", { timeout: TIMEOUT_MS }, () => {
-  expect(reducedCountOf(randomProtocol, SEEDS)).toBeGreaterThan(SEEDS.length / 2);
+  expect(compareAll(randomProtocol, SEEDS).reduced).toBeGreaterThan(SEEDS.length / 2);
 });
 
 test("random specs that use the whole language agree", { timeout: TIMEOUT_MS }, () => {
-  expect(reducedCountOf((seed) => modelOfText(writtenSpec(seed)), SEEDS)).toBeGreaterThan(0);
+  const { compared, reduced } = compareAll((seed) => modelOfText(writtenSpec(seed)), SEEDS);
+  expect(compared).toBeGreaterThan(SEEDS.length / 2);
+  expect(reduced).toBeGreaterThan(SEEDS.length / 10);
 });
+
+test.for([
+  ["with rounds", withRounds],
+  ["without rounds", withoutRounds],
+] as const)(
+  "properties see the same combinations of values %s",
+  { timeout: TIMEOUT_MS },
+  ([wanted, family]) => {
+    const compared = SEEDS.filter((seed) => compareCombinations(family, seed) === wanted);
+    expect(compared.length).toBeGreaterThan(SEEDS.length / 3);
+  },
+);
 
 test("wherever rounds apply to a random spec, they hide nothing", { timeout: TIMEOUT_MS }, () => {
   const applied = SEEDS.filter((seed) => compareRounds(() => randomRounds(seed), seed));

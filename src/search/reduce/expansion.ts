@@ -3,7 +3,7 @@ import type { BoxSpace } from "./box-space.ts";
 import { type Call, Calls, type Effect } from "./calls.ts";
 import { Closure } from "./closure.ts";
 import { CENTRE } from "./components.ts";
-import { type Box, NONE } from "./local-sets.ts";
+import { type Box, type LocalSets, NONE } from "./local-sets.ts";
 import type { Rounds } from "./rounds/rounds.ts";
 import { StateChecks } from "./state-checks.ts";
 import { StepChecks } from "./step-checks.ts";
@@ -81,7 +81,7 @@ export class Expansion {
       for (const { effect, isLocal } of outcomes)
         if ((takesAll || !isLocal) && this.#canPay(effect, box)) this.#applyInOrder(effect, box, results);
     });
-    for (const seed of this.#united(results)) seeds.push(seed);
+    for (const seed of united(results, this.#space.sets, this.#rounds)) seeds.push(seed);
   }
 
   /** Tries every budget, so that each one that is too small is reported as reached. A step may spend one several times. */
@@ -122,28 +122,31 @@ export class Expansion {
     this.#steps.check(box, effect);
     for (const piece of this.states.inside(after)) results.push(piece);
   }
-
-  /** Replaces boxes that differ in the set of only one node by their union. */
-  #united(boxes: Box[]): Box[] {
-    const rounds = this.#rounds;
-    let left = boxes;
-    for (let component = CENTRE + 1; left.length > 1 && component < left[0].length; component++) {
-      const byRest = new Map<number, Box>();
-      left = left.filter((box) => {
-        const hash = hashWithout(box, component);
-        const other = byRest.get(hash);
-        if (other === undefined) byRest.set(hash, box);
-        if (other === undefined || box.some((set, at) => at !== component && set !== other[at])) return true;
-        if (rounds !== null && rounds.roundOf(box) !== rounds.roundOf(other)) return true;
-        other[component] = this.#space.sets.union(other[component], box[component]);
-        return false;
-      });
-    }
-    return left;
-  }
 }
 
-function hashWithout(box: Box, component: number): number {
+/** Replaces boxes of one round that differ in the set of only one node by their union. Changes the boxes. */
+export function united(
+  boxes: Box[],
+  sets: Pick<LocalSets, "union">,
+  rounds: Pick<Rounds, "roundOf"> | null,
+): Box[] {
+  let left = boxes;
+  for (let component = CENTRE + 1; left.length > 1 && component < left[0].length; component++) {
+    const byRest = new Map<number, Box>();
+    left = left.filter((box) => {
+      const hash = hashWithout(box, component);
+      const other = byRest.get(hash);
+      if (other === undefined) byRest.set(hash, box);
+      if (other === undefined || box.some((set, at) => at !== component && set !== other[at])) return true;
+      if (rounds !== null && rounds.roundOf(box) !== rounds.roundOf(other)) return true;
+      other[component] = sets.union(other[component], box[component]);
+      return false;
+    });
+  }
+  return left;
+}
+
+export function hashWithout(box: Box, component: number): number {
   let hash = 0;
   for (let at = 0; at < box.length; at++) if (at !== component) hash = hashOfPair(hash, box[at]);
   // A Map is fastest with small integers.

@@ -34,7 +34,5 @@ export function whyNotReduced(model: Model, { properties: selected, expectedFail
   if (temporal.length > 0 && temporal.length === checked.length)
     return "only temporal properties are checked";
   const named = temporal.find(({ name }) => name === expectedFailure || selected?.includes(name));
-  if (named !== undefined) return `the check names the temporal property ${named.name}`;
-  const needed = model.checkedProperties([]).find(({ kind }) => isTemporal(kind));
-  return needed === undefined ? null : `the spec's reductions depend on the temporal property ${needed.name}`;
+  return named !== undefined ? `the check names the temporal property ${named.name}` : null;
 }

@@ -104,7 +104,7 @@ export class Rows {
   }
 }
 
-function hashOfList(words: readonly number[]): number {
+export function hashOfList(words: readonly number[]): number {
   let hash = words.length;
   for (let at = 0; at < words.length; at++) hash = Math.imul(hash ^ words[at], 0x9e3779b1) ^ (hash >>> 13);
   return avalanche(hash);

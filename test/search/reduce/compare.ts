@@ -13,7 +13,7 @@ import { forEachState, type Reduced, reduced, searched, stateCountOf } from "./r
 const STATES_MAX = 5000;
 const REFERENCE_STATES_MAX = 400;
 
-export function findingsOf({ properties, violations, actions, bounds }: Explored): unknown {
+export function findingsOf({ properties, violations, actions, bounds }: Explored) {
   return {
     verdicts: properties.map(({ name, verdict }) => [name, verdict]),
     traces: violations.map(({ kind, property }) => `${kind} ${property}`).sort(),
@@ -78,13 +78,17 @@ function expectReferenceStates(model: Model, { search }: Reduced, seed: number):
   expect(found, `seed ${seed}`).toEqual(expected);
 }
 
-/** Compares the models of these seeds. Returns how many of them have fewer sets than states. */
-export function reducedCountOf(declare: (seed: number) => Model, seeds: readonly number[]): number {
+/** Compares the models of these seeds. Counts those that were compared, and those that have fewer sets than states. */
+export function compareAll(
+  declare: (seed: number) => Model,
+  seeds: readonly number[],
+): { compared: number; reduced: number } {
   const hasStart = (seed: number): boolean => {
     const stepper = new Stepper(declare(seed));
     return stepper.initialStates().some((state) => stepper.isInside(state));
   };
-  return seeds.filter(hasStart).filter((seed) => (compare(() => declare(seed), seed) ?? 0) > 1).length;
+  const gains = seeds.filter(hasStart).flatMap((seed) => compare(() => declare(seed), seed) ?? []);
+  return { compared: gains.length, reduced: gains.filter((gain) => gain > 1).length };
 }
 
 /** Compares the searches with and without `m.rounds`. Returns whether the rounds applied. */

@@ -5,15 +5,35 @@ import { modelOf } from "../../support/engine.ts";
 import { TIMEOUT_MS } from "../../support/random-runs.ts";
 import { modelOfText } from "../../support/written/load.ts";
 import { writtenSpec } from "../../support/written/written-spec.ts";
-import { compare, reducedCountOf, seedsFrom } from "./compare.ts";
+import { compareCombinations } from "./combinations/compare.ts";
+import { withRounds } from "./combinations/with-rounds.ts";
+import { withoutRounds } from "./combinations/without-rounds.ts";
+import { compare, compareAll, seedsFrom } from "./compare.ts";
 import { randomProtocol } from "./random-protocol.ts";
 
 test("protocols of requests and replies agree", { timeout: TIMEOUT_MS }, () => {
-  expect(reducedCountOf(randomProtocol, seedsFrom(1, 12))).toBeGreaterThan(5);
+  expect(compareAll(randomProtocol, seedsFrom(1, 6))).toEqual({ compared: 6, reduced: 6 });
 });
 
 test("specs that use the whole language agree", { timeout: TIMEOUT_MS }, () => {
-  expect(reducedCountOf((seed) => modelOfText(writtenSpec(seed)), seedsFrom(1, 12))).toBeGreaterThan(0);
+  // Few of these specs have a local step. If the generator changes, choose seeds that have one.
+  const seeds = [3, 4, 6, 7, 18, 22, 23];
+  expect(compareAll((seed) => modelOfText(writtenSpec(seed)), seeds)).toEqual({
+    compared: seeds.length,
+    reduced: seeds.length,
+  });
+});
+
+test.for([2, 3, 4, 5, 7, 8])("properties see the same combinations of values in protocol %i", (seed) => {
+  expect(compareCombinations(withoutRounds, seed)).toBe("without rounds");
+});
+
+test.for([2, 3, 5, 6, 7, 8, 9, 10])("rounds keep all combinations of values in protocol %i", (seed) => {
+  expect(compareCombinations(withRounds, seed)).toBe("with rounds");
+});
+
+test.for([4, 11, 12])("protocol %i breaks a condition of rounds, and loses no combination", (seed) => {
+  expect(compareCombinations(withRounds, seed)).toBe("without rounds");
 });
 
 test("a step that spends a budget twice reaches it, even if a send also refuses the step", () => {

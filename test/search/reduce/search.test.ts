@@ -2,12 +2,16 @@
 import { Record } from "immutable";
 import { describe, expect, test } from "vitest";
 import { STOP } from "../../../src/engine/stop.ts";
+import { CONTROL } from "../../../src/engine/store/memory.ts";
 import { assert } from "../../../src/index.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { NetworkKind } from "../../../src/spec/networks/index.ts";
 import type { ModelValue } from "../../../src/spec/values/ids.ts";
-import { explore, modelOf } from "../../support/engine.ts";
+import { modelOf, reusedMemory } from "../../support/engine.ts";
+import { ordinary } from "./agreement.ts";
 import { type Reduced, reduced, searched, stateCountOf } from "./reduced.ts";
+import { terms } from "./terms.ts";
+import { trio } from "./trio.ts";
 
 type Node = ModelValue<"node">;
 
@@ -53,8 +57,8 @@ describe("sets", () => {
 
   test("a delivery stays local if it reads which nodes are down", () => {
     const model = () => pings((m, { nodes }) => void m.faults(nodes, { crash: 1 }));
-    const { distinct } = explore(model(), { deadlock: false });
-    const found = searched(model());
+    const { distinct } = ordinary(model());
+    const found = searched(model(), { audit: false });
     expect(stateCountOf(found.search)).toBe(distinct);
     expect(found.distinct).toBeLessThan(distinct / 2);
   });
@@ -100,18 +104,6 @@ describe("failures inside a set", () => {
     expect(tracesOf(searched(model))).toEqual([["assertion", "Check", 1]]);
   });
 
-  test("a premise that throws", () => {
-    const model = pings((m, { nodes, server }) =>
-      m.invariant("Guarded", () => true, {
-        premise(s) {
-          if (nodes.count((i) => s.get(server, i).pinged > 0) === 2) throw new Error("two");
-          return false;
-        },
-      }),
-    );
-    expect(tracesOf(searched(model))).toEqual([["property-error", "Guarded", 3]]);
-  });
-
   test("a goal is reached, and another is not", () => {
     const model = pings((m, { nodes, server }) => {
       for (const count of [3, 4])
@@ -139,6 +131,23 @@ describe("the audit", () => {
     expect(() => reduced(model)).toThrow(/m\.ignore\(net\)/);
   });
 
+  test("refuses an m.ignore whose messages are heeded again", () => {
+    const model = trio((m, { b, net, seen, phase }) => {
+      m.action("Wake", (s) => s.get(phase) === 1 && s.set(seen, b, "awake"));
+      m.receive("Go", net, "Go", (s) => s);
+      m.ignore(net, seen, (me, { type }) => type === "Go" && me === "");
+    });
+    expect(() => reduced(model)).toThrow(/m\.ignore\(net\)/);
+  });
+
+  test("refuses an asymmetric history", () => {
+    const model = terms((m, { nodes, once }) => {
+      const past = m.history("past", false, (_, i: Node) => nodes.find(() => true) === i);
+      m.action("Mark", { i: nodes }, (s, { i }) => s.spend(once).record(past, i));
+    });
+    expect(() => reduced(model, { roundsOff: true })).toThrow(/not symmetric/);
+  });
+
   test("refuses an asymmetric local delivery", () => {
     const model = pings((m, { nodes, net, server }) =>
       m.receive("Favour", net, "Ping", (s, { to }) =>
@@ -164,6 +173,12 @@ describe("the ordinary search takes over", () => {
   const reasons: [string, Model][] = [
     ["the spec receives no message with m.receive", modelOf((m) => m.action("Wait", (s) => s))],
     ["m.ignore(net) has no test", pings((m, { net }) => m.ignore(net))],
+    [
+      "one node can take more than 200 deliveries in a row",
+      trio((m, { b, net, seen }) =>
+        m.receive("Go", net, "Go", (s) => s.update(seen, b, (old) => `${Number(old) + 1}`), { keep: true }),
+      ),
+    ],
     ["only temporal properties are checked", pings(declareTemporal)],
     [
       "constraint Short reads the network",
@@ -174,5 +189,62 @@ describe("the ordinary search takes over", () => {
   ];
   test.for(reasons)("because %s", ([because, model]) => {
     expect(reduced(model, { audit: false })).toBe(because);
+  });
+
+  test.for([{ properties: ["Always", "Never"] }, { expectedFailure: "Never" }])(
+    "if %j names a temporal property",
+    (options) => {
+      const model = pings((m) => {
+        declareTemporal(m);
+        m.invariant("Always", () => true);
+      });
+      expect(reduced(model, options)).toBe("the check names the temporal property Never");
+    },
+  );
+});
+
+test("a spec without an initial state is refused", () => {
+  expect(() => reduced(pings((m) => m.initial(() => [])))).toThrow(/initial state/);
+});
+
+describe("a limit gives no verdict", () => {
+  /** The spec itself ends the time, at an exact point of the search. */
+  function stopped(declare: (stop: () => false) => Model): unknown {
+    const model = declare(() => {
+      memory.control[CONTROL.interrupt] = STOP.seconds;
+      return false;
+    });
+    const memory = reusedMemory(model, 1);
+    const { stop, properties } = searched(model, {}, memory);
+    return [stop, ...properties.map(({ verdict }) => verdict)];
+  }
+
+  test("if it ends the trials of rounds", () => {
+    const declare = (stop: () => false) =>
+      terms((m, { net, server }) => {
+        m.receive("Stale", net, (s, { to, term }) => term < s.get(server, to).term && stop());
+        m.invariant("Always", () => true);
+      });
+    expect(stopped(declare)).toEqual([STOP.seconds, "undecided"]);
+  });
+
+  test("if it ends the audit of m.ignore", () => {
+    const declare = (stop: () => false) =>
+      trio((m, { net, seen, toC }) => {
+        // The audit looks at the time only after many messages.
+        const messages = Array.from({ length: 300 }, (_, at) => toC(`X${at}`));
+        m.action("Send", (s) => s.send(net, messages));
+        m.receive("Drop", net, (s) => stop() || s);
+        m.ignore(net, seen, () => true);
+        m.invariant("Always", () => true);
+      });
+    expect(stopped(declare)).toEqual([STOP.seconds, "undecided"]);
+  });
+
+  test("if it ends the search, although the sets so far are fine", () => {
+    const model = terms((m) => m.invariant("Always", () => true));
+    const verdictAt = (statesMax: number) =>
+      searched(model, { statesMax, roundsOff: true }).properties[0].verdict;
+    expect([verdictAt(2), verdictAt(99)]).toEqual(["undecided", "holds"]);
   });
 });

@@ -1,0 +1,27 @@
+/** Runs both searches on a tiny spec, in this thread. */
+import { expect } from "vitest";
+import type { SearchOptions } from "../../../src/search/result.ts";
+import type { Model } from "../../../src/spec/model/model.ts";
+import { type Explored, explore } from "../../support/engine.ts";
+import { findingsOf } from "./compare.ts";
+import { type Reduced, searched, stateCountOf } from "./reduced.ts";
+
+const OPTIONS = { keepGoing: true, deadlock: false, secondOpinion: false, audit: false };
+
+export function ordinary(model: Model, options: Partial<SearchOptions> = {}): Explored {
+  return explore(model, { ...OPTIONS, ...options });
+}
+
+/** Expects the verdicts, coverage and bounds of the ordinary search. Without rounds, also expects as many states. */
+export function agreed(model: Model, options: Partial<SearchOptions> = {}): Reduced {
+  const expected = ordinary(model, options);
+  const found = searched(model, { ...OPTIONS, ...options });
+  expect(findingsOf(found)).toEqual(findingsOf(expected));
+  if (!found.hasRounds) expect(stateCountOf(found.search)).toBe(expected.distinct);
+  return found;
+}
+
+/** Returns the names of the properties and actions that have a trace. */
+export function tracedIn({ violations }: Explored): string[] {
+  return violations.map(({ property }) => property).sort();
+}
