@@ -39,6 +39,7 @@
 import { choice, defineSpec, faultBudget, flag, integer, type State } from "dscheck";
 import { BUG_NAMES, withBug } from "./raft/bugs.ts";
 import { declareCluster, hasFault } from "./raft/cluster.ts";
+import { FORMER_VALUES, withFormer } from "./raft/former-parameters.ts";
 import { declareGivingUp } from "./raft/giving-up.ts";
 import { declareLiveness } from "./raft/liveness.ts";
 import { declareProperties } from "./raft/properties.ts";
@@ -63,7 +64,7 @@ export default defineSpec({
   name: "raft",
   summary: "Raft: leader election and log replication, with faults and seeded bugs",
   source: "Ongaro, Ousterhout: In search of an understandable consensus algorithm (extended version), 2014",
-  parameters: {
+  parameters: withFormer({
     nodes: integer({ default: 3, min: 1, max: 9, meaning: "number of servers" }),
     maxElections: integer({ default: 2, max: 20, meaning: "total number of elections that may start" }),
     maxTerm: integer({
@@ -90,9 +91,8 @@ export default defineSpec({
       meaning: "assume that faults eventually stop, and check liveness; see raft/liveness.ts",
     }),
     bug: choice(BUG_NAMES, { default: "none", meaning: "a seeded bug; see specs/manifest/raft-bugs.ts" }),
-  },
-  removed: { sending: "at-once", refusals: false },
-  replaced: { "sending=later": { unreduced: "sending" }, "refusals=true": { unreduced: "refusals" } },
+  }),
+  ...FORMER_VALUES,
   assumptions: [
     {
       holds: (p) => !p.calm || !hasFault(p, ...NEVER_CALM),

@@ -59,7 +59,10 @@ const declarations = [
 ]
   .map((name) =>
     readFileSync(join(ROOT, "dist", `${name}.d.ts`), "utf8")
-      .replaceAll(/^ *\/\*\* @deprecated .*\*\/\n(?: {4}\S.*\{\n(?: {5}.*\n)* {4}\}.*;| {4}[^;]*;)\n/gm, "")
+      .replaceAll(
+        /^ *\/\*\* (?:@deprecated|Only for the engine\.) .*\*\/\n(?: {4}\S.*\{\n(?: {5}.*\n)* {4}\}.*;| {4}[^;]*;)\n/gm,
+        "",
+      )
       .replaceAll(/\/\*\*[\s\S]*?\*\//g, ""),
   )
   .join("\n");

@@ -21,23 +21,6 @@ function read(file: string): Types {
   );
 }
 
-/** Names that today's types lack, each with the reason why no program breaks. */
-const EXEMPT: readonly (readonly [RegExp, string])[] = [
-  [/^dscheck Outcome\./, "An Unordered of outcomes is an Iterable of them, which the type still accepts."],
-  [
-    /^specs\/raft\.ts default\.parameters\.(sending|refusals)\b/,
-    "They are accepted, and stand for values of unreduced.",
-  ],
-  [
-    /^dscheck (IdSet\.ordinal|Model\.(actions|bounds|constraints|finals|idSets|initializers|kinds|locationCount|properties|seal)) /,
-    "These members belong to the engine. No manual named them, and they still exist at run time.",
-  ],
-  [
-    /\.cluster\.(reset|watch) is required$/,
-    "Only m.implementation makes a cluster, and it gives these methods.",
-  ],
-];
-
 const has = (paths: ReadonlySet<string>, path: string): boolean => paths.has(path) || paths.has(`${path}!`);
 
 function breaks(released: Types, today: Types): string[] {
@@ -65,8 +48,7 @@ beforeAll(() => {
 }, 120_000);
 
 test.each(readdirSync(FOLDER))("today's types have all that %s lists", (file) => {
-  const found = breaks(read(file), today);
-  expect(found.filter((one) => !EXEMPT.some(([pattern]) => pattern.test(one)))).toEqual([]);
+  expect(breaks(read(file), today)).toEqual([]);
 });
 
 test("a removed name and a newly required option or parameter are found", () => {

@@ -1,4 +1,5 @@
 /** The types of a map for `dscheck drive`. It turns the steps of a trace into inputs and deliveries of a real library. */
+import type { Added } from "../../util/added.ts";
 
 type Fields = { readonly [field: string]: unknown };
 
@@ -30,7 +31,12 @@ export interface RealStep<View = Fields, Output = Fields> {
   readonly outputs: readonly Output[];
 }
 
-export interface Cluster<View = Fields, Output = Fields> {
+interface Losses {
+  /** Loses a message: it leaves `inFlight`, and no node hears of it. */
+  drop(message: RealMessage): void;
+}
+
+export interface Cluster<View = Fields, Output = Fields> extends Added<Losses> {
   readonly nodes: readonly string[];
   /** The messages that were sent, and neither delivered nor dropped, oldest first. */
   readonly inFlight: readonly RealMessage[];
@@ -41,8 +47,6 @@ export interface Cluster<View = Fields, Output = Fields> {
   input(node: string, name: string, argument?: unknown): readonly Output[];
   /** Delivers a message that the library has sent. Delivering it again duplicates it. */
   deliver(message: RealMessage): void;
-  /** Loses a message: it leaves `inFlight`, and no node hears of it. */
-  drop(message: RealMessage): void;
   /** Ends the replay, because the library cannot take the current step. */
   cannotFollow(reason: string): never;
 }

@@ -1,4 +1,4 @@
-/** The data of a Model. Its members are marked internal, so the package's types and a user's editor omit them. */
+/** The data of a Model. The package's types omit the members that are marked internal, but keep those that a release had. */
 
 import { RuleError } from "../errors.ts";
 import type { AppliedFault } from "../faults/applied.ts";
@@ -50,7 +50,7 @@ class Building {
 }
 
 export class Declarations {
-  /** @internal */
+  /** Only for the engine. */
   readonly idSets: IdSet[] = [];
   /** @internal */
   readonly variables: StateVariable[] = [];
@@ -58,11 +58,11 @@ export class Declarations {
   readonly monitors = new Set<StateVariable>();
   /** For each monitor: a test of whether appending to it calls no code of the spec. @internal */
   readonly isBuiltInMonitor = new Map<StateVariable, () => boolean>();
-  /** @internal */
+  /** Only for the engine. */
   readonly bounds: Bound[] = [];
-  /** @internal */
+  /** Only for the engine. */
   readonly actions: ActionDefinition[] = [];
-  /** @internal */
+  /** Only for the engine. */
   readonly properties: PropertyDefinition[] = [];
   /** @internal */
   readonly reductions: ReductionDefinition[] = [];
@@ -78,13 +78,13 @@ export class Declarations {
   readonly notes: Note[] = [];
   /** The notes of `m.noteIfUnused()`. @internal */
   readonly notesIfUnused: Note[] = [];
-  /** @internal */
+  /** Only for the engine. */
   readonly constraints: PredicateDefinition[] = [];
-  /** @internal */
+  /** Only for the engine. */
   readonly finals: PredicateDefinition[] = [];
   /** @internal */
   readonly fairness: FairnessDefinition[] = [];
-  /** @internal */
+  /** Only for the engine. */
   readonly initializers: ((state: State) => Outcome)[] = [];
   /** @internal */
   readonly ignores: IgnoreDefinition[] = [];
@@ -142,12 +142,12 @@ export class Declarations {
   /** Answers these questions as the finished model would (lookahead.ts). @internal */
   lookahead: Answers = this.declared;
 
-  /** An alias of `slotCount`, kept because released types use this name. @internal */
+  /** An alias of `slotCount`, kept because released types use this name. */
   get locationCount(): number {
     return this.slotCount;
   }
 
-  /** An alias of `variables`, kept because released types use this name. @internal */
+  /** An alias of `variables`, kept because released types use this name. */
   get kinds(): StateVariable[] {
     return this.variables;
   }

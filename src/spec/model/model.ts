@@ -423,7 +423,7 @@ export class Model extends PropertyMethods {
     return possibleFaults(this);
   }
 
-  /** @internal */
+  /** Only for the engine. */
   seal(): this {
     if (!this.building.isSealed) seal(this);
     return this;

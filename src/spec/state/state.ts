@@ -10,6 +10,7 @@ import type { FaultKind } from "../faults/kinds.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { INSPECT } from "../values/printing.ts";
 import { show } from "../values/show.ts";
+import type { Unordered } from "../values/unordered.ts";
 import { value } from "../values/value.ts";
 import {
   asValue,
@@ -485,7 +486,7 @@ export class State implements StateView {
 }
 
 /** An action returns a state, several, or nothing when it is disabled. */
-export type Outcome = OneOutcome | Iterable<OneOutcome>;
+export type Outcome = OneOutcome | Iterable<OneOutcome> | Unordered<OneOutcome>;
 type OneOutcome = State | null | undefined | false;
 
 /** The type of a message's sender. */

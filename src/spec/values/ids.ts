@@ -150,7 +150,7 @@ export class IdSet<Member extends Id = Id> extends Unordered<Member> {
     return this.#isOrdered;
   }
 
-  /** Position among the declared id sets of the model. @internal */
+  /** Only for the engine. The position among the declared id sets of the model. */
   get ordinal(): number {
     return this.#ordinal;
   }
