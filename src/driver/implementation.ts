@@ -34,6 +34,7 @@ import { LiveNodes } from "./live/live-nodes.ts";
 import { CRASHED, NodeGraph, prepareShared, type Step } from "./node-graph.ts";
 import { startDriver } from "./process.ts";
 import { type Connection, Driver } from "./protocol.ts";
+import { refusalOf } from "./refusal.ts";
 import { stateValue } from "./state-values.ts";
 import { startTrial } from "./trial.ts";
 import { type NodeValue, nodeValue, viewOf, visibleFieldsOf } from "./views.ts";
@@ -265,6 +266,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       const step = silent(steps.step(graph.resets[at].to.id, driver.reset(at + 1, first)), "reset");
       return s.set(variable, node, nodeAfter(step, visibleFieldsOf(s.get(variable, node))));
     },
+    refusal: (first) => refusalOf(m, driver, first, nodes.size),
     trial: (s) =>
       startTrial(s, {
         driver,

@@ -75,6 +75,6 @@ export class LaunchedDriver {
     const last =
       commands.length === 0 ? "" : `; its last commands were ${commands.map(commandName).join(", ")}`;
     const message = `the driver "${this.#command}" ${failure}${last}${this.errors()}`;
-    return new DriverEnded(message, failure.startsWith("ended") ? this.#standardError : "");
+    return new DriverEnded(message, failure.startsWith("ended") ? this.#standardError : null);
   }
 }

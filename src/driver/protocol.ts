@@ -36,9 +36,20 @@ export interface Connection {
 export class DriverEnded extends RuleError {
   /** The end of the standard error of a process that exited; empty if dscheck killed it. */
   readonly standardError: string;
-  constructor(message: string, standardError: string) {
+  readonly hasExited: boolean;
+  constructor(message: string, standardError: string | null) {
     super(message);
-    this.standardError = standardError;
+    this.standardError = standardError ?? "";
+    this.hasExited = standardError !== null;
+  }
+}
+
+/** The driver has answered with the field `error`, whose text is `reason`. */
+export class DriverRejected extends RuleError {
+  readonly reason: string;
+  constructor(message: string, reason: string) {
+    super(message);
+    this.reason = reason;
   }
 }
 
@@ -184,8 +195,9 @@ export class Driver {
     if (!isFields(answer))
       throw this.#nonsense(command, line, "it must be one JSON object; write logs to standard error");
     if (typeof answer.error !== "string") return answer;
-    throw new RuleError(
+    throw new DriverRejected(
       `the driver rejected ${commandName(command)}: ${answer.error}${this.connection.errors()}`,
+      answer.error,
     );
   }
 

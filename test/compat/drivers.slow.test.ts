@@ -83,3 +83,25 @@ test.each([[[]], [["--expect", "nothing-found"]]])(
     });
   },
 );
+
+describe("a Raft driver of 0.4.0 that needs two voters", () => {
+  function started(refusal: string) {
+    const settings = [`driver=node two-voters-driver.mjs ${refusal}`, "shapes=1", "removals=1"];
+    return check(["raft-library", ...settings.flatMap((one) => ["--set", one]), "--max-depth", "1"]);
+  }
+
+  test.each([
+    ["exit", "its process exits"],
+    ["error", "needs two voters"],
+    ["crashed", "needs two voters"],
+  ])("may refuse one voter by %s, and starts with two and three", (refusal, reason) => {
+    const report = started(refusal);
+    expect(report).toMatchObject({ error: null, violations: [], noteIds: ["spec:shape-1-voter"] });
+    expect(report.notes[0].message).toContain(reason);
+    expect(report.levels[0]).toBe(2);
+  });
+
+  test("gets an error that names the members if its answer is invalid", () => {
+    expect(started("nonsense").error.message).toContain('"voters":[1]');
+  });
+});

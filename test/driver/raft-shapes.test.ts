@@ -13,11 +13,15 @@ const { fullRaft } = (await import(new URL("./fixtures/full-raft.mjs", import.me
 };
 
 /** Returns the shape of each initial state, and the voters and learners that node 1 has in it. */
-function startsWith(given: Record<string, number | string>, hello = {}): string[] {
+function startsWith(given: Record<string, number | string>, hello = {}, votersMin = 1): string[] {
+  const driver: DriverFunction = (host) => {
+    if ((host.voters?.length ?? host.nodes) < votersMin) throw new Error("too few voters");
+    return fullRaft("none", hello)(host);
+  };
   const spec = defineSpec({
     name: "shaped",
     parameters: fullRaftParameters,
-    model: (m, p) => raftLibrary(m, p, { driver: fullRaft("none", hello), full: true, shapes: true }),
+    model: (m, p) => raftLibrary(m, p, { driver, full: true, shapes: true }),
   });
   const stepper = new Stepper(spec.instantiate(spec.resolve(given)));
   return stepper.initialStates().map((parts) => {
@@ -44,6 +48,11 @@ test("no shape has a learner without the input addLearner", () => {
 
 test("a driver that starts only voters keeps the given shape", () => {
   expect(startsWith({ removals: 1 }, { members: false })).toEqual(["given: 1,2,3 / "]);
+});
+
+test("a shape is omitted if the driver function throws, but never the given shape", () => {
+  expect(startsWith({ removals: 1 }, {}, 2)).toEqual(["3 voters: 1,2,3 / ", "2 voters: 1,2 / "]);
+  expect(() => startsWith({ removals: 1 }, {}, 4)).toThrow("too few voters");
 });
 
 test.each([

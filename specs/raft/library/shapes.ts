@@ -1,6 +1,7 @@
 /** Some bugs need a single voter, an even number of voters, or a learner. So a check may start from several clusters. */
-import type { Cell, Model, StateView } from "dscheck";
+import type { Cell, Implementation, Model, StateView } from "dscheck";
 import { oneTo, type Plan } from "./plan.ts";
+import type { Node, RaftView } from "./view.ts";
 
 export interface Shapes {
   /** The name of the shape with which the behaviour has started. */
@@ -23,6 +24,31 @@ export function declareShapes(m: Model, given: Plan): Shapes | null {
   );
   const plans = new Map([given, ...others].map((plan) => [nameOf(plan), plan]));
   return { chosen: m.cell("shape", nameOf(given)), plans };
+}
+
+/** Starts the behaviours from the given shape, and from each other shape that the driver accepts. */
+export function declareStarts(
+  m: Model,
+  { chosen, plans }: Shapes,
+  nodes: Iterable<Node>,
+  cluster: Implementation<Node, RaftView>,
+): void {
+  const [given, ...others] = plans;
+  const accepted = [given];
+  for (const [name, plan] of others) {
+    const reason = cluster.refusal({ voters: plan.voters, learners: plan.learners });
+    if (reason === null) accepted.push([name, plan]);
+    else
+      m.note(
+        `shape-${name.replaceAll(" ", "-")}`,
+        `the check omits the start with ${name}, because the driver refuses that reset (${reason}); if the library needs other members, allow this note or use --set shapes=0`,
+      );
+  }
+  m.initial((s) =>
+    accepted.map(([name, { voters, learners }]) =>
+      [...nodes].reduce((next, i) => cluster.reset(next, i, { voters, learners }), s.set(chosen, name)),
+    ),
+  );
 }
 
 function nameOf({ voters, learners }: Plan): string {

@@ -14,7 +14,7 @@ import { declareFirstStart, type Library } from "../../library/library.ts";
 import { declareOutages, type Outages, withOutages } from "../../library/outages.ts";
 import { declareObserver, type Observer, observed } from "./observer.ts";
 import type { Plan } from "./plan.ts";
-import { declareShapes, type Shapes } from "./shapes.ts";
+import { declareShapes, declareStarts, type Shapes } from "./shapes.ts";
 import { expectOptionalFields, expectRaftView, type Node, type Output, type RaftView } from "./view.ts";
 
 export { spending } from "../../library/budgets.ts";
@@ -72,15 +72,7 @@ export function declareSystem(m: Model, plan: Plan, driver: DriverOptions, varie
   });
   const cluster = m.implementation("server", nodes, options);
   const shapes = variesShape ? declareShapes(m, plan) : null;
-  if (shapes !== null)
-    m.initial((s) =>
-      [...shapes.plans].map(([name, { voters, learners }]) =>
-        [...nodes].reduce(
-          (next, i) => cluster.reset(next, i, { voters, learners }),
-          s.set(shapes.chosen, name),
-        ),
-      ),
-    );
+  if (shapes !== null) declareStarts(m, shapes, nodes, cluster);
   declareFirstStart(m, { nodes, cluster, hears: plan.hears });
   return { plan, nodes, network, cluster, observer, ...outages, joining, leaving, shapes };
 }
