@@ -84,6 +84,8 @@ try {
   run(dscheck, "ci", "--cache", "cache");
   if (["checkpoint", "checkpoint.ts"].some((one) => existsSync(join(root, "src/search", one)))) {
     run(dscheck, "ci", "--cache", "cache", "--config", "unfinished.config.ts");
+    if (!readdirSync(join(scratch, "cache"), { recursive: true }).some((file) => file.endsWith("checkpoint.json")))
+      throw new Error("the check of unfinished.config.ts ended within its time limit; repeat this on a busy or slower machine");
     run(dscheck, "votes.ts", "--set", "restarts=1", "--checkpoint", "kept", "--max-states", "1000");
     run("--input-type=module", "--eval", onDisk("votes.ts", "disk"));
     run(dscheck, "votes.ts", "--set", "forgetful=true", "--continue", "--checkpoint", "continued", "--max-states", "2000");
