@@ -56,3 +56,12 @@ export function childrenSeconds(times) {
   if (parts.length !== 2) throw new BenchError(`the shell told no CPU times, but ${JSON.stringify(times)}`);
   return parts.reduce((sum, [, minutes, seconds]) => sum + 60 * +minutes + +seconds.replace(",", "."), 0);
 }
+
+/**
+ * @param {unknown} error
+ * @returns {error is Error}
+ */
+export function isBadCall(error) {
+  if (error instanceof BenchError) return true;
+  return error instanceof Error && "code" in error && String(error.code).startsWith("ERR_PARSE_ARGS");
+}

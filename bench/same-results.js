@@ -11,46 +11,12 @@
  */
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { BenchError, measuredRun } from "./measured-run.js";
-import { comparable, differencesIn } from "./report-differences.js";
+import { BenchError, isBadCall } from "./measured-run.js";
+import { commandsOf, reportOf } from "./recorded-reports.js";
+import { differencesIn } from "./report-differences.js";
 import { describeRevision, withRevision } from "./revision.js";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-
-/**
- * The words of the command for each small recorded model.
- * @param {string} only
- */
-async function commandsOf(only) {
-  // By their addresses and with the types of src, so that the types can be checked where nothing is built.
-  const built = (/** @type {string} */ file) => import(new URL(`../dist/cli/${file}`, import.meta.url).href);
-  const { readManifest } = /** @type {typeof import("../src/cli/suite/suite.ts")} */ (
-    await built("suite/suite.js")
-  );
-  const { readBugs, recordedCheck } = /** @type {typeof import("../src/cli/bugs/registry.ts")} */ (
-    await built("bugs/registry.js")
-  );
-  const { wordsOf } = /** @type {typeof import("../src/cli/recorded-check.ts")} */ (
-    await built("recorded-check.js")
-  );
-  const published = (await readBugs()).flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run)));
-  const commands = [...(await readManifest()), ...published]
-    .filter(({ spec, small = true }) => small && spec.includes(only))
-    .map((check) => wordsOf(`specs/${check.spec}`, check, { workers: "1" }));
-  // Runs of several bugs can be the same.
-  return [...new Map(commands.map((words) => [words.join(" "), words])).values()];
-}
-
-/**
- * @param {string} tree
- * @param {readonly string[]} words
- * @param {AbortSignal} signal
- */
-async function reportOf(tree, words, signal) {
-  const command = [process.execPath, "bin/dscheck.js", ...words, "--format", "json", "--quiet"];
-  const { code, output } = await measuredRun(command, { cwd: tree, signal });
-  return comparable(output, code);
-}
 
 async function main() {
   const { values: given } = parseArgs({
@@ -58,7 +24,7 @@ async function main() {
   });
   const { against: revision, only } = given;
   if (revision === undefined) throw new BenchError("--against REVISION says what to compare with");
-  const commands = await commandsOf(only);
+  const commands = await commandsOf(ROOT, only);
   if (commands.length === 0) throw new BenchError(`no small recorded model is of a spec named ${only}`);
   const interrupt = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"])
@@ -77,15 +43,6 @@ async function main() {
   });
   console.log(`\n${commands.length - different} of ${commands.length} reports are the same`);
   if (different > 0) process.exitCode = 1;
-}
-
-/**
- * @param {unknown} error
- * @returns {error is Error}
- */
-function isBadCall(error) {
-  if (error instanceof BenchError) return true;
-  return error instanceof Error && "code" in error && String(error.code).startsWith("ERR_PARSE_ARGS");
 }
 
 try {

@@ -1,15 +1,8 @@
 /** A search of engine 13 restarts if its spec uses a corrected construct, and continues if it only has similar code. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { checkpointIn } from "../../src/check/checkpoints/checkpoints.ts";
-import { hashOf } from "../../src/check/load/content-hash.ts";
 import { correctionsSince } from "../../src/check/upgrade/corrections.ts";
 import type { Evidence } from "../../src/check/upgrade/evidence.ts";
-import { REVISIONS, withRevisions } from "../../src/check/upgrade/revisions.ts";
-import { ENGINE } from "../../src/formats.ts";
 import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
-import { ROOT } from "../cli/binary.ts";
 
 interface Stored extends Partial<Evidence["search"]["model"]> {
   readonly words?: readonly string[];
@@ -126,34 +119,6 @@ describe("sets of ids", () => {
     "const cluster = { nodes }; const limits = { low: 1 }; cluster.nodes.size > limits[name]",
   ])("let a search continue with %s", (code) => {
     expect(subjects(START + code)).toEqual([]);
-  });
-});
-
-describe("revisions of packaged specs", () => {
-  test.each(REVISIONS)("$file has the hash that npm run revisions listed", ({ file, present }) => {
-    const text = readFileSync(join(ROOT, "specs", file), "utf8").replaceAll("\r\n", "\n");
-    expect(hashOf(text).slice(0, 16)).toBe(present);
-  });
-
-  test("cover no other edit, and no checkpoint of the same engine", () => {
-    const found = checkpointIn(join(ROOT, "test/compat/stored/fbedefea/installed/raft-kept"));
-    const isAccepted = (hash: string, engine: number): boolean => {
-      const { about } = withRevisions(found, { ...found.about, engine, files: [["raft.ts", hash]] });
-      return new Map(about.files).get("raft.ts") === hash;
-    };
-    const { present } = REVISIONS.find(({ file }) => file === "raft.ts")!;
-    expect(isAccepted(present, ENGINE)).toBe(true);
-    expect(isAccepted(hashOf("edited"), ENGINE)).toBe(false);
-    expect(isAccepted(present, 13)).toBe(false);
-  });
-
-  test("cover a new module only if it is unedited", () => {
-    const found = checkpointIn(join(ROOT, "test/compat/stored/fbedefea/installed/raft-kept"));
-    const { file, present } = REVISIONS.find(({ file }) => file === "raft/handlers.ts")!;
-    const filesWith = (hash: string) =>
-      withRevisions(found, { ...found.about, engine: ENGINE, files: [[file, hash]] }).about.files;
-    expect(filesWith(present)).toContainEqual([file, present]);
-    expect(filesWith(hashOf("edited"))).toEqual(found.about.files);
   });
 });
 

@@ -83,7 +83,9 @@ beforeAll(() => {
   scratch.write("throws.ts", THROWS);
   for (const { name, words, code } of RUNS) {
     const reports = Object.keys(KINDS).map((kind) => `${kind}=${file(name, kind as keyof typeof KINDS)}`);
-    const cwd = words[0] === "throws.ts" ? scratch.directory : ROOT;
+    // The reports have line numbers. Frozen copies of the packaged specs keep them when a comment is edited.
+    const root = words[0].startsWith("specs/") ? join(ROOT, "test/compat/r7") : ROOT;
+    const cwd = words[0] === "throws.ts" ? scratch.directory : root;
     const ran = dscheck([...words, "--quiet", ...reports.flatMap((report) => ["--report", report])], cwd);
     expect({ name, code: ran.code }).toEqual({ name, code });
   }

@@ -129,6 +129,19 @@ export async function withoutBlanks(text: string): Promise<string> {
   return (await esbuild().transform(text, { ...options, target: "esnext", logLevel: "silent" })).code;
 }
 
+/** Returns a TypeScript module without its comments, types and layout. Throws if it does not compile. */
+export function bareCode(text: string): string {
+  // A comment such as @__PURE__ lets the bundler drop code.
+  if (/[@#]__[A-Z_]+__/.test(text)) return text;
+  return esbuild().transformSync(text, {
+    loader: "ts",
+    minifyWhitespace: true,
+    legalComments: "none",
+    logLevel: "silent",
+    tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
+  }).code;
+}
+
 /** Loads esbuild lazily. require() is faster than an import, for which Node.js would scan the file for exports. */
 function esbuild(): typeof import("esbuild") {
   return createRequire(import.meta.url)("esbuild");

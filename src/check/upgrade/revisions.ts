@@ -1,44 +1,67 @@
 /**
- * An upgrade also replaces the packaged specs. A changed file restarts a stored search, unless revised-files.ts lists
- * the change. If a listed change affects a search, a correction (corrections.ts) must restart that search.
+ * An upgrade also replaces the packaged specs. A stored search continues with them only if revised-files.ts lists
+ * their code. Comments, types and layout do not count, so an edit of those needs no new list.
  */
+import { readFileSync } from "node:fs";
 import type { SearchedSpec } from "../checkpoints/same-spec.ts";
-import { isPackaged } from "../packaged.ts";
+import { orElse } from "../errors.ts";
+import { inSpecs, isPackaged } from "../packaged.ts";
 import { REVISED_FILES } from "./revised-files.ts";
+import { hashesOf, type Revision, revisionOf, textHashOf } from "./revision-rows.ts";
 
-interface Revision {
-  /** The path in `specs`. A file is recognized by its hashes, wherever dscheck is installed. */
-  readonly file: string;
-  /** The first digits of the file's SHA-256 now, and in earlier releases. */
-  readonly present: string;
-  readonly earlier: readonly string[];
+/** A packaged file as it is installed, with its row. */
+export interface InstalledFile {
+  readonly source: string;
+  readonly revision: Revision;
 }
 
-export const REVISIONS: readonly Revision[] = REVISED_FILES.map((row) => {
-  const [file, present, ...earlier] = row.split(" ");
-  return { file, present, earlier };
-});
+/** A packaged file that a search imports, with its entry in `SearchedSpec.files`. */
+interface ImportedFile extends InstalledFile {
+  readonly name: string;
+  readonly hash: string;
+}
 
-/** Returns a checkpoint of an earlier engine as if it had been written with the revised files of `now`. */
+/** Returns a checkpoint of another version as if it had been written with the revised files of `now`. */
 export function withRevisions<Found extends { readonly about: SearchedSpec }>(
   found: Found,
   now: SearchedSpec,
+  installed: () => InstalledFile[] = installedFiles,
 ): Found {
-  // The corrections are consulted only for an earlier engine.
-  if (found.about.engine >= now.engine) return found;
+  const { engine, version } = found.about;
+  if (engine === now.engine && version === now.version) return found;
   const stored = new Map(found.about.files);
-  const revised = now.files.filter(([name, hash]) => isRevision(stored.get(name), hash));
+  const imported = importedBy(now, installed());
+  // Results were compared only with all recorded files together.
+  if (!imported.every(hasRecordedCode)) return found;
+  const revised = imported.filter(({ name, revision }) => replaces(revision, stored.get(name), engine));
   if (revised.length === 0) return found;
-  const files = [...new Map([...stored, ...revised])];
+  const files = [...new Map([...stored, ...revised.map(({ name, hash }) => [name, hash] as const)])];
   // In a clone of dscheck, `settings` also covers the imports between packaged files, which a revision may change.
   const settings = isPackaged(now.path) ? now.settings : found.about.settings;
   return { ...found, about: { ...found.about, files, settings } };
 }
 
-/** `stored` is undefined if the search did not import the file. Another file has then changed to import it. */
-function isRevision(stored: string | undefined, now: string): boolean {
-  return REVISIONS.some(
-    ({ present, earlier }) =>
-      now.startsWith(present) && (stored === undefined || earlier.some((hash) => stored.startsWith(hash))),
+function installedFiles(): InstalledFile[] {
+  return REVISED_FILES.map(revisionOf).flatMap((revision) =>
+    orElse(() => [{ revision, source: readFileSync(inSpecs(revision.file), "utf8") }], []),
   );
+}
+
+/** A file is recognized by its hash, wherever dscheck is installed. */
+function importedBy({ files }: SearchedSpec, installed: readonly InstalledFile[]): ImportedFile[] {
+  return installed.flatMap((file) => {
+    const text = textHashOf(file.source);
+    return files.filter(([, hash]) => hash.startsWith(text)).map(([name, hash]) => ({ ...file, name, hash }));
+  });
+}
+
+function hasRecordedCode({ hash, source, revision }: ImportedFile): boolean {
+  // The first test saves a start of the compiler.
+  return hash.startsWith(revision.text) || hashesOf(source).code === revision.code;
+}
+
+/** `stored` is undefined if the search did not import the file. Another file has then changed to import it. */
+function replaces({ released }: Revision, stored: string | undefined, engine: number): boolean {
+  // A later engine can have searched a copy of an old text. No correction would restart that search.
+  return stored === undefined || released.some((one) => stored.startsWith(one.text) && engine <= one.engine);
 }

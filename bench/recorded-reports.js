@@ -1,0 +1,42 @@
+// @ts-check
+/** The small recorded models of a built tree, and their reports. */
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { measuredRun } from "./measured-run.js";
+import { comparable } from "./report-differences.js";
+
+/**
+ * The words of the command for each small recorded model.
+ * @param {string} tree
+ * @param {string} only
+ */
+export async function commandsOf(tree, only) {
+  // By their addresses and with the types of src, so that the types can be checked where nothing is built.
+  const built = (/** @type {string} */ file) => import(pathToFileURL(join(tree, "dist/cli", file)).href);
+  const { readManifest } = /** @type {typeof import("../src/cli/suite/suite.ts")} */ (
+    await built("suite/suite.js")
+  );
+  const { readBugs, recordedCheck } = /** @type {typeof import("../src/cli/bugs/registry.ts")} */ (
+    await built("bugs/registry.js")
+  );
+  const { wordsOf } = /** @type {typeof import("../src/cli/recorded-check.ts")} */ (
+    await built("recorded-check.js")
+  );
+  const published = (await readBugs()).flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run)));
+  const commands = [...(await readManifest()), ...published]
+    .filter(({ spec, small = true }) => small && spec.includes(only))
+    .map((check) => wordsOf(`specs/${check.spec}`, check, { workers: "1" }));
+  // Runs of several bugs can be the same.
+  return [...new Map(commands.map((words) => [words.join(" "), words])).values()];
+}
+
+/**
+ * @param {string} tree
+ * @param {readonly string[]} words
+ * @param {AbortSignal} signal
+ */
+export async function reportOf(tree, words, signal) {
+  const command = [process.execPath, "bin/dscheck.js", ...words, "--format", "json", "--quiet"];
+  const { code, output } = await measuredRun(command, { cwd: tree, signal });
+  return comparable(output, code);
+}

@@ -1,0 +1,58 @@
+// @ts-check
+/** The checks whose results show whether an edit of `specs` is harmless to stored searches. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { build } from "esbuild";
+import { commandsOf } from "../recorded-reports.js";
+
+const RAFT_LIBRARY = [
+  "specs/raft-library.ts",
+  "--set",
+  "driver=node test/driver/fixtures/full-raft-driver.mjs none",
+];
+
+/** Checks of the specs that have no small recorded model. */
+const FURTHER = [
+  ...["first/lock-service.ts", "raft-leases.ts", "raft/reports/or-1749.ts", "replicated-log.ts"].map(
+    (spec) => [`specs/${spec}`, "--max-depth", "12"],
+  ),
+  [...RAFT_LIBRARY, "--nodes", "2", "--faults", "restart=1", "--max-depth", "10"],
+  [...RAFT_LIBRARY, "--set", "shapes=1", "--set", "additions=1", "--set", "removals=1", "--max-depth", "5"],
+].map((words) => [...words, "--workers", "1"]);
+
+/** These modes store no search. */
+const UNSTORED = ["--simulate", "--reduce"];
+
+/**
+ * Returns the checks that the release can run, each with the files of `specs` that it imports now.
+ * @param {import("./compare.js").Trees} trees
+ * @returns {Promise<import("./decide.js").Check[]>}
+ */
+export async function checksOf({ released, present }) {
+  const commands = [...(await commandsOf(released, "")), ...FURTHER]
+    .filter(([spec]) => spec.endsWith(".ts") && existsSync(join(present, spec)))
+    .filter((words) => !words.some((word) => UNSTORED.includes(word)));
+  const { metafile } = await build({
+    entryPoints: [...new Set(commands.map(([spec]) => join(present, spec)))],
+    absWorkingDir: join(present, "specs"),
+    bundle: true,
+    external: ["dscheck", "immutable"],
+    platform: "node",
+    format: "esm",
+    metafile: true,
+    outdir: "unwritten",
+    write: false,
+  });
+  return commands.map((words) => ({ words, imports: importsOf(words[0].slice("specs/".length), metafile) }));
+}
+
+/**
+ * @param {string} spec
+ * @param {import("esbuild").Metafile} metafile
+ */
+function importsOf(spec, { inputs }) {
+  const files = new Set([spec]);
+  for (const file of files)
+    for (const { path, external } of inputs[file].imports) if (!external) files.add(path);
+  return [...files];
+}
