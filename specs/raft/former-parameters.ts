@@ -21,6 +21,8 @@ class FormerParameters {
 }
 
 /** Lets another spec reuse a former declaration, as in `raft.parameters.sending`. */
-export function withFormer<Current extends object>(parameters: Current): Current & FormerParameters {
+export function withFormer<const Current extends object>(
+  parameters: Current,
+): Current & Readonly<FormerParameters> {
   return Object.assign(new FormerParameters(), parameters);
 }

@@ -1,6 +1,6 @@
 /** Finds out whether a library can start with given members, before a search depends on it. */
 import { truncated } from "../report/layout.ts";
-import { messageOf, RuleError, takeSpecError } from "../spec/errors.ts";
+import { messageOf, RuleError, withdrawSpecError } from "../spec/errors.ts";
 import type { FirstMembers } from "../spec/model/implementation.ts";
 import type { Model } from "../spec/model/model.ts";
 import { type Connection, type Driver, DriverEnded, DriverRejected } from "./protocol.ts";
@@ -32,13 +32,10 @@ function tried(driver: Driver, reset: string): string | null {
 }
 
 function failureOf(driver: Driver, reset: string): string | null {
-  // A RuleError fails the check even if it is caught. Only one from this command may be withdrawn.
-  const earlier = takeSpecError();
-  if (earlier !== null) throw earlier;
   try {
     return driver.result(reset, driver.connection.ask([reset])[0]).crashed;
   } catch (error) {
-    takeSpecError();
+    withdrawSpecError(error);
     if (error instanceof DriverRejected) return error.reason;
     if (error instanceof DriverEnded && error.hasExited) return "its process exits";
     // A late or invalid answer is no refusal. Otherwise a slow machine would check less.

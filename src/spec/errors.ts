@@ -148,6 +148,11 @@ export function takeSpecError(): RuleError | null {
   return taken;
 }
 
+/** Forgets a RuleError that dscheck itself has provoked and handled. An earlier error stays saved. */
+export function withdrawSpecError(error: unknown): void {
+  if (specError === error) specError = null;
+}
+
 /** A model value was ordered, used in arithmetic or turned into a string. */
 export class ModelValueMisuse extends RuleError {
   override readonly name = "ModelValueMisuse";

@@ -4,6 +4,7 @@
  *
  * The folders r1 (8f02618), r2 (990d50c), r3 (1ed564e), r4 (dd74878), r5 (fbedefea), r6 (c6424319) and r7 (0b0824da) have the
  * files as these releases made them. A folder has only the specs whose code changed in its release, and their imports.
+ * r7 also has die-hard.ts, for test/report/ci-runs.slow.test.ts.
  * `git diff 8f02618:specs HEAD:test/compat/r1/specs` shows that nothing was edited.
  */
 import { cpSync, readFileSync } from "node:fs";
