@@ -75,7 +75,7 @@ export const REVISED_FILES: readonly string[] = [
   "raft/features/late-writes.ts fce6889ccc4cc174 bfb54dff4e433566 fce6889ccc4cc174@15",
   "raft/features/members.ts f70d7c29defcf2ea 631dcfa05f4ca154 f70d7c29defcf2ea@15",
   "raft/features/pre-vote.ts 53ac685da6ff5ed2 c95a130038da6c7e 53ac685da6ff5ed2@15",
-  "raft/former-parameters.ts 9716a025f2b7ed0f a9b6b280feeb1808",
+  "raft/former-parameters.ts 71d2844c2611a93d a9b6b280feeb1808",
   "raft/giving-up.ts 486f28bc3d0d22db 59b12438e8cc9c4b 486f28bc3d0d22db@15",
   "raft/handlers.ts 103872aaea36e2f1 6bbf341e6b422936 55f69250b9c0e6eb@14 103872aaea36e2f1@15",
   "raft/histories.ts 096d6bc83737f5a0 dacb4a826ca5f782 096d6bc83737f5a0@15",
