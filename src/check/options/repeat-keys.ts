@@ -13,8 +13,6 @@ export interface GuideKey {
   readonly guide: string;
   readonly keepsIgnored: boolean;
   readonly testsProgress?: true;
-  /** Set if the user gave the key. It may then belong to another spec or version. */
-  readonly isGiven?: true;
 }
 
 export interface WalkKey {
@@ -57,7 +55,6 @@ function parseKey(text: string): Key | null {
   if (EXHAUSTIVE.test(text)) return { depth: Number(rest) };
   if (NUMBERED.test(text)) return { walk: Number(rest), keepsIgnored: text.startsWith("m") };
   const isGuide = /^[wkt]/.test(text) && rest.split(".").every((step) => STEP.test(step));
-  if (!isGuide) return null;
-  const key: GuideKey = { guide: rest, keepsIgnored: !text.startsWith("w"), isGiven: true };
-  return text.startsWith("t") ? { ...key, testsProgress: true } : key;
+  if (isGuide && text.startsWith("t")) return { guide: rest, keepsIgnored: true, testsProgress: true };
+  return isGuide ? { guide: rest, keepsIgnored: text.startsWith("k") } : null;
 }

@@ -40,8 +40,6 @@ export interface GuidedKind {
   readonly name: "guided";
   /** The path; see walks/guide.ts. */
   readonly guide: string;
-  /** Set if the guide comes from `--repeat`. */
-  readonly isGiven?: true;
   /** The seed of the hashes that identify the states of the path. */
   readonly seed: number;
   /** The failures that the simulation has reported; see walks/failure-names.ts. */

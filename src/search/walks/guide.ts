@@ -9,7 +9,6 @@
 
 import { ignoringLinks } from "../../engine/ignore/ignored.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { note } from "../../spec/notes.ts";
 import type { Violation } from "../../step/trace.ts";
 import { hashOfState } from "../bfs/breadth-first.ts";
 import type { GuidedKind } from "../kind/search-kind.ts";
@@ -63,15 +62,6 @@ function pathOfGuide<State>(system: System<State>, guide: string): Path<State> |
   return { start, steps: taken, failure: null };
 }
 
-/** A key that stops early has tested less than its user expects. `stateCount` is the number of states that it reached. */
-function noteMisfit(guide: string, stateCount: number): void {
-  const stepCount = guide.split(".").length - 1;
-  if (stateCount > stepCount) return;
-  const place = stateCount === 0 ? "its initial state" : `step ${stateCount} of ${stepCount}`;
-  const message = `the key of --repeat does not fit this spec at ${place}, so it cannot show that the bug is gone. A repair can cause that, but so can any other change of the spec or of dscheck; replay a scenario, which names its steps`;
-  note("repeat", "key", message, null);
-}
-
 export interface Guided {
   /** The hashes of the states that the guided search expands. */
   readonly hashes: ReadonlySet<number>;
@@ -91,7 +81,6 @@ export function followGuide(model: Model, kind: GuidedKind, options: SearchOptio
     known: [],
   });
   const path = pathOfGuide(system, kind.guide);
-  if (kind.isGiven) noteMisfit(kind.guide, path === null ? 0 : path.steps.length + 1);
   const tested = path && testedPath(system, path, kind.known);
   const states = tested?.states ?? statesOf(system, kind.guide);
   const hashes = new Set(states.map((ids) => hashOfState(system.engine.parts, ids, kind.seed)));
@@ -101,7 +90,7 @@ export function followGuide(model: Model, kind: GuidedKind, options: SearchOptio
 /** Returns the hashes of the states of a guide. */
 export function guidedStates(
   model: Model,
-  { guide, seed, keepsIgnored, known, isGiven }: GuidedKind,
+  { guide, seed, keepsIgnored, known }: GuidedKind,
   memoryBytesMax: number,
 ): Set<number> {
   keepMessages(model, keepsIgnored);
@@ -117,7 +106,6 @@ export function guidedStates(
       known: [],
     });
     const states = statesOf(system, guide);
-    if (isGiven) noteMisfit(guide, states.length);
     for (const ids of states) hashes.add(hashOfState(system.engine.parts, ids, seed));
     // This finds a step from the last state, if there is one, so that confinement causes no deadlock.
     if (states.length > 0) system.checkEnd(states.at(-1)!);
