@@ -56,8 +56,9 @@ async function compare(checks, trees, signal) {
   for (const [at, check] of checks.entries()) {
     console.log(`${at + 1} of ${checks.length}: ${check.words.join(" ")}`);
     const differences = await differencesOf(check.words, trees, signal);
-    if (differences.length === 0) compared.agreeing.push(check);
-    else if (isCorrected(check.words, trees)) console.log("  differs, but a correction restarts this search");
+    const isRestarted = differences.length > 0 && isCorrected(check.words, trees);
+    if (isRestarted) console.log("  differs, but a correction restarts this search");
+    if (differences.length === 0 || isRestarted) compared.agreeing.push(check);
     else {
       compared.differing.push(check);
       for (const line of differences) console.log(`  ${line}`);
