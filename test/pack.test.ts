@@ -55,10 +55,7 @@ test("a program shares the installed Immutable.js with dscheck, and can pass val
     defineSpec({ name: "small", parameters: {}, model }).instantiate({});
     const isPatched = Set.prototype.first !== first;
     console.log(JSON.stringify([isPatched, [1, 2].map((item) => same(common.List([1]), List([item])))]));`;
-  expect(printedBy(program, ROOT)).toEqual([
-    true,
-    [true, false],
-  ]);
+  expect(printedBy(program, ROOT)).toEqual([true, [true, false]]);
 });
 
 const COUNTER = "var count = 0; function add() { count++; } export { add, count };";

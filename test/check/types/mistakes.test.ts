@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { checkTypes } from "../../../src/check/types/check-types.ts";
 import { withVariance } from "../../../src/build/immutable-types.js";
+import { checkTypes } from "../../../src/check/types/check-types.ts";
 import { type TypeCheck, typesInWords } from "../../../src/report/type-check.ts";
 import { ROOT, Scratch } from "../../cli/binary.ts";
 
