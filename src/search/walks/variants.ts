@@ -29,19 +29,22 @@ export class Variants {
   readonly given: Variant;
   /** The parameters of budgets and bounds. */
   readonly limiting: readonly string[];
-  /** The parameters that are varied like a number of nodes. */
+  /** The parameters that are varied like a number of nodes. One that also sets a budget is varied in both ways. */
   readonly sizing: readonly string[] = [];
   readonly hasNodes: boolean;
   readonly sizes: Sizes;
   readonly #spec: Spec;
   readonly #selected: readonly string[];
   readonly #isForLiveness: boolean;
+  /** Whether the user has named the parameters. */
+  readonly #areNamed: boolean;
 
   /** `selected`: the properties that the user has selected. Every variant must declare them. */
   constructor(spec: Spec, given: Variant, selected: readonly string[] | null, options: VariantOptions = {}) {
     const { choice = "nodes", isForLiveness = false } = options;
     this.#spec = spec;
     this.#isForLiveness = isForLiveness;
+    this.#areNamed = typeof choice !== "string";
     this.given = given;
     this.#selected = selected ?? [];
     this.hasNodes = spec.parameters.nodes?.type === "integer";
@@ -50,9 +53,7 @@ export class Variants {
       (name) => typeof choice === "string" || choice.includes(name),
     );
     this.sizing = allowed.filter((name) => this.#isSize(name, choice));
-    this.limiting = allowed.filter(
-      (name) => !this.sizing.includes(name) && this.limitsChangedBy(name).length > 0,
-    );
+    this.limiting = allowed.filter((name) => name !== "nodes" && this.limitsChangedBy(name).length > 0);
   }
 
   #isSize(name: string, choice: VariedChoice): boolean {
@@ -69,8 +70,14 @@ export class Variants {
   generous(): Variant[] {
     const rows = this.sizing.map((name) => this.#resized(name));
     const all = [this.given, ...rows.flat(), ...this.#combined(rows)];
-    const sized = firstByKey(all, ({ parameters }) => JSON.stringify(parameters));
-    return sized.map((first) => this.limiting.reduce((variant, name) => this.#raised(variant, name), first));
+    const budgets = this.limiting.filter((name) => !this.sizing.includes(name));
+    const raised = all.map((first) => this.#allRaised(first, budgets));
+    if (budgets.length < this.limiting.length) raised.push(this.#allRaised(this.given, this.limiting));
+    return firstByKey(raised, ({ parameters }) => JSON.stringify(parameters));
+  }
+
+  #allRaised(first: Variant, names: readonly string[]): Variant {
+    return names.reduce((variant, name) => this.#raised(variant, name), first);
   }
 
   /** Returns the variants with other values of one size. */
@@ -86,13 +93,17 @@ export class Variants {
       ? NODE_COUNTS
       : NODE_COUNTS.map((count) => value + (count - steep.size) / steep.rate);
     const usual = accepted(values.filter((other) => Number.isInteger(other) && other > 0));
+    if (this.#areNamed && values.every((other) => other <= value))
+      return [...usual, ...accepted([value + 1, 2 * value])];
     return usual.length > 0 ? usual : accepted([value + 1]);
   }
 
   /** `rows` has the variants of each size. Combines the first values of all rows, then the second values, and so on. */
   #combined(rows: readonly (readonly Variant[])[]): Variant[] {
     if (rows.length < 2) return [];
-    return NODE_COUNTS.map((_, column) =>
+    // Sizes multiply: seven nodes that each start with one of seven values have 7^7 initial states.
+    const columns = this.#areNamed ? [...NODE_COUNTS.keys()] : [0];
+    return columns.map((column) =>
       this.sizing.reduce((variant, name, row) => {
         const { parameters } = rows[row].at(column) ?? rows[row].at(-1) ?? variant;
         return this.with(variant, name, Number(parameters[name])) ?? variant;

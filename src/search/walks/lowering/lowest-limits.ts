@@ -16,7 +16,7 @@ export function lowestLimits<Failure extends { readonly variant: Variant }>(
 ): Failure {
   let best = found;
   for (const name of variants.limiting)
-    for (let low = 0; low < Number(best.variant.parameters[name]); ) {
+    for (let low = variants.lowest(name); low < Number(best.variant.parameters[name]); ) {
       const middle = Math.floor((low + Number(best.variant.parameters[name])) / 2);
       const variant = variants.with(best.variant, name, middle);
       const lower = variant && failureIn(variant, best);
