@@ -61,12 +61,12 @@ test("a narrow model that is deeper than a walk gets its progress test", () => {
 });
 
 /** The goal needs more rounds than a fair run has. The system stops at the count `last`. */
-const slow = (last: string) => `const most = m.bound("most", 2000);
+const slow = (last: string) => `const most = m.bound("most", 1400);
   m.action("Count", (s) => s.get(count) !== ${last} && s.within(most, s.get(count) + 1) && s.update(count, (n) => n + 1));
   m.fair("weak", "Count");`;
 
 test("a stall is dropped if a short search shows that the property holds", () => {
-  const model = `${slow("2000")} m.eventually("Done", (s) => s.get(count) === 2000);`;
+  const model = `${slow("1400")} m.eventually("Done", (s) => s.get(count) === 1400);`;
   expect(reportOf(model, `--require-progress --max-depth 10 ${GATE}`)).toMatchObject({
     exitCode: 0,
     violations: [],
@@ -74,14 +74,21 @@ test("a stall is dropped if a short search shows that the property holds", () =>
 });
 
 test("a counterexample of the short search replaces the stall, also when the key repeats it", () => {
-  const model = `${slow("1500")} m.eventually("Done", (s) => s.get(count) === 2000);`;
+  const model = `${slow("1300")} m.eventually("Done", (s) => s.get(count) === 1400);`;
   const report = reportOf(model, "--require-progress --max-depth 10 --max-states 200");
-  expect(report).toMatchObject({ exitCode: 13, violations: [{ kind: "temporal", steps: 1500 }] });
+  expect(report).toMatchObject({ exitCode: 13, violations: [{ kind: "temporal", steps: 1300 }] });
   expect(reportOf(model, `--repeat ${report.simulation.repeat}`).exitCode).toBe(13);
 });
 
+test("the short search does not follow a narrow model to any depth", () => {
+  const model = `m.action("Count", (s) => s.get(count) < 5000 && s.update(count, (n) => n + 1));
+    m.fair("weak", "Count");
+    m.eventually("Done", (s) => s.get(count) < 0);`;
+  expect(reportOf(model, "--require-progress --max-depth 10 --max-states 200").verdict).toBe("no-progress");
+});
+
 test("a stall that is refuted for three nodes is still reported for four", () => {
-  const model = `${slow("(p.nodes === 3 ? 2000 : -1)")} m.eventually("Done", (s) => s.get(count) === 2000 && p.nodes === 3);`;
+  const model = `${slow("(p.nodes === 3 ? 1400 : -1)")} m.eventually("Done", (s) => s.get(count) === 1400 && p.nodes === 3);`;
   const report = reportOf(model, "--nodes 4 --vary --require-progress --max-depth 10 --max-states 200");
   expect(report).toMatchObject({ exitCode: 17, parameters: { nodes: 4 } });
 });

@@ -5,6 +5,9 @@ import type { SimulationState } from "./state.ts";
 
 const STATES_MAX = 20_000;
 
+/** The levels after the stall's trace. A narrow model with a growing log needs time quadratic in its depth. */
+const FURTHER_LEVELS_MAX = 1500;
+
 /** This limit applies only if the simulation has a time limit. */
 const SECONDS_MAX = 20;
 
@@ -20,7 +23,7 @@ export async function decideStall(state: SimulationState, stall: Violation): Pro
     deadlock: false,
     keepGoing: false,
     statesMax: STATES_MAX,
-    depthMax: null,
+    depthMax: stall.trace.length + FURTHER_LEVELS_MAX,
   };
   const until = options.search.secondsMax === null ? state.secondsMax : state.seconds + SECONDS_MAX;
   const searched = await searchWith(state, changes, until);
