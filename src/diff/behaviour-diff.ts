@@ -47,7 +47,7 @@ export interface DiffInput {
   /** `gained`: behaviours that only the new version has. `lost`: behaviours that only the old version has. */
   readonly gained: DirectionInput;
   readonly lost: DirectionInput;
-  /** The notes of both versions. */
+  /** The notes of the new version. */
   readonly notes: readonly Note[];
   readonly notePolicy: NotePolicy | undefined;
   readonly seconds: number;

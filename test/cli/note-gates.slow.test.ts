@@ -82,6 +82,13 @@ test.each([
   });
 });
 
+test("a strict diff accepts the change that removes a note", () => {
+  scratch.write("repaired.ts", TEXT.replace("List([1])", "Set([3])"));
+  expect(
+    run("diff", "old.ts", "repaired.ts", "--strict", "--allow-note", "spec", "--workers", "1").code,
+  ).toBe(0);
+});
+
 test("the reports of conform have the notes", () => {
   const reports = ["sarif", "github", "html"].flatMap((kind) => ["--report", `${kind}=conform.${kind}`]);
   expect(run(...CONFORM, "--strict", ...reports).stderr).toContain("dscheck: note: votes.ts:3: ");

@@ -18,7 +18,6 @@ import { sizeOf, type TransitionSystem, withCommonLabels } from "../../diff/beha
 import { codeChanges } from "../../diff/declared-texts.ts";
 import { type Inclusion, inclusionInParts } from "../../diff/inclusion.ts";
 import type { Observation } from "../../diff/observation.ts";
-import { idOfNote, type Note } from "../../report/notes.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import type { Arguments } from "../arguments.ts";
@@ -136,22 +135,14 @@ async function compare(
       code: codeChanges(oldCheck.code, newCheck.code),
       gained: await direction(newer, newSystem, oldSystem, limits.pairs),
       lost: await direction(older, oldSystem, newSystem, limits.pairs),
-      notes: notesOfBoth(
-        older.notes.concat(oldCheck.run.notes ?? []),
-        newer.notes.concat(newCheck.run.notes ?? []),
-      ),
+      // A note that only the old version has must not fail the change that repairs it.
+      notes: newer.notes.concat(newCheck.run.notes ?? []),
       notePolicy,
       seconds: (performance.now() - started) / 1000,
     };
   } finally {
     await Promise.all(threads.map((thread) => thread.end()));
   }
-}
-
-/** A note that both versions have is shown at its place in the new one, where the user can correct it. */
-function notesOfBoth(older: readonly Note[], newer: readonly Note[]): Note[] {
-  const newIds = new Set(newer.map(idOfNote));
-  return [...newer, ...older.filter((note) => !newIds.has(idOfNote(note)))];
 }
 
 async function declaringSide({ source, label, call }: VersionThread): Promise<DeclaringSide> {
