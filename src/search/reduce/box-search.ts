@@ -78,7 +78,10 @@ export class BoxSearch {
   }
 
   #begin(start: Int32Array): void {
-    const seeds = this.#expansion.states.inside(this.space.outboxes.boxOf(start));
+    const { states } = this.#expansion;
+    const box = this.space.outboxes.boxOf(start);
+    states.checkInitial(box);
+    const seeds = states.inside(box);
     this.#keepPaths(() => []);
     for (const seed of seeds) {
       this.#witnesses.starts.push(seed.slice());

@@ -70,6 +70,12 @@ export class StateChecks {
       if (question.check.active) this.#space.trees.walk(tree, box, visit);
   }
 
+  /** Checks the properties that concern only initial states, such as the first half of `--refines`. They are never active. */
+  checkInitial(box: Box): void {
+    for (const { question, tree, visit } of this.#askings)
+      if (question.check.property?.isInitial === true) this.#space.trees.walk(tree, box, visit);
+  }
+
   /** Returns boxes with the states of `box` that satisfy the constraints. Checks the other states, as no box gets them. */
   inside(box: Box): Box[] {
     if (this.#constraints.length === 0) return [box];

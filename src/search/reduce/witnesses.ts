@@ -10,7 +10,7 @@ import { type Box, NONE } from "./local-sets.ts";
 
 /**
  * Begins with an initial state. The failure is in the last state, or in a step from it. The path is empty if the failure
- * is in an initial state that a constraint excludes.
+ * is found in an initial state before it is stored.
  */
 export type StatePath = readonly Int32Array[];
 

@@ -8,7 +8,7 @@ import type { State } from "../../../src/spec/state/state.ts";
 import type { Explored } from "../../support/engine.ts";
 import { ordinary } from "./agreement.ts";
 import { searched } from "./reduced.ts";
-import { type Server, type Terms, terms } from "./terms.ts";
+import { changing, Server, type Terms, terms } from "./terms.ts";
 
 /** Makes a remark, and disables the step. */
 type Remark = (s: State) => undefined;
@@ -39,6 +39,16 @@ const isForgotten = (me: Server): boolean => me.leads && me.votes === 0;
 const PLACES: [where: string, isMade: boolean, keepsRounds: boolean, Place][] = [
   ["an action on a forgotten record", false, true, inAction(isForgotten)],
   ["an action on a real record", true, true, inAction((me) => me.term === 2 && !me.leads)],
+  [
+    "an action on a real record that looks like an earlier forgotten one",
+    true,
+    true,
+    (m, declared, remark) => {
+      // A leader resigns only after the search has memoized Remark for a forgotten record.
+      changing("Resign", (me) => (me.term === 2 && me.leads ? me.set("votes", 0) : me))(m, declared);
+      inAction(isForgotten)(m, declared, remark);
+    },
+  ],
   ["a delivery to a forgotten record", false, false, inDelivery(isForgotten)],
   [
     "a delivery to a record before it is forgotten",
@@ -69,7 +79,7 @@ describe.for(Object.entries(REMARKS))("%s", ([, remarkOf]) => {
   test.for(PLACES)("in %s is reported: %s", ([, isMade, keepsRounds, place]) => {
     const model = () => terms((m, declared) => place(m, declared, remarkOf(m)));
     expect(hasRemark(ordinary(model()))).toBe(isMade);
-    const found = searched(model());
+    const found = searched(model(), { symmetry: false });
     expect([hasRemark(found), found.hasRounds === true]).toEqual([isMade, keepsRounds]);
   });
 });
@@ -94,4 +104,25 @@ test("a note of a property about a node that lags is reported", () => {
   );
   const found = searched(model);
   expect([hasRemark(found), found.hasRounds]).toEqual([true, true]);
+});
+
+test.for([
+  ["a forgotten record", isForgotten, false],
+  ["an initial record", (me: Server) => me.equals(Server()), true],
+] as const)("the note of an m.change on %s is reported only if it is real", ([, when, isMade]) => {
+  const found = searched(
+    terms(changing("Note", (me) => (when(me) && same<unknown>(List([1]), Set([1])) ? Server() : me))),
+  );
+  expect([hasRemark(found), found.hasRounds === true]).toEqual([isMade, isMade]);
+});
+
+test("a call that the spec caches is not dismissed because real records do not repeat it", () => {
+  const model = terms((m, declared) => {
+    const rule = m.noteIfUnused("rule", "the rule is never used", () => 1);
+    let cached = 0;
+    inAction(isForgotten)(m, declared, () => {
+      if (cached === 0) cached = rule();
+    });
+  });
+  expect(searched(model).roundsOff).toBe("rule is called only in states that may be unreachable");
 });

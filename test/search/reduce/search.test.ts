@@ -1,14 +1,19 @@
 /** The reduced search on small specs whose states can be counted by hand. */
 import { Record } from "immutable";
 import { describe, expect, test } from "vitest";
+import { Refinement } from "../../../src/diff/refinement/map.ts";
+import { refiningSpec } from "../../../src/diff/refinement/refining-spec.ts";
 import { STOP } from "../../../src/engine/stop.ts";
 import { CONTROL } from "../../../src/engine/store/memory.ts";
-import { assert } from "../../../src/index.ts";
+import { assert, defineSpec } from "../../../src/index.ts";
+import { whyNotReduced } from "../../../src/search/reduce/reduce-off.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { NetworkKind } from "../../../src/spec/networks/index.ts";
+import type { StateView } from "../../../src/spec/state/state.ts";
+import type { Budget } from "../../../src/spec/state/variables.ts";
 import type { ModelValue } from "../../../src/spec/values/ids.ts";
-import { modelOf, reusedMemory } from "../../support/engine.ts";
-import { ordinary } from "./agreement.ts";
+import { DEFAULTS, modelOf, reusedMemory } from "../../support/engine.ts";
+import { agreed, ordinary, tracedIn } from "./agreement.ts";
 import { type Reduced, reduced, searched, stateCountOf } from "./reduced.ts";
 import { terms } from "./terms.ts";
 import { trio } from "./trio.ts";
@@ -158,6 +163,38 @@ describe("the audit", () => {
   });
 });
 
+test("the search ends at a violation, and reports another one if the trace meets that first", () => {
+  const model = trio((m, { b, c, seen, phase, on }) => {
+    on("Go");
+    on("Up");
+    m.action("Next", (s) => s.get(phase) > 0 && s.get(phase) < 9 && s.set(phase, s.get(phase) + 1));
+    m.invariant("Deep", (s) => s.get(seen, b) + s.get(seen, c) !== "GoUp");
+    m.invariant("Shallow", (s) => s.get(phase) < 2);
+  });
+  const found = searched(model);
+  expect([tracedIn(found), found.distinct]).toEqual([["Shallow"], 3]);
+  expect(found.properties.map(({ verdict }) => verdict)).toEqual(["violated", "violated"]);
+});
+
+test.for([
+  { first: 1, traced: [] },
+  { first: 2, traced: ["Refines"] },
+])("--refines compares the initial states: 1 and $first", ({ first, traced }) => {
+  const concrete = defineSpec({ name: "pings", parameters: {}, model: (m) => void declarePings(m) });
+  const abstract = defineSpec({
+    name: "countdown",
+    parameters: {},
+    model(m) {
+      const left = m.cell("left", first);
+      m.action("Count", (s) => s.get(left) > 0 && s.set(left, s.get(left) - 1));
+    },
+  });
+  const map = new Refinement({
+    state: (s: StateView, variables: { pings: Budget }) => ({ left: s.left(variables.pings) }),
+  });
+  expect(tracedIn(agreed(refiningSpec(concrete, abstract, map).instantiate({})))).toEqual(traced);
+});
+
 test("a temporal property is not checked", () => {
   const model = pings((m) => {
     declareTemporal(m);
@@ -191,6 +228,23 @@ describe("the ordinary search takes over", () => {
     expect(reduced(model, { audit: false })).toBe(because);
   });
 
+  test("if the spec has a driver", () => {
+    const model: Model = Object.create(pings(), { driverHooks: { value: {} } });
+    expect(whyNotReduced(model, DEFAULTS)).toBe("the spec runs a real library");
+  });
+
+  test("if one of two failures cannot be repeated, and no audit says why", () => {
+    const model = trio((m, { phase, on }) => {
+      let calls = 0;
+      on("Go");
+      m.invariant("Impure", () => calls++ > 0);
+      m.invariant("Fails", (s) => s.get(phase) === 0);
+    });
+    expect(reduced(model, { keepGoing: true, audit: false })).toBe(
+      "the failure of Impure could not be repeated",
+    );
+  });
+
   test.for([{ properties: ["Always", "Never"] }, { expectedFailure: "Never" }])(
     "if %j names a temporal property",
     (options) => {
@@ -204,7 +258,7 @@ describe("the ordinary search takes over", () => {
 });
 
 test("a spec without an initial state is refused", () => {
-  expect(() => reduced(pings((m) => m.initial(() => [])))).toThrow(/initial state/);
+  expect(() => reduced(pings((m) => m.initial(() => [])))).toThrow("must return at least one state");
 });
 
 describe("a limit gives no verdict", () => {
@@ -223,6 +277,25 @@ describe("a limit gives no verdict", () => {
     const declare = (stop: () => false) =>
       terms((m, { net, server }) => {
         m.receive("Stale", net, (s, { to, term }) => term < s.get(server, to).term && stop());
+        m.invariant("Always", () => true);
+      });
+    expect(stopped(declare)).toEqual([STOP.seconds, "undecided"]);
+  });
+
+  test("if it ends the last test of rounds, which repeats the hits of bounds", () => {
+    const declare = (stop: () => false) =>
+      terms((m, { nodes, net, server }) => {
+        const limit = m.bound("limit", 0);
+        let hasTrials = false;
+        m.receive("Stale", net, (s, { to, term }) => {
+          hasTrials ||= term < s.get(server, to).term;
+          return false;
+        });
+        m.action("Hit", { i: nodes }, (s, { i }) => {
+          const { leads, votes } = s.get(server, i);
+          if (hasTrials && !leads) stop();
+          return leads && votes === 0 && s.within(limit, 1) && s;
+        });
         m.invariant("Always", () => true);
       });
     expect(stopped(declare)).toEqual([STOP.seconds, "undecided"]);

@@ -50,6 +50,27 @@ const VIOLATED: Specs = {
     m.constraint("Low", (s) => s.get(phase) < 9);
     m.invariant("Fails", (s) => s.get(phase) < 9);
   },
+  "an invariant throws for one node, but is true for another"(m, { nodes, c, on }) {
+    on("Go");
+    m.invariant("Fails", { i: nodes }, (_, { i }) => i === c || fail());
+  },
+  "the search starts again just after an invariant has failed"(m, { b, seen, phase, on }) {
+    on("Go");
+    m.action("Next", (s) => s.get(phase) === 1 && s.set(phase, 2));
+    m.constraint("Blank", (s) => s.get(phase) < 2 || s.get(seen, b) === "");
+    m.invariant("Fails", (s) => s.get(phase) !== 1);
+  },
+  "the search starts again just after a step property has failed"(m, { b, seen, phase, on }) {
+    on("Go");
+    m.action("Next", (s) => s.get(phase) === 1 && s.set(phase, 2));
+    m.constraint("Blank", (s) => s.get(phase) < 2 || s.get(seen, b) === "");
+    m.stepProperty("Fails", (s, t) => s.get(phase) === 0 || t.get(phase) === s.get(phase));
+  },
+  "a property sees a write that is first an exempt stuttering step, and later a change"(m, { b, seen, on }) {
+    on("Go");
+    m.action("Wipe", { i: [b] }, (s, { i }) => s.set(seen, i, ""));
+    m.stepProperty("Fails", (_, __, { Wipe }: { Wipe: unknown }) => Wipe === null, { sees: { Wipe: ["i"] } });
+  },
   "a constraint throws"(m, { b, seen, on }) {
     on("Go");
     m.constraint("Fails", (s) => s.get(seen, b) === "" || fail());
@@ -132,6 +153,25 @@ const HOLDING: Specs = {
   "a delivery writes another node in one of its outcomes"(m, { b, c, net, seen, on }) {
     on("Up");
     m.receive("Go", net, "Go", (s) => [s.set(seen, b, "Go"), s.set(seen, c, "Go")]);
+  },
+  "several members of a set offer the same global delivery"(m, { c, net, seen, phase, toC, on }) {
+    m.initial((s) => s.send(net, toC("X")));
+    on("Up");
+    m.receive("X", net, "X", (s) => s.get(phase) === 1 && s.set(phase, 2 + s.get(seen, c).length));
+  },
+  "several members of a set agree on what a step reads"(m, { b, net, seen, phase, toC }) {
+    m.receive("Go", net, "Go", (s) => ["X", "Y"].map((type) => s.set(seen, b, "Go").send(net, toC(type))));
+    m.action("Next", (s) => s.get(phase) === 1 && s.get(seen, b) === "Go" && s.set(phase, 2));
+  },
+  "a message whose handler throws is stuck behind another"(m, { net, toC, on }) {
+    m.initial((s) => s.send(net, toC("W")));
+    on("Go", "X");
+    m.receive("X", net, "X", () => fail());
+  },
+  "a property would fail only on an exempt stuttering step that it sees"(m, { b, seen, on }) {
+    on("Up");
+    m.action("Wipe", { i: [b] }, (s, { i }) => s.set(seen, i, ""));
+    m.stepProperty("Never", (_, __, { Wipe }: { Wipe: unknown }) => Wipe === null, { sees: { Wipe: ["i"] } });
   },
   "a step needs two nodes to agree"(m, { b, c, seen, phase, on }) {
     on("Go");
@@ -233,7 +273,7 @@ const WITH_OUTBOX: Specs = {
       "Cut",
       (s) =>
         s.get(phase) === 1 &&
-        s.set(phase, 2).set(seen, c, s.get(seen, b)).clear(net, c, b).send(net, toC("Y")),
+        s.set(phase, 2).set(seen, c, s.get(seen, b)).clear(net, b, c).send(net, toC("Y")),
     );
   },
   "an action sends only what the link lacks"(m, { b, net, seen, phase, toC, on }) {
@@ -254,7 +294,7 @@ const WITH_OUTBOX: Specs = {
   "a delivery keeps its message, but then clears the link"(m, { b, c, net, on }) {
     on("Go", "X", "Y");
     on("Y");
-    m.receive("X", net, "X", (s) => s.clear(net, c, b), { keep: true });
+    m.receive("X", net, "X", (s) => s.clear(net, b, c), { keep: true });
   },
 };
 

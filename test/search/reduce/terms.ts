@@ -1,6 +1,7 @@
 /** A tiny spec that meets the conditions of `m.rounds`. Each test adds an action or a property. */
 import { Record } from "immutable";
 import type { Model } from "../../../src/spec/model/model.ts";
+import type { State } from "../../../src/spec/state/state.ts";
 import type { ModelValue } from "../../../src/spec/values/ids.ts";
 import { modelOf } from "../../support/engine.ts";
 
@@ -51,4 +52,37 @@ export type More = (m: Model, declared: Terms) => unknown;
 
 export function terms(more: More, variant: Variant = {}): Model {
   return modelOf((m) => void more(m, declareTerms(m, variant)));
+}
+
+/** The receiver of a message, its record, and the message's term. */
+type Delivery = Terms & { readonly to: Node; readonly me: Server; readonly term: number };
+
+/** Adds a second handler for the messages. */
+export function handler(name: string, react: (s: State, delivery: Delivery) => State | false): More {
+  return (m, declared) =>
+    m.receive(name, declared.net, (s, { to, term }) =>
+      react(s, { ...declared, to, term, me: s.get(declared.server, to) }),
+    );
+}
+
+/** Lets a leader set `data`. */
+export const declareWin: More = (m, { nodes, server }) =>
+  m.action(
+    "Win",
+    { i: nodes },
+    (s, { i }) => s.get(server, i).votes === 1 && s.update(server, i, (me) => me.set("data", 1)),
+  );
+
+export const dropStale = handler("Drop", (s, { me, term }) => term < me.term && s);
+
+export function both(one: More, other: More): More {
+  return (m, declared) => [one(m, declared), other(m, declared)];
+}
+
+/** Adds an action that applies an `m.change` to a record, without reading it. */
+export function changing(name: string, change: (me: Server) => Server): More {
+  return (m, { nodes, server, once }) => {
+    const operation = m.change(server, (me, _: number) => change(me));
+    m.action(name, { i: nodes }, (s, { i }) => s.spend(once).apply(operation, i, 0));
+  };
 }

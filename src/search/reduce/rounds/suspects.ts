@@ -18,7 +18,7 @@ export class Suspects {
   readonly #clock: Clock;
   readonly #remarks: Remarks;
   readonly #real: RealValues;
-  readonly #records = new Map<number, ReadonlySet<number>>();
+  readonly #records = new Map<number, readonly number[]>();
 
   constructor(space: BoxSpace, clock: Clock, remarks: Remarks, real: RealValues) {
     this.#space = space;
@@ -43,15 +43,14 @@ export class Suspects {
     return true;
   }
 
-  /** An action without a message runs on every real record. A message meets at least one original of the record. */
+  /** An action without a message runs on every real record. A message meets the record itself, or one of its originals. */
   #isReal(remark: Remark, suspect: Suspect): boolean {
-    const real = cached(this.#records, suspect.slot, () => this.#real.recordsAt(suspect.slot));
     const makes = (record: number): boolean => this.#makes(remark, suspect, record);
-    if (suspect.message < 0) return [...real].some(makes);
+    if (suspect.message < 0)
+      return cached(this.#records, suspect.slot, () => [...this.#real.recordsAt(suspect.slot)]).some(makes);
     const originals = this.#clock.forgettings
       .filter(({ slot, forgotten }) => slot === suspect.slot && forgotten === suspect.record)
       .map(({ record }) => record);
-    if (real.has(suspect.record)) originals.push(suspect.record);
     return originals.every(makes);
   }
 
