@@ -14,7 +14,7 @@ import { changing, Server, type Terms, terms } from "./terms.ts";
 type Remark = (s: State) => undefined;
 
 const REMARKS: Record<string, (m: Model) => Remark> = {
-  "a note": () => () => void same<unknown>(List([1]), Set([1])),
+  "a note": () => () => void same(List([1]), Set([1])),
   "a call of a watched function": (m) => m.noteIfUnused("rule", "the rule is never used", () => undefined),
   "a hit of a bound"(m) {
     const limit = m.bound("limit", 1);
@@ -57,6 +57,12 @@ const PLACES: [where: string, isMade: boolean, keepsRounds: boolean, Place][] = 
     inDelivery((me, term) => term > me.term && me.votes > 0),
   ],
   ["a delivery to both forms of a record", true, true, inDelivery((me, term) => term > me.term && me.leads)],
+  [
+    "a delivery to a forgotten record, or to a real one that never gets the message",
+    false,
+    false,
+    inDelivery((me, term) => term === 2 && (isForgotten(me) || (me.leads && me.term === 2))),
+  ],
   ["a stale delivery", true, false, inDelivery((me, term) => term < me.term)],
   [
     "a search that gives up its rounds",
@@ -97,9 +103,7 @@ test("a note of a property about a node that lags is reported", () => {
   const model = terms((m, { nodes, server }) =>
     m.invariant("Noted", (s) => {
       const leaders = nodes.filter((i) => s.get(server, i).leads);
-      return (
-        leaders.map((i) => s.get(server, i).term).toSet().size < 2 || !same<unknown>(List([1]), Set([1]))
-      );
+      return leaders.map((i) => s.get(server, i).term).toSet().size < 2 || !same(List([1]), Set([1]));
     }),
   );
   const found = searched(model);
@@ -111,7 +115,7 @@ test.for([
   ["an initial record", (me: Server) => me.equals(Server()), true],
 ] as const)("the note of an m.change on %s is reported only if it is real", ([, when, isMade]) => {
   const found = searched(
-    terms(changing("Note", (me) => (when(me) && same<unknown>(List([1]), Set([1])) ? Server() : me))),
+    terms(changing("Note", (me) => (when(me) && same(List([1]), Set([1])) ? Server() : me))),
   );
   expect([hasRemark(found), found.hasRounds === true]).toEqual([isMade, isMade]);
 });

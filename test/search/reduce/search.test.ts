@@ -263,13 +263,13 @@ test("a spec without an initial state is refused", () => {
 
 describe("a limit gives no verdict", () => {
   /** The spec itself ends the time, at an exact point of the search. */
-  function stopped(declare: (stop: () => false) => Model): unknown {
+  function stopped(declare: (stop: () => false) => Model, audit = false): unknown {
     const model = declare(() => {
       memory.control[CONTROL.interrupt] = STOP.seconds;
       return false;
     });
     const memory = reusedMemory(model, 1);
-    const { stop, properties } = searched(model, {}, memory);
+    const { stop, properties } = searched(model, { audit, symmetry: false }, memory);
     return [stop, ...properties.map(({ verdict }) => verdict)];
   }
 
@@ -311,7 +311,7 @@ describe("a limit gives no verdict", () => {
         m.ignore(net, seen, () => true);
         m.invariant("Always", () => true);
       });
-    expect(stopped(declare)).toEqual([STOP.seconds, "undecided"]);
+    expect(stopped(declare, true)).toEqual([STOP.seconds, "undecided"]);
   });
 
   test("if it ends the search, although the sets so far are fine", () => {
