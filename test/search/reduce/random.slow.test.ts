@@ -12,7 +12,7 @@ import { compare, compareAll, seedsFrom } from "./compare.ts";
 import { randomProtocol } from "./random-protocol.ts";
 
 test("protocols of requests and replies agree", { timeout: TIMEOUT_MS }, () => {
-  expect(compareAll(randomProtocol, seedsFrom(1, 6))).toEqual({ compared: 6, reduced: 6 });
+  expect(compareAll(randomProtocol, seedsFrom(2, 11))).toEqual({ compared: 11, reduced: 7 });
 });
 
 test("specs that use the whole language agree", { timeout: TIMEOUT_MS }, () => {

@@ -288,7 +288,7 @@ describe("a limit gives no verdict", () => {
         const limit = m.bound("limit", 0);
         let hasTrials = false;
         m.receive("Stale", net, (s, { to, term }) => {
-          hasTrials ||= term < s.get(server, to).term;
+          if (term < s.get(server, to).term) hasTrials = true;
           return false;
         });
         m.action("Hit", { i: nodes }, (s, { i }) => {
