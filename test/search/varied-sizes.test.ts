@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { defineSpec, integer } from "../../src/index.ts";
 import type { VariedChoice } from "../../src/search/walks/round.ts";
 import { Variants } from "../../src/search/walks/variants.ts";
+import type { Spec } from "../../src/spec/define-spec.ts";
 
 const count = (value: number) => integer({ default: value, min: 1, meaning: "a count" });
 
@@ -18,7 +19,9 @@ const spec = defineSpec({
 
 function variantsOf(choice: VariedChoice): Variants {
   const parameters = spec.resolve({});
-  return new Variants(spec, { parameters, model: spec.instantiate(parameters) }, null, { choice });
+  return new Variants(spec as unknown as Spec, { parameters, model: spec.instantiate(parameters) }, null, {
+    choice,
+  });
 }
 
 const valuesOf = (variants: Variants, ...names: string[]) =>

@@ -1,7 +1,7 @@
 /** A simulation that requires progress passes only if each temporal property was tested, or decided by a search. */
 import { listed } from "../../report/layout.ts";
 import { obstacleInWords } from "../../report/text/simulation-text.ts";
-import { isTestable } from "../../search/walks/progress/goals.ts";
+import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Searched, SimulationState } from "./state.ts";
 
 /** TLA+ specs and real libraries get no progress test. */
@@ -13,7 +13,7 @@ export function hasProgressTest({ loadedInfo }: Searched): boolean {
 export function untestedProperties(state: SimulationState): string[] {
   const { widest, totals } = state;
   if (!state.requiresProgress || widest === null || !hasProgressTest(widest)) return [];
-  const temporal = widest.found.properties.filter(({ kind }) => isTestable(kind)).map(({ name }) => name);
+  const temporal = widest.found.properties.filter(({ kind }) => isTemporal(kind)).map(({ name }) => name);
   return temporal.filter((name) => !totals.tested.includes(name) && !state.holdingAsGiven.includes(name));
 }
 
