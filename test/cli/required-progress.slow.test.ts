@@ -1,4 +1,5 @@
 /** A simulation that requires progress needs evidence of it, and a search overrules a stall. */
+import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, Scratch } from "./binary.ts";
 
@@ -45,11 +46,24 @@ test.each(["--require-progress", "--property Natural --property Starts --propert
   },
 );
 
-test("if only some runs fail beyond a bound, the verdict says that a stall may be hidden", () => {
+test("if only some runs fail beyond a bound, the verdict and the gate say that a stall may be hidden", () => {
   const model = `${ASSERTS_BOUND} m.eventually("Done", (s) => s.get(count) > 3 && s.get(pad) < 50);`;
   const { code, stdout } = run(model, `--require-progress ${GATE}`);
   expect(stdout.replace(/\s+/g, " ")).toContain("A stall of Done may be hidden");
   expect(code).toBe(0);
+
+  const checks = [{ spec: "spec.ts", simulate: true, requireProgress: true, maxStates: 200 }];
+  scratch.write(
+    "dscheck.config.ts",
+    `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`,
+  );
+  const summary = scratch.write("summary.md", "");
+  const gate = dscheck(["ci", "--workers", "1"], scratch.directory, {
+    GITHUB_ACTIONS: "true",
+    GITHUB_STEP_SUMMARY: summary,
+  });
+  expect(gate.stdout).toMatch(/^::warning .*A stall of Done may be hidden/m);
+  expect(readFileSync(summary, "utf8")).toContain("A stall of Done may be hidden");
 });
 
 test("a narrow model that is deeper than a walk gets its progress test", () => {

@@ -23,6 +23,7 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import { categoryId, sarifDocument } from "../../report/formats/sarif.ts";
 import { duration, grouped, plural } from "../../report/layout.ts";
 import { repositoryPath } from "../../report/source-root.ts";
+import { toleratedInWords } from "../../report/text/simulation-text.ts";
 import { skippingInWords } from "../../report/text/verdict-text.ts";
 import { addTo, firstByKey } from "../../util/maps.ts";
 import { jsonText } from "../terminal.ts";
@@ -118,9 +119,10 @@ function annotationsOfRow(row: CiRow): Annotation[] {
   if (isUnfinished(row)) return [atCheck("error", `${name} is unfinished`, differences.join("\n"))];
   const isShown = ({ level, kind }: Remark): boolean =>
     good === false || kind === "assumed" || (level === "warning" && kind !== "stopped");
+  const tolerated = good ? toleratedInWords(input.result) : [];
   return [
     ...annotationsOf(input, isShown),
-    ...unusedAllowances.map((message) => atCheck("warning", name, message)),
+    ...[...unusedAllowances, ...tolerated].map((message) => atCheck("warning", name, message)),
   ];
 }
 
@@ -160,7 +162,11 @@ function passedNotes(rows: readonly CiRow[], bytesMax: number): string[] {
 function notesOf({ good, name, input }: CiRow): string[] {
   if (!good || input === null) return [];
   const assumed = assumptionsText(input.run, input.result);
-  const notes = [...skippingInWords(input.result), ...(assumed === null ? [] : [assumed])];
+  const notes = [
+    ...toleratedInWords(input.result),
+    ...skippingInWords(input.result),
+    ...(assumed === null ? [] : [assumed]),
+  ];
   return [
     ...noteParagraphs(input),
     ...typesParagraphs(input.run.types),
