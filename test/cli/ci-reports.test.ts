@@ -3,7 +3,8 @@ import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { reportToGithub } from "../../src/cli/ci/ci-reports.ts";
-import { ciRow } from "../report/results.ts";
+import type { SearchResult } from "../../src/search/result.ts";
+import { ciRow, reportInput, result, violation } from "../report/results.ts";
 import { Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -18,4 +19,19 @@ test("the summary leaves room for what the step has written there before", () =>
     expect(statSync(summary).size).toBeLessThanOrEqual(Math.max(before, 1024 * 1024));
     expect(readFileSync(summary, "utf8").includes("# dscheck: none ran")).toBe(before < 1_048_000);
   }
+});
+
+test.each<[string, Partial<SearchResult>, boolean]>([
+  ["cannot be cached", { inOrder: "TLCSet" }, true],
+  [
+    "walked on after a violation",
+    { violations: [violation()], stopped: { by: "sample", message: "", growing: "" } },
+    true,
+  ],
+  ["ran out of time", { verdict: "stopped", stopped: { by: "seconds", message: "", growing: "" } }, false],
+])("the output says whether a failed check that %s is complete", (_, changes, isComplete) => {
+  const output = scratch.write("output.txt", "");
+  const row = ciRow(0, reportInput(result(changes)), { good: false });
+  reportToGithub([row], [], "dscheck-report", "", { GITHUB_OUTPUT: output });
+  expect(readFileSync(output, "utf8")).toContain(`complete=${isComplete}\n`);
 });

@@ -25,7 +25,6 @@ import { ciAnnotations, ciJunit, ciMarkdown, ciSarif } from "./ci-documents.ts";
 import { type CiRow, foremost, overallVerdict, type WrittenFile } from "./ci-text.ts";
 import type { CiReport } from "./config.ts";
 import type { LoadedConfig } from "./load-config.ts";
-import { isCacheable } from "./result-cache.ts";
 
 const LIST = "files.json";
 
@@ -112,7 +111,7 @@ export function reportToGithub(
       verdict: overallVerdict(rows),
       states: rows.reduce((sum, { input }) => sum + (input?.result.states.distinct ?? 0), 0),
       trace: trace?.file.replaceAll(/[\r\n]/g, " ") ?? "",
-      complete: isComplete(rows),
+      complete: rows.every(isFinished),
       reports: displayPath(directory),
     };
     const lines = Object.entries(values).map(([name, value]) => `${name}=${value}\n`);
@@ -128,11 +127,18 @@ function summaryRoom(file: string): number {
 }
 
 /**
- * Whether every check finished or was expected to stop. Only then may the SARIF file be uploaded, because code scanning
- * marks a finding as fixed when the next upload lacks it.
+ * Whether a check finished or was expected to stop. The SARIF file may be uploaded only if all did, because code
+ * scanning marks a finding as fixed when the next upload lacks it.
  */
-function isComplete(rows: readonly CiRow[]): boolean {
-  return rows.every(({ good, input }) => input !== null && (good === true || isCacheable(input)));
+function isFinished({ good, input, statesKept }: CiRow): boolean {
+  if (good === true) return true;
+  if (input === null || input.result.failure !== null || statesKept > 0) return false;
+  const { stopped, violations } = input.result;
+  if (stopped === null || stopped.by === "depth") return true;
+  // With `continue`, a simulation uses its whole budget even after a violation.
+  if (stopped.by === "sample" && violations.length > 0) return true;
+  // A type error or a note fails the row, but does not change whether the search met its expectation.
+  return input.report.expected?.met === true;
 }
 
 function append(file: string, text: string): void {
