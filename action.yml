@@ -41,7 +41,8 @@ inputs:
     default: dscheck-report
   upload-sarif:
     description: >-
-      Whether to upload findings to code scanning, if every check has finished. Requires the permission "security-events write".
+      Whether to upload findings to code scanning, if every check has finished. Requires the permission "security-events write",
+      and in a private repository also "actions read".
     default: "false"
   category:
     description: >-
@@ -59,10 +60,10 @@ outputs:
     description: The total number of distinct states of all checks.
     value: ${{ steps.check.outputs.states }}
   trace:
-    description: The first counterexample, relative to working-directory. Empty if there is none.
+    description: The first counterexample. Its path starts with the output "reports". Empty if there is none.
     value: ${{ steps.check.outputs.trace }}
   reports:
-    description: The directory of the reports, relative to working-directory.
+    description: The directory of the reports, relative to working-directory. The path is absolute if it is outside.
     value: ${{ steps.check.outputs.reports }}
   complete:
     description: >-
@@ -143,11 +144,25 @@ runs:
         path: ${{ inputs.working-directory }}/node_modules/.cache/dscheck
         key: dscheck-${{ runner.os }}-${{ github.job }}-matrix${{ steps.names.outputs.job }}-${{ github.run_id }}-${{ github.run_attempt }}-${{ steps.names.outputs.use }}
 
+    # The uploads do not run in working-directory.
+    - id: reports
+      if: ${{ !cancelled() && steps.check.outputs.reports != '' }}
+      shell: bash
+      env:
+        DSCHECK_DIRECTORY: ${{ inputs.working-directory }}
+        DSCHECK_REPORTS: ${{ steps.check.outputs.reports }}
+      run: |
+        case "$DSCHECK_REPORTS" in
+          /* | [A-Za-z]:/*) path="$DSCHECK_REPORTS" ;;
+          *) path="$DSCHECK_DIRECTORY/${DSCHECK_REPORTS#./}" ;;
+        esac
+        echo "path=$path" >> "$GITHUB_OUTPUT"
+
     - if: ${{ !cancelled() && inputs.artifact != '' && steps.check.outputs.reports != '' }}
       uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
       with:
         name: ${{ inputs.artifact }}${{ inputs.artifact == 'dscheck-report' && steps.names.outputs.suffix || '' }}
-        path: ${{ inputs.working-directory }}/${{ steps.check.outputs.reports }}
+        path: ${{ steps.reports.outputs.path }}
         # A job that runs again has its own from before.
         overwrite: true
 
@@ -159,4 +174,7 @@ runs:
     - if: ${{ !cancelled() && inputs.upload-sarif == 'true' && steps.check.outputs.verdict != '' && steps.check.outputs.verdict != 'not-run' && steps.check.outputs.complete != 'false' }}
       uses: github/codeql-action/upload-sarif@5d4e8d1aca955e8d8589aabd499c5cae939e33c7 # v4.31.9
       with:
-        sarif_file: ${{ inputs.working-directory }}/${{ steps.check.outputs.reports }}/results.sarif
+        sarif_file: ${{ steps.reports.outputs.path }}/results.sarif
+        # The upload hashes the source lines that it finds under this path, and warns if dscheck's fingerprints differ.
+        # So name a folder without sources. GitHub still resolves the findings' relative paths against the repository.
+        checkout_path: ${{ steps.reports.outputs.path }}

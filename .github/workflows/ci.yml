@@ -35,6 +35,7 @@ jobs:
     permissions:
       contents: read
       security-events: write
+      actions: read # for upload-sarif in a private repository
     steps:
       - uses: actions/checkout@v6
         with:

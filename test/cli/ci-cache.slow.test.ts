@@ -8,7 +8,15 @@ import { failedInput } from "../../src/report/formats/failed-run.ts";
 import { result } from "../report/results.ts";
 import { install } from "../support/install.mjs";
 import { BINARY, cleanEnvironment, ROOT, Scratch } from "./binary.ts";
-import { BAD, type CheckDocument, config, OUTSIDE, Repository, type SarifText } from "./ci-repository.ts";
+import {
+  BAD,
+  type CheckDocument,
+  config,
+  GOOD,
+  OUTSIDE,
+  Repository,
+  type SarifText,
+} from "./ci-repository.ts";
 import { type ActionRun, DEFAULT_COMMAND, runAction } from "./github-runner.ts";
 
 const scratch = new Scratch();
@@ -95,6 +103,32 @@ describe("the action, more than once in a workflow", () => {
     expect(uploads("")).toBe(true);
     expect(uploads("--fail-fast")).toBe(false);
   });
+});
+
+test("the action uploads the reports of finished simulations that failed, also from outside its directory", () => {
+  const repository = new Repository(scratch, "outside");
+  const { directory } = repository;
+  repository.write("specs/bad.ts", BAD);
+  repository.write("specs/typo.ts", `${GOOD}\nexport const typo = { term: 1 }.trem;\n`);
+  repository.write(
+    "specs/dscheck.config.ts",
+    `import { defineConfig } from "dscheck";
+export default defineConfig({
+  reportDirectory: "../out",
+  checks: [
+    { spec: "typo.ts", simulate: true, maxStates: 100, types: "error" },
+    { spec: "bad.ts", simulate: true, maxStates: 100 },
+  ],
+});`,
+  );
+  const ran = runAction({ "working-directory": "specs", "upload-sarif": "true" }, { directory });
+  expect(ran.stdout).toContain("0 of 2 checks as expected");
+  expect(ran.stdout).toContain("::error file=specs/bad.ts,");
+  expect(ran.outputs.complete).toBe("true");
+  expect(ran.used.slice(-2).map((step) => step.with)).toMatchObject([
+    { path: join(directory, "out") },
+    { sarif_file: join(directory, "out/results.sarif") },
+  ]);
 });
 
 describe("the cache of results", () => {
