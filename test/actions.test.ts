@@ -23,7 +23,7 @@ const MAJOR_MIN: Readonly<Record<string, number>> = {
 
 const files = [
   "action.yml",
-  "src/cli/init/init-files.ts",
+  "src/cli/init/workflow.ts",
   ...readdirSync(join(ROOT, ".github/workflows")).map((name) => `.github/workflows/${name}`),
   ...PAGES,
 ];

@@ -438,7 +438,7 @@ describe("layers", () => {
       yargs: ["src/cli/arguments.ts"],
       "worker-threads-pool": ["src/search/search.ts"],
       esbuild: ["src/check/load/compile.ts"],
-      yaml: ["src/cli/replay/scenario-file.ts"],
+      yaml: ["src/cli/yaml.ts"],
       acorn: ["src/check/load/typescript-syntax.ts", "src/guard/lint/syntax.ts", "src/spec/syntax-tree.ts"],
       "eslint-scope": ["src/guard/lint/parsed-module.ts"],
       "@sveltejs/acorn-typescript": ["src/check/load/typescript-syntax.ts"],

@@ -32,6 +32,7 @@ Next
   npx dscheck ci                     run all checks in dscheck.config.ts
 
 Commit package-lock.json too: CI installs the package versions listed in that file.
+No git repository tracks this folder yet. If it becomes a subfolder of one, run dscheck init again.
 For TLA+ specs, see node_modules/dscheck/docs/language/TLA.md.
 `);
   expect(WRITTEN.filter((path) => !existsSync(at("new project", path)))).toEqual([]);

@@ -243,7 +243,7 @@ interface Workflow {
 }
 
 test.each([
-  [null, ["npm ci", "npx dscheck ci --max-seconds 1500"]],
+  [null, ["npm ci", "npx --no -- dscheck ci --max-seconds 1500"]],
   [
     "pnpm-lock.yaml",
     ["corepack enable", "pnpm install --frozen-lockfile", "pnpm exec dscheck ci --max-seconds 1500"],
@@ -298,6 +298,22 @@ test("the workflow keeps the cache of dscheck ci, also when it fails, and has ti
   expect(save).toMatchObject({ uses: "actions/cache/save@v5", if: expect.stringContaining("!cancelled()") });
   expect(restore.with).toEqual({ ...save.with, "restore-keys": "dscheck-" });
   expect(save.with?.key).toMatch(/^dscheck-/);
+});
+
+test("in a workspace's member, init writes the workflow at the root, and reports one that GitHub never runs", () => {
+  ran(scratch.directory, "git", "init", "-q");
+  scratch.write("package.json", '{ "workspaces": ["lock/*"] }');
+  scratch.write("yarn.lock", "# yarn lockfile v1\n");
+  const own = [".github/workflows/dscheck.yml", "lock/spec/.github/workflows/dscheck.yml"];
+  for (const path of own) scratch.write(path, "name: mine\n");
+  const printed = init("lock/spec").stdout.replaceAll(/\s+/g, " ");
+  expect(printed).toContain(" .github/workflows/dscheck.yml GitHub does not run workflows in a subfolder");
+  expect(printed).toContain("Next cd lock/spec yarn install ");
+  expect(printed).toContain("Commit ../../yarn.lock too");
+  expect(printed).toContain("Also commit ../../.github/workflows/dscheck-lock.spec.yml");
+  expect(read(".github/workflows/dscheck-lock.spec.yml")).toContain("working-directory: lock/spec\n");
+  expect(JSON.parse(read("lock/spec/package.json"))).toMatchObject({ name: "lock-spec" });
+  for (const path of own) expect(read(path)).toBe("name: mine\n");
 });
 
 test("a file is no directory, and two directories are one too many", () => {

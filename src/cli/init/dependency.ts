@@ -30,6 +30,7 @@ interface Manifest {
   readonly version?: string;
   /** Only releases to the registry have this field. */
   readonly published?: boolean;
+  readonly workspaces?: unknown;
   readonly files?: readonly string[];
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
@@ -90,7 +91,7 @@ const VERSIONS = /^(?:latest|[\d\s.*xX^~<>=|-]+)$/;
 
 /**
  * Returns the problem with a project's dependency on dscheck, or null if there is none. `text` is the project's
- * package.json, `dscheck` is the running dscheck, and `lockFile` is the name of the project's lock file.
+ * package.json, `dscheck` is the running dscheck, and `lockFile` is the lock file's path, relative to the project.
  */
 export function wrongDependency(
   text: string,
@@ -129,7 +130,7 @@ export function textsIn(project: string): (path: string) => string {
 }
 
 /** Parses a package.json; returns {} if it is not valid JSON. */
-function manifestIn(text: string): Manifest {
+export function manifestIn(text: string): Manifest {
   return orElse(() => JSON.parse(withoutMark(text)) as Manifest | null, null) ?? {};
 }
 

@@ -3,7 +3,7 @@
  * project. It never changes an existing file; it only prints what such a file lacks.
  */
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, relative, resolve } from "node:path";
+import { basename, dirname, join, posix, relative, resolve } from "node:path";
 import { EXIT, wrongOption } from "../../check/errors.ts";
 import { realPath, slashed } from "../../check/paths.ts";
 import { shellWord } from "../../check/system/shell.ts";
@@ -13,9 +13,16 @@ import { attempt } from "../files.ts";
 import { git } from "../git.ts";
 import { print, width } from "../terminal.ts";
 import { type Dependency, ownDependency, textsIn } from "./dependency.ts";
-import { type InitFile, initFiles, type Project, packageManager } from "./init-files.ts";
+import { type InitFile, initFiles, type Project } from "./init-files.ts";
+import { locationOf } from "./location.ts";
 import { startOf } from "./start.ts";
 import { tlaStart } from "./tla-start.ts";
+import { ROOT_WORKFLOW } from "./workflow.ts";
+
+const NEVER_RUN =
+  "GitHub does not run workflows in a subfolder; move your changes to the workflow at the repository's root, and delete this file";
+const NO_REPOSITORY =
+  "No git repository tracks this folder yet. If it becomes a subfolder of one, run dscheck init again.";
 
 export async function initCommand({ spec: given, values }: Arguments): Promise<number> {
   const named = resolve(given ?? ".");
@@ -26,7 +33,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   attempt(`cannot write ${given ?? "."}`, () => mkdirSync(named, { recursive: true }));
   const directory = realPath(named);
   const has = (path: string): boolean => existsSync(join(directory, path));
-  const project = { directory, name: projectName(directory), manager: packageManager(has) };
+  const project = projectIn(directory);
   const dscheck = ownDependency();
   const files = initFiles(project, dscheck, start);
   const left = files
@@ -47,38 +54,51 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
       writeFileSync(file, content, { flag: "wx" });
     });
   const steps = installSteps(project, dscheck, written, isAdded);
-  const { lockFile, run } = project.manager;
+  const { run } = project.manager;
   const purpose = start.isCorrect === true ? "check the spec" : "find a counterexample";
   if (written.some(({ path }) => path === start.spec))
     steps.push([`${run} dscheck ${start.firstCheck.map(shellWord).join(" ")}`, purpose]);
   steps.push([`${run} dscheck ci`, "run all checks in dscheck.config.ts"]);
   const wrote = written.map(({ path, what }) => [path, what]);
   const kept = left.map(({ path, lacks }) => [path, lacks ?? "no change needed"]);
+  if (project.folder !== "." && has(ROOT_WORKFLOW)) kept.push([ROOT_WORKFLOW, NEVER_RUN]);
+  const outside = written.filter(({ path }) => path.startsWith("../"));
   const lines = [
     ...section("Wrote", wrote),
     ...section("Already present (not changed)", kept),
     ...section("Next", steps),
-    `Commit ${lockFile} too: CI installs the package versions listed in that file.`,
+    `Commit ${project.lockFile} too: CI installs the package versions listed in that file.`,
+    ...outside.map(({ path }) => `Also commit ${path}, which is outside the project's folder.`),
+    ...(project.isInRepository ? [] : [NO_REPOSITORY]),
     "For TLA+ specs, see node_modules/dscheck/docs/language/TLA.md.",
   ];
   await print(`${lines.join("\n")}\n`);
   return EXIT.ok;
 }
 
+function projectIn(directory: string): Project {
+  const location = locationOf(directory);
+  const { folder, lockFolder, manager } = location;
+  // The members of a workspace need different names, even if their paths end alike.
+  const name = projectName(posix.relative(lockFolder, folder) || basename(directory));
+  const lockFile = posix.relative(folder, posix.join(lockFolder, manager.lockFile));
+  return { ...location, directory, name, lockFile };
+}
+
 /** Returns the commands that install dscheck, each with an explanation that may be empty. */
 function installSteps(
-  { directory, manager }: Project,
+  { directory, root, lockFolder, lockFile, manager }: Project,
   dscheck: Dependency,
   written: readonly InitFile[],
   isAdded: boolean,
 ): string[][] {
-  const { name, lockFile, add, setting } = manager;
+  const { name, add, setting } = manager;
   const wrote = (start: string): boolean => written.some(({ path }) => path.startsWith(start));
   const has = (path: string): boolean => existsSync(join(directory, path));
   const steps: string[][] = [];
   const from = slashed(relative(realPath("."), directory));
   if (from !== "") steps.push([`cd ${shellWord(from)}`, ""]);
-  if (setting?.isMade(textsIn(directory)) === false) steps.push([setting.command, setting.why]);
+  if (setting?.isMade(textsIn(join(root, lockFolder))) === false) steps.push([setting.command, setting.why]);
   if (isAdded && !wrote("package.json")) steps.push([`${add} dscheck@${dscheck.range}`, ""]);
   else if (!has("node_modules/dscheck") || !has(lockFile)) steps.push([`${name} install`, ""]);
   if (isAdded && dscheck.file !== null && git(["check-ignore", "--quiet", dscheck.file], directory) !== null)
@@ -90,9 +110,9 @@ function section(title: string, rows: readonly (readonly string[])[]): string[] 
   return rows.length === 0 ? [] : [title, ...columns(rows, "  ", width()), ""];
 }
 
-/** Derives a valid npm package name from the directory. */
-function projectName(directory: string): string {
-  const name = basename(directory)
+/** Derives a valid npm package name from a path. */
+function projectName(path: string): string {
+  const name = path
     .toLowerCase()
     .replace(/[^a-z0-9-]+/g, "-")
     .replace(/^-+|-+$/g, "");

@@ -1,7 +1,6 @@
 /** Reads a scenario file in YAML or JSON. Every error names its line. No other file imports the yaml package. */
 
 import { dirname, resolve } from "node:path";
-import { isAlias, isMap, isSeq, LineCounter, type Node, parseDocument, visit } from "yaml";
 import { type UserError, wrongOption } from "../../check/errors.ts";
 import { FILE_FIELDS } from "../../check/load/tla-files.ts";
 import type { FileRequest, Part } from "../../check/replay/run-replay.ts";
@@ -11,6 +10,7 @@ import { faultOfMessageFields } from "../../spec/front-end/guesses.ts";
 import { show } from "../../spec/values/show.ts";
 import { isFields } from "../../step/pattern.ts";
 import type { Itf, ItfState } from "../../step/trace.ts";
+import { isAlias, isMap, isSeq, LineCounter, type Node, parseDocument, visit } from "../yaml.ts";
 
 const FIELDS = [
   "format",
