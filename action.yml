@@ -175,6 +175,3 @@ runs:
       uses: github/codeql-action/upload-sarif@5d4e8d1aca955e8d8589aabd499c5cae939e33c7 # v4.31.9
       with:
         sarif_file: ${{ steps.reports.outputs.path }}/results.sarif
-        # The upload hashes the source lines that it finds under this path, and warns if dscheck's fingerprints differ.
-        # So name a folder without sources. GitHub still resolves the findings' relative paths against the repository.
-        checkout_path: ${{ steps.reports.outputs.path }}

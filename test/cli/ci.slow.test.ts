@@ -72,10 +72,7 @@ describe.skipIf(NO_SHELL_SCRIPTS)("the action, on a pull request that breaks a s
         ["actions/cache/restore", expect.objectContaining({ key: "dscheck-Linux-specs-matrix0-7-1-1" })],
         ["actions/cache/save", expect.objectContaining({ key: "dscheck-Linux-specs-matrix0-7-1-1" })],
         ["actions/upload-artifact", { name: "dscheck-report", path: "./dscheck-report", overwrite: "true" }],
-        [
-          "github/codeql-action/upload-sarif",
-          { sarif_file: "./dscheck-report/results.sarif", checkout_path: "./dscheck-report" },
-        ],
+        ["github/codeql-action/upload-sarif", { sarif_file: "./dscheck-report/results.sarif" }],
       ]);
   });
 
