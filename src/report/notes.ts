@@ -23,7 +23,7 @@ export interface HiddenNotes {
 export interface NoteFields {
   /** Suspicions that can also hit a correct spec, except those of `allowNotes`; absent if there are none. */
   readonly notes?: readonly ReportedNote[];
-  /** What `allowNotes` has hidden; absent if it has hidden nothing. */
+  /** The notes that `allowNotes` has hidden; absent if there are none. */
   readonly hiddenNotes?: readonly HiddenNotes[];
 }
 

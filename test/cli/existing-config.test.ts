@@ -1,4 +1,4 @@
-/** What `dscheck init` says about the configuration of an existing project. */
+/** The advice of `dscheck init` on the configuration of an existing project. */
 import { expect, test } from "vitest";
 import { configLacks } from "../../src/cli/init/existing-config.ts";
 

@@ -41,7 +41,7 @@ export interface Flag {
   /** The placeholder for the flag's value in the help. A flag without a value is a switch. */
   readonly value?: string;
   readonly repeatable?: true;
-  /** Set for a switch that also has the form `--flag=a,b`. Without the `=`, a name could not be told from the spec. */
+  /** Set for a switch that also has the form `--flag=a,b`. Without the `=`, a name would look like the path of the spec. */
   readonly takesNames?: true;
   readonly help: string;
   /** Replaces `help` for commands in which the flag has a different meaning. */

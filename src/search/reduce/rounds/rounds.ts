@@ -24,7 +24,7 @@ import type { Remarks } from "./remarks.ts";
 import { Suspects } from "./suspects.ts";
 import { Trials } from "./trials.ts";
 
-/** What a search with rounds keeps when it starts again for new local steps. */
+/** The data that a search with rounds keeps when it starts again for new local steps. */
 export interface RoundsSetup {
   readonly definition: RoundsDefinition;
   readonly remarks: Remarks;

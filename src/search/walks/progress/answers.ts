@@ -1,4 +1,4 @@
-/** What the fair runs have shown about each temporal property. A property counts as tested only on this evidence. */
+/** The answers of the fair runs for each temporal property. A property counts as tested only on this evidence. */
 import { cached } from "../../../util/maps.ts";
 
 /** Why a fair run has no result: the spec fails or is slow beyond its bounds, or the run's rounds are too large. */

@@ -1,4 +1,4 @@
-/** What both families of watched protocols share. A handler's reaction is a hash of what it sees, so no two seeds are alike. */
+/** The code that both families of watched protocols share. A handler's reaction is a hash of what it sees, so no two seeds are alike. */
 import { Record, Set } from "immutable";
 import type { ModelValue } from "../../../../src/spec/values/ids.ts";
 
