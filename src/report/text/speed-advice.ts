@@ -5,7 +5,7 @@ import type { RunInfo } from "../run-info.ts";
 
 /** Returns a sentence that suggests `m.ignore` for the networks that lack it, or nothing. */
 export function ignoreAdvice({ withoutIgnore = [] }: RunInfo, { reduce }: SearchResult): string[] {
-  // An m.ignore without a test would switch --reduce off.
+  // --reduce does not use an m.ignore without a test.
   if (reduce?.applied) return [];
   const calls = withoutIgnore.map((network) => `m.ignore(${network})`);
   return calls.length === 0 ? [] : [`Add ${listed(calls)} to drop messages that can have no effect.`];

@@ -209,7 +209,6 @@ test("a temporal property is not checked", () => {
 describe("the ordinary search takes over", () => {
   const reasons: [string, Model][] = [
     ["the spec receives no message with m.receive", modelOf((m) => m.action("Wait", (s) => s))],
-    ["m.ignore(net) has no test", pings((m, { net }) => m.ignore(net))],
     [
       "one node can take more than 200 deliveries in a row",
       trio((m, { b, net, seen }) =>
