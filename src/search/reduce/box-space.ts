@@ -25,7 +25,7 @@ export class BoxSpace {
     this.sets = new LocalSets(engine.parts, components);
     this.changes = new Changes(engine, this.sets, start);
     this.outboxes = new Outboxes(engine, this.sets, this.changes);
-    this.trees = new BoxTrees(engine, this.sets, this.outboxes);
+    this.trees = new BoxTrees(engine, this.sets, this.outboxes, locality);
     this.stats = statsOf(engine.memory, 0);
   }
 

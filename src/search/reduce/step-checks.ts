@@ -124,8 +124,10 @@ export class StepChecks {
   #ask({ check, instance }: Question, effect: Effect, before: Int32Array): Evaluated<number> {
     const { engine, trees } = this.#space;
     const changed = this.#changedBy(effect);
-    // These reads decide whether the step is possible, and whether it is a stuttering step.
-    const wholeStep = (): View[] => changed.flatMap((slot) => this.#sourcesOf(slot));
+    // These reads decide whether the step is possible, and whether it is a stuttering step. The budgets decide neither,
+    // because the caller has tested them. A read of one would prevent its subsumption.
+    const deciding = changed.filter((slot) => engine.transitions.isBudget[slot] === 0);
+    const wholeStep = (): View[] => deciding.flatMap((slot) => this.#sourcesOf(slot));
     const after = engine.transitions.replay.applyTo(effect.steps, before);
     const isStuttering = after !== null && equalWords(before, 0, after, after.length);
     if (after === null || (isStuttering && !check.stuttering.has(effect.action)))
