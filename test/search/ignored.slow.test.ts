@@ -152,7 +152,7 @@ function refusalOf(model: Model): string {
   try {
     explore(model, { deadlock: false });
   } catch (error) {
-    return / forever, but (.*)\. Change the m\.ignore\(\) test to return false for this message/.exec(
+    return / forever, but (.*)\. Write m\.ignore\(\w+\) without a test, .* Or change the m\.ignore/.exec(
       (error as Error).message,
     )![1]!;
   }

@@ -228,7 +228,7 @@ function refusal(
 ): RuleError {
   const text = show(parts.message(network.ordinal, message));
   return new FalseIgnoreError(
-    `m.ignore(${network.name}) declares that the owner of ${by.describe(receiver)} ignores the message ${text} forever, ${what}. Change the m.ignore() test to return false for this message and this value of the receiver${hint}. The change is required even if this message and this value never occur in the same reachable state, because dscheck tries all combinations. If the protocol should ignore this message, the handler may be at fault instead of the test`,
+    `m.ignore(${network.name}) declares that the owner of ${by.describe(receiver)} ignores the message ${text} forever, ${what}. Write m.ignore(${network.name}) without a test, so that dscheck learns which messages have no effect. Or change the m.ignore() test to return false for this message and this value of the receiver${hint}. The change is required even if this message and this value never occur in the same reachable state, because dscheck tries all combinations. If the protocol should ignore this message, the handler may be at fault instead of the test`,
     network.name,
   );
 }
