@@ -5,6 +5,7 @@
 
 import type { Model } from "../spec/model/model.ts";
 import { requirePatches } from "../spec/patch-hooks.ts";
+import type { PropertySelection } from "../spec/selection.ts";
 import { DecisionTree } from "./evaluation/decision-tree.ts";
 import { instancesOf } from "./evaluation/instances.ts";
 import type { SpecErrors } from "./evaluation/spec-errors.ts";
@@ -27,7 +28,7 @@ import { Transitions } from "./transitions/transitions.ts";
 export interface EngineOptions {
   readonly symmetry: boolean;
   /** Names of the properties that are checked; null for all. */
-  readonly properties: readonly string[] | null;
+  readonly properties: PropertySelection;
   readonly workers: number;
 }
 

@@ -1,6 +1,7 @@
 /** The plain data that reports need about a run, in addition to the SearchResult. */
 
 import type { AppliedFault, Note, PropertyResult, Remark, SearchResult } from "../search/result.ts";
+import type { PropertyFilter } from "../spec/selection.ts";
 import type { Place, Subformula } from "../step/trace.ts";
 /** The declarations of a model, for reports that list or draw them. */
 import { queuedOf } from "./counts.ts";
@@ -141,11 +142,16 @@ export interface RunInfo {
   readonly selected: {
     readonly checked: number;
     readonly declared: number;
-    /** Set if the selection is empty (`--no-properties`). */
+    /** Set if the selection is empty, as with `--no-properties`. */
     readonly isEmpty?: true;
+    /** With `--only` or `--skip-property`: these options, and the properties that they leave out. */
+    readonly filter?: PropertyFilter;
+    readonly leftOut?: readonly string[];
     /** The properties that were not selected, but are checked because a reduction depends on them. */
     readonly added?: readonly AddedProperty[];
   } | null;
+  /** Set by `--require-progress`. */
+  readonly requiresProgress?: true;
   /** The properties that each reduction depends on (`m.restsOn`); absent if the spec has no reductions. */
   readonly reductions?: readonly { readonly name: string; readonly restsOn: readonly string[] }[];
   /** The reductions for which `m.reduces` returned false; absent if there are none. */

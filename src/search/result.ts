@@ -6,6 +6,7 @@ import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Note, Observation } from "../spec/notes.ts";
+import type { PropertySelection } from "../spec/selection.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
@@ -26,8 +27,7 @@ export interface SearchOptions {
   readonly others?: "together" | "ready" | "needed";
   readonly symmetry: boolean;
   readonly deadlock: boolean;
-  /** Check only these properties (by name); null for all. */
-  readonly properties: readonly string[] | null;
+  readonly properties: PropertySelection;
   /** Stop when this many distinct states are stored. */
   readonly statesMax: number | null;
   /** Do not expand states at this depth. */

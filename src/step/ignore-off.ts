@@ -16,13 +16,14 @@ import {
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import { type SeenStep, withStep } from "../spec/model/sees.ts";
+import type { PropertySelection } from "../spec/selection.ts";
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import { BreadthFirst } from "../util/breadth-first.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "./stepper.ts";
 
 export interface Walk {
   /** The names of the properties to check; null for all. */
-  readonly properties: readonly string[] | null;
+  readonly properties: PropertySelection;
   /** The breadth-first search stops after this many states. */
   readonly statesMax: number;
 }

@@ -122,7 +122,8 @@ function declare(model: Model, program: Program, { modules, config }: TlaSources
     seed: drawsIn(program.formulas).length === 0 ? null : program.compiler.host.seed,
     uncovered: uncoveredBy(program.formulas, program.compiler.host.seed),
     view: viewOf(tla),
-    findAsymmetry: (selected) => asymmetryIn(program, selected),
+    findAsymmetry: (selected) =>
+      asymmetryIn(program, selected && model.checkedProperties(selected).map(({ name }) => name)),
     fileRead: useOf([...program.formulas, program.permutations], ["read"]),
     unused: [...mistakesIn(program, modules), ...trivial, ...unusedIn(program, config)],
     slips: tla.slips,

@@ -40,6 +40,8 @@ export type Option =
   | "known"
   | "repeat"
   | "properties"
+  | "skipProperties"
+  | "only"
   | "deadlock"
   | "continue"
   | "expect"

@@ -3,11 +3,12 @@ import { isTemporal } from "../../spec/model/definitions.ts";
 import { appliedView, type FrontEnd } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Use } from "../../spec/model/ordered.ts";
+import type { PropertySelection } from "../../spec/selection.ts";
 import type { Features, Usage } from "./features.ts";
 
 /** The options that decide which parts of a model a search uses. */
 interface Selection {
-  readonly properties: readonly string[] | null;
+  readonly properties: PropertySelection;
   readonly trustsView?: boolean;
 }
 

@@ -318,6 +318,12 @@ export const simulationProvesNothing = onlyIf(
 
 // Options that conflict in every mode.
 
+export const listIsComplete = wrong(
+  "a list of properties already leaves out all others",
+  ({ mode, other }) =>
+    `${other} cannot be combined with ${mode}, because a list of properties already leaves out all others; remove one`,
+);
+
 export const noSymmetryToTrust = onlyIf(
   ({ symmetry }) => symmetry?.value === false,
   wrong(

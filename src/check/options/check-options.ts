@@ -36,6 +36,10 @@ export interface CheckOptions {
   readonly reduce?: boolean;
   /** Check only these properties. An empty list checks none. */
   readonly properties?: readonly string[];
+  /** Check all properties but these. A property that a reduction rests on is still checked. */
+  readonly skipProperties?: readonly string[];
+  /** Check only the temporal properties, or only the others. Assertions and deadlocks are checked in both cases. */
+  readonly only?: "safety" | "temporal";
   /** Stop, without a verdict, at this many distinct states. */
   readonly maxStates?: number;
   /** Do not expand states at this depth. */

@@ -165,6 +165,18 @@ export const OPTION_TABLE = {
       helpOf: { conform: "check no properties" },
     },
   },
+  skipProperties: {
+    flag: "skip-property",
+    of: ["check", "mutate", "spark"],
+    value: "NAME",
+    repeatable: true,
+    help: "do not check this property (repeatable)",
+  },
+  only: {
+    of: ["check", "mutate", "spark"],
+    value: "KIND",
+    help: "'temporal' checks only the temporal properties, and 'safety' only the others",
+  },
   symmetry: {
     off: {
       of: ["check", "mutate", "spark"],

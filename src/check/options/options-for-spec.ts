@@ -7,6 +7,7 @@ import { STANDARD_FAULT_NAMES } from "../../spec/faults/index.ts";
 import { SEED } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { filterOf, isNameList, namesIn } from "../../spec/selection.ts";
 import type { Features } from "../combinations/features.ts";
 import { modelFeatures } from "../combinations/model-features.ts";
 import { refuseCombinations } from "../combinations/refuse.ts";
@@ -60,12 +61,7 @@ export function givenParameters(
 /** Throws a UserError if an option names something that the model lacks, or has no effect on the model. */
 export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOptions): void {
   const label = (key: keyof CheckOptions): string => labelOf(key, options.caller);
-  const names = [...new Set(model.properties.map((property) => property.name))];
-  for (const name of options.search.properties ?? [])
-    if (!names.includes(name))
-      throw wrongOption(
-        `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
-      );
+  checkSelection(spec, model, options);
   if (options.known !== undefined && model.driverHooks === null)
     throw wrongOption(
       `${label("known")} has no effect: ${spec.name} has no m.implementation, and only the findings of a library have names; remove the option`,
@@ -95,6 +91,18 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
   refuseCombinations({ ...searchFeatures(options), ...kinds }, options.caller);
   checkDecidable(model, options);
   checkExpectation(spec, model, options, label("expect"));
+}
+
+function checkSelection(spec: Spec, model: Model, { search, caller }: CheckedOptions): void {
+  const selection = search.properties;
+  const label = labelOf(isNameList(selection) ? "properties" : "skipProperties", caller);
+  const names = [...new Set(model.properties.map((property) => property.name))];
+  for (const name of namesIn(selection))
+    if (!names.includes(name))
+      throw wrongOption(`${label}: ${spec.name} has no property ${name}${didYouMean(name, names)}`);
+  for (const { name, isRequired } of model.properties)
+    if (isRequired && filterOf(selection)?.skipped.includes(name))
+      throw wrongOption(`${label}: this check cannot leave out ${name}; remove the name`);
 }
 
 /** Returns the modes and options of a search. */

@@ -10,6 +10,7 @@ import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { PROPERTY_CLASSES, type PropertyFilter, type PropertySelection } from "../../spec/selection.ts";
 import { refuseCombinations } from "../combinations/refuse.ts";
 import { wrongOption } from "../errors.ts";
 import type { Expectation } from "../exit-code.ts";
@@ -63,7 +64,7 @@ type GivenOptions = Omit<RawOptions, By | "onProgress" | "signal">;
 
 /** The options that choose the kind of search. They decide the defaults and the effect of other options. */
 interface SearchKind {
-  readonly properties: readonly string[] | null;
+  readonly properties: PropertySelection;
   /** The seed of a simulation; null for a complete search. */
   readonly seed: number | null;
   readonly checkpoint: CheckpointOptions | null;
@@ -111,7 +112,7 @@ function refuseUnknownOptions(raw: RawOptions): void {
 }
 
 function readSearchKind(reader: OptionReader): SearchKind {
-  const properties = reader.names("properties");
+  const properties = reader.names("properties") ?? readFilter(reader);
   const isSimulated = reader.flag("simulate", false);
   const seed = reader.count("seed", 0, SEED_MAX);
   return {
@@ -120,6 +121,12 @@ function readSearchKind(reader: OptionReader): SearchKind {
     checkpoint: reader.checkpoint(),
     trustsSymmetry: reader.flag("trustSymmetry", false),
   };
+}
+
+function readFilter(reader: OptionReader): PropertyFilter | null {
+  const only = reader.choice("only", PROPERTY_CLASSES);
+  const skipped = reader.names("skipProperties") ?? [];
+  return only === null && skipped.length === 0 ? null : { only, skipped };
 }
 
 function readSimulation(reader: OptionReader): Pick<CheckedOptions, "varies" | "varied" | "repeat"> {
@@ -173,4 +180,12 @@ function readSearchOptions(reader: OptionReader, kind: SearchKind): SearchOption
 function givenOptions(raw: RawOptions, seed: number | null): GivenOptions {
   const { nodes, set, faults, onProgress, signal, ...given } = raw;
   return seed === null ? given : { ...given, seed };
+}
+
+/** Replaces the selection of properties in unparsed options. */
+export function withSelection(
+  { only, skipProperties, ...others }: RawOptions,
+  properties: readonly string[],
+): RawOptions {
+  return { ...others, properties };
 }

@@ -17,6 +17,7 @@ import type {
   UnloadedSpec,
 } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, search as searchInThreads } from "../../search/search.ts";
+import { isNameList, type PropertySelection } from "../../spec/selection.ts";
 import { isOfAction, type Violation } from "../../step/trace.ts";
 import { mayHaveRepair } from "../compare/repair.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
@@ -31,6 +32,7 @@ import { isTla } from "../load/tla-files.ts";
 import { Notebook } from "../notes/notebook.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { withSelection } from "../options/options.ts";
 import { keysText } from "../options/repeat-keys.ts";
 import { displayPath } from "../paths.ts";
 import { restartingSearch } from "../restart/restarting-search.ts";
@@ -243,14 +245,13 @@ function unloadedRun(file: string, { parameters, search }: CheckedOptions): RunI
 function undecided(
   { properties }: SearchResult,
   { declared, selected: checked }: RunInfo,
-  selected: readonly string[] | null,
+  selected: PropertySelection,
 ): SearchResult["properties"] {
   if (properties.length > 0) return properties;
   return declared.properties
     .filter(
       ({ name }) =>
-        selected === null ||
-        selected.includes(name) ||
+        (isNameList(selected) ? selected.includes(name) : !checked?.leftOut?.includes(name)) ||
         checked?.added?.some(({ property }) => property === name),
     )
     .map(({ name, kind }) => ({ name, kind, verdict: "undecided" }));
@@ -261,7 +262,7 @@ function withSourcePlaces(
   result: SearchResult,
   run: RunInfo,
   bundled: Bundle,
-  selected: readonly string[] | null,
+  selected: PropertySelection,
 ): SearchResult {
   const { actions, properties } = run.declared;
   const declarationOf = (failed: Violation) =>
@@ -344,7 +345,7 @@ function commandOfFinding(
   { key, isWarning, violation }: Traced,
 ): string {
   const { known, expect, ...others } = options.given;
-  const given = { ...others, ...(isWarning && { properties: [violation.property] }) };
+  const given = isWarning ? withSelection(others, [violation.property]) : others;
   return commandFor(
     file,
     { ...options, given: { ...given, continue: true, repeat: keysText([key]) } },

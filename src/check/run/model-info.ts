@@ -10,6 +10,7 @@ import { lacksIgnore } from "../../spec/model/declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { filterOf, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import { callsAssert } from "../../spec/source-facts.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
@@ -50,6 +51,7 @@ export function runInfo(
     ...(suitsReduce(model, options.search) && { suitsReduce: true }),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
+    ...(options.requiresProgress && { requiresProgress: true }),
     ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
     ...(model.reductionsOff.size === 0 ? {} : { reductionsOff: [...model.reductionsOff] }),
     ...(model.reductionRemedies.size > 0 && {
@@ -139,15 +141,19 @@ export function byName(properties: readonly PropertyDefinition[]): PropertyDefin
   return [...new Map(properties.map((property) => [property.name, property])).values()];
 }
 
-function selectedFrom(model: Model, selected: readonly string[]): RunInfo["selected"] {
+function selectedFrom(model: Model, selected: PropertySelection): RunInfo["selected"] {
   const checked = byName(model.checkedProperties(selected));
+  const asked = selectedAmong(model.properties, selected);
+  const leftOut = byName(model.properties).filter((one) => !checked.includes(one) && !asked.includes(one));
+  const filter = filterOf(selected);
   const added = checked
-    .filter(({ name, isRequired }) => !isRequired && !selected.includes(name))
+    .filter((one) => !one.isRequired && !asked.includes(one))
     .map(({ name }) => ({ property: name, reductions: reductionsOn(model, name) }));
   return {
     checked: checked.length,
     declared: byName(model.properties).length,
-    ...(selected.length === 0 && { isEmpty: true }),
+    ...(asked.length === 0 && { isEmpty: true }),
+    ...(filter && { filter, leftOut: leftOut.map(({ name }) => name) }),
     ...(added.length === 0 ? {} : { added }),
   };
 }

@@ -5,6 +5,7 @@
  */
 import { listed } from "../../report/layout.ts";
 import type { PropertyResult, SearchOptions, SearchResult } from "../../search/result.ts";
+import { isTargeted, selectedAmong } from "../../spec/selection.ts";
 import { isExhaustive } from "./outcome.ts";
 
 export interface Effort {
@@ -33,13 +34,13 @@ export function missingEvidence(result: SearchResult, effort: Effort): string | 
   const needsWalks = full === null || (varies && isOutOfTime(result, options));
   if (steps === 0 && needsWalks) return whyNoWalk(result, options);
   if (effort.missingProgress !== null) return effort.missingProgress;
-  const selected = result.properties.filter(({ name }) => options.properties?.includes(name) ?? true);
+  const selected = selectedAmong(result.properties, options.properties);
   if (selected.length === 0)
     return deadlockChecked || hasAssertions
       ? null
       : "it checked neither a property nor deadlocks; select an invariant";
   // Without --property, the spec's assertions are among the things that the user wants checked.
-  if (hasAssertions && options.properties === null) return null;
+  if (hasAssertions && !isTargeted(options.properties)) return null;
   const isChecked = ({ name, kind, role }: PropertyResult): boolean =>
     ((kind === "invariant" || kind === "step") && role === undefined) || checked.includes(name);
   if (selected.some(isChecked) || reachesAllGoals(selected)) return null;

@@ -5,6 +5,7 @@ import { type Candidate, type Holding, holdingWith, type ParameterValues } from 
 import type { Violation } from "../../step/trace.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { withSelection } from "../options/options.ts";
 import { type Key, keysText } from "../options/repeat-keys.ts";
 import type { CauseBook, Traced } from "./cause-book.ts";
 
@@ -104,7 +105,7 @@ export class Findings {
     const { vary, ...given } = searched.given;
     const repeating = {
       ...searched,
-      given: { ...given, properties: [violation.property], repeat: keysText([key]) },
+      given: { ...withSelection(given, [violation.property]), repeat: keysText([key]) },
     };
     this.tolerated.push({ violation, parameters, repeating });
   }

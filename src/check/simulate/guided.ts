@@ -3,6 +3,7 @@ import { isError } from "../../report/text/verdict-text.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
 import type { Caused } from "../../search/walks/causes/traced.ts";
 import { failureName, NO_CRASH } from "../../search/walks/failure-names.ts";
+import { selectedAmong } from "../../spec/selection.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 import { endedBy, type Outcome } from "./ending.ts";
@@ -92,9 +93,14 @@ async function followPath(
 }
 
 /** A failure is named after a warning in its trace. So a search that repeats a finding also checks the rules of `watch`. */
-function withRules({ findings: { causes }, latest }: SimulationState): { properties: string[] } | null {
+function withRules({
+  findings: { causes },
+  latest,
+  options,
+}: SimulationState): { properties: string[] } | null {
   if (causes === null || causes.naming.hasSelection || causes.naming.rules.length === 0) return null;
-  return { properties: latest!.loadedInfo!.declared.properties.map(({ name }) => name) };
+  const selected = selectedAmong(latest!.loadedInfo!.declared.properties, options.search.properties);
+  return { properties: selected.map(({ name }) => name) };
 }
 
 /** Returns whether a lasso or stall counts: the search has audited its path, and has no violation of the property. */

@@ -4,6 +4,7 @@
  */
 import type { SearchedNeighbour, SearchResult } from "../../search/result.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { withSelection } from "../options/options.ts";
 import { type DepthKey, keysText } from "../options/repeat-keys.ts";
 import { type Ending, endedBy, type Outcome } from "./ending.ts";
 import { withParameters } from "./findings.ts";
@@ -76,7 +77,11 @@ async function searchNeighbour(
 function optionsOf({ parameter, value, properties }: Neighbour, given: CheckedOptions): CheckedOptions {
   const raised = withParameters(given, { [parameter]: value });
   if (properties === undefined) return raised;
-  return { ...raised, search: { ...raised.search, properties }, given: { ...raised.given, properties } };
+  return {
+    ...raised,
+    search: { ...raised.search, properties },
+    given: withSelection(raised.given, properties),
+  };
 }
 
 /** Searches until the time `until`, but takes more time if the limit falls between a finding and its trace. */

@@ -2,6 +2,7 @@
 import type { LevelsKind } from "../../search/kind/search-kind.ts";
 import { EXIT_BOUND, type SearchHooks, type SearchOptions, type SearchResult } from "../../search/result.ts";
 import { TLA_DECLARATION } from "../../search/spec-calls.ts";
+import { isNameList } from "../../spec/selection.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { Key } from "../options/repeat-keys.ts";
 import { CauseBook } from "./cause-book.ts";
@@ -57,7 +58,13 @@ function withoutSlowLoad(round: Searched): Searched {
 function causeBookFor({ search, known = [] }: CheckedOptions, { loadedInfo }: Searched): CauseBook | null {
   if (!search.keepGoing || loadedInfo?.implementation === undefined) return null;
   const { routine, direct, rules } = loadedInfo.implementation;
-  return new CauseBook({ listed: known, routine, direct, rules, hasSelection: search.properties !== null });
+  return new CauseBook({
+    listed: known,
+    routine,
+    direct,
+    rules,
+    hasSelection: isNameList(search.properties),
+  });
 }
 
 /** Records the findings of the search that a key names. */

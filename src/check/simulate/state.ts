@@ -9,6 +9,7 @@ import type {
 } from "../../search/result.ts";
 import { isStallName } from "../../search/walks/failure-names.ts";
 import { type Holding, holdingWith } from "../../search/walks/round.ts";
+import { isTargeted } from "../../spec/selection.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { Findings, type Suspect } from "./findings.ts";
 import { WalkTotals } from "./totals.ts";
@@ -120,7 +121,7 @@ export class SimulationState {
 
   /** Selecting a temporal property requires its progress too. */
   get requiresProgress(): boolean {
-    return this.options.requiresProgress === true || this.options.search.properties !== null;
+    return this.options.requiresProgress === true || isTargeted(this.options.search.properties);
   }
 
   /** The properties that a search has shown to hold with the given parameters. */

@@ -3,6 +3,7 @@ import { canStart, type Variant, Variants } from "../../search/walks/variants.ts
 import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
+import { isTargeted, selectedAmong } from "../../spec/selection.ts";
 import { wrongOption } from "../errors.ts";
 import { labelOf } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -32,11 +33,11 @@ export function neighboursOf(
     );
   return [...variants.neighbours()].flatMap(([parameter, variant]) => {
     const neighbour = { parameter, value: Number(variant.parameters[parameter]) };
-    const asked = variant.model.properties.filter(({ name }) => search.properties?.includes(name) ?? true);
+    const asked = selectedAmong(variant.model.properties, search.properties);
     const others = asked.filter(({ kind }) => !isTemporal(kind)).map(({ name }) => name);
     if (others.length === asked.length || variants.isTolerable(variant)) return [neighbour];
     // Without a selection, the search still checks assertions and deadlocks.
-    return others.length > 0 || search.properties === null ? [{ ...neighbour, properties: others }] : [];
+    return others.length > 0 || !isTargeted(search.properties) ? [{ ...neighbour, properties: others }] : [];
   });
 }
 

@@ -1,9 +1,10 @@
 /** Refuses the specs and properties that a search on a cluster cannot check. */
 import type { Model } from "../../spec/model/model.ts";
+import type { PropertySelection } from "../../spec/selection.ts";
 import { modelFeatures } from "../combinations/model-features.ts";
 import { refuseInMode } from "../combinations/refuse.ts";
 
 /** `properties`: the names of the properties to check; null for all. */
-export function refuseOnCluster(model: Model, properties: readonly string[] | null): void {
+export function refuseOnCluster(model: Model, properties: PropertySelection): void {
   refuseInMode("spark", { spark: { label: "spark" }, ...modelFeatures(model, { properties }) });
 }

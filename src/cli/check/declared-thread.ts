@@ -7,9 +7,20 @@ import type { DeclaredProperty } from "./minimal-faults.ts";
 
 let loaded: LoadedFile | null = null;
 
-/** Returns the properties that a check with `options` evaluates. A --property that the model lacks is ignored. */
-export async function propertiesOf(path: string, options: CheckedOptions): Promise<DeclaredProperty[]> {
+export interface ModelProperties {
+  /** The properties that a check evaluates. */
+  readonly checked: readonly DeclaredProperty[];
+  /** The names of all properties. */
+  readonly names: readonly string[];
+}
+
+/** A selected or skipped property that the model lacks is ignored. */
+export async function propertiesOf(path: string, options: CheckedOptions): Promise<ModelProperties> {
   loaded ??= await loadSpec(path, options.files);
   const model = loaded.instantiate(loaded.resolve(givenParameters(loaded.spec, options)));
-  return byName(model.checkedProperties(options.search.properties)).map(({ name, kind }) => ({ name, kind }));
+  const checked = byName(model.checkedProperties(options.search.properties));
+  return {
+    checked: checked.map(({ name, kind }) => ({ name, kind })),
+    names: model.properties.map(({ name }) => name),
+  };
 }

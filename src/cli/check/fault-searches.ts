@@ -1,6 +1,11 @@
 /** Runs the searches of `--minimal-faults`, one for each combination of faults, and keeps their results. */
 import { UserError } from "../../check/errors.ts";
-import { type CheckedOptions, checkOptions, type RawOptions } from "../../check/options/options.ts";
+import {
+  type CheckedOptions,
+  checkOptions,
+  type RawOptions,
+  withSelection,
+} from "../../check/options/options.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { startRunner } from "../../check/run/runner.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
@@ -36,7 +41,7 @@ export class FaultSearches {
       return null;
     }
     const time = secondsLeft === null ? {} : { maxSeconds: secondsLeft };
-    const asked = optionsWith(budgets, { ...this.#raw, ...time, continue: true, properties });
+    const asked = optionsWith(budgets, { ...withSelection(this.#raw, properties), ...time, continue: true });
     this.#showProgress(wordsOf(budgets).join(" "));
     const finished = await startRunner()
       .check(this.#path, asked, { signal: interrupted })

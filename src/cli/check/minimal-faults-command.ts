@@ -7,7 +7,12 @@ import { SpecThread } from "../../check/load/spec-thread.ts";
 import { isTla } from "../../check/load/tla-files.ts";
 import { withNotePolicy } from "../../check/notes/note-policy.ts";
 import { commandFor } from "../../check/options/check-words.ts";
-import { type CheckedOptions, checkOptions, type RawOptions } from "../../check/options/options.ts";
+import {
+  type CheckedOptions,
+  checkOptions,
+  type RawOptions,
+  withSelection,
+} from "../../check/options/options.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { typeError, withTypes } from "../../check/types/beside-search.ts";
 import { checkTypes } from "../../check/types/check-types.ts";
@@ -19,9 +24,11 @@ import { paintFor } from "../../report/text/style.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import { isNameList, namesIn } from "../../spec/selection.ts";
 import type { Arguments } from "../arguments.ts";
 import { commandFeatures, rawOptions } from "../raw-options.ts";
 import { documentText, paint, print, width } from "../terminal.ts";
+import type { ModelProperties } from "./declared-thread.ts";
 import { failedRun, reportingFailure } from "./failed-reports.ts";
 import { FaultSearches, optionsWith, wordsOf } from "./fault-searches.ts";
 import {
@@ -150,12 +157,12 @@ function firstCommand(spec: string, raw: RawOptions, { breaking, declared }: Min
   const [property, [{ faults }]] = first;
   // A deadlock or a failed assertion cannot be selected with --property.
   const properties = declared.includes(property) ? [property] : [];
-  return commandFor(spec, optionsWith(faults, { ...raw, properties }), false);
+  return commandFor(spec, optionsWith(faults, withSelection(raw, properties)), false);
 }
 
 /**
  * Builds the model for each combination of faults, and returns a function from a combination to its properties. Throws
- * a UserError if a model cannot be built, or if --property names a property that no combination has.
+ * a UserError if a model cannot be built, or if an option names a property that no combination has.
  */
 async function declaredProperties(
   path: string,
@@ -165,8 +172,8 @@ async function declaredProperties(
   const thread = new SpecThread<typeof import("./declared-thread.ts")>(
     new URL("./declared-thread.js", import.meta.url),
   );
-  const declaredWith = (budgets: Budgets, asked: RawOptions): Promise<DeclaredProperty[]> =>
-    thread.call("propertiesOf", path, optionsWith(budgets, asked)).catch((error) => {
+  const declaredWith = (budgets: Budgets): Promise<ModelProperties> =>
+    thread.call("propertiesOf", path, optionsWith(budgets, raw)).catch((error) => {
       if (!(error instanceof UserError)) throw error;
       throw new UserError(error.code, `with ${wordsOf(budgets).join(" ")}: ${error.message}`, error.place);
     });
@@ -174,23 +181,23 @@ async function declaredProperties(
   // Apply --max-seconds here too, because a spec may never finish loading.
   const timer =
     secondsMax === null ? undefined : setTimeout(thread.interrupt, Math.max(1000 * secondsMax, LOADING_MS));
-  const all = new Map<string, readonly DeclaredProperty[]>();
+  const all = new Map<string, ModelProperties>();
   try {
     for (const budgets of combinationsOf(limits))
-      all.set(wordsOf(budgets).join(), await declaredWith(budgets, raw));
-    const known = new Set([...all.values()].flat().map(({ name }) => name));
-    const unknown = properties?.find((name) => !known.has(name));
+      all.set(wordsOf(budgets).join(), await declaredWith(budgets));
+    const known = [...all.values()].flatMap(({ names }) => names);
+    const unknown = namesIn(properties).find((name) => !known.includes(name));
     if (unknown !== undefined) {
-      const names = (await declaredWith(limits, { ...raw, properties: undefined })).map(({ name }) => name);
+      const flag = isNameList(properties) ? "--property" : "--skip-property";
       throw wrongOption(
-        `--property: for every combination of the faults in --faults, the spec has no property named ${unknown}${didYouMean(unknown, names)}`,
+        `${flag}: for every combination of the faults in --faults, the spec has no property named ${unknown}${didYouMean(unknown, [...new Set(known)])}`,
       );
     }
   } finally {
     clearTimeout(timer);
     await thread.end();
   }
-  return (budgets) => all.get(wordsOf(budgets).join())!;
+  return (budgets) => all.get(wordsOf(budgets).join())!.checked;
 }
 
 function limitsIn({ parameters }: CheckedOptions): Budgets {

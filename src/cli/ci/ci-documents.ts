@@ -164,7 +164,7 @@ function notesOf({ good, name, input }: CiRow): string[] {
   const assumed = assumptionsText(input.run, input.result);
   const notes = [
     ...toleratedInWords(input.result),
-    ...skippingInWords(input.result),
+    ...skippingInWords(input),
     ...(assumed === null ? [] : [assumed]),
   ];
   return [

@@ -77,7 +77,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
   for (const { name, status } of input?.result.findings ?? [])
     if (status === "new") say(`new finding: "${name}"`);
   if (input !== null) for (const text of causesInWords(input.result)) say(text);
-  if (input !== null) for (const text of skippingInWords(input.result)) say(text);
+  if (input !== null) for (const text of skippingInWords(input)) say(text);
   const assumed = input && assumptionsText(input.run, input.result);
   if (assumed !== null) say(assumed);
   if (row.changed !== null) say(`${row.changed ? "changed" : "unchanged"} since the base revision`);

@@ -20,7 +20,7 @@ export interface CheckConfig
   extends Pick<CheckOptions, "symmetry" | "deadlock" | "properties" | "continue" | "audit" | "split">,
     Pick<CheckOptions, "simulate" | "seed" | "vary" | "requireProgress" | "known" | "skipIdle" | "reduce">,
     Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory" | "types">,
-    Pick<CheckOptions, "strict" | "allowNotes" | "messageFields"> {
+    Pick<CheckOptions, "strict" | "allowNotes" | "messageFields" | "skipProperties" | "only"> {
   /** The path of the spec, relative to the configuration file. */
   readonly spec: string;
   /** TLA+ only: the `.cfg` file, relative to the configuration file. By default `Foo.tla` uses `Foo.cfg`. */

@@ -247,8 +247,8 @@ function nameOf(check: CheckConfig & { readonly expect: string }): string {
       const [flag, ...values] = optionWords({ [name]: value });
       if (flag === undefined) return [];
       if (name === "properties" && values.length > 0) return [(value as readonly string[]).join(",")];
-      if (name === "library" || name === "known")
-        return [`${name}=${(value as readonly string[]).join(",")}`];
+      if (name === "library" || name === "known" || name === "skipProperties")
+        return [`${flag.slice(2)}=${(value as readonly string[]).join(",")}`];
       return [[flag.slice(2), ...values].join("=")];
     }),
     ...(expect === "holds" || expect === NOTHING_FOUND ? [] : [`(${expect})`]),

@@ -13,6 +13,7 @@ import { MapError } from "../../conform/pattern.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { namesIn } from "../../spec/selection.ts";
 import { startsOf } from "../../step/starts.ts";
 import { Stepper } from "../../step/stepper.ts";
 import { sourceOf } from "./conditions.ts";
@@ -60,7 +61,7 @@ async function opened(setup: Setup) {
   const properties = model
     .checkedProperties(selected)
     .filter(({ kind }) => kind === "invariant" || kind === "step");
-  const other = selected?.find((name) => !properties.some((property) => property.name === name));
+  const other = namesIn(selected).find((name) => !properties.some((property) => property.name === name));
   if (other !== undefined)
     throw wrongOption(
       `--property ${other}: conform checks only invariants and step properties; choose a property of one of these kinds`,

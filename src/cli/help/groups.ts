@@ -36,6 +36,8 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
   Model: ["nodes", "set", "faults", "config", "library", "message-fields", "pattern", "at"],
   "What to check": [
     "property",
+    "skip-property",
+    "only",
     "no-properties",
     "no-deadlock",
     "continue",

@@ -9,6 +9,7 @@ import { RuleError } from "../../spec/errors.ts";
 import { type ActionDefinition, isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { seesAction } from "../../spec/model/sees.ts";
+import type { PropertySelection } from "../../spec/selection.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { inWords } from "../evaluation/call-frame.ts";
@@ -30,7 +31,7 @@ export function reducedNetworks({ ignores, learnedNetworks }: Model): StateVaria
 }
 
 /** Switches `m.ignore` off for a temporal property, because dropping messages changes which behaviours are fair. */
-export function offForTemporal(model: Model, selected: readonly string[] | null): IgnoreOff[] {
+export function offForTemporal(model: Model, selected: PropertySelection): IgnoreOff[] {
   const temporal = model.checkedProperties(selected).find(({ kind }) => isTemporal(kind));
   if (temporal === undefined) return [];
   return off(reducedNetworks(model), `${temporal.name} is a temporal property`);

@@ -4,6 +4,7 @@
  */
 
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
+import type { PropertySelection } from "../../spec/selection.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Basis } from "../basis.ts";
@@ -41,7 +42,7 @@ interface Watched extends Basis {
 }
 
 /** Starts watching, and returns `checkSteps`. `selected`: the names of the checked properties; null for all. */
-export function watchIgnored(engine: Watched, specErrors: SpecErrors, selected: readonly string[] | null) {
+export function watchIgnored(engine: Watched, specErrors: SpecErrors, selected: PropertySelection) {
   const { model, parts, checks, transitions, ignored } = engine;
   if (ignored.learned === null)
     want(off([...model.learnedNetworks], "a search on a cluster cannot learn the test"));

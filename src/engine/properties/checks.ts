@@ -2,6 +2,7 @@
 
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
+import type { PropertySelection } from "../../spec/selection.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Basis } from "../basis.ts";
 import { BEYOND, type DecisionTree } from "../evaluation/decision-tree.ts";
@@ -99,7 +100,7 @@ export class Checks {
   }
 
   /** `firstRoot`: the root of the first instance's decision tree. The other roots follow it. */
-  constructor(basis: Basis, firstRoot: number, tablesAt: number, selected: readonly string[] | null) {
+  constructor(basis: Basis, firstRoot: number, tablesAt: number, selected: PropertySelection) {
     const { model, parts, memory } = basis;
     this.#parts = parts;
     this.plain = PlainEvaluations.of(model, parts);

@@ -122,6 +122,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly properties: readonly PropertyResult[];
   /** The properties that were not selected, but were checked because a reduction depends on them; absent if none. */
   readonly added?: readonly AddedProperty[];
+  /** Present with the option `only` or `skipProperties`: the properties that were left out. */
+  readonly leftOut?: readonly string[];
   /** The networks on which `m.ignore` was turned off, each with the reason; absent if none. */
   readonly ignoreOff?: SearchResult["ignoreOff"];
   /** Present with the option `skipIdle`: whether it was applied or why not, and that deadlocks were not checked. */
@@ -210,6 +212,7 @@ export function checkReport(
     levels: result.levels,
     properties: result.properties,
     ...(run.selected?.added === undefined ? {} : { added: run.selected.added }),
+    ...(run.selected?.leftOut && { leftOut: run.selected.leftOut }),
     ...(result.ignoreOff === undefined ? {} : { ignoreOff: result.ignoreOff }),
     ...(result.skipIdle && { skipIdle: result.skipIdle }),
     ...(result.reduce && { reduce: result.reduce }),

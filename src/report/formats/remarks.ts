@@ -126,9 +126,10 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
   const assumed = assumptionsText(run, result);
   if (assumed !== null)
     say({ kind: "assumed", level: "notice", title: "The verdict rests on assumptions", message: assumed });
-  const skipping = skippingInWords(result).join(" ");
+  const skipping = skippingInWords({ run, result }).join(" ");
+  const unchecked = result.skipIdle || result.reduce ? "Deadlocks" : "Some properties";
   if (skipping !== "")
-    say({ kind: "assumed", level: "notice", title: "Deadlocks were not checked", message: skipping });
+    say({ kind: "assumed", level: "notice", title: `${unchecked} were not checked`, message: skipping });
   if (result.stopped !== null) {
     const message = verdictInWords(run, result);
     say({ kind: "stopped", level: "warning", title: "dscheck has no verdict", message });

@@ -99,7 +99,8 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
     unchecked.map(({ name }) => name),
   );
   if (!compact) list("reached", reached);
-  if (run.selected !== null) {
+  // The verdict names the properties that a filter leaves out.
+  if (run.selected !== null && run.selected.filter === undefined) {
     const { checked, declared, isEmpty } = run.selected;
     const option = isEmpty ? "--no-properties" : "--property";
     // Walks do not check every kind of property, so a simulation says only what was selected.

@@ -22,7 +22,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     ...findingsInWords(result),
     ...causesInWords(result),
     ...toleratedInWords(result),
-    ...skippingInWords(result),
+    ...skippingInWords({ run, result }),
   ].join(" ");
   const isAbsent = claimsAbsence(result);
   const isAuditCut =
@@ -41,9 +41,35 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
   return [outcome, digests, assumptionsText(run, result), uncovered].filter(Boolean).join(" ");
 }
 
-/** Returns the sentences that `--skip-idle` or `--reduce` adds to a verdict. */
-export function skippingInWords(result: SearchResult): string[] {
-  return [...skipIdleInWords(result), ...reduceInWords(result)];
+/** Returns the sentences of a verdict about the checks that the options left out. */
+export function skippingInWords({ run, result }: { run: RunInfo; result: SearchResult }): string[] {
+  const unselected =
+    result.failure === null ? [...leftOutInWords(run), ...noTemporalInWords(run, result)] : [];
+  return [...unselected, ...skipIdleInWords(result), ...reduceInWords(result)];
+}
+
+function leftOutInWords({ selected }: RunInfo): string[] {
+  const { filter, leftOut = [] } = selected ?? {};
+  if (filter === undefined || leftOut.length === 0) return [];
+  const flags = [
+    ...(filter.only === null ? [] : [`--only ${filter.only}`]),
+    ...(filter.skipped.length === 0 ? [] : ["--skip-property"]),
+  ];
+  return [`${listed(leftOut)} ${leftOut.length === 1 ? "was" : "were"} NOT CHECKED (${flags.join(", ")}).`];
+}
+
+/** Such a run is no error, so that a gate can have a check that waits for the spec's first temporal property. */
+function noTemporalInWords(
+  { selected, requiresProgress, declared }: RunInfo,
+  { properties, violations }: SearchResult,
+): string[] {
+  if (!requiresProgress && selected?.filter?.only !== "temporal") return [];
+  if (violations.length > 0 || properties.some(({ kind }) => isTemporal(kind))) return [];
+  const hasTemporal = declared.properties.some(({ kind }) => isTemporal(kind));
+  const because = hasTemporal ? "no temporal property is selected" : "the spec has no temporal property";
+  return [
+    `${requiresProgress ? "--require-progress" : "--only temporal"} TESTED NOTHING, because ${because}.`,
+  ];
 }
 
 function skipIdleInWords({ skipIdle, failure }: SearchResult): string[] {
@@ -139,7 +165,7 @@ function whatHolds(run: RunInfo, result: SearchResult): string {
     return run.deadlockChecked ? "no deadlock, and every assertion holds" : "every assertion holds";
   if (result.properties.length === 0) return "no deadlock (no property was checked)";
   if (result.properties.some(isLeftOut)) return "every checked property holds";
-  if (run.selected === null) return "every property holds";
+  if (run.selected === null || run.selected.leftOut?.length === 0) return "every property holds";
   return run.selected.checked === 1
     ? "the one checked property holds"
     : `the ${run.selected.checked} checked properties hold`;

@@ -12,6 +12,7 @@ import type { Check } from "../../engine/properties/check.ts";
 import { FOUND } from "../../engine/properties/checks.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
 import type { Model } from "../../spec/model/model.ts";
+import type { PropertySelection } from "../../spec/selection.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { isInside } from "../trace/counterexample.ts";
 import { DEADLOCK, failureOfAction } from "./failure-names.ts";
@@ -19,7 +20,7 @@ import { type Ids, ModelSteps } from "./model-steps.ts";
 import type { Checked, Path, Step, WalkedSystem } from "./system.ts";
 
 export interface ModelSystemOptions {
-  readonly properties: readonly string[] | null;
+  readonly properties: PropertySelection;
   readonly deadlock: boolean;
   /** The names of the failures that are already reported. Walks pass them. */
   readonly known: readonly string[];

@@ -4,6 +4,7 @@
  */
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { namesIn, type PropertySelection } from "../../spec/selection.ts";
 import { Stepper } from "../../step/stepper.ts";
 import { firstByKey } from "../../util/maps.ts";
 import type { ParameterValues, VariedChoice } from "./round.ts";
@@ -39,14 +40,14 @@ export class Variants {
   /** Whether the user has named the parameters. */
   readonly #areNamed: boolean;
 
-  /** `selected`: the properties that the user has selected. Every variant must declare them. */
-  constructor(spec: Spec, given: Variant, selected: readonly string[] | null, options: VariantOptions = {}) {
+  /** Every variant must declare the properties that `selected` names. */
+  constructor(spec: Spec, given: Variant, selected: PropertySelection, options: VariantOptions = {}) {
     const { choice = "nodes", isForLiveness = false } = options;
     this.#spec = spec;
     this.#isForLiveness = isForLiveness;
     this.#areNamed = typeof choice !== "string";
     this.given = given;
-    this.#selected = selected ?? [];
+    this.#selected = namesIn(selected);
     this.hasNodes = spec.parameters.nodes?.type === "integer";
     this.sizes = new Sizes(spec, given.parameters, given.model);
     const allowed = Object.keys(given.parameters).filter(

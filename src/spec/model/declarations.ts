@@ -7,6 +7,7 @@ import type { StandardFaultName } from "../faults/index.ts";
 import { kindOf } from "../faults/kinds.ts";
 import type { Note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
+import { isNameList, type PropertySelection, selectedAmong } from "../selection.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { Outcome, State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
@@ -152,10 +153,13 @@ export class Declarations {
     return this.variables;
   }
 
-  /** Returns the selected and required properties, and those that a reduction rests on. Null selects all but warnings. @internal */
-  checkedProperties(selected: readonly string[] | null): readonly PropertyDefinition[] {
+  /** Returns the selected and required properties, and those that a reduction rests on. Only its name selects a warning. @internal */
+  checkedProperties(selected: PropertySelection): readonly PropertyDefinition[] {
     if (selected === null) return this.properties.filter(({ isWarning }) => !isWarning);
-    const needed = [...selected, ...this.reductions.flatMap(({ restsOn }) => restsOn)];
+    const asked = selectedAmong(this.properties, selected).filter(
+      ({ isWarning }) => !isWarning || isNameList(selected),
+    );
+    const needed = [...asked.map(({ name }) => name), ...this.reductions.flatMap(({ restsOn }) => restsOn)];
     return this.properties.filter(({ name, isRequired }) => isRequired || needed.includes(name));
   }
 }

@@ -16,7 +16,7 @@ import {
   type IgnoreDefinition,
   type Strength,
 } from "./definitions.ts";
-import type { ActionOptions, FairnessOptions, ReceiveOptions } from "./options.ts";
+import type { ActionOptions, AnyNetwork, FairActions, FairnessOptions, ReceiveOptions } from "./options.ts";
 import { bindingsOf, type ComputedRanges, fixedAndCells, isCell, type Ranges } from "./ranges.ts";
 import { onlyReads } from "./stuttering.ts";
 
@@ -111,22 +111,46 @@ function add(
 export function addFairness(
   model: Declarations,
   strength: Strength,
-  actions: string | readonly string[],
+  actions: FairActions,
   options?: FairnessOptions,
 ): void {
   expectDeclaring(model, "fairness");
-  const names = typeof actions === "string" ? [actions] : actions;
+  const given = [actions].flat();
+  const names = given.filter((one) => typeof one === "string");
+  const networks = given.filter(isNetwork).map(({ kind }) => kind);
   if (strength !== "weak" && strength !== "strong")
     throw new SpecError(`the first argument of m.fair() must be "weak" or "strong", got ${show(strength)}`);
-  if (!Array.isArray(names) || names.length === 0 || names.some((name) => typeof name !== "string"))
-    throw new SpecError('m.fair() takes names of actions, such as m.fair("weak", ["Vote", "Answer"])');
+  if (given.length === 0 || names.length + networks.length < given.length)
+    throw new SpecError(
+      'm.fair() takes names of actions, such as m.fair("weak", ["Vote", "Answer"]), or a network',
+    );
   checkOptions("m.fair()", options, ["per"]);
   const per = options?.per ?? "instance";
   if (!FAIRNESS_GRAINS.includes(per))
     throw new SpecError(
       `m.fair(): the option "per" cannot be ${show(per)}${didYouMean(show(per), FAIRNESS_GRAINS)}`,
     );
-  model.fairness.push({ strength, actions: names, per, location: callSite() });
+  model.fairness.push({ strength, actions: names, networks, per, location: callSite() });
+}
+
+export function isNetwork(given: unknown): given is AnyNetwork {
+  return (given as Partial<AnyNetwork> | null | undefined)?.kind?.network != null;
+}
+
+/** Adds the handlers of each fair network to its fairness. A handler that `m.fair()` names keeps its own fairness. */
+export function addFairHandlers({ fairness, actions }: Declarations): void {
+  const networks = fairness.flatMap((one) => one.networks);
+  const repeated = networks.find((network, at) => networks.indexOf(network) !== at);
+  if (repeated !== undefined) throw new SpecError(`m.fair() names the network ${repeated.name} twice`);
+  const named = new Set(fairness.flatMap((one) => one.actions));
+  const open = actions.filter(
+    ({ name, fault, transport }) => fault === null && transport === null && !named.has(name),
+  );
+  const completed = fairness.map((one) => {
+    const handlers = open.filter(({ receive }) => receive !== null && one.networks.includes(receive.network));
+    return { ...one, actions: [...one.actions, ...handlers.map(({ name }) => name)] };
+  });
+  fairness.splice(0, fairness.length, ...completed.filter((one) => one.actions.length > 0));
 }
 
 /** Implements `m.ignore()`. Without `variable` and `test`, the search learns the test (engine/ignore/learner.ts). */

@@ -5,6 +5,7 @@
 import type { SourceLocation } from "../call-site.ts";
 import type { GuessedMessages, Guesses } from "../front-end/guesses.ts";
 import type { PlainSteps } from "../front-end/plain-steps.ts";
+import type { PropertySelection } from "../selection.ts";
 import type { StateView } from "../state/state.ts";
 import type { Shown } from "./formulas.ts";
 import type { OfRun, Use } from "./ordered.ts";
@@ -39,7 +40,7 @@ export interface FrontEnd {
   /** The location of a SYMMETRY that is unusable because it lacks some permutations. Otherwise null. */
   readonly partialSymmetry: SourceLocation | null;
   /** Tries to prove SYMMETRY from the text, for the selected properties. Returns an obstacle, or null if none exists. */
-  readonly findAsymmetry: (selected: readonly string[] | null) => Use | null;
+  readonly findAsymmetry: (selected: PropertySelection) => Use | null;
   /** The first operator that reads a data file, or null. */
   readonly fileRead: Use | null;
   /** Where the spec asks for the checker's mode, or null. The answer is "breadth-first", so simulation is refused. */

@@ -36,7 +36,14 @@ import { noteDeclaring } from "../values/unordered.ts";
 import type { Arrange } from "./arrange.ts";
 import { addClocks, type Clock, type ClockOptions } from "./clock.ts";
 import { expectDeclaring } from "./declarations.ts";
-import { addAction, addFairness, addIgnore, addReceive, switchIgnoreOff } from "./declare-actions.ts";
+import {
+  addAction,
+  addFairness,
+  addIgnore,
+  addReceive,
+  isNetwork,
+  switchIgnoreOff,
+} from "./declare-actions.ts";
 import { addNote, addNoteIfUnused } from "./declare-notes.ts";
 import * as variables from "./declare-variables.ts";
 import { checkDeclaration } from "./declared.ts";
@@ -45,6 +52,8 @@ import { addImplementation, type Implementation, type ImplementationOptions } fr
 import type { Question } from "./lookahead.ts";
 import type {
   ActionOptions,
+  AnyNetwork,
+  FairActions,
   FairnessOptions,
   NetworkOptions,
   PerNodeOptions,
@@ -383,13 +392,22 @@ export class Model extends PropertyMethods {
     return addNoteIfUnused(this, { name, message }, watched);
   }
 
+  /** Short for `m.fair("weak", network)`. */
+  fair(network: AnyNetwork, options?: FairnessOptions): void;
   /**
    * Declares actions fair. Without fairness, a behaviour may stop at any point. Weak: an action that stays enabled is
    * taken. Strong: an action that is enabled infinitely often is taken. Faults are never fair. A stuttering step counts
    * neither as enabled nor as taken. A step that only a bound or a budget blocks counts as enabled.
+   * A network stands for all its handlers, also later ones, except those that a call of `m.fair()` names.
    */
-  fair(strength: Strength, actions: string | readonly string[], options?: FairnessOptions): void {
-    addFairness(this, strength, actions, options);
+  fair(strength: Strength, actions: FairActions, options?: FairnessOptions): void;
+  fair(
+    first: Strength | AnyNetwork,
+    second?: FairActions | FairnessOptions,
+    options?: FairnessOptions,
+  ): void {
+    if (isNetwork(first)) addFairness(this, "weak", first, second as FairnessOptions | undefined);
+    else addFairness(this, first, second as FairActions, options);
   }
 
   /** Bounds the search. A successor that fails `test` is generated and checked, but neither stored nor expanded. */

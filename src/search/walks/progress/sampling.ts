@@ -3,6 +3,7 @@
  * and takes no random number from it.
  */
 import type { Model } from "../../../spec/model/model.ts";
+import { isNameList, selectedAmong } from "../../../spec/selection.ts";
 import type { SearchOptions } from "../../result.ts";
 import { stallName } from "../failure-names.ts";
 import type { Ids } from "../model-steps.ts";
@@ -40,11 +41,11 @@ export class ProgressSampling {
 
   constructor(model: Model, options: SearchOptions, round: WalkRound, mustStop: () => boolean) {
     const tested = testedProperties(model, options);
-    const declared = model.checkedProperties(null).filter(({ kind }) => kind !== "reachable");
-    this.#round = round;
-    this.isExclusive = (options.properties ?? declared.map(({ name }) => name)).every((name) =>
-      tested.includes(name),
+    const sought = selectedAmong(model.checkedProperties(options.properties), options.properties).filter(
+      ({ kind }) => kind !== "reachable" || isNameList(options.properties),
     );
+    this.#round = round;
+    this.isExclusive = sought.every(({ name }) => tested.includes(name));
     this.#effort = { steps: 0, mustStop, pace: new Pace() };
   }
 
