@@ -1,6 +1,13 @@
 /** The plain data that reports need about a run, in addition to the SearchResult. */
 
-import type { AppliedFault, Note, PropertyResult, Remark, SearchResult } from "../search/result.ts";
+import type {
+  AppliedFault,
+  Note,
+  Obstacles,
+  PropertyResult,
+  Remark,
+  SearchResult,
+} from "../search/result.ts";
 import type { PropertyFilter } from "../spec/selection.ts";
 import type { Place, Subformula } from "../step/trace.ts";
 /** The declarations of a model, for reports that list or draw them. */
@@ -116,6 +123,8 @@ export interface RunInfo {
   readonly command: string;
   /** Set if an exhaustive search stopped at a limit. */
   readonly next?: NextCommands;
+  /** The properties that prevent a reduction, with the command that leaves them out. */
+  readonly obstacles?: Obstacles & { readonly command: string };
   /** Set after a pass within bounds, for the text report only. */
   readonly beyond?: Beyond;
   /** The spec's own fault parameters that are 0; absent if there are none. */

@@ -27,12 +27,13 @@ import { traitsOf } from "./kind/search-kind.ts";
 import { FormulaSearch } from "./liveness/formula-search.ts";
 import { TemporalSearch } from "./liveness/temporal-search.ts";
 import type { Phase, PhaseId, Phases } from "./phase.ts";
+import { watchBroadcasts } from "./reduce/advice/all-to-all.ts";
 import type { SearchOptions } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
 
 /** Sends a worker's results to the main thread. `place` is the index of a violation in the search's final result. */
 export interface Reporter {
-  /** Reports the variables that keep growing in a long search; "" for none. */
+  /** Reports the variables that keep growing in a long search, or why a reduced search is slow; "" for neither. */
   readonly growing: (growing: string) => void;
   readonly outcomes: (outcomes: Outcomes) => void;
   /** Reports the names of all findings so far, in case the search ends before it has their traces. */
@@ -113,6 +114,7 @@ export class WorkerContext {
     const learner = model.learnedNetworks.size === 0 ? null : new Learner(engine, options.learned);
     engine.ignored.learned = learner;
     engine.noteSpecErrors(this.specErrors);
+    watchBroadcasts(engine);
     if (options.skipsIdle) engine.idle = new IdleSteps(engine, this.specErrors);
     const hasWholeLevels = () => view === null && !this.isOnDisk && !this.resultData.isSampled;
     const finalChecks = { copy, hasWholeLevels, learner, isFirst: worker === 0 };

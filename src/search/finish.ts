@@ -1,4 +1,5 @@
 /** Ends the search and reports its outcomes. Runs in the serial section. */
+
 import { STOP } from "../engine/stop.ts";
 import { CONTROL } from "../engine/store/memory.ts";
 import { appliedView } from "../spec/model/front-end.ts";
@@ -7,6 +8,7 @@ import { growing } from "./bfs/unbounded.ts";
 import type { WorkerContext } from "./context.ts";
 import { concluded } from "./ordered/conclusion.ts";
 import { PHASE, type PhaseId } from "./phase.ts";
+import { obstaclesToLearning } from "./restart/obstacles.ts";
 
 export function finish(context: WorkerContext): PhaseId {
   const { engine, options, resultData, isOnDisk } = context;
@@ -23,7 +25,8 @@ export function finish(context: WorkerContext): PhaseId {
     isOnDisk,
     ...context.audit.outcomes,
   });
-  context.reporter.outcomes(concluded(engine, options, outcomes));
+  const obstacles = obstaclesToLearning(engine, options);
+  context.reporter.outcomes(concluded(engine, options, { ...outcomes, ...(obstacles && { obstacles }) }));
   return PHASE.end;
 }
 

@@ -44,7 +44,7 @@ type Copied = Required<
   Pick<SearchResult, "levels" | "properties" | "bounds" | "reached" | "symmetry" | "whyNever">
 > &
   Required<Pick<SearchResult, "slowVariables" | "crowdedVariables" | "splitVariables" | "wholeReaders">> &
-  Pick<SearchResult, "assumed" | "ignoreLearned" | "inOrder" | "isDepthFirst" | "specWarnings">;
+  Pick<SearchResult, "assumed" | "ignoreLearned" | "inOrder" | "isDepthFirst" | "obstacles" | "specWarnings">;
 
 /** The data that the serial section sends to the main thread. */
 export interface Outcomes extends StateCounts, Copied {
@@ -189,7 +189,7 @@ export class ResultData {
       const { except } = model.properties.find((one) => one.name === name)!;
       for (const network of model.learnedNetworks)
         if (model.actions.some((one) => !except.includes(one.name) && handlesMessages(one, network)))
-          throw new IgnoreOffWanted(off([network], `step property ${name} would be vacuous`));
+          throw new IgnoreOffWanted(off([network], `step property ${name} would be vacuous`, name));
     }
   }
 

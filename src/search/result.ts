@@ -45,6 +45,8 @@ export interface SearchOptions {
   readonly skipsIdle?: boolean;
   /** Set if a reduced search must not apply `m.rounds`. */
   readonly roundsOff?: true;
+  /** The property that has switched the rounds off, if one has. */
+  readonly roundsObstacle?: string;
   /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */
   readonly trustsView?: boolean;
   /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */
@@ -227,10 +229,15 @@ export interface SearchResult {
     readonly applied: boolean;
     readonly because?: string;
     readonly sets?: SetCounts;
-    /** Present if the spec has `m.rounds`: whether the steps were taken in their order, or why not. */
+    /** Whether the steps were taken in the order of `m.rounds`, or why not. */
     readonly rounds?: { readonly applied: boolean; readonly because?: string };
+    /** Explains why the search was slow, with advice. */
+    readonly whySlow?: string;
     readonly deadlockChecked: false;
   };
+  readonly obstacles?: Obstacles | undefined;
+  /** Set if a search has stopped, and a node answers a broadcast with a broadcast. `--reduce` would gain little. */
+  readonly isAllToAll?: true;
   /** The networks whose `m.ignore` test was learned, in `rounds` searches, except for `keptTypes`; absent if none. */
   readonly ignoreLearned?: Pick<Learned, "rounds" | "keptTypes"> & { readonly networks: readonly string[] };
   /** The TLA+ construct that required the ordered search (one worker, no cache, TLC's order); absent if none. */
@@ -424,7 +431,7 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   /** Set while `--vary` searches a neighbour: the raised parameter, as in `requests=2`. */
   readonly neighbour?: string;
   readonly found?: FoundFailure;
-  /** Names the variables that keep growing in a long search; empty if there are none or the search is short. */
+  /** Names the variables that keep growing in a long search, or says why a reduced search is slow; may be empty. */
   readonly growing: string;
 }
 
@@ -475,4 +482,10 @@ export interface UnfinishedRuns {
   readonly property: string;
   readonly obstacle: ProgressObstacle;
   readonly runs: number;
+}
+
+/** The properties that prevent `m.rounds`, or the learning of an `m.ignore`. A check can leave out all of them. */
+export interface Obstacles {
+  readonly reduction: "rounds" | "learning";
+  readonly properties: readonly string[];
 }

@@ -152,6 +152,7 @@ class RunningSearch {
       violations: this.#reports.knownViolations,
       failure: this.#failure,
       givenUp: this.#givenUp,
+      growing: this.#watch.growing,
       ...(this.#workerMemory?.isCrowded(running) === true && { crowding: running }),
     };
     const result = resultOf(ended, this.#options, this.#watch);

@@ -4,6 +4,7 @@ import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import type { Violation } from "../step/trace.ts";
 import { isDepthFirst, type SearchKind, sampleOf } from "./kind/search-kind.ts";
+import { REDUCE, ROUNDS } from "./reduce/advice/control.ts";
 import type { Halt } from "./restart/restart.ts";
 import type { Sample, SearchOptions, SearchResult, StateCounts, Verdict } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
@@ -23,6 +24,8 @@ export interface Ended {
   readonly givenUp: { readonly unended: string | null } | null;
   /** The number of workers, if they took a notable part of the memory. */
   readonly crowding?: number;
+  /** The last text of `Reporter.growing`. */
+  readonly growing?: string;
 }
 
 export function resultOf(
@@ -71,6 +74,8 @@ export function resultOf(
     ...(outcomes?.splitVariables.length ? { splitVariables: outcomes.splitVariables } : {}),
     ...(outcomes?.assumed?.length ? { assumed: outcomes.assumed } : {}),
     ...(outcomes?.ignoreLearned && { ignoreLearned: outcomes.ignoreLearned }),
+    ...(outcomes?.obstacles && { obstacles: outcomes.obstacles }),
+    ...(stop !== STOP.none && control[REDUCE.relay] !== 0 && { isAllToAll: true }),
     ...(outcomes?.inOrder && { inOrder: outcomes.inOrder }),
     ...(wasDepthFirst && generated > 0 && { isDepthFirst: true }),
     seconds,
@@ -96,21 +101,30 @@ export function resultOf(
     ),
     failure,
     ...(sampled && { sampled }),
-    ...(options.kind.name === "reduced" && countedAsSets(states, outcomes)),
+    ...(options.kind.name === "reduced" && countedAsSets(states, ended)),
   };
 }
 
 /** The workers of a reduced search count sets of states in the counters of states. */
 function countedAsSets(
   { generated, distinct, queued }: StateCounts,
-  outcomes: Outcomes | null,
+  { control, growing = "" }: Ended,
 ): Pick<SearchResult, "states" | "levels" | "reduce"> {
   const sets = { generated, stored: distinct, queued };
-  const rounds = outcomes?.hasRounds && { rounds: { applied: true } };
+  // If a restart has switched the rounds off, the caller replaces the reason.
+  const because =
+    control[REDUCE.rounds] === ROUNDS.absent ? "the spec does not declare it" : "the search had not begun";
+  const rounds = control[REDUCE.rounds] === ROUNDS.applied ? { applied: true } : { applied: false, because };
   return {
     states: { generated: 0, distinct: 0, queued: 0, boundTerminal: 0, depth: 0 },
     levels: [],
-    reduce: { applied: true, sets, ...rounds, deadlockChecked: false },
+    reduce: {
+      applied: true,
+      sets,
+      rounds,
+      ...(growing !== "" && { whySlow: growing }),
+      deadlockChecked: false,
+    },
   };
 }
 

@@ -52,7 +52,9 @@ test.each([
     expect(findingsOf(found)).toEqual(expected);
     if (typeof roundsOrReason === "number") expect(found.ignoreLearned?.rounds).toBe(roundsOrReason);
     else
-      expect(model.ignoreOff).toEqual([{ network: "net", because: expect.stringContaining(roundsOrReason) }]);
+      expect(model.ignoreOff).toMatchObject([
+        { network: "net", because: expect.stringContaining(roundsOrReason) },
+      ]);
   }
 });
 

@@ -80,7 +80,12 @@ function withAdjustments(
     ...(roundsOff !== undefined &&
       result.reduce && { reduce: { ...result.reduce, rounds: { applied: false, because: roundsOff } } }),
     ...(reduceOff !== undefined && {
-      reduce: { applied: false, because: reduceOff, deadlockChecked: false },
+      reduce: {
+        applied: false,
+        because: reduceOff,
+        rounds: { applied: false, because: "the ordinary search ran" },
+        deadlockChecked: false,
+      },
     }),
     ...(skipsIdle === true && { skipIdle: { ...skipping, deadlockChecked: false } }),
   };

@@ -47,6 +47,7 @@ import type { Pass } from "./beyond.ts";
 import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
 import type { CheckRequest } from "./prepare.ts";
+import { withoutObstacles } from "./without-obstacles.ts";
 
 export interface FinishedRun
   extends Pick<ReportInput, "run" | "result" | "expected" | "fullStates" | "report" | "variablesRead"> {
@@ -121,7 +122,13 @@ export async function checkHere(
     // A limit that came between a finding and its trace would do so again.
     const command = commandFor(file, repeating, found.stopped !== null && found.unconfirmed === undefined);
     const next = nextCommands(info, found, options, bundled.readers.length > 0);
-    const run = { ...notebook.addedTo(info, found, bundled), ...remarks, command, ...(next && { next }) };
+    const run = {
+      ...notebook.addedTo(info, found, bundled),
+      ...remarks,
+      command,
+      ...(next && { next }),
+      ...withoutObstacles(file, found, options),
+    };
     const findings = causes?.fields((one) => commandOfFinding(file, options, one), hasRunToItsEnd(found));
     const whole = { ...found, ...toleratedFields(file, tolerated), ...findings };
     const placed = await withRewrittenLine(withSourcePlaces(whole, run, bundled, options.search.properties));

@@ -31,6 +31,8 @@ export class Recorder {
   readonly missed: { readonly slot: number; readonly field: string }[] = [];
   /** The networks whose messages the function listed, ignored messages included. */
   readonly listed: StateVariable[] = [];
+  /** Whether a record that the function gets, but does not use, counts as wholly read; see `ObservedSource.close`. */
+  notesUnused = true;
   /** The fields that were read, by 2 * slot + side. */
   readonly #seen = new Map<number, (string | null)[]>();
 
@@ -184,8 +186,8 @@ export class ObservedSource implements Source, FieldReader {
   close(): void {
     // If the function got a record's proxy but read no field, it may have compared identities. Record a whole read.
     const end = this.#parts.split?.firstPart ?? Number.POSITIVE_INFINITY;
-    if (this.#unread !== null)
-      for (const slot of this.#unread) if (slot < end) this.#recorder?.note(this.#side, slot, null);
+    if (this.#unread !== null && this.#recorder?.notesUnused)
+      for (const slot of this.#unread) if (slot < end) this.#recorder.note(this.#side, slot, null);
     this.#open = false;
   }
 

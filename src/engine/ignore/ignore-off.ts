@@ -34,7 +34,7 @@ export function reducedNetworks({ ignores, learnedNetworks }: Model): StateVaria
 export function offForTemporal(model: Model, selected: PropertySelection): IgnoreOff[] {
   const temporal = model.checkedProperties(selected).find(({ kind }) => isTemporal(kind));
   if (temporal === undefined) return [];
-  return off(reducedNetworks(model), `${temporal.name} is a temporal property`);
+  return off(reducedNetworks(model), `${temporal.name} is a temporal property`, temporal.name);
 }
 
 /**
@@ -67,14 +67,14 @@ export function offForQuestion(
   listed: readonly StateVariable[],
 ): IgnoreOff[] {
   const reader = inWords(question.kind, question.of.name);
+  const property = "bindings" in question.of ? question.of.name : undefined;
   const networks = [
     ...listed.filter(({ ignoring }) => ignoring?.isApplied === true),
     ...[...model.learnedNetworks].filter((network) => isRead(network, reads)),
   ];
-  if (networks.length === 0) return offForBudgets(model, reader, reads);
+  if (networks.length === 0) return offForBudgets(model, reader, reads, property);
   return networks.map((network) => ({
-    network: network.name,
-    because: `${reader} reads the network`,
+    ...offOn(network, `${reader} reads the network`, property),
     ...(!model.learnedNetworks.has(network) && {
       remedy: "to keep it on, read the network with s.unignored",
     }),
@@ -100,11 +100,15 @@ export function offForAction(model: Model, { name }: ActionDefinition, reads: re
  * Switches `m.ignore` off if `reads` include a fault budget of the network. A message that `m.ignore` has removed
  * cannot be lost or duplicated, so the reduced search may miss some values of that budget.
  */
-function offForBudgets(model: Model, reader: string, reads: readonly Read[]): IgnoreOff[] {
+function offForBudgets(model: Model, reader: string, reads: readonly Read[], property?: string): IgnoreOff[] {
   for (const network of reducedNetworks(model))
     for (const budget of network.faultBudgets)
       if (isRead(budget, reads))
-        return off([network], `${reader} reads the budget ${budget.name}, which faults of the network spend`);
+        return off(
+          [network],
+          `${reader} reads the budget ${budget.name}, which faults of the network spend`,
+          property,
+        );
   return [];
 }
 
@@ -138,6 +142,7 @@ export function offForStep(network: StateVariable, property: string, action: str
   return off(
     [network],
     `step property ${property} may fail on a step of ${action} that only concerns ignored messages`,
+    property,
   );
 }
 
@@ -157,9 +162,15 @@ export function offForSeen(
   return off(
     reducedNetworks(model).filter((network) => handlesMessages(action, network) || isRead(network, used)),
     `step property ${seeing.name} sees the action ${action.name}, which uses the network`,
+    seeing.name,
   );
 }
 
-export function off(networks: readonly StateVariable[], because: string): IgnoreOff[] {
-  return networks.map(({ name }) => ({ network: name, because }));
+export function off(networks: readonly StateVariable[], because: string, property?: string): IgnoreOff[] {
+  return networks.map((network) => offOn(network, because, property));
+}
+
+function offOn({ name, ignoring }: StateVariable, because: string, property?: string): IgnoreOff {
+  const isLearned = ignoring === null;
+  return { network: name, because, ...(isLearned && property !== undefined && { property }) };
 }

@@ -105,6 +105,9 @@ export class ActionEvaluations {
     true;
   /** Called with the action's ordinal for every new observed evaluation. */
   onReads: ((action: number, evaluation: ActionEvaluation) => void) | null = null;
+  /** Called for every new observed evaluation. Unlike `onReads`, it serves only advice. */
+  onOutcomes: ((instance: Instance, message: number, outcomes: readonly CompiledOutcome[]) => void) | null =
+    null;
   /** The hook of idle/idle-steps.ts, called for every new observed evaluation. Only the memoized row is reduced. */
   reduce: ((instance: Instance, ids: Int32Array, evaluation: ActionEvaluation) => ReducedEvaluation) | null =
     null;
@@ -249,6 +252,7 @@ export class ActionEvaluations {
     const limits = evaluation.boundsHit | this.#spentBy(evaluation);
     this.refused.note(instance.action.ordinal, wrote, limits);
     this.onReads?.(instance.action.ordinal, evaluation);
+    this.onOutcomes?.(instance, message, evaluation.outcomes);
     const beyond = this.onEvaluation?.(instance, message, ids, evaluation) ?? [];
     const reduced = this.reduce?.(instance, ids, evaluation);
     const reads = [

@@ -134,6 +134,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly implementation?: { readonly library: string; readonly digestsAudited: boolean };
   /** The networks whose `m.ignore` test was learned, and the number of rounds that this took; absent if none. */
   readonly ignoreLearned?: SearchResult["ignoreLearned"];
+  /** The properties that prevent rounds or learned messages, with the command that leaves them out. */
+  readonly obstacles?: RunInfo["obstacles"];
   /** The spec's unchecked assumptions, on which the verdict depends; absent if none. */
   readonly assumed?: readonly string[];
   /** Describes each TLA+ operator for which only some possible results were explored; absent if there is none. */
@@ -223,6 +225,7 @@ export function checkReport(
       },
     }),
     ...(result.ignoreLearned && { ignoreLearned: result.ignoreLearned }),
+    ...(run.obstacles && { obstacles: run.obstacles }),
     ...(assumed.length === 0 ? {} : { assumed }),
     ...(run.uncovered === undefined ? {} : { uncovered: run.uncovered }),
     bounds: result.bounds,

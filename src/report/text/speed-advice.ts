@@ -26,9 +26,18 @@ export function reductionAdvice({ reductionsOff = [], reductionRemedies = {} }: 
 }
 
 /** Returns a sentence that suggests `--reduce`, or nothing. */
-export function reduceAdvice({ suitsReduce }: RunInfo, { reduce }: SearchResult): string[] {
-  if (suitsReduce === undefined || reduce !== undefined) return [];
+export function reduceAdvice({ suitsReduce }: RunInfo, { reduce, isAllToAll }: SearchResult): string[] {
+  if (suitsReduce === undefined || reduce !== undefined || isAllToAll) return [];
   return ["Try --reduce, which stores sets of states, but checks no deadlock and no temporal property."];
+}
+
+/** Introduces the command that leaves out the properties which prevent a reduction. */
+export function obstaclesInWords({ obstacles }: RunInfo): string[] {
+  if (obstacles === undefined) return [];
+  const { reduction, properties } = obstacles;
+  const subject = `${listed(properties)} ${properties.length === 1 ? "prevents" : "prevent"}`;
+  const prevented = reduction === "rounds" ? "rounds" : "m.ignore from learning its test";
+  return [`${subject} ${prevented}. To check only the other properties:`];
 }
 
 /** Says how many rounds an `m.ignore` without a test needed. */
@@ -50,7 +59,7 @@ export function speedAdvice(result: SearchResult, recipes = "docs/guides/RECIPES
     return [
       `Each Set or Map was stored as one value, which is slow. dscheck tried to store each key separately, but got this error: ${whyWhole.message}`,
     ];
-  const causes: string[] = [];
+  const causes = result.reduce?.whySlow === undefined ? [] : [result.reduce.whySlow];
   if (slowVariables.length > 0)
     causes.push(
       `${listed(slowVariables)} ${slowVariables.length === 1 ? "has" : "have"} too many distinct values (more than one per ten states), so dscheck can rarely reuse a cached result of an action. Store servers in m.perNode, messages in m.network, and unrelated values in separate variables; see "Specs that are fast" in ${recipes}.`,

@@ -11,7 +11,14 @@ import { faultsInWords } from "./faults-text.ts";
 import { noteLines } from "./notes-text.ts";
 import { outlookOf } from "./outlook-text.ts";
 import { neighboursInWords, spentInWords, walksInWords } from "./simulation-text.ts";
-import { ignoreAdvice, learningInWords, reduceAdvice, reductionAdvice, speedAdvice } from "./speed-advice.ts";
+import {
+  ignoreAdvice,
+  learningInWords,
+  obstaclesInWords,
+  reduceAdvice,
+  reductionAdvice,
+  speedAdvice,
+} from "./speed-advice.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 import { typesLines } from "./types-text.ts";
 import { verdictInWords } from "./verdict-text.ts";
@@ -73,7 +80,8 @@ export function summaryLines(
     ...(exhaustive === undefined ? [] : ["".padEnd(10) + exhaustive.command]),
     ...row("Learned", learningInWords(result)),
     ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
-    ...row("Faster", speedAdvice(result, options.recipes)),
+    ...row("Faster", [...speedAdvice(result, options.recipes), ...obstaclesInWords(run)]),
+    ...(run.obstacles === undefined ? [] : ["".padEnd(10) + run.obstacles.command]),
   ];
   const needsCommand = !isGood || expected?.met === false;
   if (!compact)
@@ -113,13 +121,20 @@ function countRows(result: SearchResult, compact: boolean): [label: string, text
     ? "depth-first (StateDeque), with one worker, no cache and no audit. The depth is that of the longest path taken"
     : `one worker, no cache and no audit, because ${inOrder} depends on the order of the search`;
   const order: [string, string][] = inOrder === undefined || sampled?.walks ? [] : [["Order", why]];
-  if (compact) return [["States", `${counts}; depth ${grouped(states.depth)}`], ["Time", time], ...order];
+  if (compact)
+    return [
+      ["States", `${counts}; depth ${grouped(states.depth)}`],
+      ...roundsRows(result),
+      ["Time", time],
+      ...order,
+    ];
   // In a small model the tables are mostly empty, so bytes per state would mislead.
   const hasSize = states.distinct >= 10_000 && memory.bytesPerState > 0;
   const levels = states.generated === 0 ? 0 : states.depth + 1;
   const rows: [string, string][] = [
     ["States", `${counts}; ${sampled?.walks ? "none stored" : "stored exactly, not as hashes"}`],
     ["Depth", `${plural(states.depth, "step")} (TLC would report depth ${grouped(levels)})`],
+    ...roundsRows(result),
     ["Time", hasSize ? `${time}, ${Math.round(memory.bytesPerState)} bytes per state` : time],
     ...order,
   ];

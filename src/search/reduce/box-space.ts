@@ -1,14 +1,25 @@
 /** The tables that all parts of one reduced search share. */
+
 import type { Engine } from "../../engine/engine.ts";
 import { STATS, statsOf } from "../../engine/store/memory.ts";
+import type { Slowness } from "./advice/slowness.ts";
 import { BoxTrees } from "./box-trees.ts";
 import { Changes } from "./changes.ts";
 import type { Components } from "./components.ts";
 import { LocalSets } from "./local-sets.ts";
 import type { Locality } from "./locality.ts";
 import { Outboxes } from "./outboxes.ts";
+import type { PropertyReads } from "./rounds/property-reads.ts";
+
+/** Watch the evaluations of properties. They outlast a search that starts again for new local steps. */
+export interface Watchers {
+  readonly slowness: Slowness;
+  /** Null unless rounds apply, or a property has prevented them. */
+  readonly propertyReads: PropertyReads | null;
+}
 
 export class BoxSpace {
+  readonly watchers: Watchers;
   readonly engine: Engine;
   readonly locality: Locality;
   readonly sets: LocalSets;
@@ -19,7 +30,14 @@ export class BoxSpace {
   readonly stats: Float64Array;
 
   /** `start`: an initial state. */
-  constructor(engine: Engine, components: Components, locality: Locality, start: Int32Array) {
+  constructor(
+    engine: Engine,
+    components: Components,
+    locality: Locality,
+    start: Int32Array,
+    watchers: Watchers,
+  ) {
+    this.watchers = watchers;
     this.engine = engine;
     this.locality = locality;
     this.sets = new LocalSets(engine.parts, components);

@@ -20,7 +20,12 @@ export function restartOf(error: unknown): Restart | null {
   if (error instanceof RoundRefuted) return { reason: "learned", learned: error.learned };
   if (error instanceof IdleOffWanted) return { reason: "idle-off", because: error.message };
   if (error instanceof ReduceOffWanted) return { reason: "reduce-off", because: error.message };
-  if (error instanceof RoundsOffWanted) return { reason: "rounds-off", because: error.message };
+  if (error instanceof RoundsOffWanted)
+    return {
+      reason: "rounds-off",
+      because: error.message,
+      ...(error.culprit !== null && { property: error.culprit }),
+    };
   return null;
 }
 

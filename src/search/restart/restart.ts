@@ -26,8 +26,8 @@ export type Restart =
   | { readonly reason: "idle-off"; readonly because: string }
   /** The reduced search does not apply to the spec (reduce/reduce-off.ts). */
   | { readonly reason: "reduce-off"; readonly because: string }
-  /** The spec breaks a condition of `m.rounds` (reduce/rounds). */
-  | { readonly reason: "rounds-off"; readonly because: string };
+  /** The spec breaks a condition of `m.rounds` (reduce/rounds), perhaps in a `property`. */
+  | { readonly reason: "rounds-off"; readonly because: string; readonly property?: string };
 
 /** The error that has ended a worker's search. If `restart` is set, the spec may be fine. */
 export interface Halt extends SearchFailure {
@@ -58,6 +58,7 @@ export function withoutRestart(outcome: SearchOutcome): SearchResult {
 export interface Adjustments {
   readonly reduceOff?: string | undefined;
   readonly roundsOff?: string | undefined;
+  readonly roundsObstacle?: string | undefined;
   readonly idleOff?: string | undefined;
   readonly symmetryOff?: Remark | undefined;
   readonly ignoreOff?: readonly IgnoreOff[] | undefined;
@@ -77,8 +78,9 @@ export interface Adjustments {
  * Idle steps and symmetry are switched off only once, and `m.ignore` is never switched on again.
  */
 export function afterRestart(earlier: Adjustments, restart: Restart): Adjustments {
-  const { reduceOff, roundsOff, idleOff, symmetryOff, ignoreOff, learned, statesMax } = earlier;
-  const kept = { reduceOff, roundsOff, idleOff, symmetryOff, ignoreOff, learned, statesMax };
+  const { reduceOff, roundsOff, roundsObstacle, idleOff, symmetryOff, ignoreOff, learned, statesMax } =
+    earlier;
+  const kept = { reduceOff, roundsOff, roundsObstacle, idleOff, symmetryOff, ignoreOff, learned, statesMax };
   switch (restart.reason) {
     case "split":
       return { ...kept, plans: restart.plans };
@@ -95,7 +97,7 @@ export function afterRestart(earlier: Adjustments, restart: Restart): Adjustment
     case "idle-off":
       return { idleOff: restart.because };
     case "rounds-off":
-      return { ...kept, roundsOff: restart.because };
+      return { ...kept, roundsOff: restart.because, roundsObstacle: restart.property };
     case "reduce-off":
       return { reduceOff: restart.because };
   }
@@ -106,6 +108,7 @@ export function adjusted(options: SearchOptions, adjustments: Adjustments): Sear
   const {
     reduceOff,
     roundsOff,
+    roundsObstacle,
     idleOff,
     symmetryOff,
     ignoreOff = [],
@@ -126,6 +129,7 @@ export function adjusted(options: SearchOptions, adjustments: Adjustments): Sear
     ...(statesMax !== undefined && { statesMax: options.statesMax ?? statesMax }),
     ...(reduceOff !== undefined && { kind: LEVELS }),
     ...(roundsOff !== undefined && { roundsOff: true }),
+    ...(roundsObstacle !== undefined && { roundsObstacle }),
     ...(idleOff !== undefined && { skipsIdle: false }),
     ...(symmetryOff && { symmetry: false }),
     ...(learned && { learned }),

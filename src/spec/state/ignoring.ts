@@ -18,6 +18,8 @@ export interface IgnoreOff {
   readonly network: string;
   /** The reason, as the end of a sentence: `invariant Quiet reads the network`. */
   readonly because: string;
+  /** The property that is the reason, if the test would have been learned. */
+  readonly property?: string;
   /** How the spec can keep the reduction, if there is a simple way. */
   readonly remedy?: string;
   /** Set if the written test is false: the error with which the check ends, unless it finds a violation. */

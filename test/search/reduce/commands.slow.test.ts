@@ -40,6 +40,7 @@ test("every report counts sets, and names what was not checked", () => {
   expect(code).toBe(EXIT.ok);
   expect(inOneLine(stdout)).toContain(`every checked property holds within the bounds below. ${UNCHECKED}`);
   expect(stdout).toMatch(/^Sets +13 generated, 4 stored, 0 queued/m);
+  expect(stdout).toContain("Rounds    m.rounds was off, because the spec does not declare it");
   expect(JSON.parse(json)).toMatchObject({
     workers: 1,
     states: { generated: 0, distinct: 0 },
@@ -64,6 +65,7 @@ test("the verdict says why the ordinary search ran", () => {
   const text = inOneLine(check("--property", "Starts").stdout);
   expect(text).toContain("The ordinary search ran, because only temporal properties are checked.");
   expect(text).toMatch(/States \d+ generated/);
+  expect(text).toContain("Rounds m.rounds was off, because the ordinary search ran");
 });
 
 test("the report says why the rounds were off", () => {
@@ -79,6 +81,38 @@ test("a limit stops the search without a verdict", () => {
 test("a search that is too large suggests the option", () => {
   const { stdout } = dscheck([spec, "--set", "pings=99", "--max-states", "100", "--workers", "1"]);
   expect(inOneLine(stdout)).toContain("Try --reduce");
+});
+
+const echoes = scratch.write(
+  "echoes.ts",
+  specText({
+    parameters: `nodes: integer({ default: 2, meaning: "nodes" })`,
+    model: `const nodes = m.scalarset("node", p.nodes);
+    const term = m.perNode("term", nodes, 0);
+    const net = m.network("net", nodes, { kind: "bag" });
+    const enter = (s, i) =>
+      s.get(term, i) === 0 && s.set(term, i, 1).send(net, nodes.others(i).map((to) => ({ from: i, to })));
+    m.action("Start", { i: nodes }, (s, { i }) => enter(s, i));
+    m.receive("Echo", net, (s, { to }) => enter(s, to) || s);
+    m.rounds(term, net, { of: (me) => me, ofMessage: () => 1 });
+    m.invariant("Low", { i: nodes }, (s, { i }) => s.get(term, i) < 2);
+    for (const name of ["A", "B", "C"]) m.invariant(name, { i: nodes }, (s, { i }) => s.mailbox(net, i).size < 9);`,
+  }),
+);
+
+test("an all-to-all protocol gets no such suggestion", () => {
+  const { stdout } = dscheck([echoes, "--nodes=4", "--max-states=20", "--workers=1"]);
+  expect([stdout.includes("Smaller"), stdout.includes("--reduce")]).toEqual([true, false]);
+});
+
+test.each([
+  ["--skip-property C", "--skip-property C --skip-property A --skip-property B"],
+  ["--property A --property B --property Low", "--property Low"],
+])("after %s, the report gives the command with which rounds apply", (given, advised) => {
+  const run = (words: string) => dscheck([echoes, "--reduce", ...words.split(" ")]).stdout;
+  const [, command] = /A and B prevent rounds.*\n(.*)/.exec(run(given))!;
+  expect(command.match(/--\S*property \w+/g)?.join(" ")).toBe(advised);
+  expect(run(advised)).toContain("steps were taken in the order of m.rounds");
 });
 
 test.each([

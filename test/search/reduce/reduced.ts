@@ -16,6 +16,7 @@ import { DEFAULTS, type Explored, reusedMemory } from "../../support/engine.ts";
 /** `distinct` counts sets of states. */
 export interface Reduced extends Explored {
   readonly search: BoxSearch;
+  readonly whySlow: string;
   /** Why `m.rounds` was switched off. */
   readonly roundsOff?: string | undefined;
 }
@@ -27,11 +28,11 @@ export function reduced(
   memory = reusedMemory(model, 1),
 ): Reduced | string {
   try {
-    return withRestarts([...FOR_MESSAGES, "rounds-off"], ({ ignoreOff, roundsOff }) => {
+    return withRestarts([...FOR_MESSAGES, "rounds-off"], ({ ignoreOff, roundsOff, roundsObstacle }) => {
       if ((ignoreOff ?? roundsOff) !== undefined) wipeMemory(memory);
       model.switchIgnoreOff(ignoreOff);
       const given: SearchOptions = { ...DEFAULTS, kind: { name: "reduced" }, deadlock: false, ...options };
-      return { ...reducedOnce(model, adjusted(given, { roundsOff }), memory), roundsOff };
+      return { ...reducedOnce(model, adjusted(given, { roundsOff, roundsObstacle }), memory), roundsOff };
     });
   } catch (error) {
     if (error instanceof ReduceOffWanted) return error.message;
@@ -49,12 +50,13 @@ export function searched(...given: Parameters<typeof reduced>): Reduced {
 function reducedOnce(model: Model, options: SearchOptions, memory: SharedMemory): Reduced {
   const reported: Outcomes[] = [];
   const violations: Violation[] = [];
+  const explanations: string[] = [];
   takeSpecError();
   const program = new ReducedProgram(
     model,
     { memory, worker: 0, options },
     {
-      growing: () => {},
+      growing: (text) => explanations.push(text),
       causes: () => {},
       outcomes: (outcomes) => reported.push(outcomes),
       violation: (place, violation) => {
@@ -66,7 +68,7 @@ function reducedOnce(model: Model, options: SearchOptions, memory: SharedMemory)
     },
   );
   program.run();
-  return { ...reported[0], violations, search: program.search! };
+  return { ...reported[0], violations, search: program.search!, whySlow: explanations.at(-1) ?? "" };
 }
 
 /** Calls `visit` for each state of each stored box. A state may occur in several boxes. */

@@ -234,13 +234,17 @@ test("before the rounds are tested, a goal is not called reached", () => {
 });
 
 test("a wrong declaration is refused", () => {
-  const declare = (kind: "bag" | "fifo", options: object) => () =>
+  const declare = (kind: "bag" | null, options: object) => () =>
     modelOf((m) => {
       const nodes = m.scalarset("node", 2);
       const clock = { of: (me: number) => me, ofMessage: () => 0, ...options };
-      m.rounds(m.perNode("term", nodes, 0), m.network("net", nodes, { kind }), clock);
+      m.rounds(
+        m.perNode("term", nodes, 0),
+        kind === null ? (nodes as never) : m.network("net", nodes, { kind }),
+        clock,
+      );
     });
-  expect(declare("fifo", {})).toThrow('must be a network of the kind "bag"');
+  expect(declare(null, {})).toThrow("must be a network");
   expect(declare("bag", { of: 1 })).toThrow('requires the functions "of" and "ofMessage"');
   expect(declare("bag", { forgets: () => 0 })).toThrow("has no option forgets");
 });

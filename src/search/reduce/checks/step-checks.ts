@@ -5,17 +5,17 @@
  * The engine's skip rule applies: an instance is not asked about an effect that changes no slot that it has read, unless
  * it has failed on a step from a state to itself. So state-checks.ts must have checked the box first.
  */
-import { equalWords } from "../../engine/parts/words.ts";
-import { instanceOn } from "../../engine/properties/check.ts";
-import { FOUND } from "../../engine/properties/checks.ts";
-import { cached } from "../../util/maps.ts";
-import type { BoxSpace } from "./box-space.ts";
-import type { Evaluated, Tree } from "./box-trees.ts";
-import type { Effect } from "./calls.ts";
-import type { Closure } from "./closure.ts";
-import type { Box, View } from "./local-sets.ts";
+import { equalWords } from "../../../engine/parts/words.ts";
+import { instanceOn } from "../../../engine/properties/check.ts";
+import { FOUND } from "../../../engine/properties/checks.ts";
+import { cached } from "../../../util/maps.ts";
+import type { BoxSpace } from "../box-space.ts";
+import type { Evaluated, Tree } from "../box-trees.ts";
+import type { Effect } from "../calls.ts";
+import type { Closure } from "../closure.ts";
+import type { Box, View } from "../local-sets.ts";
+import { PairMap } from "../tables.ts";
 import type { OnFailure, Question, StateChecks } from "./state-checks.ts";
-import { PairMap } from "./tables.ts";
 
 /** The questions about one effect. A leaf has FOUND bits. */
 interface Concerned {
@@ -133,8 +133,7 @@ export class StepChecks {
     if (after === null || (isStuttering && !check.stuttering.has(effect.action)))
       return { reads: wholeStep(), leaf: () => 0 };
     const label = effect.label !== null && isStuttering ? { ...effect.label, isStuttering } : effect.label;
-    const evaluate = () => engine.checks.pathOf(check, instanceOn(check, instance, label), before, after);
-    const path = this.#states.readers?.watch(check, instance, evaluate) ?? evaluate();
+    const path = this.#states.pathOf({ check, instance: instanceOn(check, instance, label), before, after });
     const reads = engine.checks
       .allReads(path)
       .flatMap(({ slot, side, position }) =>
