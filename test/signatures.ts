@@ -47,6 +47,7 @@ const FILES = [
   ...["unordered", "ids", "value", "any-of"].map((name) => `spec/values/${name}`),
   "spec/linearizable/objects",
   "spec/state/state",
+  "spec/state/state-view",
   "spec/state/restart",
 ];
 const MORE_FILES = ["spec/parameters", "spec/errors", "spec/define-spec", "check", "replay"];

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
 import { compareCombinations } from "../search/reduce/combinations/compare.ts";
+import { withActions } from "../search/reduce/combinations/with-actions.ts";
 import { withRounds } from "../search/reduce/combinations/with-rounds.ts";
 import { withoutRounds } from "../search/reduce/combinations/without-rounds.ts";
 import { compareAll, compareRounds, seedsFrom } from "../search/reduce/compare.ts";
@@ -63,6 +64,11 @@ test.for([
     expect(compared.length).toBeGreaterThan(SEEDS.length / 3);
   },
 );
+
+test("local actions and subsumed budgets keep all combinations of values", { timeout: TIMEOUT_MS }, () => {
+  const compared = SEEDS.filter((seed) => compareCombinations(withActions, seed) !== "too large");
+  expect(compared.length).toBeGreaterThan(SEEDS.length / 2);
+});
 
 test("wherever rounds apply to a random spec, they hide nothing", { timeout: TIMEOUT_MS }, () => {
   const applied = SEEDS.filter((seed) => compareRounds(() => randomRounds(seed), seed));

@@ -3,7 +3,8 @@ import { expect } from "vitest";
 import type { SearchOptions } from "../../../src/search/result.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { type Explored, explore } from "../../support/engine.ts";
-import { findingsOf } from "./compare.ts";
+import { findingsOf } from "./findings.ts";
+import { withAllAmounts } from "./subsumed.ts";
 import { type Reduced, searched, stateCountOf } from "./reduced.ts";
 
 const OPTIONS = { keepGoing: true, deadlock: false, secondOpinion: false, audit: false };
@@ -15,7 +16,8 @@ export function ordinary(model: Model, options: Partial<SearchOptions> = {}): Ex
 /** Expects the verdicts, coverage and bounds of the ordinary search. Without rounds, also expects as many states. */
 export function agreed(model: Model, options: Partial<SearchOptions> = {}): Reduced {
   const expected = ordinary(model, options);
-  const found = searched(model, { ...OPTIONS, ...options });
+  const search = (): Reduced => searched(model, { ...OPTIONS, ...options });
+  const found = withAllAmounts(search(), search, expected);
   expect(findingsOf(found)).toEqual(findingsOf(expected));
   if (!found.hasRounds) expect(stateCountOf(found.search)).toBe(expected.distinct);
   return found;

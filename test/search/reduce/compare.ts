@@ -6,21 +6,14 @@ import type { SearchOptions } from "../../../src/search/result.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { Stepper } from "../../../src/step/stepper.ts";
-import { type Explored, explore } from "../../support/engine.ts";
+import { explore } from "../../support/engine.ts";
 import { Reference } from "../../support/reference.ts";
 import { forEachState, type Reduced, reduced, searched, stateCountOf } from "./reduced.ts";
+import { findingsOf } from "./findings.ts";
+import { frontierOf, withAllAmounts } from "./subsumed.ts";
 
 const STATES_MAX = 5000;
 const REFERENCE_STATES_MAX = 400;
-
-export function findingsOf({ properties, violations, actions, bounds }: Explored) {
-  return {
-    verdicts: properties.map(({ name, verdict }) => [name, verdict]),
-    traces: violations.map(({ kind, property }) => `${kind} ${property}`).sort(),
-    neverEnabled: Object.keys(actions).filter((name) => actions[name].enabled === 0),
-    bounds,
-  };
-}
 
 /** Returns the number of states for each set; null if the model is too large, or the reduction does not apply. */
 export function compare(declare: () => Model, seed: number): number | null {
@@ -42,12 +35,13 @@ export function compare(declare: () => Model, seed: number): number | null {
     return null;
   }
   if (expected.stop !== STOP.none) return null;
-  const found = reduced(model, { ...options, statesMax: null });
-  if (typeof found === "string") return null;
+  const first = reduced(model, { ...options, statesMax: null });
+  if (typeof first === "string") return null;
+  const found = withAllAmounts(first, () => searched(declare(), { ...options, statesMax: null }), expected);
   expect(findingsOf(found), `seed ${seed}`).toEqual(findingsOf(expected));
   expect(stateCountOf(found.search), `seed ${seed}`).toBe(expected.distinct);
   if (!options.symmetry && expected.distinct <= REFERENCE_STATES_MAX)
-    expectReferenceStates(model, found, seed);
+    expectReferenceStates(found.search.space.engine.model, found, seed);
   return expected.distinct / found.distinct;
 }
 
@@ -97,29 +91,26 @@ export function compareRounds(declare: () => Model, seed: number): boolean {
   const ordered = searched(declare(), options);
   if (ordered.hasRounds === undefined) return false;
   // The next search reuses the memory.
-  const count = lastingCountOf(ordered);
+  const lasting = lastingFrontierOf(ordered);
   const unordered = searched(declare(), { ...options, roundsOff: true });
   expect(ordered.properties, `seed ${seed}`).toEqual(unordered.properties);
-  expect(count, `seed ${seed}`).toBe(lastingCountOf(unordered));
+  expect(lasting, `seed ${seed}`).toEqual(lastingFrontierOf(unordered));
   return true;
 }
 
-/** Counts the states without their messages and forgotten fields, up to symmetry. */
-function lastingCountOf({ search }: Reduced): number {
-  const { model, parts, space, memory } = search.space.engine;
+/** Describes the states without their messages and forgotten fields. */
+function lastingFrontierOf({ search }: Reduced): string[] {
+  const { model, parts } = search.space.engine;
   const { variable, network, forget } = model.roundsDefinition!;
   const { ordinal, slots } = variable.kind;
-  const states = new Set<string>();
-  forEachState(search, (state) => {
+  return frontierOf(search, (state) => {
     for (const slot of network.slots) state[slot] = EMPTY_LINK;
     for (const slot of forget === null ? [] : slots)
       state[slot] = parts.intern(
         ordinal,
         forget!(parts.value(ordinal, state[slot]), variable.kind.ownerIds(slot)[0]),
       );
-    states.add(space.canonicalizer.representative(state, memory.arena).join());
   });
-  return states.size;
 }
 
 export function seedsFrom(first: number, count: number): number[] {

@@ -6,6 +6,7 @@ import { TIMEOUT_MS } from "../../support/random-runs.ts";
 import { modelOfText } from "../../support/written/load.ts";
 import { writtenSpec } from "../../support/written/written-spec.ts";
 import { compareCombinations } from "./combinations/compare.ts";
+import { withActions } from "./combinations/with-actions.ts";
 import { withRounds } from "./combinations/with-rounds.ts";
 import { withoutRounds } from "./combinations/without-rounds.ts";
 import { compare, compareAll, seedsFrom } from "./compare.ts";
@@ -34,6 +35,10 @@ test.for([2, 3, 5, 6, 7, 8, 9, 10])("rounds keep all combinations of values in p
 
 test.for([4, 11, 12])("protocol %i breaks a condition of rounds, and loses no combination", (seed) => {
   expect(compareCombinations(withRounds, seed)).toBe("without rounds");
+});
+
+test.for(seedsFrom(4, 8))("local actions and subsumed budgets keep all combinations in protocol %i", (seed) => {
+  expect(compareCombinations(withActions, seed)).toBe(seed % 2 === 0 ? "with rounds" : "without rounds");
 });
 
 test("a step that spends a budget twice reaches it, even if a send also refuses the step", () => {

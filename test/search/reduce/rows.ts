@@ -7,6 +7,7 @@ import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { memoryFor } from "../../support/engine.ts";
 import { type Reduced, reduced, stateCountOf } from "./reduced.ts";
+import { unsubsumed } from "./subsumed.ts";
 
 const MEMORY_BYTES = 2 ** 30;
 
@@ -27,7 +28,7 @@ export async function compareCount(row: RecordedCheck): Promise<string | null> {
   const properties = row.properties ?? null;
   if (model.checkedProperties(properties).some(({ kind }) => isTemporal(kind)) && model.ignores.length > 0)
     return "the recorded search kept the ignored messages";
-  const found = searched(row, model, { properties, roundsOff: true });
+  const found = unsubsumed(() => searched(row, model, { properties, roundsOff: true }));
   if (typeof found === "string") return found;
   expect(found.violations).toEqual([]);
   expect(found.properties.filter(({ verdict }) => verdict === "unreached")).toEqual([]);

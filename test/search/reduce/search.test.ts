@@ -208,7 +208,7 @@ test("a temporal property is not checked", () => {
 
 describe("the ordinary search takes over", () => {
   const reasons: [string, Model][] = [
-    ["the spec receives no message with m.receive", modelOf((m) => m.action("Wait", (s) => s))],
+    ["the spec has no per-node variable or network", modelOf((m) => m.action("Wait", (s) => s))],
     ["m.ignore(net) has no test", pings((m, { net }) => m.ignore(net))],
     [
       "one node can take more than 200 deliveries in a row",

@@ -96,10 +96,12 @@ const choices = () =>
   modelOf((m) => {
     const nodes = m.scalarset("node", 3);
     const chosen = m.perNode<Node, Node | null>("chosen", nodes, null);
+    // A step that spends is global, so each box has one state.
+    const turns = m.budget("turns", 3);
     m.action(
       "Choose",
       { i: nodes, j: nodes },
-      (s, { i, j }) => i !== j && s.get(chosen, i) === null && s.set(chosen, i, j),
+      (s, { i, j }) => i !== j && s.get(chosen, i) === null && s.spend(turns).set(chosen, i, j),
     );
     m.receive("Drop", m.network<{ to: Node }>("net", nodes, { kind: "bag" }), (s) => s);
   });

@@ -7,7 +7,8 @@ import { STOP } from "../../../../src/engine/stop.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import type { Explored } from "../../../support/engine.ts";
 import { ordinary, tracedIn } from "../agreement.ts";
-import { findingsOf } from "../compare.ts";
+import { findingsOf } from "../findings.ts";
+import { withAllAmounts } from "../subsumed.ts";
 import { type Reduced, searched, stateCountOf } from "../reduced.ts";
 import { chooser, type Watch } from "./watch.ts";
 
@@ -22,7 +23,8 @@ export function compareCombinations(family: Family, seed: number): Compared {
   const expected = ordinary(family(seed, collecting(reachable)), { ...options, statesMax: STATES_MAX });
   if (expected.stop !== STOP.none) return "too large";
   const found = searched(family(seed, collecting(seen)), options);
-  expectSameFindings(found, expected, `seed ${seed}`);
+  const again = (): Reduced => searched(family(seed, () => true), options);
+  expectSameFindings(withAllAmounts(found, again, expected), expected, `seed ${seed}`);
   expect(
     [...reachable].filter((one) => !seen.has(one)),
     `missed by seed ${seed}`,
