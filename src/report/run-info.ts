@@ -171,6 +171,8 @@ export interface RunInfo {
   readonly startAfter?: readonly string[];
   /** Absent if the model has no faults. */
   readonly faults?: readonly FaultScope[];
+  /** The budgets of the faults that may happen any number of times; absent if there is none. */
+  readonly unlimitedFaults?: readonly string[];
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The suspicions about the spec; absent if there are none. Reports read them through `noteFields`. */

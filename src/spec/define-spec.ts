@@ -1,8 +1,11 @@
 /** A spec: a name, parameters, assumptions over them, and the function that declares the model. */
+
 import { callSite, type SourceLocation } from "./call-site.ts";
 import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { AssumptionError, ParameterError, RuleError, SpecError } from "./errors.ts";
+import { asLimit, UNLIMITED } from "./faults/amounts.ts";
 import { isStandardFault } from "./faults/index.ts";
+import { needsNumber } from "./faults/unlimited.ts";
 import { type Answers, declareWithLookahead } from "./model/lookahead.ts";
 import { Model } from "./model/model.ts";
 import {
@@ -102,9 +105,17 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     for (const [name, count] of Object.entries(given))
       if (!Object.hasOwn(this.parameters, name)) values[name] = readParameter(name, STANDARD_FAULT, count);
     for (const assumption of this.#definition.assumptions ?? [])
-      if (!assumption.holds(this.#declared(values)))
+      if (!assumption.holds(this.#declared(this.withLimits(values))))
         throw new AssumptionError(`${this.name}: ${assumption.meaning}`);
     return values;
+  }
+
+  /** Returns resolved values as the spec's code gets them: a fault that is "any" becomes Infinity. @internal */
+  withLimits(values: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue> {
+    const isInteger = (name: string): boolean => (this.parameters[name] ?? STANDARD_FAULT).type === "integer";
+    return Object.fromEntries(
+      Object.entries(values).map(([name, value]) => [name, isInteger(name) ? asLimit(value) : value]),
+    );
   }
 
   /** Makes reading an undeclared parameter throw, because `undefined` would silently make comparisons false. */
@@ -129,12 +140,39 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     reductionsOff: readonly string[] = [],
     reductionsOn: readonly string[] = [],
   ): Model {
+    const limits = this.withLimits(values);
+    const sealed = this.#sealed(limits, reductionsOff, reductionsOn);
+    for (const [name, parameter] of Object.entries(this.parameters))
+      if (limits[name] === UNLIMITED && parameter.default !== UNLIMITED)
+        this.#expectUnlimited(name, sealed, limits);
+    this.#amend?.(sealed, limits);
+    return sealed;
+  }
+
+  #sealed(
+    values: Readonly<Record<string, ParameterValue>>,
+    reductionsOff: readonly string[] = [],
+    reductionsOn: readonly string[] = [],
+  ): Model {
     const guesses: Answers = (question, name) => question === "hasProperty" || Number(values[name]) > 0;
-    const sealed = declareWithLookahead(guesses, (answers) =>
+    return declareWithLookahead(guesses, (answers) =>
       this.#declare(values, answers, reductionsOff, reductionsOn),
     ).seal();
-    this.#amend?.(sealed, values);
-    return sealed;
+  }
+
+  /** Refuses "any" for a parameter that makes no budget unlimited. The spec may cap the value, or count for itself. */
+  #expectUnlimited(
+    name: string,
+    { unlimitedBudgets }: Model,
+    values: Readonly<Record<string, ParameterValue>>,
+  ): void {
+    if (unlimitedBudgets.some((budget) => budget.name === name)) return;
+    // The budget may have another name than its parameter.
+    if (this.#sealed({ ...values, [name]: 1 }).unlimitedBudgets.length < unlimitedBudgets.length) return;
+    throw needsNumber(
+      name,
+      `with these parameters, ${this.name} passes it to neither m.faultBudget() nor m.faults()`,
+    );
   }
 
   /** Returns a copy of the spec that passes each of its finished models to `amend`. @internal */

@@ -2,6 +2,7 @@
 
 export { defineSpec, Spec, type SpecDefinition } from "./define-spec.ts";
 export { assert, ParameterError } from "./errors.ts";
+export type { FaultAmount } from "./faults/amounts.ts";
 export type { Environment } from "./faults/environment.ts";
 export type { StandardFaultName } from "./faults/index.ts";
 export type { FaultKind } from "./faults/kinds.ts";

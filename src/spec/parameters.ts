@@ -2,7 +2,9 @@
  * Parameters of a spec: each has a default, a meaning in one line, and a range. Every parameter is a
  * flag of the command (`--set maxTerm=3`; `--nodes` and `--faults` are short for some of them).
  */
+
 import { ParameterError, SpecError } from "./errors.ts";
+import { ANY, asLimit, type FaultAmount, isAny } from "./faults/amounts.ts";
 import { wholeNumber } from "./numbers.ts";
 
 interface Common<T> {
@@ -17,6 +19,8 @@ export interface IntegerParameter extends Common<number> {
   readonly max: number;
   /** Whether the parameter is a fault budget, which `--faults` can set. */
   readonly fault: boolean;
+  /** Whether the value may be "any". The spec then gets Infinity, which may also be the `default`. */
+  readonly allowsAny?: boolean;
   /** The default under `--simulate`, if it differs. */
   readonly simulate?: number;
   readonly simulateUnless?: readonly string[];
@@ -63,14 +67,23 @@ interface IntegerOptions extends Common<number> {
   readonly simulateUnless?: readonly string[];
 }
 
+interface FaultOptions extends Omit<IntegerOptions, "default"> {
+  readonly default: FaultAmount;
+}
+
 /** Declares an integer parameter in [min, max]. By default `min` is 0 and `max` is 1,000,000. */
 export function integer(options: IntegerOptions): IntegerParameter {
   return { type: "integer", min: 0, max: 1_000_000, fault: false, ...options };
 }
 
-/** Declares a parameter that limits how often a fault happens in one behaviour. By default `max` is 100. */
-export function faultBudget(options: IntegerOptions): IntegerParameter {
-  return { type: "integer", min: 0, max: 100, ...options, fault: true };
+/**
+ * Declares a parameter that limits how often a fault happens in one behaviour. Without `max`, its value is at most 100,
+ * or "any", which the spec gets as Infinity.
+ */
+export function faultBudget(options: FaultOptions): IntegerParameter {
+  const declared = { min: 0, max: 100, ...options };
+  const allowsAny = options?.max === undefined;
+  return { type: "integer", ...declared, default: asLimit(declared.default), fault: true, allowsAny };
 }
 
 export function flag(options: { readonly default: boolean; readonly meaning: string }): FlagParameter {
@@ -109,6 +122,12 @@ export function checkParameter(name: string, parameter: Parameter): void {
 export function readParameter(name: string, parameter: Parameter, given: ParameterValue): ParameterValue {
   switch (parameter.type) {
     case "integer": {
+      if (parameter.fault && isAny(given)) {
+        if (parameter.allowsAny) return ANY;
+        throw new ParameterError(
+          `parameter ${name}: the spec limits this fault, so it cannot be "any"; choose ${parameter.min} to ${parameter.max}`,
+        );
+      }
       const number = typeof given === "string" ? (wholeNumber(given) ?? given) : given;
       if (typeof number !== "number" || !Number.isSafeInteger(number))
         throw new ParameterError(`parameter ${name}: ${JSON.stringify(given)} is not a whole number`);

@@ -22,8 +22,8 @@ export interface CheckOptions {
   readonly nodes?: number;
   /** Parameter values by name. Other parameters keep their defaults. */
   readonly set?: Readonly<Record<string, number | boolean | string>>;
-  /** Values of the fault budget parameters, by name. */
-  readonly faults?: Readonly<Record<string, number>>;
+  /** Values of the fault budget parameters, by name. "any" allows any number of a fault. */
+  readonly faults?: Readonly<Record<string, number | "any">>;
   /** The number of worker threads (default: all cores). */
   readonly workers?: number;
   /** False turns symmetry reduction off. */

@@ -3,6 +3,7 @@
 import type { TlaFiles } from "../../report/run-info.ts";
 import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import { asAmount } from "../../spec/faults/amounts.ts";
 import { faultOfMessageFields } from "../../spec/front-end/guesses.ts";
 import { positiveNumber, wholeNumber } from "../../spec/numbers.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
@@ -166,7 +167,8 @@ export class OptionReader {
   }
 
   private parameterValue(by: GivenParameter["by"], name: string, value: unknown): ParameterValue {
-    if (typeof value === "number" || typeof value === "boolean" || typeof value === "string") return value;
+    if (typeof value === "number" || typeof value === "boolean" || typeof value === "string")
+      return by === "faults" ? asAmount(value) : value;
     throw this.wrong(by, `${name} must be a number, boolean or string, got ${show(value)}`);
   }
 

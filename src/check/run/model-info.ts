@@ -2,10 +2,12 @@
  * Describes a loaded spec and its model for reports. Locations still refer to the bundle: mapping them needs the source
  * map, and loading it would delay the worker that starts the search.
  */
+
 import { capital } from "../../report/layout.ts";
 import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
 import { suitsReduce } from "../../search/reduce/reduce-off.ts";
 import { assumedOfQuorums } from "../../spec/byzantine.ts";
+import { asAmount } from "../../spec/faults/amounts.ts";
 import { lacksIgnore } from "../../spec/model/declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
@@ -39,7 +41,9 @@ export function runInfo(
     spec: spec.name,
     file,
     parameters,
-    atDefault: Object.keys(parameters).filter((name) => spec.parameters[name]?.default === parameters[name]),
+    atDefault: Object.keys(parameters).filter(
+      (name) => asAmount(spec.parameters[name]?.default) === parameters[name],
+    ),
     command: commandFor(file, options, false),
     declared: declaredBy(model),
     networks: model.variables.filter(({ network }) => network !== null).map(({ name }) => name),
@@ -61,6 +65,9 @@ export function runInfo(
     ...(model.notesIfUnused.length === 0 ? {} : { notesIfUnused: model.notesIfUnused }),
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
+    ...(model.unlimitedBudgets.length > 0 && {
+      unlimitedFaults: model.unlimitedBudgets.map(({ name }) => name),
+    }),
     ...(model.driverHooks && {
       implementation: {
         ...model.driverHooks.about,

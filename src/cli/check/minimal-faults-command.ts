@@ -19,6 +19,7 @@ import { paintFor } from "../../report/text/style.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import { isAny } from "../../spec/faults/amounts.ts";
 import type { Arguments } from "../arguments.ts";
 import { commandFeatures, rawOptions } from "../raw-options.ts";
 import { documentText, paint, print, width } from "../terminal.ts";
@@ -194,6 +195,11 @@ async function declaredProperties(
 }
 
 function limitsIn({ parameters }: CheckedOptions): Budgets {
+  const unlimited = parameters.find(({ by, value }) => by === "faults" && isAny(value))?.name;
+  if (unlimited !== undefined)
+    throw wrongOption(
+      `--minimal-faults cannot count up to ${unlimited}=any; give a maximum, such as ${unlimited}=2, or use --set ${unlimited}=any to have the fault in every combination`,
+    );
   const limits = Object.fromEntries(
     parameters.filter(({ by }) => by === "faults").map(({ name, value }) => [name, Number(value)]),
   );

@@ -33,8 +33,8 @@ export interface CheckConfig
   readonly map?: string;
   /** Parameter values by name, such as `{ nodes: 3 }`. Omitted parameters keep their defaults. */
   readonly parameters?: Readonly<Record<string, number | boolean | string>>;
-  /** Fault budgets by name, such as `{ restart: 1 }`. They may also be given in `parameters`. */
-  readonly faults?: Readonly<Record<string, number>>;
+  /** Fault budgets by name, such as `{ loss: 1, restart: "any" }`. They may also be given in `parameters`. */
+  readonly faults?: Readonly<Record<string, number | "any">>;
   /** An outcome of `--expect`, such as "violated:ElectionSafety". Default: "holds"; with `simulate`, "nothing-found". */
   readonly expect?: string;
   /** The exact counts that the search must produce. Any difference fails the check. */

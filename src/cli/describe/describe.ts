@@ -6,6 +6,7 @@ import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { byName, declaredBy } from "../../check/run/model-info.ts";
 import { packageVersion } from "../../check/version.ts";
+import { asAmount } from "../../spec/faults/amounts.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";
 import type { Guesses } from "../../spec/front-end/guesses.ts";
 import type { Binding } from "../../spec/model/definitions.ts";
@@ -66,7 +67,7 @@ function description({ spec, bundle }: LoadedFile, values: Record<string, Parame
       name,
       type: parameter.type,
       value: values[name],
-      default: parameter.default,
+      default: asAmount(parameter.default),
       meaning: parameter.meaning,
       fault: parameter.type === "integer" && parameter.fault,
       ...(parameter.type === "integer" ? { min: parameter.min, max: parameter.max } : {}),

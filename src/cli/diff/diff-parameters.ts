@@ -9,6 +9,7 @@ import { wrongOption } from "../../check/errors.ts";
 import type { GivenParameter } from "../../check/options/option-table.ts";
 import type { ParameterChange } from "../../diff/behaviour-diff.ts";
 import { changedPairs } from "../../diff/paired.ts";
+import { asAmount } from "../../spec/faults/amounts.ts";
 import type { Parameter } from "../../spec/parameters.ts";
 import type { Arguments } from "../arguments.ts";
 import type { CheckedVersion, Side } from "./diff-version.ts";
@@ -46,7 +47,7 @@ export function sidesParameters(
     const after = Object.hasOwn(newer.parameters, name) ? newer.parameters[name] : undefined;
     if (after === undefined || after.default === before.default) return [];
     if (forOld.some((one) => one.name === name)) return [];
-    return [{ name, value: after.default, by: "set" as const }];
+    return [{ name, value: asAmount(after.default), by: "set" as const }];
   });
   return { old: [...forOld, ...filled], new: forNew };
 }
@@ -56,7 +57,7 @@ export function parameterChanges(sides: readonly [RunSide, RunSide]): ParameterC
   return changedPairs(sides, ({ parameters, run }) =>
     Object.entries(parameters).map(([name, one]) => [
       name,
-      { default: one.default, value: run.parameters[name] },
+      { default: asAmount(one.default), value: run.parameters[name] },
     ]),
   );
 }

@@ -2,6 +2,7 @@
  * The thread program of `dscheck repl`. It holds the model and the user's bindings, but not the current path. Each
  * request carries its path, so that a new thread can continue the session if this one is terminated.
  */
+
 import { extname } from "node:path";
 import { wrongOption } from "../../check/errors.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
@@ -11,6 +12,7 @@ import { toItf } from "../../engine/itf.ts";
 import type { Path, StateAnswer } from "../../explore/api.ts";
 import type { Found, Question } from "../../explore/session.ts";
 import { asSpecCall } from "../../search/spec-calls.ts";
+import { asAmount } from "../../spec/faults/amounts.ts";
 import { Stepper } from "../../step/stepper.ts";
 import type { Itf } from "../../step/trace.ts";
 import { type LoadedModel, linkedPath, loadLiveModel } from "../explore/explore-model.ts";
@@ -79,7 +81,7 @@ function use(loaded: LoadedModel, path: Path): Opened {
   return {
     run,
     set: Object.entries(run.parameters)
-      .filter(([name, value]) => spec.parameters[name]?.default !== value)
+      .filter(([name, value]) => asAmount(spec.parameters[name]?.default) !== value)
       .map(([name, value]) => `${name}=${value}`),
     path,
     names: expressions.names(),

@@ -139,6 +139,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly bounds: readonly BoundResult[];
   /** The scope of each fault; absent if the model has no faults. */
   readonly faults?: readonly FaultScope[];
+  /** The budgets of the faults that may happen any number of times; absent if there is none. */
+  readonly unlimitedFaults?: readonly string[];
   readonly violations: readonly ReportedViolation[];
   readonly reached: SearchResult["reached"];
   readonly coverage: SearchResult["coverage"];
@@ -224,6 +226,7 @@ export function checkReport(
     ...(run.uncovered === undefined ? {} : { uncovered: run.uncovered }),
     bounds: result.bounds,
     ...(run.faults === undefined ? {} : { faults: run.faults }),
+    ...(run.unlimitedFaults && { unlimitedFaults: run.unlimitedFaults }),
     violations: result.violations.map((violation) =>
       inNotation(run, () =>
         reportedViolation(violation, run, fullStates || run.declared.notation !== undefined),

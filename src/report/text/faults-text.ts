@@ -4,7 +4,7 @@ import type { FaultScope } from "../run-info.ts";
 /** The compact form omits each fault's effects, and keeps its exceptions. Faults with nothing to say share one line. */
 export function faultsInWords(faults: readonly FaultScope[], compact = false): string[] {
   const lines = faults.map((fault) => ({
-    budget: `${fault.name}=${fault.limit}`,
+    budget: `${fault.name}=${fault.unlimited ? "any" : fault.limit}`,
     parts: [...(compact ? [] : effectsOf(fault)), ...exceptionsOf(fault)],
   }));
   const plain = lines.filter(({ parts }) => parts.length === 0).map(({ budget }) => budget);

@@ -1,4 +1,5 @@
 /** The verdict as a sentence, for all report formats. It never claims more than "holds" within named bounds. */
+
 import type { Finding, PropertyResult, SearchResult } from "../../search/result.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
 import { assumptionsText, claimsAbsence } from "../assumptions.ts";
@@ -14,11 +15,13 @@ import {
   toleratedInWords,
 } from "./simulation-text.ts";
 import { thrower } from "./trace-text.ts";
+import { unlimitedInWords } from "./unlimited-text.ts";
 
 /** Returns the verdict. If it claims that something holds, appends the assumptions behind that claim. */
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
   const outcome = [
     noEvidenceInWords(result) ?? outcomeInWords(run, result),
+    ...unlimitedInWords(run, result),
     ...findingsInWords(result),
     ...causesInWords(result),
     ...toleratedInWords(result),

@@ -1,10 +1,12 @@
 /** Adds the standard faults to a model: those of `m.faults()`, and those of `--faults`. */
+
 import { ParameterError, SpecError } from "../errors.ts";
 import { type Declarations, expectDeclaring, freeName } from "../model/declarations.ts";
 import { addAction, addFairness } from "../model/declare-actions.ts";
 import { addAboutEach, addBudget, addCell, addVariable } from "../model/declare-variables.ts";
 import { checkIds, checkOptions } from "../model/declared.ts";
 import type { IdSet } from "../values/ids.ts";
+import { asLimit, type FaultAmount } from "./amounts.ts";
 import type { Declares } from "./declares.ts";
 import { unlessDisabled } from "./disable.ts";
 import { Environment, type FaultContext } from "./environment.ts";
@@ -12,7 +14,7 @@ import { FAULT_ACTIONS, STANDARD_FAULT_NAMES, STANDARD_FAULTS, type StandardFaul
 import { declaresPersistence } from "./restart.ts";
 import { addTransport } from "./transport.ts";
 
-export type FaultBudgets = Readonly<Partial<Record<StandardFaultName, number>>>;
+export type FaultBudgets = Readonly<Partial<Record<StandardFaultName, FaultAmount>>>;
 
 /** The faults after which a node has lost part of its memory. */
 const FORGETTING: readonly StandardFaultName[] = ["restart", "amnesia", "powerLoss"];
@@ -30,7 +32,7 @@ export function setFaults(model: Declarations, nodes: IdSet, budgets: FaultBudge
   const { nodes: named, limits, environment } = model.building.faults;
   if (named !== nodes)
     throw new SpecError(`m.faults() was already called for ${named.name}; use one id set in all calls`);
-  for (const [name, limit] of Object.entries(budgets)) limits.set(name as StandardFaultName, limit);
+  for (const [name, limit] of Object.entries(budgets)) limits.set(name as StandardFaultName, asLimit(limit));
   return environment;
 }
 
@@ -46,7 +48,7 @@ export function addFaults(model: Declarations, spec: string, budgets: FaultBudge
     if (lack !== null) throw new ParameterError(`${spec} cannot have the fault ${name}: ${lack}`);
   }
   // The spec's `m.ignore` rules assume that nodes keep their memory, so these faults switch the rules off.
-  if (FORGETTING.some((name) => (budgets[name] ?? 0) > 0)) model.building.forgets = true;
+  if (FORGETTING.some((name) => asLimit(budgets[name] ?? 0) > 0)) model.building.forgets = true;
   setFaults(model, nodes!, budgets);
 }
 

@@ -1,10 +1,16 @@
 /** The scope of a fault. Reports print it, so that a reader sees what the verdict does not cover. */
+
 import type { StateVariable } from "../state/state-variable.ts";
+import type { Budget } from "../state/variables.ts";
+import { UNLIMITED } from "./amounts.ts";
 
 export interface AppliedFault {
   /** The name of the fault's budget. */
   readonly name: string;
+  /** With `unlimited`, it is Number.MAX_SAFE_INTEGER, because JSON has no infinity. */
   readonly limit: number;
+  /** Set if the fault may happen any number of times. */
+  readonly unlimited?: true;
   /** The id set of the affected nodes. Absent for a fault of networks. */
   readonly nodes?: string;
   readonly networks?: readonly string[];
@@ -28,7 +34,14 @@ export interface AppliedFault {
   readonly spares?: readonly { readonly name: string; readonly because: string }[];
 }
 
-export type FaultScope = Omit<AppliedFault, "name" | "limit">;
+export type FaultScope = Omit<AppliedFault, "name" | "limit" | "unlimited">;
+
+export function amountOf({
+  kind: { name },
+  limit,
+}: Budget): Pick<AppliedFault, "name" | "limit" | "unlimited"> {
+  return limit === UNLIMITED ? { name, limit: Number.MAX_SAFE_INTEGER, unlimited: true } : { name, limit };
+}
 
 export function namesOf(variables: readonly StateVariable[]): string[] {
   return variables.map(({ name }) => name);

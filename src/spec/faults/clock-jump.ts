@@ -1,9 +1,12 @@
 /** A clock jumps forward or back, but not below 0, and ticks on from there. Its node may be down or paused. */
+
 import type { Budget } from "../state/variables.ts";
 import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";
+import { expectLimited } from "./unlimited.ts";
 
 export function declareClockJump(m: Declares, environment: Environment, budget: Budget): void {
+  expectLimited(budget, "each jump can move a clock further");
   const { owners, shown, jump } = environment.context.clocks!;
   const sizes = Array.from({ length: jump }, (_, at) => [at + 1, -at - 1]).flat();
   m.action(

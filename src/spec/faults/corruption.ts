@@ -19,6 +19,7 @@ import type { Declares } from "./declares.ts";
 import { stoppedBy } from "./disable.ts";
 import type { Environment, FaultContext } from "./environment.ts";
 import { at, type Crashed, partOf, partsOf, persistentValue, restartsOf, scopeOfRestart } from "./restart.ts";
+import { expectLimited } from "./unlimited.ts";
 
 /** A persistent field of a variable, or a variable that is persistent as a whole. */
 interface Item {
@@ -42,6 +43,7 @@ export function storedItems({ variables }: FaultContext): readonly Item[] {
 }
 
 export function declareCorruption(m: Declares, environment: Environment, budget: Budget): void {
+  expectLimited(budget, "each fault stores another copy of a disk");
   const { nodes } = environment.context;
   const items = storedItems(environment.context);
   const names = items.map(({ name }) => name);

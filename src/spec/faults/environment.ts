@@ -7,7 +7,7 @@ import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget, Cell, PerNode } from "../state/variables.ts";
 import type { Id, IdSet } from "../values/ids.ts";
 import type { Value } from "../values/value.ts";
-import type { AppliedFault, FaultScope } from "./applied.ts";
+import { type AppliedFault, amountOf, type FaultScope } from "./applied.ts";
 
 /** A per-node or per-pair variable. The value for a pair belongs to the first node of the pair. */
 export interface OwnVariable {
@@ -91,8 +91,8 @@ export class Environment {
   }
 
   /** Adds the scope of the fault with this budget to `applied`. @internal */
-  noteScope({ kind, limit }: Budget, scope: FaultScope): void {
-    this.applied.push({ name: kind.name, limit, ...scope });
+  noteScope(budget: Budget, scope: FaultScope): void {
+    this.applied.push({ ...amountOf(budget), ...scope });
   }
 
   /** Whether a node has crashed and not come back. */

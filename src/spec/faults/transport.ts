@@ -5,6 +5,7 @@ import type { Transport } from "../model/definitions.ts";
 import type { State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import type { Addressed, Budget, Network } from "../state/variables.ts";
+import { expectLimited } from "./unlimited.ts";
 
 type Position = Required<Addressed> & { readonly position: number };
 
@@ -20,6 +21,7 @@ export function addTransport(
   if (refusal !== null)
     throw new SpecError(`${kind.name}: ${does} has no effect on a ${kind.network}; ${refusal}`);
   if (budget.limit === 0) return;
+  if (!isLoss) expectLimited(budget, `each duplicate adds a message to ${kind.name}`);
   kind.faultBudgets.push(budget.kind);
   // If another action has the name, append the network's name. One network can get this fault from several budgets, so
   // the longer name may be in use too; `freeName` handles that.

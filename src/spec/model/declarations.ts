@@ -110,6 +110,8 @@ export class Declarations {
   frontEnd: FrontEnd | null = null;
   /** @internal */
   readonly appliedFaults: AppliedFault[] = [];
+  /** The budgets of the faults that may happen any number of times. They are not among `variables`. @internal */
+  readonly unlimitedBudgets: StateVariable[] = [];
   /** @internal */
   slotCount = 0;
   /**
@@ -130,6 +132,7 @@ export class Declarations {
       case "hasFault":
         return (
           (this.building.faults?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
+          this.unlimitedBudgets.some((budget) => budget.name === name) ||
           this.variables.some((variable) => variable.fault && variable.name === name && variable.limit > 0)
         );
       case "hasFaultAction":
@@ -168,6 +171,7 @@ export function expectDeclaring(model: Declarations, what: string): void {
 
 /** Returns `name` for a fault's variable or action, with a suffix if the spec already uses that name. */
 export function freeName(model: Declarations, name: string): string {
-  const isTaken = [...model.variables, ...model.bounds, ...model.actions].some((one) => one.name === name);
+  const named = [...model.variables, ...model.unlimitedBudgets, ...model.bounds, ...model.actions];
+  const isTaken = named.some((one) => one.name === name);
   return isTaken ? freeName(model, `${name} fault`) : name;
 }

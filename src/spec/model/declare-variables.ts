@@ -1,8 +1,11 @@
 /** Validates and adds the id sets, state variables and bounds of a model. */
+
 import { Map as ImmutableMap, List } from "immutable";
 import { callSite } from "../call-site.ts";
 import { didYouMean } from "../did-you-mean.ts";
 import { RuleError, SpecError } from "../errors.ts";
+import { UNLIMITED } from "../faults/amounts.ts";
+import { addUnlimitedBudget } from "../faults/unlimited.ts";
 import { NETWORK_KINDS, NETWORK_RULES } from "../networks/index.ts";
 import { StateVariable, type StateVariableOptions } from "../state/state-variable.ts";
 import type { Bound, Budget, Cell, History, PerNode, PerPair } from "../state/variables.ts";
@@ -55,16 +58,23 @@ export function addIds<S extends IdSet>(model: Declarations, set: S): S {
   return set;
 }
 
+function claimVariableName(
+  model: Declarations,
+  { name, role }: Pick<StateVariableOptions, "name" | "role">,
+): void {
+  expectDeclaring(model, `the variable ${name}`);
+  checkName(name);
+  if (role === "budget") claimBoundName(model, name);
+  const { variables: names } = model.building.names;
+  if (names.has(name)) throw new SpecError(`two state variables are named ${name}`);
+  names.add(name);
+}
+
 export function addVariable(
   model: Declarations,
   options: Omit<StateVariableOptions, "place" | "feature">,
 ): StateVariable {
-  expectDeclaring(model, `the variable ${options.name}`);
-  checkName(options.name);
-  if (options.role === "budget") claimBoundName(model, options.name);
-  const { variables: names } = model.building.names;
-  if (names.has(options.name)) throw new SpecError(`two state variables are named ${options.name}`);
-  names.add(options.name);
+  claimVariableName(model, options);
   const variable = new StateVariable(model.variables.length, model.slotCount, {
     ...options,
     feature: model.building.feature.value,
@@ -199,8 +209,12 @@ export function addNetwork(
 }
 
 export function addBudget(model: Declarations, name: string, limit: number, fault: boolean): Budget {
+  if (fault && limit === UNLIMITED) {
+    claimVariableName(model, { name, role: "budget" });
+    return addUnlimitedBudget(model, name);
+  }
   if (!Number.isSafeInteger(limit) || limit < 0)
-    throw new SpecError(`the limit of budget ${name} must be an integer >= 0, got ${show(limit)}`);
+    throw new SpecError(`the limit of budget ${name} must be an integer >= 0, got ${limitInWords(limit)}`);
   const kind = addVariable(model, { name, role: "budget", owners: [], initial: () => limit, limit, fault });
   return { kind, limit };
 }
@@ -208,11 +222,17 @@ export function addBudget(model: Declarations, name: string, limit: number, faul
 export function addBound(model: Declarations, name: string, limit: number): Bound {
   expectDeclaring(model, `the bound ${name}`);
   if (!Number.isFinite(limit))
-    throw new SpecError(`the limit of the bound ${name} must be a finite number, got ${show(limit)}`);
+    throw new SpecError(`the limit of the bound ${name} must be a finite number, got ${limitInWords(limit)}`);
   claimBoundName(model, name);
   const bound = { name, ordinal: model.bounds.length, limit };
   model.bounds.push(bound);
   return bound;
+}
+
+function limitInWords(limit: number): string {
+  return limit === UNLIMITED
+    ? 'Infinity; if the limit depends on a fault that is "any", give that fault a number'
+    : show(limit);
 }
 
 /** Refuses a duplicate name, because reports identify bounds and budgets by name, and enforces BOUNDS_MAX. */

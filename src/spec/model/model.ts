@@ -7,6 +7,8 @@ import { bindMethods } from "../bound-methods.ts";
 import { callSite } from "../call-site.ts";
 import { SpecError } from "../errors.ts";
 import { addFaults, type FaultBudgets, possibleFaults, setFaults } from "../faults/add-faults.ts";
+import { asLimit, type FaultAmount } from "../faults/amounts.ts";
+import { amountOf } from "../faults/applied.ts";
 import type { Environment } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
 import { checkFaultKind, type FaultKind } from "../faults/kinds.ts";
@@ -139,9 +141,9 @@ export class Model extends PropertyMethods {
     return variables.addBudget(this, name, limit, false);
   }
 
-  /** Declares a budget of faults: `m.faultBudget("loss", p.loss)`. */
-  faultBudget(name: string, limit: number): Budget {
-    return variables.addBudget(this, name, limit, true);
+  /** Declares a budget of faults: `m.faultBudget("loss", p.loss)`. With "any" or Infinity, it never runs out. */
+  faultBudget(name: string, limit: FaultAmount): Budget {
+    return variables.addBudget(this, name, asLimit(limit), true);
   }
 
   /** Declares a limit on a quantity in the state, such as a term. Actions test it with `s.within(bound, amount)`. */
@@ -169,8 +171,7 @@ export class Model extends PropertyMethods {
       const budget = options[does];
       if (budget === undefined) continue;
       addTransport(this, does, kind, budget);
-      if (budget.limit > 0)
-        this.appliedFaults.push({ name: budget.kind.name, limit: budget.limit, networks: [name] });
+      if (budget.limit > 0) this.appliedFaults.push({ ...amountOf(budget), networks: [name] });
     }
     return { kind };
   }
@@ -184,7 +185,7 @@ export class Model extends PropertyMethods {
    * Declares faults of these nodes and their networks, each with a budget; 0 switches a fault off. Use the result to
    * ask whether a node is down or a link is cut. The command line can add other faults: `--faults partition=1`.
    */
-  faults(nodes: IdSet, budgets: Readonly<Partial<Record<StandardFaultName, number>>> = {}): Environment {
+  faults(nodes: IdSet, budgets: Readonly<Partial<Record<StandardFaultName, FaultAmount>>> = {}): Environment {
     return setFaults(this, nodes, budgets);
   }
 

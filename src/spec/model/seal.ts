@@ -6,6 +6,7 @@ import { SpecError } from "../errors.ts";
 import { declareFaults, isLeftOut } from "../faults/add-faults.ts";
 import { kindOf } from "../faults/kinds.ts";
 import { notesOfRestarts } from "../faults/own-faults.ts";
+import { checkUnlimited } from "../faults/unlimited.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring } from "../values/unordered.ts";
@@ -20,6 +21,7 @@ export function seal(model: Declarations): void {
   model.picksByOrder = takeOrderRead();
   noteDeclaring(false);
   declareFaults(model);
+  checkUnlimited(model);
   if (building.faults !== null) model.notes.push(...notesOfRestarts(building.faults.environment));
   if (model.driverHooks !== null) model.notes.push(...model.driverHooks.notes());
   for (const rule of model.ignores)
