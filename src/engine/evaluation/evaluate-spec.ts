@@ -6,7 +6,7 @@
  * spec error (errors.ts) is thrown even if a `try` in the spec caught it. Any other error is part of the result. This
  * file works on values: it knows neither part ids nor memoization.
  */
-import { is } from "immutable";
+
 import type { SourceLocation } from "../../spec/call-site.ts";
 import {
   AssertionFailure,
@@ -25,6 +25,7 @@ import type {
 } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { note } from "../../spec/notes.ts";
+import { areSameOperations } from "../../spec/state/operations.ts";
 import { type Operation, type Outcome, type Source, State, type StateView } from "../../spec/state/state.ts";
 import type { OperationCode, StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed, Bound } from "../../spec/state/variables.ts";
@@ -156,17 +157,8 @@ function needsMessage(instance: Instance, message: unknown, parts: PartSource): 
   if (taken == null || kept == null) return false;
   // The first operation of each outcome in `taken` removes the message.
   return (
-    taken.length !== kept.length || taken.some((operations, at) => !areSame(operations.slice(1), kept[at]))
-  );
-}
-
-function areSame(some: readonly Operation[], others: readonly Operation[]): boolean {
-  return (
-    some.length === others.length &&
-    some.every(({ slot, code, operand }, at) => {
-      const other = others[at];
-      return slot === other.slot && code === other.code && is(operand, other.operand);
-    })
+    taken.length !== kept.length ||
+    taken.some((operations, at) => !areSameOperations(operations.slice(1), kept[at]))
   );
 }
 

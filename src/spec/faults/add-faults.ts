@@ -11,6 +11,7 @@ import type { Declares } from "./declares.ts";
 import { unlessDisabled } from "./disable.ts";
 import { Environment, type FaultContext } from "./environment.ts";
 import { FAULT_ACTIONS, STANDARD_FAULT_NAMES, STANDARD_FAULTS, type StandardFaultName } from "./index.ts";
+import { Outages } from "./outages.ts";
 import { declaresPersistence } from "./restart.ts";
 import { addTransport } from "./transport.ts";
 
@@ -18,6 +19,9 @@ export type FaultBudgets = Readonly<Partial<Record<StandardFaultName, FaultAmoun
 
 /** The faults after which a node has lost part of its memory. */
 const FORGETTING: readonly StandardFaultName[] = ["restart", "amnesia", "powerLoss"];
+
+/** The faults that change no variable of the spec and no message. */
+const OUTAGES: readonly StandardFaultName[] = ["crash", "pause", "partition", "isolation", "oneWayPartition"];
 
 /** Implements `m.faults()`. It only stores the budgets; `declareFaults` adds the actions later. */
 export function setFaults(model: Declarations, nodes: IdSet, budgets: FaultBudgets): Environment {
@@ -111,17 +115,33 @@ export function declareFaults(model: Declarations): void {
   // A node that loses stored data may accept a message that it ignored before, so `m.ignore` is switched off.
   if ((limits.get("amnesia") ?? 0) > 0 || (limits.get("corruption") ?? 0) > 0) model.building.forgets = true;
   const own = model.actions.length;
+  const outages = new Outages(environment);
   for (const [name, limit] of limits) {
     if (limit === 0) continue;
     const lack = STANDARD_FAULTS[name].lacks(context);
     if (lack !== null) throw new SpecError(`the fault ${name} has no effect on the model: ${lack}`);
+    const [firstVariable, firstAction] = [model.variables.length, model.actions.length];
     const budget = addBudget(model, freeName(model, name), limit, true);
     STANDARD_FAULTS[name].declare(declaresOf(model), environment, budget);
+    if (!OUTAGES.includes(name)) continue;
+    outages.variables.push(...model.variables.slice(firstVariable));
+    outages.actions.push(...model.actions.slice(firstAction).map(({ ordinal }) => ordinal));
   }
   model.appliedFaults.push(...environment.applied);
   if (!environment.hinders) return;
   for (const [at, action] of model.actions.entries())
     if (at < own) model.actions[at] = unlessDisabled(action, environment);
+  // A single node has no partition, so the actions of that fault must be reported as never enabled.
+  if (model.roundsDefinition !== null && environment.damaged === null && nodes.size > 1)
+    makeErasable(model, outages);
+}
+
+/** An action of the spec that no fault disables stays unwrapped. If it asks about an outage, it reads the cell. */
+function makeErasable(model: Declarations, outages: Outages): void {
+  model.outages = outages;
+  for (const [at, action] of model.actions.entries())
+    if (action.withoutFaults !== undefined || action.isStandardFault)
+      model.actions[at] = outages.erasable(action);
 }
 
 function declaresOf(model: Declarations): Declares {

@@ -288,7 +288,7 @@ export function statesIn(outcome: Outcome): State[] {
   return everyStateIn(outcome).filter((state) => State.faultOf(state) === null);
 }
 
-function everyStateIn(outcome: Outcome): State[] {
+export function everyStateIn(outcome: Outcome): State[] {
   if (Array.isArray(outcome)) return outcome.flatMap(everyStateIn);
   return outcome instanceof State ? [outcome] : [];
 }

@@ -1,13 +1,16 @@
 /** The current faults of a state: which nodes are down or paused, and which links are cut. */
+
 import type { Set as ImmutableSet } from "immutable";
 import { bindMethods } from "../bound-methods.ts";
 import type { ActionDefinition } from "../model/definitions.ts";
+import { Scoped } from "../scoped.ts";
 import type { State, StateView } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget, Cell, PerNode } from "../state/variables.ts";
 import type { Id, IdSet } from "../values/ids.ts";
 import type { Value } from "../values/value.ts";
 import { type AppliedFault, amountOf, type FaultScope } from "./applied.ts";
+import type { Supposition } from "./supposition.ts";
 
 /** A per-node or per-pair variable. The value for a pair belongs to the first node of the pair. */
 export interface OwnVariable {
@@ -64,6 +67,8 @@ export class Environment {
   readonly applied: AppliedFault[] = [];
   /** Counts calls of `isDown`, `isPaused` and `isCut`, to detect code that handles a fault itself. @internal */
   asked = { down: 0, paused: 0, cut: 0 };
+  /** Answers these calls instead of the state, while a search erases the outages (outages.ts). @internal */
+  readonly supposition = new Scoped<Supposition | null>(null);
 
   constructor(transport: Environment["transport"]) {
     this.transport = transport;
@@ -98,13 +103,13 @@ export class Environment {
   /** Whether a node has crashed and not come back. */
   isDown(s: StateView, i: Id): boolean {
     this.asked.down++;
-    return this.down !== null && s.get(this.down).has(i);
+    return this.down !== null && (this.supposition.value?.answer("down", i) ?? s.get(this.down).has(i));
   }
 
   /** Whether a node is paused. A paused node is not down. */
   isPaused(s: StateView, i: Id): boolean {
     this.asked.paused++;
-    return this.paused !== null && s.get(this.paused).has(i);
+    return this.paused !== null && (this.supposition.value?.answer("paused", i) ?? s.get(this.paused).has(i));
   }
 
   /** Whether a node is down because it found its stored data corrupt. */
@@ -119,12 +124,20 @@ export class Environment {
 
   /** Returns `s` with node `i` removed from the paused nodes. @internal */
   resumed(s: State, i: Id): State {
-    return this.isPaused(s, i) ? s.update(this.paused!, (all) => all.delete(i)) : s;
+    return this.removedFrom(this.paused, s, i);
+  }
+
+  /** Returns `s` with node `i` removed from `down`, `damaged` or `paused`. @internal */
+  removedFrom(stopped: Cell<ImmutableSet<Id>> | null, s: State, i: Id): State {
+    if (stopped === null || this.supposition.value !== null) return s;
+    return s.get(stopped).has(i) ? s.update(stopped, (all) => all.delete(i)) : s;
   }
 
   /** Whether messages from one node to another wait until a partition heals. */
   isCut(s: StateView, from: Id, to: Id): boolean {
     this.asked.cut++;
+    const supposition = this.supposition.value;
+    if (supposition !== null) return this.cuts && from !== to && supposition.answer("cut", from, to);
     if (this.sides !== null && s.get(this.sides).some((side) => side.has(from) && !side.has(to))) return true;
     return this.cut !== null && s.get(this.cut).some((link) => link.from === from && link.to === to);
   }

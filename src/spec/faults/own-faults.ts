@@ -35,11 +35,9 @@ export function nodeFaultOf(action: ActionDefinition): NodeFault | null {
   return kind === null || action.receive !== null ? null : (NODE_FAULTS[kind] ?? null);
 }
 
-function running({ down, damaged, paused }: Environment, s: State, i: Id): State {
-  let next = s;
-  for (const stopped of [down, damaged, paused])
-    if (stopped !== null && s.get(stopped).has(i)) next = next.update(stopped, (all) => all.delete(i));
-  return next;
+function running(environment: Environment, s: State, i: Id): State {
+  const { down, damaged, paused } = environment;
+  return [down, damaged, paused].reduce((next, stopped) => environment.removedFrom(stopped, next, i), s);
 }
 
 /** Changes each state of an evaluated outcome. Other values stay, so that the engine can refuse a wrong one. */

@@ -126,9 +126,8 @@ export function restartsOf(
       };
       change(...made.map(resetTo));
     }
-  if (environment.isDown(s, i)) change((next) => next.update(environment.down!, (all) => all.delete(i)));
-  if (environment.isDamaged(s, i))
-    change((next) => next.update(environment.damaged!, (all) => all.delete(i)));
+  if (environment.isDown(s, i)) change((next) => environment.removedFrom(environment.down, next, i));
+  if (environment.isDamaged(s, i)) change((next) => environment.removedFrom(environment.damaged, next, i));
   if (environment.isPaused(s, i)) change((next) => environment.resumed(next, i));
   for (const kind of channelsOf(environment))
     for (const [from, to] of linksOf(kind, i))

@@ -5,6 +5,7 @@ import type { AppliedFault } from "../faults/applied.ts";
 import type { Clocks, Environment, OwnVariable } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
 import { kindOf } from "../faults/kinds.ts";
+import type { Outages } from "../faults/outages.ts";
 import type { Note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
@@ -112,6 +113,8 @@ export class Declarations {
   readonly appliedFaults: AppliedFault[] = [];
   /** The budgets of the faults that may happen any number of times. They are not among `variables`. @internal */
   readonly unlimitedBudgets: StateVariable[] = [];
+  /** Null unless the model has rounds, and crashes, pauses or partitions that a search may erase. @internal */
+  outages: Outages | null = null;
   /** @internal */
   slotCount = 0;
   /**

@@ -119,7 +119,6 @@ export const BROKEN: [because: string, More, Variant?][] = [
     (m) => m.stepProperty("Sees", (_, __, _seen) => true, { sees: { Start: ["i"] } }),
   ],
   ["the spec has the constraint Any", (m) => m.constraint("Any", () => true)],
-  ["action Start reads down", (m, { nodes }) => m.faults(nodes, { crash: 1 })],
   [
     "an initial state has a message in flight",
     (m, { nodes, net }) =>
