@@ -25,6 +25,7 @@ import type { TextOptions } from "../../report/text/trace-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isNameList, namesIn } from "../../spec/selection.ts";
+import { isAny } from "../../spec/faults/amounts.ts";
 import type { Arguments } from "../arguments.ts";
 import { commandFeatures, rawOptions } from "../raw-options.ts";
 import { documentText, paint, print, width } from "../terminal.ts";
@@ -201,6 +202,11 @@ async function declaredProperties(
 }
 
 function limitsIn({ parameters }: CheckedOptions): Budgets {
+  const unlimited = parameters.find(({ by, value }) => by === "faults" && isAny(value))?.name;
+  if (unlimited !== undefined)
+    throw wrongOption(
+      `--minimal-faults cannot count up to ${unlimited}=any; give a maximum, such as ${unlimited}=2, or use --set ${unlimited}=any to have the fault in every combination`,
+    );
   const limits = Object.fromEntries(
     parameters.filter(({ by }) => by === "faults").map(({ name, value }) => [name, Number(value)]),
   );

@@ -5,6 +5,7 @@ import type { AppliedFault } from "../faults/applied.ts";
 import type { Clocks, Environment, OwnVariable } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
 import { kindOf } from "../faults/kinds.ts";
+import type { Outages } from "../faults/outages.ts";
 import type { Note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
 import { isNameList, type PropertySelection, selectedAmong } from "../selection.ts";
@@ -111,6 +112,10 @@ export class Declarations {
   frontEnd: FrontEnd | null = null;
   /** @internal */
   readonly appliedFaults: AppliedFault[] = [];
+  /** The budgets of the faults that may happen any number of times. They are not among `variables`. @internal */
+  readonly unlimitedBudgets: StateVariable[] = [];
+  /** Null unless the model has rounds, and crashes, pauses or partitions that a search may erase. @internal */
+  outages: Outages | null = null;
   /** @internal */
   slotCount = 0;
   /**
@@ -131,6 +136,7 @@ export class Declarations {
       case "hasFault":
         return (
           (this.building.faults?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
+          this.unlimitedBudgets.some((budget) => budget.name === name) ||
           this.variables.some((variable) => variable.fault && variable.name === name && variable.limit > 0)
         );
       case "hasFaultAction":
@@ -172,6 +178,7 @@ export function expectDeclaring(model: Declarations, what: string): void {
 
 /** Returns `name` for a fault's variable or action, with a suffix if the spec already uses that name. */
 export function freeName(model: Declarations, name: string): string {
-  const isTaken = [...model.variables, ...model.bounds, ...model.actions].some((one) => one.name === name);
+  const named = [...model.variables, ...model.unlimitedBudgets, ...model.bounds, ...model.actions];
+  const isTaken = named.some((one) => one.name === name);
   return isTaken ? freeName(model, `${name} fault`) : name;
 }

@@ -44,6 +44,8 @@ export class PropertyReads {
       const variable = this.#engine.model.variables[kind];
       const isRecord = variable === this.#definition.variable.kind;
       if (variable.network !== null) return void this.broken.set(name, `${name} reads the network`);
+      if (this.#engine.model.outages?.hides(variable))
+        return void this.broken.set(name, `${name} reads ${variable.name}`);
       if (check.kind === "step" && (!isRecord || cached(this.#slots, instance, () => slot) !== slot))
         return void this.broken.set(name, `step property ${name} reads more than the variable of one node`);
       if (isRecord) fields |= maskOf(position);
