@@ -4,8 +4,8 @@ import type { SearchOptions } from "../../../src/search/result.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { type Explored, explore } from "../../support/engine.ts";
 import { findingsOf } from "./findings.ts";
-import { withAllAmounts } from "./subsumed.ts";
 import { type Reduced, searched, stateCountOf } from "./reduced.ts";
+import { withAllAmounts } from "./subsumed.ts";
 
 const OPTIONS = { keepGoing: true, deadlock: false, secondOpinion: false, audit: false };
 

@@ -8,8 +8,8 @@ import type { Model } from "../../../src/spec/model/model.ts";
 import { Stepper } from "../../../src/step/stepper.ts";
 import { explore } from "../../support/engine.ts";
 import { Reference } from "../../support/reference.ts";
-import { forEachState, type Reduced, reduced, searched, stateCountOf } from "./reduced.ts";
 import { findingsOf } from "./findings.ts";
+import { forEachState, type Reduced, reduced, searched, stateCountOf } from "./reduced.ts";
 import { frontierOf, withAllAmounts } from "./subsumed.ts";
 
 const STATES_MAX = 5000;

@@ -29,7 +29,11 @@ const flip: More = (m, { nodes, lamp }) =>
 describe("an action of one node", () => {
   const setCounts: [string, number, More][] = [
     ["reads and writes its node", 1, flip],
-    ["only writes", 1, (m, { nodes, light }) => m.action("Light", { i: nodes }, (s, { i }) => s.apply(light, i, 1))],
+    [
+      "only writes",
+      1,
+      (m, { nodes, light }) => m.action("Light", { i: nodes }, (s, { i }) => s.apply(light, i, 1)),
+    ],
     [
       "reads a cell first",
       2,
@@ -47,7 +51,11 @@ describe("an action of one node", () => {
       "reads other nodes",
       3,
       (m, { nodes, lamp }) =>
-        m.action("Light", { i: nodes }, (s, { i }) => nodes.count((j) => s.get(lamp, j) === 1) < 2 && s.set(lamp, i, 1)),
+        m.action(
+          "Light",
+          { i: nodes },
+          (s, { i }) => nodes.count((j) => s.get(lamp, j) === 1) < 2 && s.set(lamp, i, 1),
+        ),
     ],
     ["changes all nodes", 2, (m, { nodes, light }) => m.action("All", (s) => s.applyEach(light, nodes, 1))],
     ["changes only a cell", 2, (m, { power }) => m.action("Plug", (s) => s.set(power, true))],
@@ -82,7 +90,11 @@ describe("an action of one node", () => {
         return me.term === 0 && s.set(server, i, me.merge({ term: 5, votes: 0 }));
       });
       m.invariant("Low", (s) => nodes.some((i) => s.get(server, i).term !== 5));
-      m.invariant("Near", (s) => !(nodes.some((i) => s.get(server, i).term === 5) && nodes.some((i) => s.get(server, i).term === 2)));
+      m.invariant(
+        "Near",
+        (s) =>
+          !(nodes.some((i) => s.get(server, i).term === 5) && nodes.some((i) => s.get(server, i).term === 2)),
+      );
     });
     const found = agreed(model);
     expect([found.hasRounds, tracedIn(found)]).toEqual([true, ["Low", "Near"]]);
@@ -125,8 +137,13 @@ describe("a budget", () => {
   });
 
   test("stays subsumed if a step property fails", () => {
-    const model = lamps(toggle, (m, { power }) => m.stepProperty("StaysOn", (s, t) => !s.get(power) || t.get(power)));
-    expect(searched(model, { keepGoing: true })).toMatchObject({ distinct: 2, violations: [{ property: "StaysOn" }] });
+    const model = lamps(toggle, (m, { power }) =>
+      m.stepProperty("StaysOn", (s, t) => !s.get(power) || t.get(power)),
+    );
+    expect(searched(model, { keepGoing: true })).toMatchObject({
+      distinct: 2,
+      violations: [{ property: "StaysOn" }],
+    });
   });
 
   test.for(["coins", "tokens"])("is not subsumed by an earlier state with fewer %s", (scarce) => {
@@ -148,7 +165,8 @@ describe("a budget", () => {
     ["a constraint", (m, { coins }) => m.constraint("Rich", (s) => s.left(coins) > 0)],
     [
       "a step property, only after a change",
-      (m, { coins, power }) => m.stepProperty("Rich", (s, t) => s.get(power) === t.get(power) || t.left(coins) > 0),
+      (m, { coins, power }) =>
+        m.stepProperty("Rich", (s, t) => s.get(power) === t.get(power) || t.left(coins) > 0),
     ],
     [
       "an action",

@@ -37,9 +37,12 @@ test.for([4, 11, 12])("protocol %i breaks a condition of rounds, and loses no co
   expect(compareCombinations(withRounds, seed)).toBe("without rounds");
 });
 
-test.for(seedsFrom(4, 8))("local actions and subsumed budgets keep all combinations in protocol %i", (seed) => {
-  expect(compareCombinations(withActions, seed)).toBe(seed % 2 === 0 ? "with rounds" : "without rounds");
-});
+test.for(seedsFrom(4, 8))(
+  "local actions and subsumed budgets keep all combinations in protocol %i",
+  (seed) => {
+    expect(compareCombinations(withActions, seed)).toBe(seed % 2 === 0 ? "with rounds" : "without rounds");
+  },
+);
 
 test("a step that spends a budget twice reaches it, even if a send also refuses the step", () => {
   const declare = () =>

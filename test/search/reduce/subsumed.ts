@@ -58,7 +58,13 @@ export function frontierOf(search: BoxSearch, blank: (state: Int32Array) => void
     const key = space.canonicalizer.representative(state, memory.arena).join();
     cached(groups, key, () => new Map()).set(amounts.join(), amounts);
   });
-  return [...groups.values()].map((group) => maximal([...group.values()]).sort().join(" ")).sort();
+  return [...groups.values()]
+    .map((group) =>
+      maximal([...group.values()])
+        .sort()
+        .join(" "),
+    )
+    .sort();
 }
 
 function maximal(all: readonly number[][]): number[][] {

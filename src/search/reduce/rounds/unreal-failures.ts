@@ -16,7 +16,7 @@ import { off } from "./acts.ts";
 import type { Clock } from "./clock.ts";
 
 export interface AttemptedRow extends EvaluatedRow {
-  /** The rule of dscheck that the action has broken. The search has not been told of it. */
+  /** The rule of dscheck that the action has broken. The caller must report it. */
   readonly specError?: RuleError;
 }
 

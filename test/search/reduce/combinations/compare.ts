@@ -8,8 +8,8 @@ import type { Model } from "../../../../src/spec/model/model.ts";
 import type { Explored } from "../../../support/engine.ts";
 import { ordinary, tracedIn } from "../agreement.ts";
 import { findingsOf } from "../findings.ts";
-import { withAllAmounts } from "../subsumed.ts";
 import { type Reduced, searched, stateCountOf } from "../reduced.ts";
+import { withAllAmounts } from "../subsumed.ts";
 import { chooser, type Watch } from "./watch.ts";
 
 const STATES_MAX = 2500;
@@ -23,7 +23,11 @@ export function compareCombinations(family: Family, seed: number): Compared {
   const expected = ordinary(family(seed, collecting(reachable)), { ...options, statesMax: STATES_MAX });
   if (expected.stop !== STOP.none) return "too large";
   const found = searched(family(seed, collecting(seen)), options);
-  const again = (): Reduced => searched(family(seed, () => true), options);
+  const again = (): Reduced =>
+    searched(
+      family(seed, () => true),
+      options,
+    );
   expectSameFindings(withAllAmounts(found, again, expected), expected, `seed ${seed}`);
   expect(
     [...reachable].filter((one) => !seen.has(one)),

@@ -54,7 +54,12 @@ function actOf(m: Model, { seed, nodes, server, mode, coins, hasRounds }: Declar
     (s, i) => s.get(server, i).scratch === 1 && s.set(mode, 1),
     (s, i) => s.left(coins) === 0 && editing(s, i),
     (s, i) => s.applyEach(change, nodes.others(i), s.get(server, i).data),
-    (s, i) => editing(s, i, nodes.count((j) => s.get(server, j).data === 0)),
+    (s, i) =>
+      editing(
+        s,
+        i,
+        nodes.count((j) => s.get(server, j).data === 0),
+      ),
   ];
   const all = hasRounds ? alone : [...alone, ...shared];
   return all[choose("act", all.length)];
@@ -80,7 +85,11 @@ function declareMessages(m: Model, { seed, nodes, server, sends, hasRounds }: De
   });
 }
 
-function declareProperties(m: Model, { choose, nodes, server, mode, coins, hasRounds }: Declared, watch: Watch): void {
+function declareProperties(
+  m: Model,
+  { choose, nodes, server, mode, coins, hasRounds }: Declared,
+  watch: Watch,
+): void {
   const textOf = (s: StateView, i: Node): string => {
     const me = s.get(server, i);
     return `${me.term}${me.data}${hasRounds ? "" : me.scratch}`;
