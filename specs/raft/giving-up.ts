@@ -1,5 +1,5 @@
 /** Raft: two timing faults. A server steps down, or a leader stops waiting for a response. */
-import type { Budget, Model, State } from "dscheck";
+import { type Budget, type Model, ParameterError, type State } from "dscheck";
 import type { Cluster } from "./cluster.ts";
 import { asFollower } from "./server.ts";
 
@@ -9,6 +9,11 @@ export function declareGivingUp(
   { stepDown, retry }: { readonly stepDown: Budget; readonly retry: Budget },
   isCalm: (s: State) => boolean = () => false,
 ): void {
+  if (retry.limit === Number.POSITIVE_INFINITY)
+    throw new ParameterError(
+      "retry=any is not possible: each retry adds a message, so the model would be infinite; give a number, such as retry=1",
+    );
+
   // Candidate or leader i becomes a follower in the same term (for leaders, see Ongaro's dissertation, section 6.2).
   if (stepDown.limit > 0)
     m.action(

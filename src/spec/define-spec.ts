@@ -5,7 +5,7 @@ import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { AssumptionError, ParameterError, RuleError, SpecError } from "./errors.ts";
 import { asLimit, UNLIMITED } from "./faults/amounts.ts";
 import { isStandardFault } from "./faults/index.ts";
-import { needsNumber } from "./faults/unlimited.ts";
+import { needsNumber, notesOfAmounts } from "./faults/unlimited.ts";
 import { type Answers, declareWithLookahead } from "./model/lookahead.ts";
 import { Model } from "./model/model.ts";
 import {
@@ -145,6 +145,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     for (const [name, parameter] of Object.entries(this.parameters))
       if (limits[name] === UNLIMITED && parameter.default !== UNLIMITED)
         this.#expectUnlimited(name, sealed, limits);
+    sealed.notes.push(...notesOfAmounts(sealed, limits, this.location));
     this.#amend?.(sealed, limits);
     return sealed;
   }

@@ -11,6 +11,11 @@ export const FACTS = "dscheck: source facts";
 /** The word for a call of `assert` in a function that a search may evaluate. */
 export const ASSERT_CALL = "assert()";
 
+/** Returns the word for code that computes with the amount of a fault. */
+export function computesWith(fault: string): string {
+  return `amount of ${fault}`;
+}
+
 /** Line and column in the bundle. */
 export type Point = readonly [line: number, column: number];
 /** The range of columns in which a stack trace may locate a call. */
@@ -23,8 +28,8 @@ export interface SourceFacts {
   readonly optionalParameters: readonly string[];
   readonly callsWithUndefined: readonly CallRange[];
   /**
-   * The first location of each field name, of `byzantineQuorum()`, of ASSERT_CALL, and of each message type in the form
-   * `type: "Ask"`.
+   * The first location of each field name, of `byzantineQuorum()`, of ASSERT_CALL, of `computesWith`, and of each
+   * message type in the form `type: "Ask"`.
    */
   readonly words: readonly (readonly [word: string, at: Point])[];
   /**

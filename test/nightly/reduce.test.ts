@@ -1,7 +1,9 @@
 /** `--reduce` against the recorded checks of the manifest, and against the other searches on many random specs. */
+
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
 import { compareCombinations } from "../search/reduce/combinations/compare.ts";
+import { withOutages, withUnlimitedFaults } from "../search/reduce/combinations/unlimited.ts";
 import { withRounds } from "../search/reduce/combinations/with-rounds.ts";
 import { withoutRounds } from "../search/reduce/combinations/without-rounds.ts";
 import { compareAll, compareRounds, seedsFrom } from "../search/reduce/compare.ts";
@@ -68,3 +70,15 @@ test("wherever rounds apply to a random spec, they hide nothing", { timeout: TIM
   const applied = SEEDS.filter((seed) => compareRounds(() => randomRounds(seed), seed));
   expect(applied.length).toBeGreaterThan(SEEDS.length / 5);
 });
+
+test.for([
+  ["with rounds", withOutages],
+  ["without rounds", withUnlimitedFaults],
+] as const)(
+  "any number of faults gives the same combinations %s",
+  { timeout: TIMEOUT_MS },
+  ([wanted, family]) => {
+    const compared = SEEDS.filter((seed) => compareCombinations(family, seed) === wanted);
+    expect(compared.length).toBeGreaterThan(SEEDS.length / 5);
+  },
+);

@@ -1,7 +1,9 @@
 /** Reads the files and imports of a bundle from esbuild's metafile. */
+
 import { resolve } from "node:path";
 import type { Metafile } from "esbuild";
 import type { SourceFile } from "../../guard/lint/parsed-module.ts";
+import { isPackaged } from "../packaged.ts";
 
 /** Node.js modules that let a spec read data from outside its bundle. `module` is listed for createRequire(). */
 export const READING_MODULES = "fs|child_process|dgram|http|http2|https|module|net|sqlite|tls";
@@ -31,6 +33,7 @@ export function sourceFilesOf({ inputs }: Metafile): SourceFile[] {
     name,
     path: isFile(name) ? pathOfInput(name) : null,
     isOwn: isOwn(name),
+    ...(isOwn(name) && isPackaged(pathOfInput(name)) && { isPackaged: true }),
   }));
 }
 

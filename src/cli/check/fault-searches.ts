@@ -11,6 +11,8 @@ import type { Budgets, MinimalFaults } from "./minimal-faults.ts";
 export class FaultSearches {
   /** The fault budgets that --faults does not vary. */
   readonly fixed: Record<string, number> = {};
+  /** The faults of which every combination has any number. */
+  unlimited: readonly string[] | undefined;
   /** The first combination that needed a search after the time limit or an interrupt; null if there is none. */
   unsearched: Budgets | null = null;
   readonly #finished = new Map<Budgets, FinishedRun>();
@@ -55,6 +57,7 @@ export class FaultSearches {
     for (const { name, kind, limit } of report.bounds)
       if (kind === "fault" && limit && Object.values(budgets).every((count) => count === 0))
         this.fixed[name] = limit;
+    this.unlimited ??= report.unlimitedFaults;
     this.#finished.set(budgets, finished);
     return report;
   };

@@ -109,6 +109,7 @@ async function analyse(given: Arguments, json: boolean): Promise<Outcome> {
   const report = {
     limits,
     fixed: runner.fixed,
+    ...(runner.unlimited && { unlimitedFaults: runner.unlimited }),
     ...found,
     properties,
     types,

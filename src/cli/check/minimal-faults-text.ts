@@ -1,4 +1,5 @@
 /** The text of `--minimal-faults`: for each property, the smallest combinations of faults that violate it. */
+
 import { columns, hang, plural } from "../../report/layout.ts";
 import type { NoteFields, NotePolicy } from "../../report/notes.ts";
 import { assumedInWords } from "../../report/run-info.ts";
@@ -6,12 +7,15 @@ import { noteLines } from "../../report/text/notes-text.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";
 import { typesLines } from "../../report/text/types-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
+import { ANY, type FaultAmount } from "../../spec/faults/amounts.ts";
 import type { Breaking, Budgets, MinimalFaults } from "./minimal-faults.ts";
 
 export interface MinimalFaultsReport extends NoteFields, Omit<MinimalFaults, "breaking" | "declared"> {
   readonly limits: Budgets;
   /** The fault budgets that --faults does not vary, such as the spec's defaults. They apply to every combination. */
   readonly fixed: Budgets;
+  /** The faults of which every combination has any number; absent if there is none. */
+  readonly unlimitedFaults?: readonly string[];
   readonly types?: TypeCheck | undefined;
   /** The command that prints the first trace; null if no property is violated. */
   readonly command: string | null;
@@ -23,7 +27,9 @@ export function minimalFaultsText(
   notePolicy: NotePolicy | undefined,
   { paint, width }: Pick<TextOptions, "paint" | "width">,
 ): string {
-  const { limits, fixed, checked, undecided, waiting, goals, properties, command } = report;
+  const { limits, checked, undecided, waiting, goals, properties, command } = report;
+  const fixed: Record<string, FaultAmount> = { ...report.fixed };
+  for (const name of report.unlimitedFaults ?? []) fixed[name] = ANY;
   const { partlyDeclared, assumed } = report;
   const names = properties.filter(({ breaking }) => breaking.length === 0).map(({ property }) => property);
   const harmless = names.filter((name) => name !== "deadlock");
@@ -76,7 +82,7 @@ export function minimalFaultsText(
   return `${lines.join("\n")}\n`;
 }
 
-function inWords(faults: Budgets): string {
-  const some = Object.entries(faults).filter(([, count]) => count > 0);
+function inWords(faults: Readonly<Record<string, FaultAmount>>): string {
+  const some = Object.entries(faults).filter(([, count]) => count !== 0);
   return some.length === 0 ? "no fault" : some.map(([name, count]) => `${name}=${count}`).join(" ");
 }

@@ -9,6 +9,7 @@
  */
 
 import { rangesNotClosed } from "../../spec/errors.ts";
+import { noteExemptFaults } from "../../spec/faults/unlimited.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Basis } from "../basis.ts";
 import type { PartStore } from "../parts/part-store.ts";
@@ -35,6 +36,7 @@ export interface NodeRead {
 
 export class ReadSets {
   readonly #checks: readonly Check[];
+  readonly #model: Model;
   readonly #parts: PartStore;
   readonly #memory: SharedMemory;
   readonly #kindCount: number;
@@ -54,6 +56,7 @@ export class ReadSets {
   /** `room`: the number of checks for which the tables have room. */
   constructor({ model, parts, memory }: Basis, checks: readonly Check[], tablesAt: number, room: number) {
     this.#checks = checks;
+    this.#model = model;
     this.#parts = parts;
     this.#memory = memory;
     this.#kindCount = model.variables.length;
@@ -164,6 +167,7 @@ export class ReadSets {
   noteIrreflexive(check: Check): void {
     Atomics.or(this.#memory.tables, this.#irreflexiveAt, check.bit);
     Atomics.store(this.#memory.tables, this.#irreflexiveAt + 1 + check.ordinal, 1);
+    if (this.#model.unlimitedBudgets.length > 0) noteExemptFaults(this.#model, check.property!);
   }
 
   /** The step properties that fail or throw on the stuttering step of some state. */

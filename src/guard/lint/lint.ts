@@ -1,10 +1,12 @@
 /** Parses a bundle once and applies every rule to it. Runs in the bundling thread; workers only get the result. */
+
 import type { Point, SourceFacts } from "../../spec/source-facts.ts";
 import { callbacks } from "./callbacks.ts";
 import { comparedNew } from "./compared-new.ts";
 import { constantConditions } from "./constant-conditions.ts";
 import { discarded } from "./discarded.ts";
 import { afterEdits, type Edited, type Position } from "./edits.ts";
+import { faultAmounts } from "./fault-amounts.ts";
 import { REGISTER_FACTS, registering } from "./findings.ts";
 import { RUNTIME } from "./hooks.ts";
 import { idTexts } from "./id-texts.ts";
@@ -32,6 +34,7 @@ const RULES: readonly Rule[] = [
   watchChanges,
   missingMembers,
   idTexts,
+  faultAmounts,
 ];
 
 export interface Linted extends Edited {

@@ -13,6 +13,8 @@ export interface SourceFile {
   readonly path: string | null;
   /** Whether the file belongs to the spec and not to a package. */
   readonly isOwn: boolean;
+  /** Set for a spec that ships with dscheck. In a clone of dscheck, such a file is also `isOwn`. */
+  readonly isPackaged?: true;
 }
 
 /** A finding that stops a spec from loading. */

@@ -18,6 +18,9 @@ const PLURALS: ReadonlyMap<string, string> = new Map([
   ["loss", "lost messages"],
 ]);
 
+/** The limits at which the search of an infinite model ends. */
+const LIMITS: readonly (string | undefined)[] = ["states", "seconds", "memory", "capacity", "disk"];
+
 export function unlimitedInWords({ unlimitedFaults }: RunInfo, result: SearchResult): string[] {
   if (unlimitedFaults === undefined) return [];
   const faults = `any number of ${listed(unlimitedFaults.map(pluralOf))}`;
@@ -25,7 +28,10 @@ export function unlimitedInWords({ unlimitedFaults }: RunInfo, result: SearchRes
     return [
       `The loop contains a fault: with ${faults}, faults need never stop. To check liveness after the last fault, give each fault a number.`,
     ];
-  return isComplete(result) && result.violations.length === 0 ? [`This covers ${faults}.`] : [];
+  if (result.violations.length > 0) return [];
+  if (result.sampled === undefined && LIMITS.includes(result.stopped?.by))
+    return [`With ${faults}, each value that a fault can raise, such as an epoch, needs a low bound.`];
+  return isComplete(result) ? [`This covers ${faults}.`] : [];
 }
 
 function pluralOf(budget: string): string {

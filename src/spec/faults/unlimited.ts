@@ -2,9 +2,13 @@
  * Faults without a limit, as in `--faults restart=any`. Their budget is no part of the state: `s.spend` changes nothing,
  * and `s.left` is refused. So no search needs to know about them.
  */
-import { callSite } from "../call-site.ts";
+
+import { callSite, type SourceLocation } from "../call-site.ts";
 import { ParameterError } from "../errors.ts";
 import type { Declarations } from "../model/declarations.ts";
+import type { PropertyDefinition } from "../model/definitions.ts";
+import { type Note, note } from "../notes.ts";
+import { computesWith, placeOfWord } from "../source-facts.ts";
 import { StateVariable } from "../state/state-variable.ts";
 import type { Budget } from "../state/variables.ts";
 import { UNLIMITED } from "./amounts.ts";
@@ -44,4 +48,38 @@ export function checkUnlimited({ driverHooks, unlimitedBudgets: [first] }: Decla
 
 export function needsNumber(fault: string, reason: string): ParameterError {
   return new ParameterError(`${fault}=any is not possible: ${reason}; give a number, such as ${fault}=1`);
+}
+
+/** Returns a note for each unlimited fault with whose amount the spec at `spec` computes (guard/lint/fault-amounts.ts). */
+export function notesOfAmounts(
+  { unlimitedBudgets }: Declarations,
+  parameters: Readonly<Record<string, unknown>>,
+  spec: SourceLocation | null,
+): Note[] {
+  const given = Object.keys(parameters).filter((name) => parameters[name] === UNLIMITED);
+  return [...new Set([...given, ...unlimitedBudgets.map(({ name }) => name)])]
+    .map((name) => ({
+      kind: "any",
+      name,
+      message: `The spec computes with the amount of the fault ${name}, which is Infinity for "any". So the verdict may differ from that for a number of faults; also check with numbers, such as ${name}=1`,
+      location: placeOfWord(computesWith(name), spec),
+    }))
+    .filter(({ location }) => location !== spec);
+}
+
+/**
+ * Call this for a step property that fails on a stuttering step. An action that only spends a budget would violate it,
+ * but is exempt if that budget is unlimited. A built-in fault always changes more than its budget.
+ */
+export function noteExemptFaults(model: Declarations, { name, location }: PropertyDefinition): void {
+  const own = model.unlimitedBudgets.find((budget) =>
+    model.appliedFaults.every((fault) => fault.name !== budget.name),
+  );
+  if (own === undefined) return;
+  note(
+    "any",
+    name,
+    `Step property ${name} fails if nothing changes. A step that only spends the unlimited budget ${own.name} changes nothing, and is exempt; also check with a number of faults`,
+    location,
+  );
 }

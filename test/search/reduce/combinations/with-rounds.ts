@@ -1,6 +1,8 @@
 /** Watched protocols that declare rounds. Half of them have one flaw, which breaks a condition only for rare values. */
+
 import { Set } from "immutable";
 import { assert } from "../../../../src/index.ts";
+import type { FaultBudgets } from "../../../../src/spec/faults/add-faults.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import type { State, StateView } from "../../../../src/spec/state/state.ts";
 import { modelOf } from "../../../support/engine.ts";
@@ -171,7 +173,7 @@ function declareProperties(m: Model, protocol: Protocol, watch: Watch, readsAll:
   );
 }
 
-export function withRounds(seed: number, watch: Watch): Model {
+export function withRounds(seed: number, watch: Watch, faults: FaultBudgets = {}): Model {
   return modelOf((m) => {
     const protocol = declareState(m, seed);
     const { dice, server, net, flaw, typeCount } = protocol;
@@ -179,6 +181,7 @@ export function withRounds(seed: number, watch: Watch): Model {
     for (let type = 0; type < typeCount; type++) declareHandler(m, protocol, type);
     if (flaw === null && dice.chance(1, 2)) m.ignore(net, server, (me, { term }) => term < me.term);
     const forgets = dice.chance(3, 4);
+    m.faults(protocol.nodes, faults);
     m.rounds(server, net, {
       of: (me) => me.term,
       ofMessage: ({ term }) => term,

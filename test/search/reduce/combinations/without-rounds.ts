@@ -1,5 +1,7 @@
 /** Watched protocols with many kinds of network and fault. Most deliveries are local; a few quirks make others global. */
+
 import { assert } from "../../../../src/index.ts";
+import type { FaultAmount } from "../../../../src/spec/faults/amounts.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import type { State, StateView } from "../../../../src/spec/state/state.ts";
 import { modelOf } from "../../../support/engine.ts";
@@ -20,7 +22,7 @@ const FAULTS = [
   "pause",
 ] as const;
 
-function declareState(m: Model, seed: number) {
+function declareState(m: Model, seed: number, amount: FaultAmount) {
   const dice = new Dice(chooser(seed)("dice", 2 ** 24));
   const size = dice.one([2, 2, 3, 3, 4]);
   const fault = size < 4 && dice.chance(2, 3) ? dice.one(FAULTS) : null;
@@ -33,7 +35,7 @@ function declareState(m: Model, seed: number) {
   const server = m.perNode("server", nodes, Server(), { persistent: ["term", "data"] });
   const pair = m.perPair("pair", [nodes, nodes], 0);
   const nets = kinds.map((kind, at) => m.network<Message>(`net${at}`, nodes, { kind }));
-  m.faults(nodes, fault === null ? {} : { [fault]: 1 });
+  m.faults(nodes, fault === null ? {} : { [fault]: fault === "duplication" ? 1 : amount });
   return {
     seed,
     dice,
@@ -180,9 +182,9 @@ function declareProperties(
   if (dice.chance(1, 5)) m.constraint("Few", (s) => nodes.count((i) => s.get(server, i).data === 2) < 2);
 }
 
-export function withoutRounds(seed: number, watch: Watch): Model {
+export function withoutRounds(seed: number, watch: Watch, amount: FaultAmount = 1): Model {
   return modelOf((m) => {
-    const protocol = declareState(m, seed);
+    const protocol = declareState(m, seed, amount);
     const { server, nets, typeCount, ignores } = protocol;
     declareTimers(m, protocol);
     for (let type = 0; type < typeCount; type++) declareHandler(m, protocol, type);

@@ -1,0 +1,106 @@
+/**
+ * Finds the places where a user's spec computes with the amount of a fault, as in `p.crash + 1`. With "any", the amount is
+ * Infinity, and the result may fit no number of faults. A spec may pass the amount to a budget, and test whether it is 0.
+ *
+ * Any field with the name of a fault counts as its amount. The places become notes only if that fault is "any".
+ */
+import { isStandardFault } from "../../spec/faults/index.ts";
+import { computesWith } from "../../spec/source-facts.ts";
+import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
+import type { Rule } from "./rule.ts";
+import type { Node, NodeOf } from "./syntax.ts";
+
+/** The comparisons that give one answer for all positive amounts, with the amount on the left. */
+const TESTS_FOR_ZERO = ["> 0", "<= 0", "=== 0", "!== 0", "== 0", "!= 0", ">= 1", "< 1"];
+
+/** An expression that reads a field. */
+interface Read {
+  readonly name: string | null;
+  readonly node: Node;
+}
+
+export const faultAmounts: Rule = (module) => {
+  const declared = new Set<string | null>();
+  const reads: Read[] = [];
+  return {
+    MemberExpression(node) {
+      const name = propertyName(node);
+      reads.push({ name: name === "limit" ? budgetNameOf(module, node.object) : name, node });
+    },
+    Property(node) {
+      const name = keyName(node.key, node.computed);
+      if (declaresBudget(node.value)) declared.add(name);
+      if (module.parentOf(node)!.type !== "ObjectPattern") return;
+      const target = node.value.type === "AssignmentPattern" ? node.value.left : node.value;
+      for (const use of readsOf(module, target)) reads.push({ name, node: use });
+    },
+    CallExpression(node) {
+      if (declaresBudget(node)) declared.add(nameIn(node));
+    },
+    finish() {
+      const { words } = module.found;
+      for (const { name, node } of reads) {
+        if (name === null || !(declared.has(name) || isStandardFault(name))) continue;
+        if (!module.isOwn(node) || module.fileOf(node)!.isPackaged || isHarmless(module, node, name))
+          continue;
+        if (!words.has(computesWith(name))) words.set(computesWith(name), node);
+      }
+    },
+  };
+};
+
+/** Whether the code around `node`, which is the amount of `fault`, treats all positive amounts alike. */
+function isHarmless(module: ParsedModule, node: Node, fault: string): boolean {
+  const parent = module.parentOf(node)!;
+  switch (parent.type) {
+    case "BinaryExpression":
+      if (parent.operator === "+") return isHarmless(module, parent, fault);
+      return TESTS_FOR_ZERO.includes(`${parent.operator} ${module.textOf(parent.right)}`);
+    case "LogicalExpression":
+      return (parent.operator === "&&" && parent.left === node) || isHarmless(module, parent, fault);
+    case "ConditionalExpression":
+      return parent.test === node || isHarmless(module, parent, fault);
+    case "UnaryExpression":
+      return parent.operator === "!";
+    case "VariableDeclarator":
+      // Following a read before the declaration could lead in a circle.
+      return readsOf(module, parent.id).every(
+        (use) => use.start > parent.end && isHarmless(module, use, fault),
+      );
+    case "Property":
+      return (
+        keyName(parent.key, parent.computed) === fault ||
+        calleeName(module.ancestorsOf(parent)[1]) === "faults"
+      );
+    case "CallExpression":
+      return parent.callee === node || declaresBudget(parent) || calleeName(parent) === "spend";
+    default:
+      return parent.type === "IfStatement" || parent.type === "TemplateLiteral";
+  }
+}
+
+/** Returns the identifiers that read the variable which `target` declares. */
+function readsOf(module: ParsedModule, target: Node): Node[] {
+  const references = module.variableOf(target)?.references ?? [];
+  return references.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node);
+}
+
+/** Returns "loss" for a variable that holds `m.faultBudget("loss", ...)`. */
+function budgetNameOf(module: ParsedModule, variable: Node): string | null {
+  const value = module.declaredValueOf(variable);
+  return value?.type === "CallExpression" && declaresBudget(value) ? nameIn(value) : null;
+}
+
+function nameIn({ arguments: [first] }: NodeOf<"CallExpression">): string | null {
+  return first === undefined ? null : keyName(first, true);
+}
+
+/** Matches the parameter and the method. esbuild may append a number to a name. */
+function declaresBudget(node: Node): boolean {
+  return /^faultBudget\d*$/.test(calleeName(node) ?? "");
+}
+
+function calleeName(node: Node): string | null {
+  if (node.type !== "CallExpression") return null;
+  return node.callee.type === "MemberExpression" ? propertyName(node.callee) : keyName(node.callee, false);
+}
