@@ -38,6 +38,7 @@
  */
 import { choice, defineSpec, faultBudget, flag, integer, type State } from "dscheck";
 import { BUG_NAMES, withBug } from "./raft/bugs.ts";
+import { declareRounds } from "./raft/cluster/rounds.ts";
 import { declareCluster, hasFault } from "./raft/cluster.ts";
 import { FORMER_VALUES, withFormer } from "./raft/former-parameters.ts";
 import { declareGivingUp } from "./raft/giving-up.ts";
@@ -141,22 +142,9 @@ export default defineSpec({
     const once = p.retry + p.duplication === 0;
     // Without any reduction, a leader may announce a commit index that a periodic heartbeat already carries. That
     // repeats a message, so SaidOnce does not apply.
-    const isPapers = p.bug === "none" && p.unreduced !== "all";
+    const isPapers = p.bug === "none" && cluster.isReduced === true;
     declareProperties(m, { ...p, once, isPapers }, { ...cluster, isQuorum: paper.isQuorum });
     if (calm !== null) declareLiveness(m, cluster, calm, p.loss > 0);
-
-    // `--reduce` finishes each term before the next one begins, as in plain/raft.ts. Some lemmas read the network or
-    // a vote, so select the guarantees of figure 3 with --property.
-    m.rounds(server, cluster.net, {
-      of: (me) => me.currentTerm,
-      ofMessage: (message) => message.term,
-      forget(me, i) {
-        const blank = me.delete("votedFor").delete("votesGranted");
-        if (me.role !== "leader") return blank;
-        const toAll = (index: number) => nodes.others(i).toMap(() => index);
-        const awaiting = nodes.others(i).toSet();
-        return blank.merge({ nextIndex: toAll(1), matchIndex: toAll(0), commitSent: toAll(0), awaiting });
-      },
-    });
+    declareRounds(m, cluster);
   },
 });

@@ -7,10 +7,11 @@ import { type Context, declareContext } from "./cluster/context.ts";
 import { declareLaterActions, hasWork } from "./cluster/later-actions.ts";
 import type { ClusterOptions } from "./cluster/options.ts";
 import { declareClaims, planOf } from "./cluster/plan.ts";
+import { declarePreserved } from "./cluster/preserved.ts";
 import { become, campaign, fromLeader, stand } from "./cluster/steps.ts";
 import type { Cluster } from "./cluster-interface.ts";
 import { declareElection, declareFollower, declareLeader } from "./handlers.ts";
-import { declareGrounds, declareIgnored } from "./reductions.ts";
+import { declareGrounds, declareIgnored, REDUCTIONS } from "./reductions.ts";
 import type { Message, Node } from "./server.ts";
 
 export { type ClusterOptions, hasFault, type Stored } from "./cluster/options.ts";
@@ -20,6 +21,7 @@ export type { Histories } from "./histories.ts";
 export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOptions): Cluster {
   const c = declareContext(m, nodes, planOf(m, options, nodes));
   declareIgnored(m, { ...c, ofFeatures: c.ignores });
+  declarePreserved(m, c);
   declareGrounds(m, c.grounds);
   declareClaims(m, c);
 
@@ -45,6 +47,7 @@ function clusterOf(c: Context, laterActions: readonly string[]): Cluster {
     settled,
     marked,
     laterActions,
+    isReduced: REDUCTIONS.some(c.grounds.reduces),
     waived: c.features.flatMap(({ waives = [] }) => waives),
     hasWork: (s, i) => hasWork(c, s, i),
     become: (s, i, me, cause) => become(c, s, i, me, cause),

@@ -11,6 +11,7 @@ import {
 } from "../variant/parameters.ts";
 import { declareAvailability } from "./availability.ts";
 import { BUG_NAMES, withBug } from "./bugs.ts";
+import { declareRounds } from "./cluster/rounds.ts";
 import { declareCluster } from "./cluster.ts";
 import { type AnyFeature, combined, expectKnown, type Feature, feature } from "./feature.ts";
 import { declareGivingUp } from "./giving-up.ts";
@@ -53,7 +54,16 @@ const PARAMETERS = {
     meaning: "a seeded bug; see raft/bugs.ts and raft/modules/bugs.ts",
   }),
 };
-type Values = ParameterValues<typeof PARAMETERS>;
+
+/** A variant may have a parameter of its own with one of these names, which then takes the place of this one. */
+const REPLACEABLE = {
+  learnIgnored: flag({
+    default: false,
+    meaning: "learn which messages can have no effect, in place of the reduction ignored",
+  }),
+};
+
+type Values = ParameterValues<typeof PARAMETERS> & Partial<ParameterValues<typeof REPLACEABLE>>;
 
 const either = (names: readonly string[]): string => names.map((name) => `${name}=true`).join(" or ");
 
@@ -115,11 +125,13 @@ export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
   const { defaults = {}, parameters: own = {}, modules = [], change, startAfter, ...about } = variant;
   expectKnown(about, "has the key", Object.keys(about), KEYS);
   checkOwnParameters(about.name, own, PARAMETERS, [modules, change]);
-  const parameters = { ...withDefaults(about.name, PARAMETERS, defaults, "raft-modules.ts"), ...own };
+  const packaged = withDefaults(about.name, { ...PARAMETERS, ...REPLACEABLE }, defaults, "raft-modules.ts");
+  const parameters = { ...packaged, ...own };
   const shared = { ...about, assumptions: ASSUMPTIONS };
   const all = (p: Values) => p as Values & ParameterValues<P>;
   const model = (m: Model, p: Values, changes: readonly AnyFeature[] = []): void => {
-    declareRaft(m, hidingOwn(p, own), { own: partFor(modules, all(p)), changes, prefix: startAfter });
+    const learnIgnored = Object.hasOwn(own, "learnIgnored") ? undefined : p.learnIgnored;
+    declareRaft(m, hidingOwn(p, own), { own: partFor(modules, all(p)), changes, prefix: startAfter, learnIgnored });
     if (startAfter !== undefined) m.startAfter(startAfter);
   };
   if (change === undefined) return defineSpec({ ...shared, parameters, model });
@@ -141,9 +153,10 @@ interface Parts {
   readonly own: readonly AnyFeature[];
   readonly changes: readonly AnyFeature[];
   readonly prefix: readonly string[] | undefined;
+  readonly learnIgnored: boolean | undefined;
 }
 
-function declareRaft(m: Model, p: Values, { own, changes, prefix }: Parts): void {
+function declareRaft(m: Model, p: Values, { own, changes, prefix, learnIgnored }: Parts): void {
   const nodes = m.scalarset("node", p.nodes);
   const paper = paperRules(nodes);
   const modules = [...declareModules(m, p, p.chunks > 0), ...storageModules(p), ...own];
@@ -154,6 +167,7 @@ function declareRaft(m: Model, p: Values, { own, changes, prefix }: Parts): void
   const added = [...own, ...bugs, ...changes];
   const { rules: final, replacements = [] } = combined(rules, all);
   const replaced = replacements.filter(({ by }) => added.includes(by)).map(({ name }) => name);
+  const ownNames = [...own, ...changes].map(({ name }) => name);
   const cluster = declareCluster(m, nodes, {
     ...p,
     rules,
@@ -163,7 +177,9 @@ function declareRaft(m: Model, p: Values, { own, changes, prefix }: Parts): void
     watchedRules: [...changedRules(rules), ...replaced],
     prefix,
     hasOnlyFeatures: true,
+    variant: { ownFeatures: features.filter(({ name }) => ownNames.includes(name)), learnIgnored },
   });
+  declareRounds(m, cluster);
   // The pre-vote module has reductions of its own, which `keeps` does not control.
   if (p.preVote && p.unreduced !== "all" && own.length + changes.length > 0)
     m.assume(

@@ -58,14 +58,14 @@ export function declareElection(m: Model, c: Context): void {
 export function declareLeader(m: Model, c: Context): void {
   const { nodes, server, net, rules, options, requests, newEntry } = c;
   // An action that reads a budget depends on the steps of other servers, which switches `m.rounds` off.
-  const readsNumber = newEntry !== termsAsEntries;
+  const readsNumber = newEntry !== termsAsEntries && requests.limit > 1;
 
   // Leader i appends a new entry to its own log.
   if (options.clients !== false)
     m.action("ClientRequest", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
       if (me.role !== "leader" || !rules.mayAppend(me)) return;
-      const [recorded, entry] = newEntry(s, me, readsNumber ? requests.limit - s.left(requests) + 1 : 0);
+      const [recorded, entry] = newEntry(s, me, readsNumber ? requests.limit - s.left(requests) + 1 : 1);
       const next = withEntry(me, entry);
       const spent = recorded.spend(requests);
       return become(c, options.appended?.(spent, i, next) ?? spent, i, next);

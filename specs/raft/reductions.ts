@@ -12,7 +12,8 @@
  * ignored     The network drops a message if its receiver would ignore it now and forever. Terms only grow, and a vote
  *             is fixed within its term. So these messages can never have an effect: a message with a stale term, a
  *             RequestVote to a server that voted for another candidate, and a response to a server that no longer waits
- *             for it. The checker tests this claim for every server state that it finds.
+ *             for it. The checker tests this claim for every server state that it finds. With `learnIgnored=true`,
+ *             the search learns which messages have no effect, so no rule or feature switches the reduction off.
  * refusals    A server does not reply to a RequestVote that it refuses, or to any message with a stale term. Suppose
  *             that server A, in term T, omits such a reply to server B. In figure 2 the reply would tell B of term T.
  *             But B can learn T without it. The candidate of term T sent a RequestVote to every server, and that
@@ -50,7 +51,8 @@
  * test/nightly/raft-variants.test.ts tests that assumption on generated variants.
  *
  * A feature that does more than replace rules must list in `keeps` the reductions that stay sound; see feature.ts. All
- * other reductions are off. No search can check that list, so the verdict reports it as an assumption.
+ * other reductions are off. The verdict reports that list as an assumption. `dscheck diff --reductions` tests it on a
+ * small model, with the values of cluster/preserved.ts.
  */
 import type { Model, Network, PerNode } from "dscheck";
 import { isOfPaper, type Rules } from "./protocol.ts";
@@ -131,6 +133,14 @@ const GROUNDS = {
     properties: ["ElectionSafety", "LeaderAppendOnly"],
   },
 } as const satisfies { readonly [Name in Reduction]: Ground };
+
+/** The rules from which `declareIgnored` concludes that a message has no effect. */
+export const RULES_OF_IGNORED: readonly string[] = [
+  ...GROUNDS.ignored.rules,
+  "countsVoteOf",
+  "countsAnswerOf",
+  "isOutdated",
+];
 
 /** The reduction that the user has switched off, or all of them. */
 export type Unreduced = "nothing" | "all" | Reduction;
@@ -230,7 +240,7 @@ export function declareUncovered(m: Model, on: readonly Reduction[], uncovered: 
 }
 
 /** Returns a phrase such as `the features a, b` in a one-element list, or an empty list if there are no names. */
-function named(noun: string, names: readonly string[]): string[] {
+export function named(noun: string, names: readonly string[]): string[] {
   return names.length === 0 ? [] : [`the ${noun}${names.length === 1 ? "" : "s"} ${names.join(", ")}`];
 }
 
@@ -261,15 +271,19 @@ interface Ignoring {
   readonly restarts: boolean;
   /** The `m.ignore` test for the messages that features add; undefined if there are no features. */
   readonly ofFeatures?: ((me: ServerRecord, message: Message, isSilent: boolean) => boolean) | undefined;
+  /** Whether the search learns the test, whatever `grounds` says. */
+  readonly learnsIgnored?: boolean;
+  /** Whether a voter sends every refusal. */
+  readonly seesRefusals?: boolean;
 }
 
-export function declareIgnored(
-  m: Model,
-  { server, net, rules, grounds, unreduced = "nothing", restarts, ofFeatures }: Ignoring,
-): void {
+export function declareIgnored(m: Model, ignoring: Ignoring): void {
+  const { server, net, rules, grounds, unreduced = "nothing", restarts, ofFeatures } = ignoring;
+  if (ignoring.learnsIgnored === true) return m.ignore(net);
   const { isPapers, reduces } = grounds ?? groundsOf(rules, [], unreduced);
   if (!reduces("ignored")) return;
   const answersRefusals = !reduces("refusals");
+  const refusesVotes = answersRefusals || ignoring.seesRefusals === true;
   const ignoresOldVotes = isPapers("countsVoteOf");
   const ignoresOldAnswers = isPapers("countsAnswerOf");
   const ignoresOldAppends = isPapers("isOutdated");
@@ -286,7 +300,7 @@ export function declareIgnored(
     switch (message.type) {
       case "RequestVote":
         // If servers send refusals, keep every request: even one with a stale term has an effect, namely the refusal.
-        return !answersRefusals && (!isCurrent || !rules.mayVoteFor(me, message.from));
+        return !refusesVotes && (!isCurrent || !rules.mayVoteFor(me, message.from));
       case "RequestVoteResponse":
         return ignoresOldVotes && (me.role !== "candidate" || !isCurrent);
       case "AppendEntries":

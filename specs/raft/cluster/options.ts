@@ -44,6 +44,8 @@ export interface ClusterOptions {
   /** Whether history variables record elections and commits. */
   readonly ghosts?: boolean;
   readonly unreduced?: Unreduced;
+  /** Set by `defineRaft`. */
+  readonly variant?: VariantOptions;
   /** Replaced rules that get a note if the search never uses them. */
   readonly watchedRules?: readonly string[];
   /** The steps that the spec passes to `m.startAfter`. The reduction `sending` stays on if they need it. */
@@ -64,6 +66,13 @@ export interface ClusterOptions {
   readonly appended?: (s: State, i: Node, me: ServerRecord) => State;
   /** Hook that ends the AppendEntries handler. By default the handler sets follower i to `me` and sends `answer`. */
   readonly store?: (s: State, i: Node, me: ServerRecord, answer: Stored) => Outcome;
+}
+
+export interface VariantOptions {
+  /** The features that the variant has supplied. Reports name them if a reduction turns out to be unsound. */
+  readonly ownFeatures: readonly AnyFeature[];
+  /** The parameter `learnIgnored`; undefined if the variant has a parameter of its own with that name. */
+  readonly learnIgnored: boolean | undefined;
 }
 
 /** The response to an AppendEntries whose term is not stale. */

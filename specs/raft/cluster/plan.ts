@@ -13,6 +13,7 @@ import {
   unsupportedIn,
 } from "../reductions.ts";
 import type { Node } from "../server.ts";
+import { howToSwitchOff, keepsRemedy, LEARNING_REMEDY } from "./advice.ts";
 import { type ClusterOptions, hasFault } from "./options.ts";
 import { reads } from "./probe.ts";
 import { noteUnusedRules } from "./unused-rules.ts";
@@ -20,7 +21,11 @@ import { noteUnusedRules } from "./unused-rules.ts";
 export interface Plan extends Combined {
   readonly options: ClusterOptions;
   readonly features: readonly AnyFeature[];
+  /** The features that a variant has supplied. */
+  readonly ownFeatures?: readonly AnyFeature[];
   readonly grounds: Grounds;
+  /** Whether the search learns which messages to drop. */
+  readonly learnsIgnored?: boolean;
   /** Whether an election and a commit are steps of their own. */
   readonly isStepwise: boolean;
   /** Whether a leader sends in the step in which it gets something to send. */
@@ -76,10 +81,6 @@ function observedIn(m: Model, options: ClusterOptions, all: Combined, nodes: IdS
 const KEPT_FOR_PREFIX =
   "the reduction sending may hide a violation of a replaced rule, but it stays on because startAfter may need it; add the SendAppendEntries steps to startAfter, or set unreduced=sending";
 
-/** Says how to get back the reductions that are off only because these features have no `keeps`. */
-const keepsRemedy = (features: readonly AnyFeature[]): string =>
-  `list those that stay sound in \`keeps\` of ${features.map(({ name }) => `the feature ${name}`).join(" and ")}; see "Reductions" in docs/protocols/RAFT.md`;
-
 /** Without `nodes`, the plan does not probe which fields the replaced rules read. */
 export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): Plan {
   const { unreduced = "nothing", heartbeats = true } = options;
@@ -118,13 +119,15 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
   const ifClaimed = groundsWithout(
     unclaimed.length === 0 ? first : combined(core, claiming, [...changed, ...broken]),
   );
+  const { ownFeatures = [], learnIgnored } = unlessParameter(options.variant) ?? {};
+  const isSound = (name: Reduction): boolean =>
+    (name === "ignored" && learnIgnored === true) || groundsWithout(first).reduces(name);
+  const remedyFor = (name: Reduction): string | undefined => {
+    if (name === "ignored" && learnIgnored === false && unreduced !== name) return LEARNING_REMEDY;
+    return ifClaimed.reduces(name) ? keepsRemedy(unclaimed) : undefined;
+  };
   const off = REDUCTIONS.filter(
-    (name) =>
-      !m.reduces(
-        name,
-        groundsWithout(first).reduces(name),
-        ifClaimed.reduces(name) ? keepsRemedy(unclaimed) : undefined,
-      ),
+    (name) => !m.reduces(name, isSound(name), remedyFor(name), howToSwitchOff(name, ownFeatures)),
   );
   const grounds = groundsWithout(first, [...off, ...unsupportedIn(m)]);
   const { reduces } = grounds;
@@ -137,12 +140,16 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
   noteUnusedRules(m, final.rules, unlessParameter(options.watchedRules) ?? [], core);
   const seesVotes = m.isSeen("HandleRequestVote") || m.isSeen("HandleRequestVoteResponse");
   const needsRefusals = final.seesRefusals || unreduced === "all" || seesVotes;
+  const settling = ownFeatures.filter(({ settles }) => settles !== undefined);
+  const howToRefuse = howToSwitchOff("refusals", settling) ?? (options.unreduced && "set unreduced=all");
   return {
     ...final,
     options,
     features,
+    ownFeatures,
     grounds,
-    seesRefusals: !m.reduces("vote refusals", !needsRefusals),
+    learnsIgnored: learnIgnored === true && !off.includes("ignored"),
+    seesRefusals: !m.reduces("vote refusals", !needsRefusals, undefined, howToRefuse),
     isStepwise: !reduces("steps"),
     sendsAtOnce: reduces("sending"),
     observed,

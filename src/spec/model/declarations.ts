@@ -18,6 +18,7 @@ import type {
   FairnessDefinition,
   IgnoreDefinition,
   PredicateDefinition,
+  PreservedDefinition,
   PropertyDefinition,
   ReductionDefinition,
   RoundsDefinition,
@@ -70,6 +71,10 @@ export class Declarations {
   readonly reductionsOff = new Set<string>();
   /** For some of these reductions: how the user can switch them on. @internal */
   readonly reductionRemedies = new Map<string, string>();
+  /** The reductions for which `m.reduces()` returns true, each with the way to switch it off. @internal */
+  readonly reductionsOn = new Map<string, string | null>();
+  /** @internal */
+  readonly preserved: PreservedDefinition[] = [];
   /** The reductions that the spec has passed to `m.replaysWith`, with its answers. @internal */
   readonly replayReductions = new Map<string, boolean>();
   /** The claims of `m.assume()`. @internal */

@@ -329,19 +329,22 @@ export class Model extends PropertyMethods {
   /**
    * Returns whether to use a reduction that a seeded bug may switch off. In a search, that is `isSound`. When dscheck
    * replays a counterexample on the correct spec, the reduction is also off if it was off in the failing spec.
-   * A search that stops at a limit names the reductions that were off, each with its `remedy`.
+   * A large search names the reductions that are off, each with its `remedy`. `dscheck diff --reductions` tests those
+   * that are on, and prints `howToSwitchOff` for one that loses a behaviour.
    */
-  reduces(reduction: string, isSound: boolean, remedy?: string): boolean {
+  reduces(reduction: string, isSound: boolean, remedy?: string, howToSwitchOff?: string): boolean {
     expectDeclaring(this, "a reduction");
     if (typeof reduction !== "string" || typeof isSound !== "boolean")
       throw new SpecError(
         'm.reduces() takes a name and a boolean, such as m.reduces("merged votes", p.bug === "none")',
       );
-    if (remedy !== undefined && typeof remedy !== "string")
+    if ([remedy, howToSwitchOff].some((text) => text !== undefined && typeof text !== "string"))
       throw new SpecError('the remedy of m.reduces() must be a text, such as "set merged=true"');
     if (!isSound) this.reductionsOff.add(reduction);
     if (!isSound && remedy !== undefined) this.reductionRemedies.set(reduction, remedy);
-    return !this.reductionsOff.has(reduction);
+    if (this.reductionsOff.has(reduction)) this.reductionsOn.delete(reduction);
+    else this.reductionsOn.set(reduction, howToSwitchOff ?? null);
+    return this.reductionsOn.has(reduction);
   }
 
   /**

@@ -1,5 +1,6 @@
 /** The methods of a Model that declare properties. */
 
+import { callSite } from "../call-site.ts";
 import { SpecError } from "../errors.ts";
 import { checkFaultKind } from "../faults/kinds.ts";
 import { addLinearizable, type Operations } from "../linearizable/declare.ts";
@@ -9,9 +10,9 @@ import type { StateView } from "../state/state.ts";
 import { Declarations, expectDeclaring } from "./declarations.ts";
 import { addProperty } from "./declare-properties.ts";
 import { checkDeclaration } from "./declared.ts";
-import type { PropertyDefinition, Sees, TemporalKind } from "./definitions.ts";
+import type { PreservedDefinition, PropertyDefinition, Sees, TemporalKind } from "./definitions.ts";
 import type { InvariantOptions, PremiseOptions, ReachableOptions, StepOptions } from "./options.ts";
-import type { OneOfEach, Ranges } from "./ranges.ts";
+import { bindingsOf, type OneOfEach, type Ranges } from "./ranges.ts";
 import { checkSees, checkStuttering, type SeenArguments } from "./sees.ts";
 
 type SeesNothing = Record<never, never>;
@@ -166,6 +167,30 @@ export class PropertyMethods extends Declarations {
       ({ name, restsOn }) => name === reduction && properties.every((one) => restsOn.includes(one)),
     );
     if (!isKnown) this.reductions.push({ name: reduction, restsOn: properties });
+  }
+
+  /**
+   * Declares values that the reductions of `m.reduces` must keep reachable. `dscheck diff --reductions` reports a value
+   * that some state has without a reduction, but no state has with it. Other commands ignore the declaration.
+   */
+  preserves<R extends Ranges>(
+    name: string,
+    ranges: R,
+    values: (state: StateView, bound: OneOfEach<R>) => readonly unknown[],
+  ): void {
+    expectDeclaring(this, `m.preserves("${name}")`);
+    if (typeof name !== "string" || name === "" || typeof values !== "function")
+      throw new SpecError(
+        'm.preserves() takes a name, ranges and a function, such as m.preserves("the total", {}, (s) => [s.get(total)])',
+      );
+    if (this.preserved.some((one) => one.name === name))
+      throw new SpecError(`m.preserves("${name}") is called twice; rename one`);
+    this.preserved.push({
+      name,
+      bindings: bindingsOf(name, ranges),
+      values: values as PreservedDefinition["values"],
+      location: callSite(),
+    });
   }
 }
 
