@@ -16,6 +16,8 @@ export interface Cluster<Me = ServerRecord, Sent extends Header = Message, AllRu
   readonly waived?: readonly Lemma[];
   /** Whether every rule is the paper's, and no feature or option changes a step. */
   readonly isPapers?: boolean;
+  /** Whether any reduction is on. */
+  readonly isReduced?: boolean;
   /**
    * The names of the actions that exist only because a reduction is off, such as SendHeartbeat. With the reduction on,
    * such an action is merged into the step that enables it.

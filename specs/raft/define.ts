@@ -131,7 +131,12 @@ export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
   const all = (p: Values) => p as Values & ParameterValues<P>;
   const model = (m: Model, p: Values, changes: readonly AnyFeature[] = []): void => {
     const learnIgnored = Object.hasOwn(own, "learnIgnored") ? undefined : p.learnIgnored;
-    declareRaft(m, hidingOwn(p, own), { own: partFor(modules, all(p)), changes, prefix: startAfter, learnIgnored });
+    declareRaft(m, hidingOwn(p, own), {
+      own: partFor(modules, all(p)),
+      changes,
+      prefix: startAfter,
+      learnIgnored,
+    });
     if (startAfter !== undefined) m.startAfter(startAfter);
   };
   if (change === undefined) return defineSpec({ ...shared, parameters, model });

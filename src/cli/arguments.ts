@@ -28,6 +28,10 @@ const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclud
     value: "WHAT",
     help: "choose the part of each behaviour to compare (repeatable). WHAT is one of: actions (the default); action:NAME,...; variable:NAME[.FIELD],...; messages; sent[:TYPE,...]; received[:TYPE,...]; ends (how a behaviour terminates)",
   },
+  reductions: {
+    of: ["diff"],
+    help: "compare one spec with and without its reductions, such as those that a Raft variant lists in keeps",
+  },
   "max-pairs": {
     of: ["diff"],
     value: "N",
@@ -157,7 +161,8 @@ export function parseArguments(words: readonly string[]): Arguments {
   // `diff --refines` is a check of the spec with other properties, so it takes the options of a check.
   const isRefining = asked === "diff" && (parsed.refines ?? parsed.map) !== undefined;
   const command = isRefining ? "check" : asked;
-  const unfit = isRefining && ["base", "observe", "max-pairs"].find((name) => parsed[name] !== undefined);
+  const unfit =
+    isRefining && ["base", "observe", "max-pairs", "reductions"].find((name) => parsed[name] !== undefined);
   if (unfit) throw wrongOption(`--${unfit} has no effect with --refines; remove one`);
   const values = new Map<string, readonly string[]>(lists);
   const flags = new Set<string>();

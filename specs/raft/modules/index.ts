@@ -114,7 +114,11 @@ export function declareModules(
     propose && p.singleChanges && singleChanges(propose),
     propose && p.joint && joint(propose),
     propose && p.learners && learners(propose),
-    p.preVote && preVote(p.maxElections + p.extraPolls, m.reduces("pre-votes", p.unreduced !== "all", undefined, "set unreduced=all")),
+    p.preVote &&
+      preVote(
+        p.maxElections + p.extraPolls,
+        m.reduces("pre-votes", p.unreduced !== "all", undefined, "set unreduced=all"),
+      ),
     p.checkQuorum && checkQuorum,
     p.transfer && transfer(p.transfers),
     readers !== false && readers.feature,

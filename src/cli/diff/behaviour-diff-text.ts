@@ -144,7 +144,7 @@ function groupLines({ label, rows }: ChangeGroup, width: number): string[] {
   return lines.map((line, at) => (at === 0 ? label.padEnd(indent.length) + line.slice(indent.length) : line));
 }
 
-const VERDICTS: Readonly<Record<Verdict, string>> = {
+export const VERDICTS: Readonly<Record<Verdict, string>> = {
   holds: "holds",
   "holds-within": "holds within bounds",
   violated: "VIOLATED",
@@ -253,9 +253,9 @@ function behaviourLines(input: DiffInput, side: "old" | "new", paint: Paint, wid
   return lines;
 }
 
-function traceLines(
+export function traceLines(
   trace: readonly TraceStep[],
-  { run }: VersionInput,
+  { run }: Pick<VersionInput, "run">,
   paint: Paint,
   width: number,
 ): string[] {

@@ -29,6 +29,7 @@ import { behaviourDiffMarkdown, behaviourDiffText } from "./behaviour-diff-text.
 import { type DeclaringSide, givenTexts, parameterChanges, sidesParameters } from "./diff-parameters.ts";
 import { type VersionSource, type VersionThread, versionThread } from "./diff-version.ts";
 import { checkObservation, checkSeen, parseObservation } from "./observe-option.ts";
+import { expectOneSpec, reductionsCommand } from "./reductions/reductions-command.ts";
 
 const STATES_MAX = 200_000;
 const PAIRS_MAX = 1_000_000;
@@ -37,6 +38,15 @@ const PAIRS_MAX = 1_000_000;
 const LIMIT_MAX = 10_000_000;
 
 export async function diffCommand(given: Arguments, json: boolean): Promise<number> {
+  if (given.flags.has("reductions")) {
+    expectOneSpec(given);
+    return reductionsCommand(
+      given,
+      json,
+      fileSource("new", given.spec!),
+      limitOf(given, "max-states", STATES_MAX),
+    );
+  }
   const targets = await reportTargets(given);
   expectKinds(targets, ["text", "json", "markdown"], "diff");
   const observation = parseObservation(given.values.get("observe") ?? []);

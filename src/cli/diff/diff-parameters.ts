@@ -51,6 +51,16 @@ export function sidesParameters(
   return { old: [...forOld, ...filled], new: forNew };
 }
 
+/** Returns the parameter values for `--reductions`, which has only one version. */
+export function parametersOfOne(words: Arguments): GivenParameters {
+  return givenTexts(words).map(({ text, by }) => {
+    const { side, ...parameter } = readPair(text, by);
+    if (side !== null)
+      throw wrongOption(`--${by} ${text}: --reductions has only one version; remove "${side}:"`);
+    return parameter;
+  });
+}
+
 /** Returns the parameters that were added or removed, that have a new default, or that run with different values. */
 export function parameterChanges(sides: readonly [RunSide, RunSide]): ParameterChange[] {
   return changedPairs(sides, ({ parameters, run }) =>

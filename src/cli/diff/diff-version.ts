@@ -33,12 +33,15 @@ type Thread = SpecThread<typeof import("./diff-worker.ts")>;
 
 export type VersionThread = ReturnType<typeof versionThread>;
 
-export function versionThread(source: VersionSource, notePolicy: NotePolicy | undefined) {
+/** Errors start with `label`, which is for example `the old version (HEAD:specs/raft.ts)`. */
+export function versionThread(
+  source: VersionSource,
+  notePolicy: NotePolicy | undefined,
+  label = `the ${source.side} version (${source.name})`,
+) {
   const log = new NoteLog(notePolicy);
   const onNote = (note: Note): void => log.add(renamed(note) as Note);
   const thread: Thread = new SpecThread(new URL("./diff-worker.js", import.meta.url), { onNote });
-  /** For example `the old version (HEAD:specs/raft.ts)`. */
-  const label = `the ${source.side} version (${source.name})`;
   /** Calls a function of diff-worker.ts. */
   const call: Thread["call"] = (name, ...given) => labelled(thread.call(name, ...given));
   const check = (given: GivenParameters, options: RawOptions) => labelled(checked(given, options));
@@ -61,7 +64,8 @@ export function versionThread(source: VersionSource, notePolicy: NotePolicy | un
       return renamed(await asked) as Answer;
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
-      throw new UserError(error.code, `${label}: ${renamed(error.message) as string}`);
+      const message = renamed(error.message) as string;
+      throw new UserError(error.code, message.startsWith(`${label}:`) ? message : `${label}: ${message}`);
     }
   }
 

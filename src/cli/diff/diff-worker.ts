@@ -1,6 +1,7 @@
 /**
  * The thread program for one version of a spec. The command calls `load`, `declare`, `explore` and `trace`, in this
  * order. Each version needs its own thread, because Record types are registered by name and the names would clash.
+ * With `--reductions`, the calls after `declare` are `reductions`, `prepareTrials` and `trial`.
  */
 
 import { codeHash } from "../../check/load/content-hash.ts";
@@ -10,6 +11,7 @@ import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { behavioursOf, ENDED, replay, type TransitionSystem } from "../../diff/behaviours.ts";
 import { declaredTexts, type SpecCode } from "../../diff/declared-texts.ts";
 import { modelObserver, type Observation } from "../../diff/observation.ts";
+import type { Reductions, Trial } from "../../diff/reductions/reductions-report.ts";
 import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import { FOR_MESSAGES, withRestarts } from "../../search/restart/in-thread.ts";
@@ -18,6 +20,7 @@ import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import { Stepper } from "../../step/stepper.ts";
 import type { TraceStep } from "../../step/trace.ts";
 import { traceStep } from "../../step/trace-step.ts";
+import type { TrialSettings, Trials } from "./reductions/trials.ts";
 
 export type GivenParameters = CheckedOptions["parameters"];
 
@@ -28,9 +31,11 @@ export interface ExploredVersion {
 }
 
 let loaded: LoadedFile;
+let values: Record<string, ParameterValue>;
 let model: Model;
 let stepper: Stepper;
 let system: TransitionSystem;
+let trials: Trials;
 
 export async function load(file: string): Promise<Record<string, Parameter>> {
   loaded = await loadSpec(file);
@@ -41,7 +46,7 @@ export async function declare(
   given: GivenParameters,
 ): Promise<{ values: Record<string, ParameterValue>; code: SpecCode }> {
   const { spec, bundle, resolve, instantiate } = loaded;
-  const values = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
+  values = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
   model = instantiate(values);
   const texts = declaredTexts(bundle.file, readPrinted(bundle.file), model);
   return { values, code: { hash: await codeHash(bundle), texts } };
@@ -71,4 +76,21 @@ export function trace(path: readonly number[]): TraceStep[] {
     location: null,
     relevant: system.label[path[at]] !== 0 && system.target[path[at]] !== ENDED,
   }));
+}
+
+export function reductions(): Reductions {
+  return {
+    on: [...model.reductionsOn].map(([name, howToSwitchOff]) => ({ name, howToSwitchOff })),
+    preserved: model.preserved.map(({ name }) => name),
+  };
+}
+
+export async function prepareTrials(settings: TrialSettings): Promise<void> {
+  // A comparison of two versions does not need the search in this thread.
+  const { Trials } = await import("./reductions/trials.ts");
+  trials = new Trials((off) => loaded.instantiate(values, off), settings);
+}
+
+export function trial(off: readonly string[]): Trial {
+  return trials.without(off);
 }

@@ -45,6 +45,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "base",
     "changed-only",
     "observe",
+    "reductions",
     "all",
     "violation",
     "steps-only",

@@ -1,0 +1,100 @@
+/** `dscheck diff SPEC --reductions`: tests on a small model whether the reductions of `m.reduces` lose a behaviour. */
+import { EXIT, UserError, wrongOption } from "../../../check/errors.ts";
+import { withNotes } from "../../../check/notes/note-policy.ts";
+import { checkOptions } from "../../../check/options/options.ts";
+import { interruptible, stopHandlingInterrupts } from "../../../check/system/interrupt.ts";
+import {
+  type ReductionsInput,
+  reductionsReport,
+  type Trial,
+} from "../../../diff/reductions/reductions-report.ts";
+import { paintFor } from "../../../report/text/style.ts";
+import type { Arguments } from "../../arguments.ts";
+import { expectKinds, reportTargets, writeTexts } from "../../check/report-files.ts";
+import { notePolicyIn, resources } from "../../raw-options.ts";
+import { jsonText, paint, print, width } from "../../terminal.ts";
+import { givenTexts, parametersOfOne } from "../diff-parameters.ts";
+import { type VersionSource, type VersionThread, versionThread } from "../diff-version.ts";
+import { reductionsText } from "./reductions-text.ts";
+
+/** Refuses the arguments that only a comparison of two versions can use. */
+export function expectOneSpec({ specs, values }: Arguments): void {
+  const unfit = ["base", "observe", "max-pairs"].find((name) => values.has(name));
+  if (unfit !== undefined) throw wrongOption(`--${unfit} has no effect with --reductions; remove one`);
+  if (specs.length > 1) throw wrongOption(`--reductions compares one spec with itself; remove ${specs[1]}`);
+}
+
+export async function reductionsCommand(
+  given: Arguments,
+  json: boolean,
+  source: VersionSource,
+  statesMax: number,
+): Promise<number> {
+  const targets = await reportTargets(given);
+  expectKinds(targets, ["text", "json", "markdown"], "diff");
+  const notePolicy = notePolicyIn(given);
+  interruptible();
+  const thread = versionThread(source, notePolicy, source.name);
+  const input = await compare(given, thread, statesMax).finally(thread.end);
+  await stopHandlingInterrupts();
+  const report = withNotes(reductionsReport(input), input.run.notes ?? [], notePolicy);
+  const printed = writeTexts(targets, (kind) => {
+    if (kind === "json") return jsonText(report);
+    const text = reductionsText(input, report, { paint: paintFor(false), width: 80, notePolicy });
+    return kind === "text" ? text : `\`\`\`text\n${text}\`\`\`\n`;
+  });
+  const style = { paint: paint(), width: width(), notePolicy };
+  await print((json ? jsonText(report) : reductionsText(input, report, style)) + printed);
+  return report.exitCode;
+}
+
+async function compare(given: Arguments, thread: VersionThread, statesMax: number): Promise<ReductionsInput> {
+  const started = performance.now();
+  const { name: file, path } = thread.source;
+  const parameters = parametersOfOne(given);
+  await thread.call("load", path);
+  await thread.call("declare", parameters);
+  const reductions = await thread.call("reductions");
+  if (reductions.on.length === 0)
+    throw wrongOption(
+      `--reductions has nothing to compare: with these parameters, no reduction of m.reduces() is on in ${file}; check the spec without diff`,
+    );
+
+  const deadlock = !given.flags.has("no-deadlock");
+  const { run, result } = await thread.check(parameters, {
+    ...resources(given),
+    maxStates: statesMax,
+    deadlock,
+  });
+  if (result.stopped !== null && result.stopped.by !== "bounds")
+    throw new UserError(
+      EXIT.stopped,
+      `${file} is too large even with its reductions (${result.stopped.message.split(":", 1)[0]}); lower its bounds, or raise that limit`,
+    );
+  const { memoryBytesMax } = checkOptions(resources(given), "command").search;
+  const known = result.violations.map(({ kind, property }) => ({ kind, property }));
+  await thread.call("prepareTrials", { statesMax, memoryBytesMax, deadlock, known });
+  const trials = await trialsOf(
+    thread,
+    reductions.on.map(({ name }) => name),
+  );
+  return {
+    ...reductions,
+    file,
+    given: givenTexts(given).map(({ text }) => text),
+    run,
+    result,
+    trials,
+    statesMax,
+    seconds: (performance.now() - started) / 1000,
+  };
+}
+
+/** A search without one reduction names the cause of a loss, and may be complete if the search without all is not. */
+async function trialsOf(thread: VersionThread, names: readonly string[]): Promise<Trial[]> {
+  const trials = [await thread.call("trial", names)];
+  const isSettled = trials[0].isComplete && trials[0].losses.length === 0;
+  if (isSettled || names.length === 1) return trials;
+  for (const name of names) trials.push(await thread.call("trial", [name]));
+  return trials;
+}

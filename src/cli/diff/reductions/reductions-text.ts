@@ -1,0 +1,123 @@
+/** Formats the result of `dscheck diff --reductions`: a lost behaviour, a row for each search, and the verdict. */
+import {
+  compareLosses,
+  type Loss,
+  type ReductionsInput,
+  type ReductionsReport,
+  type Trial,
+} from "../../../diff/reductions/reductions-report.ts";
+import { columns, grouped, hang, listed } from "../../../report/layout.ts";
+import type { NotePolicy } from "../../../report/notes.ts";
+import { noteLines } from "../../../report/text/notes-text.ts";
+import type { Paint } from "../../../report/text/style.ts";
+import { violationLines } from "../../../report/text/trace-text.ts";
+import { traceLines, VERDICTS } from "../behaviour-diff-text.ts";
+
+interface Style {
+  readonly paint: Paint;
+  readonly width: number;
+  readonly notePolicy: NotePolicy | undefined;
+}
+
+export function reductionsText(input: ReductionsInput, report: ReductionsReport, style: Style): string {
+  const { paint, width, notePolicy } = style;
+  const colour = report.same === null ? paint.unsure : report.same ? paint.good : paint.bad;
+  const losing = losingTrials(input);
+  const blocks = [
+    hang("", [input.run.spec, input.file, ...input.given].join("  "), width).map(paint.strong),
+    ...losing.slice(0, 1).map((trial) => lossLines(trial, input, style)),
+    columns(rowsOf(input), "", width),
+    [
+      ...hang("Compared  ", ["violations", ...input.preserved].join("; "), width),
+      ...hang("Verdict   ", verdictOf(input, report), width).map(colour),
+      ...remediesOf(input).flatMap((text) => hang("Next      ", text, width)),
+      ...noteLines(report, notePolicy, style),
+    ],
+  ];
+  return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
+}
+
+/** Returns the trials with a loss. Those that find a violation come first, and among them those of one reduction. */
+function losingTrials({ trials }: ReductionsInput): Trial[] {
+  const rank = ({ losses: [first] }: Trial): number => Number(first.preserved !== null);
+  return trials
+    .filter(({ losses }) => losses.length > 0)
+    .sort(
+      (a, b) => rank(a) - rank(b) || a.off.length - b.off.length || compareLosses(a.losses[0], b.losses[0]),
+    );
+}
+
+/** Returns the reductions that lose a behaviour by themselves. */
+const culpritsOf = (input: ReductionsInput): string[] =>
+  losingTrials(input).flatMap(({ off }) => (off.length === 1 ? off : []));
+
+function inWords(names: readonly string[]): string {
+  return `the reduction${names.length === 1 ? "" : "s"} ${listed(names.map((name) => `"${name}"`))}`;
+}
+
+function lossLines(
+  { off, losses: [loss] }: Trial,
+  input: ReductionsInput,
+  { paint, width }: Style,
+): string[] {
+  const { preserved, violation } = loss;
+  const title = hang("", `This behaviour is possible only without ${inWords(off)}:`, width).map(paint.strong);
+  if (preserved === null)
+    return [
+      ...title,
+      "",
+      ...violationLines(violation, input.run, { paint, width, fullStates: false }, "partial"),
+    ];
+  return [
+    ...title,
+    "",
+    ...traceLines(violation.trace, input, paint, width),
+    "",
+    ...hang("", `With all reductions, no behaviour reaches this value of "${preserved}":`, width).map(
+      paint.strong,
+    ),
+    ...hang("  ", violation.message, width),
+  ];
+}
+
+function rowsOf({ result, trials, statesMax }: ReductionsInput): string[][] {
+  const rowOf = ({ off, states, isComplete, losses }: Trial): string[] => [
+    off.length === 1 ? off[0] : "all",
+    isComplete || states < statesMax ? grouped(states) : `over ${grouped(statesMax)}`,
+    losses.length > 0 ? `LOST: ${lossesInWords(losses)}` : `nothing lost${isComplete ? "" : " in a sample"}`,
+  ];
+  const [all, ...single] = trials;
+  return [
+    ["Reduction off", "States", "Result"],
+    ["none", grouped(result.states.distinct), VERDICTS[result.verdict]],
+    ...[...single, all].map(rowOf),
+  ];
+}
+
+function lossesInWords([{ preserved, violation }, ...others]: readonly Loss[]): string {
+  const failure = violation.kind === "deadlock" ? "a deadlock" : `a failure of ${violation.property}`;
+  return `${preserved ?? failure}${others.length === 0 ? "" : `, and ${others.length} more`}`;
+}
+
+function verdictOf(input: ReductionsInput, { same }: ReductionsReport): string {
+  const all = inWords(input.trials[0].off);
+  if (same === true) return `SAME: within these bounds, nothing is lost by ${all}. Larger models may differ.`;
+  if (same === null)
+    return `UNDECIDED: no loss was found, but the model without reductions was only sampled. For a complete comparison, lower the bounds, or raise --max-states ${grouped(input.statesMax)}.`;
+  const culprits = culpritsOf(input);
+  const subject = culprits.length === 0 ? `${all} together` : inWords(culprits);
+  const hidesViolation = losingTrials(input)[0].losses[0].preserved === null;
+  const effect = hidesViolation
+    ? "A violation is hidden"
+    : "No hidden violation was found, but a larger model may have one";
+  return `DIFFERENT: ${subject} ${culprits.length === 1 ? "loses" : "lose"} behaviours. ${effect}.`;
+}
+
+function remediesOf(input: ReductionsInput): string[] {
+  const culprits = culpritsOf(input);
+  if (culprits.length === 0 && losingTrials(input).length > 0)
+    return ["Switch off one reduction that omits a step of this trace, and run this command again."];
+  return input.on
+    .filter(({ name, howToSwitchOff }) => culprits.includes(name) && howToSwitchOff !== null)
+    .map(({ name, howToSwitchOff }) => `To switch "${name}" off, ${howToSwitchOff}.`);
+}

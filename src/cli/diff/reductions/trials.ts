@@ -1,0 +1,124 @@
+/**
+ * Searches a spec without some of its reductions, for a violation or a value that it lacks with them. It runs in the
+ * thread that has loaded the spec.
+ */
+import { EXIT, UserError } from "../../../check/errors.ts";
+import { invariantNameOf, PreservedValues } from "../../../diff/reductions/preserved-values.ts";
+import { compareLosses, type Loss, type Trial } from "../../../diff/reductions/reductions-report.ts";
+import { STOP } from "../../../engine/stop.ts";
+import { LEVELS } from "../../../search/kind/search-kind.ts";
+import { isTemporal } from "../../../spec/model/definitions.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import type { Violation } from "../../../step/trace.ts";
+import { type Searched, searchHere } from "./search-here.ts";
+
+/**
+ * A sample expands `statesMax` divided by this number of states in each level. Raft has about 40 levels and 5 new
+ * successors a state, so the sample reaches its last level with about `statesMax` states.
+ */
+const STATES_PER_WIDTH = 200;
+
+/** A sample may store this many times `statesMax`. It needs a limit, because the model may be infinite. */
+const SAMPLE_STATES_FACTOR = 3;
+
+export interface TrialSettings {
+  readonly statesMax: number;
+  readonly memoryBytesMax: number;
+  readonly deadlock: boolean;
+  /** The violations of the complete check with all reductions. */
+  readonly known: readonly Pick<Violation, "kind" | "property">[];
+}
+
+/** Declares the model with these reductions off. */
+type Declare = (off: readonly string[]) => Model;
+
+export class Trials {
+  readonly #declare: Declare;
+  readonly #settings: TrialSettings;
+  readonly #values = new PreservedValues();
+
+  constructor(declare: Declare, settings: TrialSettings) {
+    this.#declare = declare;
+    this.#settings = settings;
+    this.#collectValues();
+  }
+
+  /** Searches all states if the limit allows it. Otherwise it searches the first levels, and then a sample of each level. */
+  without(off: readonly string[]): Trial {
+    const { statesMax, memoryBytesMax, deadlock } = this.#settings;
+    const common = { memoryBytesMax, deadlock };
+    const model = this.#modelWithout(off);
+    const searched = searchHere(model, { ...common, kind: LEVELS, properties: null, statesMax });
+    const first = this.#trialOf(off, model, searched);
+    if (first.isComplete || first.losses.some(({ preserved }) => preserved === null)) return first;
+
+    // A sample seldom contains a loop, and a temporal property would switch `m.ignore` off.
+    const safety = model.checkedProperties(null).filter(({ kind }) => !isTemporal(kind));
+    const sampled = searchHere(this.#modelWithout(off), {
+      ...common,
+      kind: { name: "sample", width: Math.ceil(statesMax / STATES_PER_WIDTH), seed: 1 },
+      properties: safety.map(({ name }) => name),
+      statesMax: statesMax * SAMPLE_STATES_FACTOR,
+    });
+    const deeper = this.#trialOf(off, model, sampled).losses.filter(
+      ({ violation }) => !first.losses.some((loss) => isSame(loss.violation, violation)),
+    );
+    return { ...first, losses: [...first.losses, ...deeper].sort(compareLosses) };
+  }
+
+  #collectValues(): void {
+    const model = this.#declare([]);
+    const properties = this.#values.collectFrom(model);
+    if (properties.length === 0) return;
+    const { memoryBytesMax } = this.#settings;
+    const searched = searchHere(model, {
+      kind: LEVELS,
+      properties,
+      deadlock: false,
+      statesMax: null,
+      memoryBytesMax,
+    });
+    refuseErrors(model, searched);
+    if (searched.stop !== STOP.none)
+      throw new UserError(
+        EXIT.stopped,
+        "the states with all reductions do not fit into memory; raise --max-memory, or lower the bounds",
+      );
+  }
+
+  #modelWithout(off: readonly string[]): Model {
+    const model = this.#declare(off);
+    this.#values.requireIn(model);
+    return model;
+  }
+
+  #trialOf(off: readonly string[], model: Model, searched: Searched): Trial {
+    refuseErrors(model, searched);
+    const losses = searched.violations
+      .filter((violation) => !this.#settings.known.some((one) => isSame(one, violation)))
+      .map((violation) => lossOf(model, violation))
+      .sort(compareLosses);
+    const isComplete = searched.stop === STOP.none || searched.stop === STOP.bounds;
+    return { off, states: searched.distinct, isComplete, losses };
+  }
+}
+
+const isSame = (one: TrialSettings["known"][number], other: Violation): boolean =>
+  one.kind === other.kind && one.property === other.property;
+
+/** Returns the name of the `m.preserves` that a violation belongs to, or null. */
+const preservedOf = ({ preserved }: Model, { property }: Violation): string | null =>
+  preserved.find(({ name }) => invariantNameOf(name) === property)?.name ?? null;
+
+function refuseErrors(model: Model, { violations }: Searched): void {
+  const failed = violations.find((one) => one.kind !== "invariant" && preservedOf(model, one) !== null);
+  if (failed !== undefined)
+    throw new UserError(EXIT.spec, `${failed.property} threw an error: ${failed.message}`);
+}
+
+function lossOf(model: Model, violation: Violation): Loss {
+  // Omit the locations: they point into the bundle, not into a source file.
+  const trace = violation.trace.map((step) => ({ ...step, location: null, relevant: false }));
+  const { isCutShort, ...others } = violation;
+  return { preserved: preservedOf(model, violation), violation: { ...others, trace, location: null } };
+}

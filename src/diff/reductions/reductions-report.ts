@@ -1,0 +1,111 @@
+/** The JSON document of `dscheck diff --reductions`, which compares a spec with and without its reductions. */
+import { type ReportedError, type ReportedStep, reportedStep } from "../../report/formats/json.ts";
+import type { NoteFields } from "../../report/notes.ts";
+import type { RunInfo } from "../../report/run-info.ts";
+import type { SearchResult } from "../../search/result.ts";
+import type { Violation, ViolationKind } from "../../step/trace.ts";
+
+/** The reductions of a model that are on, and the names of its `m.preserves` declarations. */
+export interface Reductions {
+  readonly on: readonly { readonly name: string; readonly howToSwitchOff: string | null }[];
+  readonly preserved: readonly string[];
+}
+
+/** A violation or a value that the spec has only without some reductions. */
+export interface Loss {
+  /** For a value: the name of its `m.preserves`. The message of `violation` then shows the value. */
+  readonly preserved: string | null;
+  readonly violation: Violation;
+}
+
+/** A search without some reductions. */
+export interface Trial {
+  readonly off: readonly string[];
+  readonly states: number;
+  /** False if the model was too large, so that only its first levels or a sample were searched. */
+  readonly isComplete: boolean;
+  /** Violations come before values, and short traces before long ones. */
+  readonly losses: readonly Loss[];
+}
+
+export interface ReductionsInput extends Reductions {
+  readonly file: string;
+  /** The parameter values from the command line, as `name=value`. */
+  readonly given: readonly string[];
+  /** `run` and `result` describe the check with all reductions. */
+  readonly run: RunInfo;
+  readonly result: SearchResult;
+  /** The first trial has all reductions off. */
+  readonly trials: readonly Trial[];
+  readonly statesMax: number;
+  readonly seconds: number;
+}
+
+interface ReportedLoss {
+  readonly kind: ViolationKind | "value";
+  readonly name: string;
+  readonly message: string;
+  readonly trace: readonly ReportedStep[];
+}
+
+interface ReportedTrial extends Omit<Trial, "losses"> {
+  readonly losses: readonly ReportedLoss[];
+}
+
+export interface ReductionsReport
+  extends NoteFields,
+    Pick<RunInfo, "file" | "spec" | "parameters">,
+    Pick<SearchResult, "verdict" | "states"> {
+  readonly dscheck: string;
+  readonly schemaVersion: number;
+  readonly kind: "diff-reductions";
+  /** True if the reductions lose nothing; null if no loss was found, but the model was too large for a verdict. */
+  readonly same: boolean | null;
+  readonly preserved: readonly string[];
+  readonly searches: readonly ReportedTrial[];
+  readonly time: { readonly wallSeconds: number };
+  readonly error: ReportedError | null;
+  readonly exitCode: number;
+}
+
+/** Builds the document. As for two versions, its exit code is 0 for same, 1 for different and 152 for undecided. */
+export function reductionsReport(input: ReductionsInput): ReductionsReport {
+  const { run, result, trials } = input;
+  const hasLoss = trials.some(({ losses }) => losses.length > 0);
+  const same = hasLoss || trials[0].isComplete ? !hasLoss : null;
+  return {
+    dscheck: run.version,
+    schemaVersion: 1,
+    kind: "diff-reductions",
+    same,
+    file: input.file,
+    spec: run.spec,
+    parameters: run.parameters,
+    verdict: result.verdict,
+    states: result.states,
+    preserved: input.preserved,
+    searches: trials.map((trial) => ({
+      ...trial,
+      losses: trial.losses.map((loss) => reportedLoss(loss, run)),
+    })),
+    time: { wallSeconds: Math.round(input.seconds * 1000) / 1000 },
+    error: null,
+    exitCode: same === null ? 152 : same ? 0 : 1,
+  };
+}
+
+function reportedLoss({ preserved, violation }: Loss, { networks }: RunInfo): ReportedLoss {
+  const { kind, property, message, trace } = violation;
+  return {
+    kind: preserved === null ? kind : "value",
+    name: preserved ?? property,
+    message,
+    trace: trace.map((step, at) => reportedStep(trace, step, at, networks, false)),
+  };
+}
+
+/** Orders losses by importance; see `Trial.losses`. */
+export function compareLosses(one: Loss, other: Loss): number {
+  const byKind = Number(one.preserved !== null) - Number(other.preserved !== null);
+  return byKind || one.violation.trace.length - other.violation.trace.length;
+}
