@@ -3,6 +3,7 @@
  * in one file, read ../plain/raft.ts first.
  */
 import type { IdSet, Model } from "dscheck";
+import { blameForIgnored } from "./cluster/advice.ts";
 import { type Context, declareContext } from "./cluster/context.ts";
 import { declareLaterActions, hasWork } from "./cluster/later-actions.ts";
 import type { ClusterOptions } from "./cluster/options.ts";
@@ -20,7 +21,11 @@ export type { Histories } from "./histories.ts";
 
 export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOptions): Cluster {
   const c = declareContext(m, nodes, planOf(m, options, nodes));
-  declareIgnored(m, { ...c, ofFeatures: c.ignores });
+  declareIgnored(m, {
+    ...c,
+    ofFeatures: c.ignores,
+    ifFalse: blameForIgnored(c.ownFeatures ?? [], c.replacements ?? []),
+  });
   declarePreserved(m, c);
   declareGrounds(m, c.grounds);
   declareClaims(m, c);

@@ -215,6 +215,13 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     meaning("no two different entries are ever applied at the same index (Raft paper, 5.4.3)"),
   );
 
+  m.guarantees([
+    "ElectionSafety",
+    "LeaderAppendOnly",
+    "LogMatching",
+    "LeaderCompleteness",
+    "StateMachineSafety",
+  ]);
   if (p.guarantees === "alone") return;
 
   // --- step properties -------------------------------------------------------------------------------

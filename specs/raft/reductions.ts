@@ -275,10 +275,12 @@ interface Ignoring {
   readonly learnsIgnored?: boolean;
   /** Whether a voter sends every refusal. */
   readonly seesRefusals?: boolean;
+  /** The cause and the remedy to report if the test is false. */
+  readonly ifFalse?: string | undefined;
 }
 
 export function declareIgnored(m: Model, ignoring: Ignoring): void {
-  const { server, net, rules, grounds, unreduced = "nothing", restarts, ofFeatures } = ignoring;
+  const { server, net, rules, grounds, unreduced = "nothing", restarts, ofFeatures, ifFalse } = ignoring;
   if (ignoring.learnsIgnored === true) return m.ignore(net);
   const { isPapers, reduces } = grounds ?? groundsOf(rules, [], unreduced);
   if (!reduces("ignored")) return;
@@ -292,7 +294,7 @@ export function declareIgnored(m: Model, ignoring: Ignoring): void {
   // - A feature or a changed rule may give the heartbeat another effect.
   const ignoresKnownCommits = !restarts && ofFeatures === undefined && isPapers("appended", "laterCommit");
 
-  m.ignore(net, server, (me, message) => {
+  const isIgnored = (me: ServerRecord, message: Message): boolean => {
     if (ofFeatures !== undefined && !isOfCore(message))
       return ofFeatures(me, message, !answersRefusals && ignoresOldAppends);
     if (message.term > me.currentTerm) return false;
@@ -314,5 +316,6 @@ export function declareIgnored(m: Model, ignoring: Ignoring): void {
           (ignoresKnownCommits && me.role === "follower" && message.leaderCommit <= me.commitIndex)
         );
     }
-  });
+  };
+  m.ignore(net, server, isIgnored, ifFalse === undefined ? undefined : { reduction: "ignored", ifFalse });
 }

@@ -122,7 +122,13 @@ function reductionsOf(
   const { rules, ghosts, unreduced = "nothing", reductions } = options;
   // Check the type: specs pass all their parameters as options, and a parameter might be named `reductions`.
   if (typeof reductions === "object") {
-    const asked = new globalThis.Set(REDUCTIONS.filter((name) => m.reduces(name, reductions.has(name))));
+    // Elections and `calm` need the reduction `joining`, so `dscheck diff --reductions` must not switch it off.
+    const needsJoining = options.calm != null || ["coarse", "fast"].includes(options.election);
+    const isAsked = (name: (typeof REDUCTIONS)[number]): boolean =>
+      name === "joining" && needsJoining
+        ? reductions.has(name)
+        : m.reduces(name, reductions.has(name), undefined, `set unreduced=${name}`);
+    const asked = new globalThis.Set(REDUCTIONS.filter(isAsked));
     return { asked, allowed: supportedIn(m, asked) };
   }
   const majority = (count: number): boolean => count >= nodes.majority;

@@ -63,6 +63,8 @@ function asThrown(error: unknown, model: Model | null): SearchFailure {
       ...culpritOf(error, model),
       ...(isOfPlainValue(error) && { isPlainValue: true }),
       ...(error instanceof FalseIgnoreError && { falseIgnore: error.network }),
+      ...(error instanceof FalseIgnoreError &&
+        error.reduction !== undefined && { falseReduction: error.reduction }),
     };
   if (error instanceof SpecError)
     return { kind: "spec", message: error.message, action: null, location: ownPlaceOf(error) };

@@ -147,6 +147,8 @@ export interface SearchFailure {
   readonly isPlainValue?: true;
   /** The network whose written `m.ignore` test is false, if that is the failure. */
   readonly falseIgnore?: string;
+  /** The reduction that this test belongs to, if the spec has named one. */
+  readonly falseReduction?: string;
   /** Set if a POSTCONDITION has the value FALSE; absent if it cannot be evaluated. */
   readonly isFalsePostcondition?: true;
 }
@@ -424,6 +426,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   /** Set while `--vary` searches a neighbour: the raised parameter, as in `requests=2`. */
   readonly neighbour?: string;
   readonly found?: FoundFailure;
+  /** Set in a large search if the user can switch on a reduction of the spec: how to do that. */
+  readonly advice?: string;
   /** Names the variables that keep growing in a long search; empty if there are none or the search is short. */
   readonly growing: string;
 }

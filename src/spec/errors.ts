@@ -115,8 +115,11 @@ export class AsymmetryError extends RuleError {
 /** The test of an `m.ignore` is true for a message that may still matter. */
 export class FalseIgnoreError extends RuleError {
   readonly network: string;
-  constructor(message: string, network: string) {
+  /** The option `reduction` of that `m.ignore`. */
+  readonly reduction: string | undefined;
+  constructor(message: string, network: string, reduction?: string) {
     super(message);
+    this.reduction = reduction;
     this.network = network;
   }
 }

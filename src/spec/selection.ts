@@ -1,8 +1,11 @@
 /** Selects the properties of a check: by a list of names, or by a filter that also takes properties added later. */
 import { isTemporal, type PropertyDefinition } from "./model/definitions.ts";
 
-/** Each property is in exactly one class, so a check of each class covers a spec. Reachability goals count as safety. */
-export const PROPERTY_CLASSES = ["safety", "temporal"] as const;
+/**
+ * Each property is either safety or temporal, so a check of both covers a spec. Reachability goals count as safety.
+ * The guarantees are the properties that `m.guarantees` names.
+ */
+export const PROPERTY_CLASSES = ["safety", "temporal", "guarantees"] as const;
 
 export type PropertyClass = (typeof PROPERTY_CLASSES)[number];
 
@@ -33,7 +36,7 @@ export function isTargeted(selection: PropertySelection): boolean {
   return isNameList(selection) || selection?.only === "temporal";
 }
 
-type Selectable = Pick<PropertyDefinition, "name" | "kind" | "role">;
+type Selectable = Pick<PropertyDefinition, "name" | "kind" | "role" | "isGuarantee">;
 
 /** Returns the selected properties. A TLA+ formula with several parts is temporal as a whole if one part is. */
 export function selectedAmong<Property extends Selectable>(
@@ -46,7 +49,7 @@ export function selectedAmong<Property extends Selectable>(
   const temporal = properties.filter(({ kind, role }) => isTemporal(kind) && role === undefined);
   const classOf = (name: string): PropertyClass =>
     temporal.some((one) => one.name === name) ? "temporal" : "safety";
-  return properties.filter(
-    ({ name }) => !skipped.includes(name) && (only === null || classOf(name) === only),
-  );
+  const isInClass = ({ name, isGuarantee }: Property): boolean =>
+    only === "guarantees" ? isGuarantee === true : classOf(name) === only;
+  return properties.filter((one) => !skipped.includes(one.name) && (only === null || isInClass(one)));
 }

@@ -10,7 +10,7 @@ export const keepsRemedy = (features: readonly AnyFeature[]): string =>
   `list those that stay sound in \`keeps\` of ${inWords(features)}: start with \`keeps: allReductions()\`, and test it on a small model with \`dscheck diff SPEC --reductions\`; see "Reductions" in docs/protocols/RAFT.md`;
 
 export const LEARNING_REMEDY =
-  "add --set learnIgnored=true, which needs no assumption, and --only guarantees, because two lemmas read the network";
+  "add --set learnIgnored=true, which needs no assumption, and --only guarantees, because some lemmas read the network";
 
 /** Says how to switch off a reduction that is on. `own` has the features of the variant. */
 export function howToSwitchOff(reduction: Reduction, own: readonly AnyFeature[]): string | undefined {
@@ -33,6 +33,6 @@ export function blameForIgnored(
   const rules = (needed.length > 0 ? needed : replaced).map(({ name }) => name);
   const hooks = (["settles", "ignores", "declare"] as const).filter((hook) => own.some((one) => one[hook]));
   const causes = [...named("replaced rule", rules), ...named("hook", needed.length > 0 ? [] : hooks)];
-  const cause = causes.length === 0 ? "" : `, probably because of ${causes.join(" or ")}`;
-  return `the reduction \`ignored\` is unsound with ${inWords(blamed)}${cause}. To switch it off, ${howToSwitchOff("ignored", blamed)}; --set learnIgnored=true then learns which messages to drop`;
+  const cause = causes.length === 0 ? inWords(blamed) : causes.join(" or ");
+  return `The likely cause is ${cause}. To switch the reduction off, ${howToSwitchOff("ignored", blamed)}; --set learnIgnored=true then learns which messages to drop`;
 }

@@ -38,8 +38,8 @@ export interface CheckOptions {
   readonly properties?: readonly string[];
   /** Check all properties but these. A property that a reduction rests on is still checked. */
   readonly skipProperties?: readonly string[];
-  /** Check only the temporal properties, or only the others. Assertions and deadlocks are checked in both cases. */
-  readonly only?: "safety" | "temporal";
+  /** Check only the temporal properties, only the others, or only those of `m.guarantees`. Assertions and deadlocks stay checked. */
+  readonly only?: "safety" | "temporal" | "guarantees";
   /** Stop, without a verdict, at this many distinct states. */
   readonly maxStates?: number;
   /** Do not expand states at this depth. */

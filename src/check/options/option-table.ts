@@ -175,7 +175,7 @@ export const OPTION_TABLE = {
   only: {
     of: ["check", "mutate", "spark"],
     value: "KIND",
-    help: "'temporal' checks only the temporal properties, and 'safety' only the others",
+    help: "'temporal' checks only the temporal properties, 'safety' only the others, and 'guarantees' only those that the spec names in m.guarantees",
   },
   symmetry: {
     off: {

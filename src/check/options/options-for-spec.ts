@@ -100,6 +100,10 @@ function checkSelection(spec: Spec, model: Model, { search, caller }: CheckedOpt
   for (const name of namesIn(selection))
     if (!names.includes(name))
       throw wrongOption(`${label}: ${spec.name} has no property ${name}${didYouMean(name, names)}`);
+  if (filterOf(selection)?.only === "guarantees" && !model.properties.some((one) => one.isGuarantee))
+    throw wrongOption(
+      `${labelOf("only", caller)} guarantees: ${spec.name} does not call m.guarantees(); select properties with ${labelOf("properties", caller)}`,
+    );
   for (const { name, isRequired } of model.properties)
     if (isRequired && filterOf(selection)?.skipped.includes(name))
       throw wrongOption(`${label}: this check cannot leave out ${name}; remove the name`);

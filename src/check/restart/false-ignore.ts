@@ -16,7 +16,8 @@ const STATES_MIN = 1_000_000;
 export function falseIgnoreOf({ failure }: SearchResult): IgnoreOff | null {
   if (failure?.falseIgnore === undefined) return null;
   const because = "its test is true for a message that may have an effect";
-  return { network: failure.falseIgnore, because, refusal: failure.message };
+  const { falseIgnore: network, falseReduction: reduction, message: refusal } = failure;
+  return { network, because, refusal, ...(reduction !== undefined && { reduction }) };
 }
 
 export function restartForFalseIgnore(result: SearchResult): Restart | null {
@@ -31,7 +32,7 @@ export function withRefusal(result: SearchResult): SearchResult {
   if (refused === undefined || outranksRefusal(result)) return result;
   // A simulation may end with the result of a neighbour's search, which already is that error.
   if (result.failure?.message.startsWith(`${refused.refusal}. `) === true) return result;
-  const message = `${refused.refusal}. ${outcomeInWords(result, `m.ignore(${refused.network})`)}`;
+  const message = `${refused.refusal}. ${outcomeInWords(result, refused)}`;
   const failure: SearchFailure = { kind: "rule", message, action: null, location: null };
   const { noEvidence, ...counted } = result;
   return { ...counted, verdict: "failed", failure, stopped: null, properties: [], reached: [], bounds: [] };
@@ -45,10 +46,14 @@ function outranksRefusal({ violations, unconfirmed, stopped, failure }: SearchRe
   );
 }
 
-function outcomeInWords({ failure, stopped, states, simulation }: SearchResult, call: string): string {
+function outcomeInWords(
+  { failure, stopped, states, simulation }: SearchResult,
+  { network, reduction }: IgnoreOff,
+): string {
+  const call = reduction === undefined ? `m.ignore(${network})` : "the reduction";
   if (failure !== null) return `A search without ${call} failed too: ${failure.message}`;
   if (simulation !== undefined) return `A simulation without ${call} found no violation`;
   const found = `A search without ${call} found no violation in ${plural(states.distinct, "state")}`;
   if (stopped === null || stopped.by === "bounds") return found;
-  return `${found}, but did not finish; to search further, remove the call`;
+  return `${found}, but did not finish; to search further, ${reduction === undefined ? "remove the call" : "switch it off"}`;
 }

@@ -49,8 +49,11 @@ function restartAfter(
   if (options.skipsIdle === true && idleOff === undefined && failure.kind === "rule")
     return { reason: "idle-off", because: "the spec broke a rule of dscheck while steps were skipped" };
   const isReduced = options.kind.name === "reduced";
-  if (isReduced && reduceOff === undefined && failure.falseIgnore !== undefined)
-    return { reason: "reduce-off", because: "the test of an m.ignore is false" };
+  if (isReduced && reduceOff === undefined && failure.falseIgnore !== undefined) {
+    const tested =
+      failure.falseReduction === undefined ? "an m.ignore" : `the reduction "${failure.falseReduction}"`;
+    return { reason: "reduce-off", because: `the test of ${tested} is false` };
+  }
   // A simulation restarts as a whole, because its walks must keep the messages too.
   return isReduced || options.kind.name === "levels" ? restartForFalseIgnore(withoutRestart(outcome)) : null;
 }

@@ -43,6 +43,7 @@ import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
 import type { Searched } from "../simulate/state.ts";
 import { packageVersion } from "../version.ts";
+import { withAdvice } from "./advising.ts";
 import type { Pass } from "./beyond.ts";
 import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
@@ -106,7 +107,7 @@ export async function checkHere(
     const { loadedInfo, found, repeating, tolerated, causes } =
       options.seed === null
         ? {
-            ...(await search(checkpointing.options, watched)),
+            ...(await search(checkpointing.options, withAdvice(watched))),
             repeating: options,
             tolerated: [],
             causes: null,

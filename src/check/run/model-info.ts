@@ -51,7 +51,7 @@ export function runInfo(
     budgets: model.variables.filter(({ role }) => role === "budget").map(({ name }) => name),
     meanings: meaningsOf(model),
     ...((model.hasInitial || model.givenSteps.length > 0) && { isPrepared: true }),
-    withoutIgnore: model.variables.filter((one) => lacksIgnore(model, one)).map(({ name }) => name),
+    withoutIgnore: networksToAdvise(model),
     ...(suitsReduce(model, options.search) && { suitsReduce: true }),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
@@ -81,6 +81,12 @@ export function runInfo(
     audited: search.audit !== false,
     ...frontEndInfo(file, model, parameters, options),
   };
+}
+
+/** Returns the networks that lack an `m.ignore`; none if the spec gives its own advice, because its user may only extend it. */
+function networksToAdvise(model: Model): string[] {
+  if (model.reductionRemedies.size > 0) return [];
+  return model.variables.filter((one) => lacksIgnore(model, one)).map(({ name }) => name);
 }
 
 /** Names the checks of a run that can fail because a step is disabled. */

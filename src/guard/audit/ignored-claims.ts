@@ -220,13 +220,23 @@ function describeChange(
 }
 
 function refusal(
-  { parts }: Engine,
+  { model, parts }: Engine,
   { network, by, receiver }: Link,
   message: number,
   what: string,
   hint = "",
 ): RuleError {
   const text = show(parts.message(network.ordinal, message));
+  // With several tests for one variable, it is unknown which of them is false.
+  const [rule, other] = model.ignores.filter((one) => one.network === network && one.by === by);
+  if (rule?.options !== undefined && other === undefined) {
+    const { reduction, ifFalse } = rule.options;
+    return new FalseIgnoreError(
+      `the reduction "${reduction}" drops a message that may still have an effect: ${text}. ${ifFalse}`,
+      network.name,
+      reduction,
+    );
+  }
   return new FalseIgnoreError(
     `m.ignore(${network.name}) declares that the owner of ${by.describe(receiver)} ignores the message ${text} forever, ${what}. Write m.ignore(${network.name}) without a test, so that dscheck learns which messages have no effect. Or change the m.ignore() test to return false for this message and this value of the receiver${hint}. The change is required even if this message and this value never occur in the same reachable state, because dscheck tries all combinations. If the protocol should ignore this message, the handler may be at fault instead of the test`,
     network.name,

@@ -49,7 +49,23 @@ export function progressLine(
   if (stream === null) return { show() {}, clear() {} };
   const options = { estimate, name, now };
   const lines = stream.isTTY === true ? movingLines(stream, options) : plainLines(stream, options);
-  return withFailures(stream, lines, name);
+  return withFailures(stream, withAdvice(stream, lines), name);
+}
+
+/** Prints the advice of a large search once, in lasting lines. */
+function withAdvice(stream: ProgressStream, lines: ProgressLine): ProgressLine {
+  let isPrinted = false;
+  return {
+    show(progress) {
+      if (progress.advice !== undefined && progress.found === undefined && !isPrinted) {
+        isPrinted = true;
+        lines.clear();
+        stream.write(`${hang("Smaller   ", progress.advice, COLUMNS_MAX).join("\n")}\n`);
+      }
+      lines.show(progress);
+    },
+    clear: () => lines.clear(),
+  };
 }
 
 /** Adds lasting lines on a failure. After an interrupt, they come at once, because a second one ends the process. */

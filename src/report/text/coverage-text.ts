@@ -123,8 +123,10 @@ function ignoreOffInWords({
   network,
   because,
   remedy,
+  reduction,
 }: NonNullable<SearchResult["ignoreOff"]>[number]): string {
-  return `m.ignore(${network}) was off in this check: ${because}${remedy ? ` (${remedy})` : ""}`;
+  const subject = reduction === undefined ? `m.ignore(${network})` : `the reduction "${reduction}"`;
+  return `${subject} was off in this check: ${because}${remedy ? ` (${remedy})` : ""}`;
 }
 
 const NO_CROSS_CHECK = "dscheck skipped its self-test (a cross-check of sample states without caches)";

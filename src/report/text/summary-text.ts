@@ -59,7 +59,9 @@ export function summaryLines(
     // Commands are not wrapped, so that they can be copied.
     ...(outlook?.commands ?? []).map((command, at) => (at === 0 ? "Next" : "  or").padEnd(10) + command),
     ...row("Smaller", [
-      ...(isTooLarge || stopped?.by === "interrupt" ? reductionAdvice(run) : []),
+      ...(isTooLarge || stopped?.by === "interrupt" || (isLarge && run.reductionRemedies)
+        ? reductionAdvice(run)
+        : []),
       ...(isTooLarge ? [smallerModel(run, result, options)] : isLarge ? ignoreAdvice(run, result) : []),
     ]),
     ...row("Checked", compact && result.sampled === undefined ? checkedInWords(run, result) : []),

@@ -58,7 +58,10 @@ function leftOutInWords({ selected }: RunInfo): string[] {
     ...(filter.only === null ? [] : [`--only ${filter.only}`]),
     ...(filter.skipped.length === 0 ? [] : ["--skip-property"]),
   ];
-  return [`${listed(leftOut)} ${leftOut.length === 1 ? "was" : "were"} NOT CHECKED (${flags.join(", ")}).`];
+  // A protocol may have dozens of lemmas.
+  const isLong = filter.only === "guarantees" && leftOut.length > 1;
+  const names = isLong ? `The other ${leftOut.length} properties` : listed(leftOut);
+  return [`${names} ${leftOut.length === 1 ? "was" : "were"} NOT CHECKED (${flags.join(", ")}).`];
 }
 
 /** Such a run is no error, so that a gate can have a check that waits for the spec's first temporal property. */

@@ -16,7 +16,14 @@ import {
   type IgnoreDefinition,
   type Strength,
 } from "./definitions.ts";
-import type { ActionOptions, AnyNetwork, FairActions, FairnessOptions, ReceiveOptions } from "./options.ts";
+import type {
+  ActionOptions,
+  AnyNetwork,
+  FairActions,
+  FairnessOptions,
+  IgnoreOptions,
+  ReceiveOptions,
+} from "./options.ts";
 import { bindingsOf, type ComputedRanges, fixedAndCells, isCell, type Ranges } from "./ranges.ts";
 import { onlyReads } from "./stuttering.ts";
 
@@ -158,7 +165,7 @@ export function addIgnore(
   model: Declarations,
   network: StateVariable | undefined,
   variable: { readonly kind: StateVariable } | undefined,
-  test: unknown,
+  { test, options }: { readonly test: unknown; readonly options: IgnoreOptions | undefined },
 ): void {
   expectDeclaring(model, "an m.ignore() rule");
   if (network?.rules == null)
@@ -174,7 +181,18 @@ export function addIgnore(
     if (by?.role !== "perNode" || by.owners[0] !== network.owners[1])
       throw new SpecError(`${call} requires the m.perNode() variable of the receiving nodes`);
     if (typeof test !== "function") throw new SpecError(`${call} requires a test function`);
-    model.ignores.push({ network, by, test: test as IgnoreDefinition["test"], location: callSite() });
+    if (
+      options !== undefined &&
+      [options?.reduction, options?.ifFalse].some((text) => typeof text !== "string")
+    )
+      throw new SpecError(`the options of ${call} must have the texts "reduction" and "ifFalse"`);
+    model.ignores.push({
+      network,
+      by,
+      test: test as IgnoreDefinition["test"],
+      ...(options && { options }),
+      location: callSite(),
+    });
   }
   if (model.learnedNetworks.has(network) && model.ignores.some((rule) => rule.network === network))
     throw new SpecError(`${call} is called both with a test and without one; remove one of the two forms`);

@@ -57,6 +57,7 @@ import type {
   AnyNetwork,
   FairActions,
   FairnessOptions,
+  IgnoreOptions,
   NetworkOptions,
   PerNodeOptions,
   ReceiveOptions,
@@ -224,9 +225,15 @@ export class Model extends PropertyMethods {
     network: Network<M>,
     variable: PerNode<Owner, T>,
     test: (receiver: NoInfer<T>, message: NoInfer<M>) => boolean,
+    options?: IgnoreOptions,
   ): void;
-  ignore(network: Network<Addressed>, variable?: PerNode<Id, unknown>, test?: unknown): void {
-    addIgnore(this, network?.kind, variable, test);
+  ignore(
+    network: Network<Addressed>,
+    variable?: PerNode<Id, unknown>,
+    test?: unknown,
+    options?: IgnoreOptions,
+  ): void {
+    addIgnore(this, network?.kind, variable, { test, options });
   }
 
   /**

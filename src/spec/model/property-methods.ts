@@ -169,6 +169,21 @@ export class PropertyMethods extends Declarations {
     if (!isKnown) this.reductions.push({ name: reduction, restsOn: properties });
   }
 
+  /** Marks declared properties as the protocol's guarantees, as opposed to its lemmas. `--only guarantees` selects them. */
+  guarantees(properties: readonly string[]): void {
+    expectDeclaring(this, "m.guarantees()");
+    if (!Array.isArray(properties) || properties.length === 0)
+      throw new SpecError('m.guarantees() takes a list of property names, such as ["Agreement"]');
+    for (const name of properties) {
+      const at = this.properties.findIndex((one) => one.name === name);
+      if (at < 0)
+        throw new SpecError(
+          `m.guarantees() names ${name}, which is not a property; declare it before this call`,
+        );
+      this.properties[at] = { ...this.properties[at], isGuarantee: true };
+    }
+  }
+
   /**
    * Declares values that the reductions of `m.reduces` must keep reachable. `dscheck diff --reductions` reports a value
    * that some state has without a reduction, but no state has with it. Other commands ignore the declaration.

@@ -22,6 +22,8 @@ export interface IgnoreOff {
   readonly remedy?: string;
   /** Set if the written test is false: the error with which the check ends, unless it finds a violation. */
   readonly refusal?: string;
+  /** The reduction that the false test belongs to. Reports name it in place of `m.ignore`. */
+  readonly reduction?: string;
 }
 
 /** The input of a round that learns a test, as plain data. It is valid only for one spec with one set of parameters. */

@@ -1,0 +1,26 @@
+/** Adds the advice on reductions to the progress of a large search, so that the user need not stop it to get the advice. */
+import type { RunInfo } from "../../report/run-info.ts";
+import { reductionAdvice } from "../../report/text/speed-advice.ts";
+import type { Progress, SearchHooks } from "../../search/result.ts";
+
+/** A search is large once it reaches one of these. Either count takes about five seconds for a variant of Raft. */
+const LARGE = { states: 300_000, sets: 5000, seconds: 30 };
+
+function isLarge({ distinct, countsSets, seconds }: Progress): boolean {
+  return distinct >= (countsSets ? LARGE.sets : LARGE.states) || seconds >= LARGE.seconds;
+}
+
+export function withAdvice(hooks: SearchHooks): SearchHooks {
+  let advice: string | undefined;
+  return {
+    ...hooks,
+    onLoaded(loaded) {
+      const run = loaded as RunInfo;
+      if (run.reductionRemedies !== undefined) [advice] = reductionAdvice(run);
+      hooks.onLoaded?.(loaded);
+    },
+    onProgress(progress) {
+      hooks.onProgress?.(advice !== undefined && isLarge(progress) ? { ...progress, advice } : progress);
+    },
+  };
+}
