@@ -16,6 +16,8 @@ export interface Loss {
   /** For a value: the name of its `m.preserves`. The message of `violation` then shows the value. */
   readonly preserved: string | null;
   readonly violation: Violation;
+  /** Whether a sample found it, so that a shorter trace may exist. */
+  readonly isSampled: boolean;
 }
 
 /** A search without some reductions. */

@@ -60,13 +60,13 @@ function lossLines(
   input: ReductionsInput,
   { paint, width }: Style,
 ): string[] {
-  const { preserved, violation } = loss;
+  const { preserved, violation, isSampled } = loss;
   const title = hang("", `This behaviour is possible only without ${inWords(off)}:`, width).map(paint.strong);
   if (preserved === null)
     return [
       ...title,
       "",
-      ...violationLines(violation, input.run, { paint, width, fullStates: false }, "partial"),
+      ...violationLines(violation, input.run, { paint, width, fullStates: false }, isSampled ? "replay" : "partial"),
     ];
   return [
     ...title,
@@ -80,10 +80,10 @@ function lossLines(
   ];
 }
 
-function rowsOf({ result, trials, statesMax }: ReductionsInput): string[][] {
+function rowsOf({ result, trials }: ReductionsInput): string[][] {
   const rowOf = ({ off, states, isComplete, losses }: Trial): string[] => [
     off.length === 1 ? off[0] : "all",
-    isComplete || states < statesMax ? grouped(states) : `over ${grouped(statesMax)}`,
+    `${isComplete ? "" : "over "}${grouped(states)}`,
     losses.length > 0 ? `LOST: ${lossesInWords(losses)}` : `nothing lost${isComplete ? "" : " in a sample"}`,
   ];
   const [all, ...single] = trials;

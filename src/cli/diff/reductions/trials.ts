@@ -96,7 +96,7 @@ export class Trials {
     refuseErrors(model, searched);
     const losses = searched.violations
       .filter((violation) => !this.#settings.known.some((one) => isSame(one, violation)))
-      .map((violation) => lossOf(model, violation))
+      .map((violation) => lossOf(model, violation, searched))
       .sort(compareLosses);
     const isComplete = searched.stop === STOP.none || searched.stop === STOP.bounds;
     return { off, states: searched.distinct, isComplete, losses };
@@ -116,9 +116,9 @@ function refuseErrors(model: Model, { violations }: Searched): void {
     throw new UserError(EXIT.spec, `${failed.property} threw an error: ${failed.message}`);
 }
 
-function lossOf(model: Model, violation: Violation): Loss {
+function lossOf(model: Model, violation: Violation, { isSampled }: Searched): Loss {
   // Omit the locations: they point into the bundle, not into a source file.
   const trace = violation.trace.map((step) => ({ ...step, location: null, relevant: false }));
   const { isCutShort, ...others } = violation;
-  return { preserved: preservedOf(model, violation), violation: { ...others, trace, location: null } };
+  return { preserved: preservedOf(model, violation), violation: { ...others, trace, location: null }, isSampled };
 }

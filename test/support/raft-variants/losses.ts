@@ -1,0 +1,31 @@
+/** Runs the searches of `dscheck diff --reductions` in this thread. */
+import { searchHere } from "../../../src/cli/diff/reductions/search-here.ts";
+import { Trials } from "../../../src/cli/diff/reductions/trials.ts";
+import type { Trial } from "../../../src/diff/reductions/reductions-report.ts";
+import { LEVELS } from "../../../src/search/kind/search-kind.ts";
+import type { Spec } from "../../../src/spec/define-spec.ts";
+import type { ParameterValue } from "../../../src/spec/parameters.ts";
+
+interface Options {
+  /** By default, all reductions that are on. */
+  readonly off?: readonly string[];
+  readonly statesMax?: number;
+}
+
+export function trialOf(
+  spec: Pick<Spec, "resolve" | "instantiate">,
+  values: Readonly<Record<string, ParameterValue>>,
+  { off, statesMax = 50_000 }: Options = {},
+): Trial {
+  const declare = (names: readonly string[]) => spec.instantiate(spec.resolve(values), names);
+  const settings = { statesMax, memoryBytesMax: 2 ** 28, deadlock: false };
+  const model = declare([]);
+  const { violations: known } = searchHere(model, { ...settings, kind: LEVELS, properties: null });
+  return new Trials(declare, { ...settings, known }).without(off ?? [...model.reductionsOn.keys()]);
+}
+
+/** Returns the names of the failed properties, and the lost values. */
+export const lossesOf = ({ losses }: Trial): string[] =>
+  losses.map(({ preserved, violation }) =>
+    preserved === null ? violation.property : `${preserved}: ${violation.message}`,
+  );
