@@ -96,6 +96,8 @@ export function declareFollower(m: Model, c: Context): void {
     const { matchIndex } = answer;
     if (matchIndex === null) return s.send(net, answer);
     if (options.store !== undefined) return options.store(s, i, me, { ...answer, matchIndex });
+    const owing = rules.withResponseOwed?.(me, answer) ?? null;
+    if (owing !== null) return s.set(server, i, owing).sync(server, i);
     // The term and the vote are synced even if the entries are not.
     const onDisk = rules.syncsEntries ? me : me.set("log", before.log);
     return s.set(server, i, onDisk).sync(server, i).set(server, i, me).send(net, answer);

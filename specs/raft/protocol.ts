@@ -96,6 +96,11 @@ export interface Rules<Me = ServerRecord, Received = Message> extends StatedRule
   readonly offset: (me: Me) => number;
   /** Returns the log for the rules that get no server. Only modules/hiding.ts defines it, to hide compacted entries. */
   readonly readableLog?: (me: ServerRecord) => Log;
+  /**
+   * Returns a follower that holds this response back, or null if it responds now. Only modules/follower-writes.ts
+   * defines it.
+   */
+  readonly withResponseOwed?: (me: ServerRecord, response: AppendEntriesResponse) => ServerRecord | null;
   /** Returns whether a leader may send server j an AppendEntries now. */
   readonly maySend: (me: Me, j: Node) => boolean;
   /** Returns the leader's state after it has sent this message. */

@@ -5,8 +5,8 @@
  * reads. It misses a read in a helper function that no sample reaches. So its answer only ever switches a reduction
  * off, and the verdict names the reductions that stay on (plan.ts).
  */
-import type { IdSet } from "dscheck";
-import { List } from "immutable";
+import { type IdSet, value } from "dscheck";
+import { List, Set } from "immutable";
 import type { Combined, Replacement } from "../feature.ts";
 import { appendEntries, leader, paperRules, type Rules } from "../protocol.ts";
 import { heartbeat } from "../sending.ts";
@@ -29,12 +29,12 @@ function leaders(blank: ServerRecord, i: Node, paper: Rules): ServerRecord[] {
   return [elected([]), elected([1]), committed, ...appending];
 }
 
-/** Returns lists of arguments for a rule. A rule that a feature has added gets only the server. */
+/** Returns lists of arguments for a rule. A rule that is not listed gets only the server. */
 function argumentsFor(name: string, { me, i, j }: Sample, paper: Rules): readonly (readonly unknown[])[] {
   const append = appendEntries(me, i, j, 1, paper);
   const response = { type: "AppendEntriesResponse", from: j, to: i, term: 2, success: true, matchIndex: 1 };
   const numbers = [1, 2].map((number) => [me, number]);
-  const known: { readonly [Name in keyof Rules]?: readonly (readonly unknown[])[] } = {
+  const known: { readonly [Name in keyof Rules | "mayChange"]?: readonly (readonly unknown[])[] } = {
     mayStand: [[me, i]],
     others: [[me, i]],
     isQuorum: [() => true, () => false, (k: Node) => k === i].map((test) => [me, test]),
@@ -50,6 +50,7 @@ function argumentsFor(name: string, { me, i, j }: Sample, paper: Rules): readonl
     sent: [[me, append]],
     retrying: [[me, j]],
     compared: [[me, append]],
+    mayChange: [[me, value({ voters: Set([i, j]), outgoing: Set(), learners: Set() })]],
   };
   return known[name as keyof Rules] ?? [[me]];
 }

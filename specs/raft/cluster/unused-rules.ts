@@ -19,6 +19,7 @@ const NEEDS: { readonly [rule: string]: string } = {
   offset: "a module that reads it, such as --set leaderWrites=true",
   wouldStand: "--set preVote=true",
   afterFailedWrite: "a failed write, such as --faults writeError=1",
+  writtenAfterTruncation: "a conflicting entry, such as with --set maxElections=2 --set requests=2",
   recovered: "a restart, such as --faults restart=1",
   restored: "a snapshot and a restart, such as --faults restart=1",
   installs: "a follower that lags behind a snapshot, which takes at least --nodes 3",

@@ -35,8 +35,11 @@ export interface Configurations {
 interface OwnRules<Me> {
   /** Returns the configuration that a server uses. */
   readonly configuration: (me: Me) => Configuration;
-  /** Returns whether a leader may begin a change. */
-  readonly mayChange: (me: Me) => boolean;
+  /**
+   * Returns whether a leader may begin a change by appending the configuration `next`. The modules always pass `next`.
+   * It is optional so that a rule may call the previous rule without it.
+   */
+  readonly mayChange: (me: Me, next?: Configuration) => boolean;
 }
 
 type Me = AnyServer & Configurations["fields"];
@@ -92,12 +95,11 @@ export function declareChanges(m: Model, count: number): Propose {
   const changes = m.budget("changes", count);
   return (s, { server, rules, become }, i, make) => {
     const me = s.get(server, i);
-    if (me.role !== "leader" || !rules.mayAppend(me) || !rules.mayChange(me)) return null;
+    if (me.role !== "leader" || !rules.mayAppend(me)) return null;
     const now = configurationAt(me);
     const next = now.outgoing.isEmpty() && make(now);
-    return next === false || next.voters.isEmpty()
-      ? null
-      : become(s.spend(changes), i, withConfiguration(me, next));
+    if (next === false || next.voters.isEmpty() || !rules.mayChange(me, next)) return null;
+    return become(s.spend(changes), i, withConfiguration(me, next));
   };
 }
 
