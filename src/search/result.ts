@@ -45,6 +45,8 @@ export interface SearchOptions {
   readonly skipsIdle?: boolean;
   /** Set if a reduced search must not apply `m.rounds`. */
   readonly roundsOff?: true;
+  /** The property that has switched the rounds off, if one has. */
+  readonly roundsObstacle?: string;
   /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */
   readonly trustsView?: boolean;
   /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */
@@ -229,10 +231,15 @@ export interface SearchResult {
     readonly applied: boolean;
     readonly because?: string;
     readonly sets?: SetCounts;
-    /** Present if the spec has `m.rounds`: whether the steps were taken in their order, or why not. */
+    /** Whether the steps were taken in the order of `m.rounds`, or why not. */
     readonly rounds?: { readonly applied: boolean; readonly because?: string };
+    /** Explains why the search was slow, with advice. */
+    readonly whySlow?: string;
     readonly deadlockChecked: false;
   };
+  readonly obstacles?: Obstacles | undefined;
+  /** Set if a search has stopped, and a node answers a broadcast with a broadcast. `--reduce` would gain little. */
+  readonly isAllToAll?: true;
   /** The networks whose `m.ignore` test was learned, in `rounds` searches, except for `keptTypes`; absent if none. */
   readonly ignoreLearned?: Pick<Learned, "rounds" | "keptTypes"> & { readonly networks: readonly string[] };
   /** The TLA+ construct that required the ordered search (one worker, no cache, TLC's order); absent if none. */
@@ -428,7 +435,7 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly found?: FoundFailure;
   /** Set in a large search if the user can switch on a reduction of the spec: how to do that. */
   readonly advice?: string;
-  /** Names the variables that keep growing in a long search; empty if there are none or the search is short. */
+  /** Names the variables that keep growing in a long search, or says why a reduced search is slow; may be empty. */
   readonly growing: string;
 }
 
@@ -479,4 +486,10 @@ export interface UnfinishedRuns {
   readonly property: string;
   readonly obstacle: ProgressObstacle;
   readonly runs: number;
+}
+
+/** The properties that prevent `m.rounds`, or the learning of an `m.ignore`. A check can leave out all of them. */
+export interface Obstacles {
+  readonly reduction: "rounds" | "learning";
+  readonly properties: readonly string[];
 }

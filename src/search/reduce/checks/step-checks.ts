@@ -5,17 +5,17 @@
  * The engine's skip rule applies: an instance is not asked about an effect that changes no slot that it has read, unless
  * it has failed on a step from a state to itself. So state-checks.ts must have checked the box first.
  */
-import { equalWords } from "../../engine/parts/words.ts";
-import { instanceOn } from "../../engine/properties/check.ts";
-import { FOUND } from "../../engine/properties/checks.ts";
-import { cached } from "../../util/maps.ts";
-import type { BoxSpace } from "./box-space.ts";
-import type { Evaluated, Tree } from "./box-trees.ts";
-import type { Effect } from "./calls.ts";
-import type { Closure } from "./closure.ts";
-import type { Box, View } from "./local-sets.ts";
+import { equalWords } from "../../../engine/parts/words.ts";
+import { instanceOn } from "../../../engine/properties/check.ts";
+import { FOUND } from "../../../engine/properties/checks.ts";
+import { cached } from "../../../util/maps.ts";
+import type { BoxSpace } from "../box-space.ts";
+import type { Evaluated, Tree } from "../box-trees.ts";
+import type { Effect } from "../calls.ts";
+import type { Closure } from "../closure.ts";
+import type { Box, View } from "../local-sets.ts";
+import { PairMap } from "../tables.ts";
 import type { OnFailure, Question, StateChecks } from "./state-checks.ts";
-import { PairMap } from "./tables.ts";
 
 /** The questions about one effect. A leaf has FOUND bits. */
 interface Concerned {
@@ -124,15 +124,16 @@ export class StepChecks {
   #ask({ check, instance }: Question, effect: Effect, before: Int32Array): Evaluated<number> {
     const { engine, trees } = this.#space;
     const changed = this.#changedBy(effect);
-    // These reads decide whether the step is possible, and whether it is a stuttering step.
-    const wholeStep = (): View[] => changed.flatMap((slot) => this.#sourcesOf(slot));
+    // These reads decide whether the step is possible, and whether it is a stuttering step. The budgets decide neither,
+    // because the caller has tested them. A read of one would prevent its subsumption.
+    const deciding = changed.filter((slot) => engine.transitions.isBudget[slot] === 0);
+    const wholeStep = (): View[] => deciding.flatMap((slot) => this.#sourcesOf(slot));
     const after = engine.transitions.replay.applyTo(effect.steps, before);
     const isStuttering = after !== null && equalWords(before, 0, after, after.length);
     if (after === null || (isStuttering && !check.stuttering.has(effect.action)))
       return { reads: wholeStep(), leaf: () => 0 };
     const label = effect.label !== null && isStuttering ? { ...effect.label, isStuttering } : effect.label;
-    const evaluate = () => engine.checks.pathOf(check, instanceOn(check, instance, label), before, after);
-    const path = this.#states.readers?.watch(check, instance, evaluate) ?? evaluate();
+    const path = this.#states.pathOf({ check, instance: instanceOn(check, instance, label), before, after });
     const reads = engine.checks
       .allReads(path)
       .flatMap(({ slot, side, position }) =>
