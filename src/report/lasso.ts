@@ -3,7 +3,7 @@
  * stops (stutters forever), `loopTo` is the last step itself; see `Ending`.
  */
 import type { PropertyResult } from "../search/result.ts";
-import type { Ending, FairProcess } from "../step/trace.ts";
+import { type Ending, type FairProcess, unfairText } from "../step/trace.ts";
 import { groups } from "../util/maps.ts";
 import { listed, plural } from "./layout.ts";
 
@@ -96,7 +96,9 @@ export function lassoSentences(
   ending: Ending,
   last: number,
 ): string[] {
-  return [stays(named, kind, ending, last), passedOver(ending)].filter((text) => text !== "");
+  return [stays(named, kind, ending, last), passedOver(ending), unfairText(ending.unfair)].filter(
+    (text) => text !== "",
+  );
 }
 
 function stays(named: string, kind: PropertyResult["kind"], ending: Ending, last: number): string {

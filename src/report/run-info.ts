@@ -67,10 +67,12 @@ export interface NextCommands {
   readonly simulate: string | null;
 }
 
-/** The given parameters, with one of them raised to `value`. */
+/** The given parameters, with one of them changed to `value`. */
 export interface NeighbourToSearch {
   readonly parameter: string;
   readonly value: number;
+  /** Set if the neighbour has fewer faults: its other changed parameters. */
+  readonly others?: Readonly<Record<string, number>>;
   /** Set if the neighbour has more faults, so that its search leaves the temporal properties out. */
   readonly properties?: readonly string[];
 }
@@ -110,7 +112,7 @@ export interface RunInfo {
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
   /** The parameters that have their default values. */
   readonly atDefault?: readonly string[];
-  /** With `--vary`: one for each parameter of a budget or bound that can be raised by one. */
+  /** With `--vary`: one for each parameter of a budget or bound that can be raised by one, and some with fewer faults. */
   readonly neighbours?: readonly NeighbourToSearch[];
   /** The command that reproduces the verdict and trace. */
   readonly command: string;

@@ -385,8 +385,12 @@ export interface Finding {
 export interface SearchedNeighbour {
   readonly parameter: string;
   readonly value: number;
+  /** Set if the neighbour has fewer faults: its other changed parameters. */
+  readonly others?: Readonly<Record<string, number>>;
   /** "failed": the search found a violation or an error. The other values besides "complete" say what stopped it. */
   readonly outcome: "complete" | "failed" | "states" | "depth" | "seconds" | "memory" | "interrupt";
+  /** With fewer faults: the states in which a fault, or its spent budget, may still hide a deadlock; absent if none. */
+  readonly waitingForFaults?: number;
   /** The distinct states and the depth that the search has reached. */
   readonly states: number;
   readonly depth: number;
@@ -421,7 +425,7 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly walks?: WalkCoverage;
   /** Set while a walk on a library is shrunk to learn whether this failure has a new cause. */
   readonly shrinking?: string;
-  /** Set while `--vary` searches a neighbour: the raised parameter, as in `requests=2`. */
+  /** Set while `--vary` searches a neighbour: the changed parameters, as in `requests=2`. */
   readonly neighbour?: string;
   readonly found?: FoundFailure;
   /** Names the variables that keep growing in a long search; empty if there are none or the search is short. */

@@ -5,7 +5,8 @@
 
 import { ask } from "../engine/evaluation/evaluate-spec.ts";
 import { boundValue, type Instance } from "../engine/evaluation/instances.ts";
-import type { FairnessDefinition, PropertyDefinition } from "../spec/model/definitions.ts";
+import type { ActionDefinition, FairnessDefinition, PropertyDefinition } from "../spec/model/definitions.ts";
+import type { Model } from "../spec/model/model.ts";
 import { actionText } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
 import type { Ending, FairProcess } from "./trace.ts";
@@ -42,7 +43,30 @@ export function endingOf(
   const unfair = fair.find(({ takenAt, impossibleAt }) => takenAt === null && impossibleAt === null);
   if (unfair !== undefined) refuse(`violates the fairness condition of ${unfair.name}`);
   const due = property.kind === "leadsTo" ? { dueAt: dueIn(lasso, goal, premise) } : {};
-  return { loopTo, ...due, fair };
+  const enabled = unfairActionsIn(stepper, states.slice(loopTo));
+  return { loopTo, ...due, fair, ...(enabled.length > 0 && { unfair: enabled }) };
+}
+
+/** Whether an action could be declared fair, but is not. */
+export function lacksFairness({ fairness }: Model, { name, fault }: ActionDefinition): boolean {
+  return fault === null && !fairness.some(({ actions }) => actions.includes(name));
+}
+
+/** Returns the names of the actions that lack fairness, and are enabled in one of the states. */
+function unfairActionsIn(stepper: Stepper, states: readonly Parts[]): string[] {
+  const { model } = stepper;
+  const steps = states.flatMap((parts) => enabledSteps(stepper, parts));
+  const enabled = new Set(steps.map(({ instance }) => instance.action.name));
+  const unfair = model.actions.filter((action) => lacksFairness(model, action));
+  return unfair.map(({ name }) => name).filter((name) => enabled.has(name));
+}
+
+/** Returns the steps that change the state without a fault, and those that only a bound blocks. */
+function enabledSteps(stepper: Stepper, parts: Parts): { instance: Instance; argument: unknown }[] {
+  const { successors, refused } = stepper.expand(parts);
+  const here = stepper.keyOf(parts);
+  const going = successors.filter((one) => one.fault === null && stepper.keyOf(one.parts) !== here);
+  return [...going, ...refused];
 }
 
 type Predicate = (parts: Parts) => boolean;
@@ -100,11 +124,8 @@ function processesOf(stepper: Stepper, { states, steps, loopTo }: LassoTrace): F
   const places = isLoop ? states.slice(loopTo, -1) : [states.at(-1)!];
   const able = new Set<Instance>();
   const possible = places.map((parts) => {
-    const { successors, refused } = stepper.expand(parts);
-    const here = stepper.keyOf(parts);
-    const going = successors.filter((one) => one.fault === null && stepper.keyOf(one.parts) !== here);
     return new Set(
-      [...going, ...refused].map(({ instance, argument }) => {
+      enabledSteps(stepper, parts).map(({ instance, argument }) => {
         able.add(instance);
         return keyOf(instance, argument);
       }),

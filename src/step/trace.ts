@@ -185,6 +185,13 @@ export interface Ending {
   readonly dueAt?: number;
   /** Shows that the loop is fair: says for each fairness condition how the loop satisfies it. */
   readonly fair: readonly FairProcess[];
+  /** The actions that are enabled in the loop, but have no fairness. Absent if there are none, and in TLA+. */
+  readonly unfair?: readonly string[];
+}
+
+/** Returns the sentence that names the actions whose missing fairness may explain a lack of progress; "" for none. */
+export function unfairText(actions: readonly string[] = []): string {
+  return actions.length === 0 ? "" : `Enabled, but not declared fair: ${actions.join(", ")}.`;
 }
 
 /** An action, an action instance or a group of actions that has a fairness condition. */

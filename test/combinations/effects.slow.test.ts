@@ -18,6 +18,7 @@ import { COMMAND_MODES, cellsOf, isAccepted } from "./cells.ts";
 import { type Ran, run } from "./commands.ts";
 import { type CommandMode, isWorded, lineOf } from "./lines.ts";
 import { DIRECTORY, PLAIN_TLA, TLA, TYPESCRIPT } from "./models.ts";
+import { selectedAmong } from "../../src/spec/selection.ts";
 
 // Worker threads need the built package.
 const { checkHere } = createRequire(import.meta.url)(
@@ -48,6 +49,11 @@ const mentions = (text: string): Evidence => ({
 });
 const prints = (pattern: RegExp): Evidence => ({ inOutput: ({ output }) => pattern.test(output) });
 
+const INVARIANTS = ["Unbroken", "Safe"].map((name) => ({ name, kind: "invariant" }) as const);
+const selects = (...names: string[]): Evidence => ({
+  inSearch: ({ search }) => selectedAmong(INVARIANTS, search.properties).map(({ name }) => name).join() === names.join(),
+});
+
 /** Each test must be true with its feature, and false without it. */
 const EVIDENCE: Readonly<Record<Option | Exclude<CommandMode, "check" | "tlc" | "spark">, Evidence>> = {
   checkpoint: { inSearch: ({ search }) => search.checkpoint?.isDisk === false },
@@ -70,7 +76,9 @@ const EVIDENCE: Readonly<Record<Option | Exclude<CommandMode, "check" | "tlc" | 
   map: hasFile("map"),
   trustView: { inSearch: ({ search }) => search.trustsView === true },
   trustSymmetry: { inSearch: ({ search }) => search.trustsSymmetry === true },
-  properties: { inSearch: ({ search }) => search.properties?.join() === "Safe" },
+  properties: selects("Safe"),
+  skipProperties: selects("Safe"),
+  only: selects(),
   symmetry: { inSearch: ({ search }) => !search.symmetry },
   deadlock: { inSearch: ({ search }) => !search.deadlock },
   seed: { inSearch: ({ options }) => Number(options.seed ?? options.given.seed) === 7 },

@@ -33,6 +33,8 @@ export const WORDS: Readonly<Record<CommandMode | Option, readonly string[]>> = 
   trustView: ["--trust-view"],
   trustSymmetry: ["--trust-symmetry"],
   properties: ["--property", "Safe"],
+  skipProperties: ["--skip-property", "Unbroken"],
+  only: ["--only", "temporal"],
   symmetry: ["--no-symmetry"],
   deadlock: ["--no-deadlock"],
   seed: ["--seed", "7"],

@@ -189,3 +189,13 @@ export function withSelection(
 ): RawOptions {
   return { ...others, properties };
 }
+
+/** Whether `--vary` also tries fewer faults. That only finds deadlocks, which would end a search for an expected violation. */
+export function dropsFaults({ search, expect }: CheckedOptions): boolean {
+  return (
+    search.deadlock &&
+    expect?.name == null &&
+    expect?.outcome !== "violated" &&
+    expect?.outcome !== "no-progress"
+  );
+}

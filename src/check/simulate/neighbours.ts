@@ -1,6 +1,7 @@
 /**
  * With `--vary`, exhaustive searches of the neighbours of the given parameters. A neighbour has one budget or bound raised
- * by one. Walks may miss a bug that needs a rare order of steps, even if the bug is that close.
+ * by one. Walks may miss a bug that needs a rare order of steps, even if the bug is that close. Further neighbours have
+ * fewer faults, which could hide a deadlock.
  */
 import type { SearchedNeighbour, SearchResult } from "../../search/result.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -18,6 +19,13 @@ const MEMORY_SHARE = 0.5;
 /** A search starts from the beginning, so it is repeated only with this many times the time. */
 const RETRY_FACTOR = 1.5;
 
+/** A neighbour with fewer faults gets this share of the time and states of another, because such deadlocks tend to be shallow. */
+const FEWER_FAULTS_WEIGHT = 0.25;
+
+function weightOf({ others }: Neighbour): number {
+  return others === undefined ? 1 : FEWER_FAULTS_WEIGHT;
+}
+
 /** Lists the neighbours. The first search has loaded the spec, and so knows them. */
 export function findNeighbours(state: SimulationState): void {
   for (const neighbour of state.widest?.loadedInfo?.neighbours ?? [])
@@ -29,13 +37,14 @@ export function openNeighbours({ neighbours }: SimulationState): Neighbour[] {
   return neighbours.filter(({ outcome }) => outcome === "seconds");
 }
 
-/** Gives each open neighbour an equal share of the time that is left until `until`. */
+/** Gives each open neighbour its share of the time that is left until `until`. */
 export async function searchNeighbours(state: SimulationState, until: number): Promise<Outcome> {
   for (let hasSearched = true; hasSearched; ) {
     hasSearched = false;
     const open = openNeighbours(state);
     for (const [at, neighbour] of open.entries()) {
-      const seconds = (until - state.seconds) / (open.length - at);
+      const weightLeft = open.slice(at).reduce((sum, one) => sum + weightOf(one), 0);
+      const seconds = ((until - state.seconds) * weightOf(neighbour)) / weightLeft;
       if (state.seconds >= until || seconds <= RETRY_FACTOR * neighbour.secondsHad) continue;
       neighbour.secondsHad = seconds;
       const outcome = await searchNeighbour(state, neighbour, state.seconds + seconds);
@@ -60,7 +69,7 @@ async function searchNeighbour(
   const given = state.options;
   state.options = optionsOf(neighbour, given);
   state.neighbour = neighbour;
-  const round = await searchKeepingFindings(state, until);
+  const round = await searchKeepingFindings(state, until, weightOf(neighbour));
   const { found } = round;
   state.neighbour = null;
   state.noteHolding(round);
@@ -74,8 +83,11 @@ async function searchNeighbour(
   return { by: "limit", searched: state.widest!, stopped: found.stopped };
 }
 
-function optionsOf({ parameter, value, properties }: Neighbour, given: CheckedOptions): CheckedOptions {
-  const raised = withParameters(given, { [parameter]: value });
+function optionsOf(
+  { parameter, value, others, properties }: Neighbour,
+  given: CheckedOptions,
+): CheckedOptions {
+  const raised = withParameters(given, { [parameter]: value, ...others });
   if (properties === undefined) return raised;
   return {
     ...raised,
@@ -85,12 +97,20 @@ function optionsOf({ parameter, value, properties }: Neighbour, given: CheckedOp
 }
 
 /** Searches until the time `until`, but takes more time if the limit falls between a finding and its trace. */
-async function searchKeepingFindings(state: SimulationState, until: number): Promise<Searched> {
-  const { depthMax, memoryBytesMax } = state.options.search;
+async function searchKeepingFindings(
+  state: SimulationState,
+  until: number,
+  weight: number,
+): Promise<Searched> {
+  const { depthMax, memoryBytesMax, statesMax } = state.options.search;
   const key = { depth: depthMax! };
   const onFound = ([failure]: readonly string[]): void =>
     state.noteSuspect({ failure, key, parameters: {} }, "confirming");
-  const changes = { kind: WHOLE_LEVELS, memoryBytesMax: MEMORY_SHARE * memoryBytesMax };
+  const changes = {
+    kind: WHOLE_LEVELS,
+    memoryBytesMax: MEMORY_SHARE * memoryBytesMax,
+    statesMax: statesMax && Math.ceil(weight * statesMax),
+  };
   const round = await searchWith(state, changes, until, { onFound });
   const { stopped, unconfirmed } = round.found;
   if (unconfirmed === undefined || stopped?.by === "interrupt" || stopped?.unended !== undefined)
@@ -103,6 +123,7 @@ function noteOutcome(neighbour: Neighbour, found: SearchResult): void {
   if (neighbour.outcome === "seconds" && found.states.distinct < neighbour.states) return;
   neighbour.states = found.states.distinct;
   neighbour.depth = found.states.depth;
+  if (neighbour.others && found.waitingForFaults) neighbour.waitingForFaults = found.waitingForFaults;
 }
 
 function outcomeOf(found: SearchResult): SearchedNeighbour["outcome"] {

@@ -8,6 +8,7 @@ import type { Key } from "../options/repeat-keys.ts";
 import { CauseBook } from "./cause-book.ts";
 import { endedBy, type Outcome } from "./ending.ts";
 import type { Searched, SimulationState } from "./state.ts";
+import { changesOf } from "../../report/text/simulation-text.ts";
 
 /** The counts of such a search do not depend on the timing of its workers. */
 export const WHOLE_LEVELS: LevelsKind = { name: "levels", completesLevels: true };
@@ -32,7 +33,7 @@ export async function searchWith(
     state.hooks.onProgress?.({
       ...progress,
       seconds: state.seconds,
-      ...(state.neighbour && { neighbour: `${state.neighbour.parameter}=${state.neighbour.value}` }),
+      ...(state.neighbour && { neighbour: changesOf(state.neighbour) }),
       ...(search.kind.name === "walks" &&
         state.widest && { walks: state.totals.coverage(state.widest.found) }),
       ...(search.kind.name === "walks" && state.totals.shrinking && { shrinking: state.totals.shrinking }),

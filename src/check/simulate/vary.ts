@@ -1,4 +1,5 @@
 import type { NeighbourToSearch } from "../../report/run-info.ts";
+import { withoutFaults, withSingleFaults } from "../../search/walks/fewer-faults.ts";
 import { canStart, type Variant, Variants } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
@@ -7,13 +8,11 @@ import { isTargeted, selectedAmong } from "../../spec/selection.ts";
 import { wrongOption } from "../errors.ts";
 import { labelOf } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { dropsFaults } from "../options/options.ts";
 
 /** Returns the neighbours of the given parameters. Throws a UserError if `--vary` would change no parameter, or not a named one. */
-export function neighboursOf(
-  spec: Spec,
-  given: Variant,
-  { search, caller, varied }: CheckedOptions,
-): NeighbourToSearch[] {
+export function neighboursOf(spec: Spec, given: Variant, options: CheckedOptions): NeighbourToSearch[] {
+  const { search, caller, varied } = options;
   const label = labelOf("vary", caller);
   // No variant of a spec can start if the spec itself cannot. The search then reports the real error.
   if (!canStart(given)) return [];
@@ -31,6 +30,32 @@ export function neighboursOf(
     throw wrongOption(
       `${label} has no effect: ${spec.name} has no parameter of a size or a budget that can change; remove the option`,
     );
+  return [
+    ...raisedNeighbours(variants, options),
+    ...(dropsFaults(options) ? neighboursWithFewerFaults(variants) : []),
+  ];
+}
+
+/** These neighbours raise all other budgets and bounds by one, because a step that a budget blocks also hides a deadlock. */
+function neighboursWithFewerFaults(variants: Variants): NeighbourToSearch[] {
+  const { given, limiting, faults, sizing } = variants;
+  const budgets = limiting.filter((name) => !faults.includes(name) && !sizing.includes(name));
+  const raised = budgets.reduce((variant, name) => {
+    const larger = variants.with(variant, name, Number(given.parameters[name]) + 1);
+    return larger !== null && variants.isTolerable(larger) ? larger : variant;
+  }, given);
+  const faultless = withoutFaults(variants, raised);
+  if (faultless === null) return [];
+  return [faultless, ...withSingleFaults(variants, raised)].map(({ parameters }) => {
+    const changed = [...faults, ...budgets].filter((name) => parameters[name] !== given.parameters[name]);
+    const [[parameter, value], ...others] = changed.map(
+      (name) => [name, Number(parameters[name] ?? 0)] as const,
+    );
+    return { parameter, value, others: Object.fromEntries(others) };
+  });
+}
+
+function raisedNeighbours(variants: Variants, { search }: CheckedOptions): NeighbourToSearch[] {
   return [...variants.neighbours()].flatMap(([parameter, variant]) => {
     const neighbour = { parameter, value: Number(variant.parameters[parameter]) };
     const asked = selectedAmong(variant.model.properties, search.properties);

@@ -2,6 +2,7 @@
 import { randomUUID } from "node:crypto";
 import type { WalksKind } from "../../search/kind/search-kind.ts";
 import { ROUND_STATES_MAX, type WalkReport, type WalkRound } from "../../search/walks/round.ts";
+import { type CheckedOptions, dropsFaults } from "../options/options.ts";
 import type { WalkKey } from "../options/repeat-keys.ts";
 import { CauseQueue } from "./cause-queue.ts";
 import { confirm } from "./confirm.ts";
@@ -22,7 +23,7 @@ const PATIENCE_FACTOR = 4;
 const UNDECIDED_STATES = 20_000;
 const COVERED_STATES = 5_000;
 
-type Walks = Pick<WalkRound, "firstWalk" | "statesMax" | "endsIfStale" | "choice">;
+type Walks = Pick<WalkRound, "firstWalk" | "statesMax" | "endsIfStale" | "choice" | "dropsFaults">;
 
 /** The limits of some walks: the time of the simulation, and the states of all its walks, at which they end. */
 interface WalkLimits {
@@ -64,11 +65,23 @@ export async function repeatWalkKey(
   state: SimulationState,
   { walk, keepsIgnored }: WalkKey,
 ): Promise<Outcome> {
-  const { outcome, isEndedByWalk } = await takeRound(state, onlyWalk(walk), state.confirmUntil, keepsIgnored);
-  if (outcome !== null || isEndedByWalk || state.options.given.vary !== true) return outcome;
-  // The key may come from a release that varied no size but `nodes`.
-  const older: Walks = { ...onlyWalk(walk), choice: "nodes" };
-  return (await takeRound(state, older, state.confirmUntil, keepsIgnored)).outcome;
+  for (const reading of readingsOfKey(state.options)) {
+    const walks = { ...onlyWalk(walk), ...reading };
+    const { outcome, isEndedByWalk } = await takeRound(state, walks, state.confirmUntil, keepsIgnored);
+    if (outcome !== null || isEndedByWalk) return outcome;
+  }
+  return null;
+}
+
+/**
+ * The number of a walk does not say how its run varied the parameters. That run may have kept all faults, and its
+ * release may have varied no size but `nodes`.
+ */
+function readingsOfKey({ varies, varied, search }: CheckedOptions): Partial<Walks>[] {
+  const readings: Partial<Walks>[] = [{ dropsFaults: false }];
+  if (varies && search.deadlock) readings.push({ dropsFaults: true });
+  if (varies && varied === undefined) readings.push({ dropsFaults: false, choice: "nodes" });
+  return readings;
 }
 
 function onlyWalk(walk: number): Walks {
@@ -132,6 +145,7 @@ function roundOf(state: SimulationState, walks: Walks): WalkRound {
   const { options, findings } = state;
   return {
     choice: options.varied ?? "cluster",
+    dropsFaults: dropsFaults(options),
     ...walks,
     seed: state.seed,
     shrinkSecondsMax: options.search.secondsMax === null ? null : SHRINK_SECONDS_MAX,

@@ -25,6 +25,7 @@ import { strictWarning, withNoteFlags } from "./ci-notes.ts";
 import { clearReports, isOnGithub, reportToGithub, writeReports } from "./ci-reports.ts";
 import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
 import { ciTypes } from "./ci-types.ts";
+import { uncoveredIn, uncoveredText } from "./ci-uncovered.ts";
 import { configFile, type LoadedConfig, readConfig } from "./load-config.ts";
 import { resultCache } from "./result-cache.ts";
 
@@ -92,17 +93,19 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   for (const { place, name, input } of rows)
     if (isWrongConfig(input)) warn(`${place}: ${name}: ${input?.report.error?.message}`);
   const warning = strictWarning(rows);
+  const uncovered = uncoveredIn(rows);
   if (json) {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
     const head = { config: displayPath(config.file), base: shownBase };
-    await print(
-      documentText({ ...head, ...ciReport(rows, files), ...(warning !== null && { warning }), exitCode }),
-    );
+    const gaps = uncovered.map(({ row, properties }) => ({ spec: row.file, properties }));
+    const warnings = { ...(warning !== null && { warning }), ...(gaps.length > 0 && { uncovered: gaps }) };
+    await print(documentText({ ...head, ...ciReport(rows, files), ...warnings, exitCode }));
     // Write annotations to standard error, where GitHub also reads them, to keep standard output pure JSON.
     process.stderr.write(annotations);
   } else {
     const reports = `Reports are in ${displayPath(config.reportDirectory)}\n`;
-    const warned = warning === null ? [] : hang("Warning: ", warning, width()).map(colours.unsure);
+    const warnings = [...uncovered.map(uncoveredText), ...(warning === null ? [] : [warning])];
+    const warned = warnings.flatMap((text) => hang("Warning: ", text, width())).map(colours.unsure);
     const lastLines = [ciEnd(rows, colours), ...warned].join("\n");
     await print(`${lastLines}\n${files.length === 0 ? "" : reports}${annotations}`);
   }

@@ -29,6 +29,7 @@ import { addTo, firstByKey } from "../../util/maps.ts";
 import { jsonText } from "../terminal.ts";
 import { strictWarning } from "./ci-notes.ts";
 import { type CiRow, isUnfinished, verdictLabel } from "./ci-text.ts";
+import { type Uncovered, uncoveredIn, uncoveredText } from "./ci-uncovered.ts";
 
 export async function ciJunit(rows: readonly CiRow[]): Promise<string> {
   const { junitDocument } = await import("../../report/formats/junit.ts");
@@ -93,7 +94,11 @@ const LEVELS = ["error", "warning", "notice"] as const;
  */
 export function ciAnnotations(rows: readonly CiRow[]): string {
   const equal = new Map<string, Annotation[]>();
-  for (const one of [...strictAnnotations(rows), ...rows.flatMap(annotationsOfRow)])
+  for (const one of [
+    ...strictAnnotations(rows),
+    ...uncoveredIn(rows).map(uncoveredAnnotation),
+    ...rows.flatMap(annotationsOfRow),
+  ])
     addTo(equal, annotationLine({ ...one, command: null }), one);
   return LEVELS.flatMap((level) => [...equal.values()].filter(([first]) => first.level === level))
     .map(([first, ...others]) => `${annotationLine(first, others.length)}\n`)
@@ -107,6 +112,13 @@ function strictAnnotations(rows: readonly CiRow[]): Annotation[] {
   const { at, input } = rows.find(({ needsStrict }) => needsStrict)!;
   const title = "Notes do not fail this job";
   return [{ level: "warning", place: at, title, message, command: null, sourceRoot: input?.sourceRoot }];
+}
+
+function uncoveredAnnotation(uncovered: Uncovered): Annotation {
+  const { at, input } = uncovered.row;
+  const title = "No check covers a property";
+  const message = uncoveredText(uncovered);
+  return { level: "warning", place: at, title, message, command: null, sourceRoot: input?.sourceRoot };
 }
 
 function annotationsOfRow(row: CiRow): Annotation[] {
@@ -134,6 +146,7 @@ export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMA
     `# dscheck: ${end}`,
     "",
     ...(warning === null ? [] : [`**Warning:** ${escaped(warning)}`, ""]),
+    ...uncoveredIn(rows).flatMap((one) => [`**Warning:** ${escaped(uncoveredText(one))}`, ""]),
     "| | Check | Verdict | States | Time |",
     "| --- | --- | --- | ---: | ---: |",
     ...listed.map(tableRow),

@@ -14,7 +14,9 @@ import { warningsOf, warningText } from "../../report/warnings.ts";
 import type { SearchResult, Verdict } from "../../search/result.ts";
 import type { CiCheck } from "../recorded-check.ts";
 
-export interface CiRow extends Pick<CiCheck, "index" | "name" | "expect" | "place" | "at"> {
+export interface CiRow
+  extends Pick<CiCheck, "index" | "name" | "expect" | "place" | "at">,
+    Pick<CiCheck, "properties" | "skipProperties" | "only" | "reduce" | "simulate"> {
   /** The spec's path as shown to the user. */
   readonly file: string;
   /** The result, as input for reports; null if the check was not run and has no cached result. */

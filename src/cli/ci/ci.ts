@@ -25,6 +25,7 @@ import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
 import { comparedWithBase } from "./ci-comparison.ts";
 import { rowWithNotes } from "./ci-notes.ts";
 import { isUntimed, NOTHING_FOUND, secondsOf, withoutHolds } from "./ci-simulation.ts";
+import { isOutgrown, rowWithSmallerSettings } from "./ci-smaller.ts";
 import type { CiRow } from "./ci-text.ts";
 import { rowWithTypes, type TypesOf } from "./ci-types.ts";
 import { coverageOf } from "./coverage.ts";
@@ -85,26 +86,34 @@ export async function runChecks(checks: readonly LookedUp[], options: CiOptions)
   const secondsLeft = (): number =>
     (options.secondsMax ?? Number.POSITIVE_INFINITY) - (performance.now() - started) / 1000;
   const rows: CiRow[] = [];
-  const isOver = (): string | null => {
+  const isOver = ({ simulate }: CiCheck): string | null => {
     if (options.signal.aborted) return "interrupted";
-    if (options.failFast && rows.some(({ good }) => good === false))
-      return "--fail-fast: an earlier check failed";
+    // A model that is too large to search needs its simulation most.
+    const failed = rows.filter((row) => row.good === false && !(simulate && isOutgrown(row)));
+    if (options.failFast && failed.length > 0) return "--fail-fast: an earlier check failed";
     return null;
   };
-  for (const looked of checks) {
-    const over = isOver();
+  for (const looked of inRunningOrder(checks, options)) {
+    const over = isOver(looked.check);
     const found =
       over === null
         ? rowWithNotes(rowWithTypes(await rowOf(looked, options, secondsLeft()), looked.types), looked.check)
         : notRun(looked.check, over);
     const comparedAt = performance.now();
-    const row = await comparedWithBase(found, options.base, options.signal);
-    // The comparison must not use the time of later checks, which could fail for lack of it.
+    const advised = await rowWithSmallerSettings(found, looked.check, options.signal);
+    const row = await comparedWithBase(advised, options.base, options.signal);
+    // The advice and the comparison must not use the time of later checks, which could fail for lack of it.
     started += performance.now() - comparedAt;
     rows.push(row);
     options.onRow(row);
   }
-  return rows;
+  return rows.sort((a, b) => a.index - b.index);
+}
+
+/** If the checks share a time limit, simulations run first. Each has its own budget, but a search may use all the time. */
+function inRunningOrder(checks: readonly LookedUp[], { secondsMax }: CiOptions): readonly LookedUp[] {
+  if (secondsMax === null) return checks;
+  return [...checks.filter(({ check }) => check.simulate), ...checks.filter(({ check }) => !check.simulate)];
 }
 
 async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number): Promise<CiRow> {

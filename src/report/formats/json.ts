@@ -79,6 +79,8 @@ export interface ReportedViolation extends Pick<Violation, "kind" | "falseConjun
   readonly loopTo: number | null;
   /** Only for a lasso: the fair actions, and why the loop is fair to each. */
   readonly fair?: readonly FairProcess[];
+  /** Only for a lasso: the actions that are enabled in the loop, but have no fairness; absent if none. */
+  readonly unfair?: readonly string[];
   /** For `leadsTo(P, Q)`: a step at which P is true. Q is false at this step and at all later steps. */
   readonly dueAt?: number;
   /** The steps and changes that caused the failure. */
@@ -294,6 +296,7 @@ function reportedViolation(violation: Violation, run: RunInfo, fullStates: boole
     trace: trace.map((step, at) => reportedStep(trace, step, at, run.networks, fullStates)),
     loopTo: ending?.loopTo ?? null,
     ...(ending === undefined ? {} : { fair: ending.fair }),
+    ...(ending?.unfair && { unfair: ending.unfair }),
     ...(ending?.dueAt === undefined ? {} : { dueAt: ending.dueAt }),
     reads,
     ...(violation.causes === undefined ? {} : { causes: violation.causes }),

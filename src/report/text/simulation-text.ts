@@ -154,7 +154,7 @@ export function gapsInWords({ neverTaken, neverReached, undivided }: WalkCoverag
 export function neighboursInWords({ simulation, violations, failure }: SearchResult): string[] {
   const { neighbours = [] } = simulation ?? {};
   const failed = neighbours.find(({ outcome }) => outcome === "failed");
-  if (failed !== undefined) return [`found by an exhaustive search with ${failed.parameter}=${failed.value}`];
+  if (failed !== undefined) return [`found by an exhaustive search with ${changesOf(failed)}`];
   if (violations.length > 0 || failure !== null) return [];
   const line = (title: string, isComplete: boolean): string[] => {
     const chosen = neighbours.filter(({ outcome }) => (outcome === "complete") === isComplete);
@@ -163,11 +163,20 @@ export function neighboursInWords({ simulation, violations, failure }: SearchRes
   return [...line("searched completely", true), ...line("not searched completely", false)];
 }
 
-function neighbourInWords({ parameter, value, outcome, states, depth }: SearchedNeighbour): string {
-  if (states === 0) return `${parameter}=${value} (not begun)`;
+/** Returns the parameters in which a neighbour differs, as in `restart=0 requests=3`. */
+export function changesOf({ parameter, value, others }: SearchedNeighbour): string {
+  return Object.entries({ [parameter]: value, ...others })
+    .map((entry) => entry.join("="))
+    .join(" ");
+}
+
+function neighbourInWords(neighbour: SearchedNeighbour): string {
+  const { outcome, states, depth, waitingForFaults } = neighbour;
+  if (states === 0) return `${changesOf(neighbour)} (not begun)`;
   const end = outcome === "interrupt" ? "an interrupt" : `--max-${outcome}`;
   const cut = outcome === "complete" ? "" : ` to depth ${grouped(depth)}, until ${end}`;
-  return `${parameter}=${value} (${plural(states, "state")}${cut})`;
+  const waiting = waitingForFaults ? `; a fault may hide a deadlock in ${grouped(waitingForFaults)} of them` : "";
+  return `${changesOf(neighbour)} (${plural(states, "state")}${cut}${waiting})`;
 }
 
 /** Returns the "Spent" line. The command of the exhaustive search follows it. */

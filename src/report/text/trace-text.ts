@@ -467,8 +467,9 @@ function whyFairLines(ending: Ending, trace: readonly TraceStep[], { paint, widt
   const rows = fairRows(ending).map(({ who, why }) => [who, why]);
   if (rows.length > 0) return [paint.strong("Why this behaviour is fair:"), ...columns(rows, "  ", width)];
   const { enabled } = trace.at(-1)!;
+  // The cause names the actions in `ending.unfair`.
   const could =
-    enabled.length === 0
+    enabled.length === 0 || ending.unfair !== undefined
       ? ""
       : ` ${shortList(enabled)} ${enabled.length === 1 ? "is" : "are"} enabled, but not declared fair.`;
   return hang("", `Why this behaviour is fair: ${NO_FAIR_ACTION}.${could}`, width);

@@ -5,6 +5,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { reserve } from "../reserve.ts";
 import type { SearchOptions } from "../result.ts";
 import { memoryNeeds, wipeMemory } from "../worker.ts";
+import { withoutFaults, withSingleFaults } from "./fewer-faults.ts";
 import { guideOf } from "./guide.ts";
 import {
   type Lowering,
@@ -32,6 +33,9 @@ import type { Schedule } from "./walk.ts";
  */
 const KEEPING_PERIOD = 8;
 
+/** The walks with fewer faults. The phase avoids the walks that keep messages, and the sample of the progress test. */
+const FEWER_FAULTS = { period: 8, phase: 2 } as const;
+
 /** The range of the address space that one engine reserves. It uses only a fraction, because it is emptied early. */
 const ENGINE_BYTES = { min: 2 ** 26, max: 2 ** 30 } as const;
 
@@ -52,6 +56,8 @@ export class ModelSubject implements Subject<Ids> {
   readonly #tested: readonly Variant[];
   readonly #untested: readonly Variant[];
   readonly #walked: readonly Variant[];
+  /** Further variants, which have no faults or only one kind. */
+  readonly #withFewerFaults: readonly Variant[];
   /** For each walked variant that drops messages: a second instance, which keeps them. */
   readonly #keeping = new Map<Variant, Variant>();
   readonly #systems = new Map<Variant, ModelSystem>();
@@ -80,7 +86,11 @@ export class ModelSubject implements Subject<Ids> {
     this.#tested = tolerable === undefined ? this.#untested : [...new Set([given, ...tolerable])];
     const isOnlyTested = tolerable !== undefined && this.#progress.isExclusive;
     this.#walked = isOnlyTested ? this.#tested : [...new Set([...this.#untested, ...this.#tested])];
-    this.varied = variedValues(this.#walked);
+    this.#withFewerFaults =
+      this.#variants !== null && round.dropsFaults
+        ? withFewerFaults(this.#variants, isOnlyTested ? this.#tested : this.#untested)
+        : [];
+    this.varied = variedValues([...this.#walked, ...this.#withFewerFaults]);
     const models = this.#walked.map(({ model }) => model);
     this.fixed = this.#variants?.sizes.fixedIn(models, Object.keys(this.varied));
     for (const variant of setup.keepsIgnored ? [] : this.#walked)
@@ -89,7 +99,7 @@ export class ModelSubject implements Subject<Ids> {
   }
 
   nextSystem(random: Random, walk: number): ModelSystem {
-    const variant = random.pick(this.#progress.isTested(walk) ? this.#tested : this.#untested);
+    const variant = random.pick(this.#variantsFor(walk));
     const keeping = (walk + 1) % KEEPING_PERIOD === 0 ? this.#keeping.get(variant) : undefined;
     const keepsIgnored = keeping !== undefined || this.#setup.keepsIgnored;
     this.#last = { variant, keepsIgnored };
@@ -99,6 +109,12 @@ export class ModelSubject implements Subject<Ids> {
     const system = this.#newSystem(walked, keepsIgnored, old);
     this.#systems.set(walked, system);
     return system;
+  }
+
+  #variantsFor(walk: number): readonly Variant[] {
+    if (walk % FEWER_FAULTS.period === FEWER_FAULTS.phase && this.#withFewerFaults.length > 0)
+      return this.#withFewerFaults;
+    return this.#progress.isTested(walk) ? this.#tested : this.#untested;
   }
 
   nextSchedule(random: Random): Schedule {
@@ -188,10 +204,19 @@ export class ModelSubject implements Subject<Ids> {
     const { options } = this.#setup;
     keepMessages(model, keepsIgnored);
     if (old !== null) wipeMemory(old.engine.memory);
-    const memory =
-      old?.engine.memory ?? engineMemory(model, options, this.#walked.length + this.#keeping.size);
+    const engineCount = this.#walked.length + this.#withFewerFaults.length + this.#keeping.size;
+    const memory = old?.engine.memory ?? engineMemory(model, options, engineCount);
     return new ModelSystem(model, memory, { ...options, known: this.#round.known });
   }
+}
+
+/**
+ * `walked` has the given variant, and then the generous ones, starting with the given sizes. Only these sizes get the
+ * single faults, because each further variant starts with empty caches.
+ */
+function withFewerFaults(variants: Variants, walked: readonly Variant[]): Variant[] {
+  const faultless = walked.flatMap((variant) => withoutFaults(variants, variant) ?? []);
+  return [...faultless, ...withSingleFaults(variants, walked.at(1) ?? walked[0])];
 }
 
 /** Returns the variant of a list that has the same parameters, so that both share one engine. */
@@ -202,8 +227,9 @@ function sameIn(variants: readonly Variant[], { parameters }: Variant): Variant 
 
 /** Returns the parameters that differ between the variants, with their values. */
 function variedValues(variants: readonly Variant[]): WalkScope["varied"] {
+  // A standard fault that is off has no entry.
   const all = Object.keys(variants[0].parameters).map(
-    (name) => [name, [...new Set(variants.map(({ parameters }) => parameters[name]))]] as const,
+    (name) => [name, [...new Set(variants.map(({ parameters }) => parameters[name] ?? 0))]] as const,
   );
   return Object.fromEntries(all.filter(([, values]) => values.length > 1));
 }

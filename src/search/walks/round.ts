@@ -41,6 +41,8 @@ export interface WalkRound {
   /** Whether the walks vary the spec's parameters; see variants.ts. */
   readonly varies: boolean;
   readonly choice?: VariedChoice;
+  /** Whether some of the varied walks have fewer faults; see fewer-faults.ts. */
+  readonly dropsFaults?: boolean;
   /** The progress test takes this many times its usual steps, on as many times fewer walks. */
   readonly patience: number;
   /** The names of the failures that are already reported. */

@@ -32,6 +32,8 @@ export class Variants {
   readonly limiting: readonly string[];
   /** The parameters that are varied like a number of nodes. One that also sets a budget is varied in both ways. */
   readonly sizing: readonly string[] = [];
+  /** The parameters of the faults that are on, and that may be varied. */
+  readonly faults: readonly string[];
   readonly hasNodes: boolean;
   readonly sizes: Sizes;
   readonly #spec: Spec;
@@ -55,6 +57,16 @@ export class Variants {
     );
     this.sizing = allowed.filter((name) => this.#isSize(name, choice));
     this.limiting = allowed.filter((name) => name !== "nodes" && this.limitsChangedBy(name).length > 0);
+    this.faults = allowed.filter((name) => this.#isFaultOn(name));
+  }
+
+  #isFaultOn(name: string): boolean {
+    const { parameters, model } = this.given;
+    if (parameters[name] === 0 || this.sizing.includes(name)) return false;
+    const declared = this.#spec.parameters[name];
+    // A standard fault from --faults is no declared parameter.
+    if (declared === undefined || (declared.type === "integer" && declared.fault)) return true;
+    return this.limiting.includes(name) && model.variables.some((one) => one.fault && one.name === name);
   }
 
   #isSize(name: string, choice: VariedChoice): boolean {
@@ -138,9 +150,14 @@ export class Variants {
   }
 
   /** Returns a variant with one parameter changed; null if the spec does not allow that value, or cannot start with it. */
-  with({ parameters: old }: Variant, name: string, value: number): Variant | null {
+  with(variant: Variant, name: string, value: number): Variant | null {
+    return this.withValues(variant, { [name]: value });
+  }
+
+  /** Like `with`, for several parameters at once. */
+  withValues({ parameters: old }: Variant, values: ParameterValues): Variant | null {
     try {
-      const parameters = this.#spec.resolve({ ...old, [name]: value });
+      const parameters = this.#spec.resolve({ ...old, ...values });
       const model = this.#spec.instantiate(parameters);
       const variant = { parameters, model };
       const isWanted = this.#isComparable(model) && (!this.#isForLiveness || this.isTolerable(variant));
