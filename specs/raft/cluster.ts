@@ -3,14 +3,16 @@
  * in one file, read ../plain/raft.ts first.
  */
 import type { IdSet, Model } from "dscheck";
+import { blameForIgnored } from "./cluster/advice.ts";
 import { type Context, declareContext } from "./cluster/context.ts";
 import { declareLaterActions, hasWork } from "./cluster/later-actions.ts";
 import type { ClusterOptions } from "./cluster/options.ts";
 import { declareClaims, planOf } from "./cluster/plan.ts";
+import { declarePreserved } from "./cluster/preserved.ts";
 import { become, campaign, fromLeader, stand } from "./cluster/steps.ts";
 import type { Cluster } from "./cluster-interface.ts";
 import { declareElection, declareFollower, declareLeader } from "./handlers.ts";
-import { declareGrounds, declareIgnored } from "./reductions.ts";
+import { declareGrounds, declareIgnored, REDUCTIONS } from "./reductions.ts";
 import type { Message, Node } from "./server.ts";
 
 export { type ClusterOptions, hasFault, type Stored } from "./cluster/options.ts";
@@ -19,7 +21,12 @@ export type { Histories } from "./histories.ts";
 
 export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOptions): Cluster {
   const c = declareContext(m, nodes, planOf(m, options, nodes));
-  declareIgnored(m, { ...c, ofFeatures: c.ignores });
+  declareIgnored(m, {
+    ...c,
+    ofFeatures: c.ignores,
+    ifFalse: blameForIgnored(c.ownFeatures ?? [], c.replacements ?? []),
+  });
+  declarePreserved(m, c);
   declareGrounds(m, c.grounds);
   declareClaims(m, c);
 
@@ -45,6 +52,7 @@ function clusterOf(c: Context, laterActions: readonly string[]): Cluster {
     settled,
     marked,
     laterActions,
+    isReduced: REDUCTIONS.some(c.grounds.reduces),
     waived: c.features.flatMap(({ waives = [] }) => waives),
     hasWork: (s, i) => hasWork(c, s, i),
     become: (s, i, me, cause) => become(c, s, i, me, cause),
