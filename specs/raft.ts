@@ -67,7 +67,7 @@ export default defineSpec({
   source: "Ongaro, Ousterhout: In search of an understandable consensus algorithm (extended version), 2014",
   parameters: withFormer({
     nodes: integer({ default: 3, min: 1, max: 9, meaning: "number of servers" }),
-    maxElections: integer({ default: 2, max: 20, meaning: "total number of elections that may start" }),
+    maxElections: integer({ default: 2, max: 20, allowsAny: true, meaning: "total number of elections that may start" }),
     maxTerm: integer({
       default: 20,
       min: 1,
@@ -95,6 +95,10 @@ export default defineSpec({
   }),
   ...FORMER_VALUES,
   assumptions: [
+    {
+      holds: (p) => p.maxElections !== Infinity || p.maxTerm === 20,
+      meaning: "maxElections=any allows any term; remove maxTerm",
+    },
     {
       holds: (p) => !p.calm || !hasFault(p, ...NEVER_CALM),
       meaning: `calm=true (the liveness check) cannot be combined with the following faults, because the model cannot make them stop: ${NEVER_CALM.join(", ")}; remove the fault, or set calm=false`,

@@ -7,7 +7,7 @@
  * acceptor promises each ballot only once, so at most one of them gets a majority. A proposer that may choose its value
  * freely proposes the number of its ballot. A proposer also learns that its value is chosen; there are no other learners.
  *
- * Messages arrive in any order, or never. The number of ballots that may start is bounded.
+ * Messages arrive in any order, or never. The number of ballots that may start is bounded; with `--reduce`, it may be "any".
  *
  * Agreement: at most one value is chosen.
  */
@@ -49,7 +49,7 @@ export default defineSpec({
   source: "Lamport: Paxos made simple, 2001",
   parameters: {
     nodes: integer({ default: 3, min: 2, max: 9, meaning: "number of nodes" }),
-    ballots: integer({ default: 2, max: 20, meaning: "total number of ballots that may start" }),
+    ballots: integer({ default: 2, max: 20, allowsAny: true, meaning: "total number of ballots that may start" }),
     bug: choice(["none", "votes-ignored", "promise-broken"], { default: "none", meaning: "a seeded bug" }),
   },
   model(m, p) {
@@ -142,6 +142,8 @@ export default defineSpec({
       of: (me) => me.promised,
       ofMessage: (message) => message.ballot,
       forget: (me) => me.merge(IDLE),
+      // For `ballots=any`. A value is the number of a ballot, so values are renumbered too.
+      renumber: { fields: ["promised", "ballot", "votedIn", "votedFor", "latestIn", "latestFor", "value", "chosen"] },
     });
 
     m.invariant("Agreement", (s) => s.get(chosen).size <= 1, { meaning: "at most one value is chosen" });

@@ -96,7 +96,7 @@ export default defineSpec({
   source: "Ongaro, Ousterhout: In search of an understandable consensus algorithm (extended version), 2014",
   parameters: {
     nodes: integer({ default: 3, min: 1, max: 9, meaning: "number of servers" }),
-    maxElections: integer({ default: 2, max: 20, meaning: "total number of elections that may start" }),
+    maxElections: integer({ default: 2, max: 20, allowsAny: true, meaning: "total number of elections that may start" }),
     requests: integer({ default: 2, max: 20, meaning: "client requests; each appends one log entry" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
   },
@@ -363,6 +363,12 @@ export default defineSpec({
         return me.role === "leader"
           ? blank.merge({ matchIndex: zeros, commitSent: zeros, awaiting: nodes.others(i).toSet() })
           : blank;
+      },
+      // For `maxElections=any`: the places that hold terms. The properties compare the terms of deposed leaders.
+      renumber: {
+        fields: ["currentTerm", "log", "term", "lastLogTerm", "prevLogTerm", "entries", "by"],
+        byRound: [wins],
+        keepsRound: (me) => me.role === "leader",
       },
     });
   },

@@ -190,6 +190,8 @@ export interface RunInfo {
   readonly faults?: readonly FaultScope[];
   /** The budgets of the faults that may happen any number of times; absent if there is none. */
   readonly unlimitedFaults?: readonly string[];
+  /** Set for any number of rounds: the budget that would limit them, and the parameters that are "any". */
+  readonly unlimitedRounds?: { readonly budget: string; readonly parameters: readonly string[] };
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The suspicions about the spec; absent if there are none. Reports read them through `noteFields`. */

@@ -172,7 +172,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     if (this.#sealed({ ...values, [name]: 1 }).unlimitedBudgets.length < unlimitedBudgets.length) return;
     throw needsNumber(
       name,
-      `with these parameters, ${this.name} passes it to neither m.faultBudget() nor m.faults()`,
+      `with these parameters, ${this.name} passes it to neither a budget nor m.faults()`,
     );
   }
 

@@ -65,9 +65,11 @@ interface IntegerOptions extends Common<number> {
   readonly simulate?: number;
   /** `simulate` does not apply if the user gives one of these parameters. */
   readonly simulateUnless?: readonly string[];
+  /** Allows the value "any", which the spec gets as Infinity. Use it for the budget of rounds; see `m.rounds`. */
+  readonly allowsAny?: boolean;
 }
 
-interface FaultOptions extends Omit<IntegerOptions, "default"> {
+interface FaultOptions extends Omit<IntegerOptions, "default" | "allowsAny"> {
   readonly default: FaultAmount;
 }
 
@@ -122,8 +124,8 @@ export function checkParameter(name: string, parameter: Parameter): void {
 export function readParameter(name: string, parameter: Parameter, given: ParameterValue): ParameterValue {
   switch (parameter.type) {
     case "integer": {
+      if (parameter.allowsAny && isAny(given)) return ANY;
       if (parameter.fault && isAny(given)) {
-        if (parameter.allowsAny) return ANY;
         throw new ParameterError(
           `parameter ${name}: the spec limits this fault, so it cannot be "any"; choose ${parameter.min} to ${parameter.max}`,
         );

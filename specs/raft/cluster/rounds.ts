@@ -6,7 +6,7 @@ import type { Cluster } from "../cluster-interface.ts";
  * Declares the rounds, unless a variant has its own. They need the reduction `refusals`, because a refusal answers a
  * message of an earlier term. Some lemmas read the network or a vote, so use `--only guarantees`.
  */
-export function declareRounds(m: Model, { nodes, server, net }: Cluster): void {
+export function declareRounds(m: Model, { nodes, server, net, histories }: Cluster): void {
   m.rounds(server, net, {
     fallback: true,
     of: (me) => me.currentTerm,
@@ -18,6 +18,12 @@ export function declareRounds(m: Model, { nodes, server, net }: Cluster): void {
       const toAll = (index: number) => nodes.others(i).toMap(() => index);
       const awaiting = nodes.others(i).toSet();
       return blank.merge({ nextIndex: toAll(1), matchIndex: toAll(0), commitSent: toAll(0), awaiting });
+    },
+    // For `maxElections=any`: the places that hold terms. The guarantees compare the terms of deposed leaders.
+    renumber: {
+      fields: ["currentTerm", "log", "term", "lastLogTerm", "prevTerm", "entries", "entry", "by"],
+      byRound: histories === null ? [] : [histories.wins],
+      keepsRound: (me) => me.role === "leader",
     },
   });
 }

@@ -5,6 +5,7 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
 import { STANDARD_FAULT_NAMES } from "../../spec/faults/index.ts";
 import { SEED } from "../../spec/model/front-end.ts";
+import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { filterOf, isNameList, namesIn } from "../../spec/selection.ts";
@@ -90,7 +91,17 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
   const kinds = modelFeatures(model, options.search, spec.name);
   refuseCombinations({ ...searchFeatures(options), ...kinds }, options.caller);
   checkDecidable(model, options);
+  checkFinite(model, options);
   checkExpectation(spec, model, options, label("expect"));
+}
+
+/** Refuses an ordinary search of any number of rounds, unless a depth ends it. */
+function checkFinite(model: Model, { search, seed, caller }: CheckedOptions): void {
+  const budget = unlimitedRoundsOf(model);
+  if (budget === null || seed !== null || search.kind.name === "reduced" || search.depthMax !== null) return;
+  throw wrongOption(
+    `with any number of ${budget}, this search would never end; add ${labelOf("reduce", caller)} or ${labelOf("simulate", caller)}, or give a number`,
+  );
 }
 
 function checkSelection(spec: Spec, model: Model, { search, caller }: CheckedOptions): void {

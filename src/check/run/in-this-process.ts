@@ -48,6 +48,7 @@ import type { Pass } from "./beyond.ts";
 import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
 import type { CheckRequest } from "./prepare.ts";
+import { withoutFallback } from "./unlimited-rounds.ts";
 import { withoutObstacles } from "./without-obstacles.ts";
 
 export interface FinishedRun
@@ -214,7 +215,10 @@ async function searched(
   try {
     // All restarts share one start time, so that they share the time limit.
     const all = { startedAt: performance.now(), ...hooks, onLoaded };
-    const found = await restartingSearch(round, all, (now) => searchWith(spec, now, all));
+    const found = await restartingSearch(round, all, async (now) => {
+ const outcome = await searchWith(spec, now, all);
+ return withoutFallback(outcome, loadedInfo, toCheck.options);
+});
     return { found: withoutRefuted(found, loadedInfo), loadedInfo };
   } catch (error) {
     throw refusal(file, error);

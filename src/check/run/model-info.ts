@@ -7,11 +7,12 @@ import { capital } from "../../report/layout.ts";
 import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
 import { suitsReduce } from "../../search/reduce/reduce-off.ts";
 import { assumedOfQuorums } from "../../spec/byzantine.ts";
-import { asAmount } from "../../spec/faults/amounts.ts";
+import { ANY, asAmount } from "../../spec/faults/amounts.ts";
 import { lacksIgnore } from "../../spec/model/declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { LARGE_ROUNDS, unlimitedRoundsOf } from "../../spec/rounds.ts";
 import { filterOf, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import { callsAssert } from "../../spec/source-facts.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
@@ -30,7 +31,10 @@ export function runInfo(
 ): RunInfo {
   const { search } = options;
   const { statesMax, depthMax, secondsMax, memoryBytesMax, properties } = search;
+  const unlimitedFaults = model.unlimitedBudgets.filter(({ fault }) => fault).map(({ name }) => name);
+  const roundsBudget = unlimitedRoundsOf(model);
   const assumed = [
+    ...(roundsBudget !== null && search.kind.name === "reduced" ? [LARGE_ROUNDS] : []),
     ...model.assumed,
     ...assumedOfQuorums(model.idSets, spec.location, progressChecks(model, options)),
   ];
@@ -67,8 +71,9 @@ export function runInfo(
     ...(model.notesIfUnused.length === 0 ? {} : { notesIfUnused: model.notesIfUnused }),
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
-    ...(model.unlimitedBudgets.length > 0 && {
-      unlimitedFaults: model.unlimitedBudgets.map(({ name }) => name),
+    ...(unlimitedFaults.length > 0 && { unlimitedFaults }),
+    ...(roundsBudget !== null && {
+      unlimitedRounds: { budget: roundsBudget, parameters: unlimitedParameters(spec, parameters) },
     }),
     ...(model.driverHooks && {
       implementation: {
@@ -237,4 +242,11 @@ export function declaredBy(model: Model): Declared {
       })),
     }),
   };
+}
+
+/** Names the parameters that are "any", apart from faults. */
+function unlimitedParameters({ parameters }: LoadedFile["spec"], values: RunInfo["parameters"]): string[] {
+  return Object.entries(parameters).flatMap(([name, parameter]) =>
+    parameter.type === "integer" && !parameter.fault && values[name] === ANY ? name : [],
+  );
 }

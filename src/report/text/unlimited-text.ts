@@ -1,4 +1,4 @@
-/** The sentences that faults without a limit add to a verdict. */
+/** The sentences that faults and rounds without a limit add to a verdict. */
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { listed } from "../layout.ts";
@@ -21,7 +21,10 @@ const PLURALS: ReadonlyMap<string, string> = new Map([
 /** The limits at which the search of an infinite model ends. */
 const LIMITS: readonly (string | undefined)[] = ["states", "seconds", "memory", "capacity", "disk"];
 
-export function unlimitedInWords({ unlimitedFaults }: RunInfo, result: SearchResult): string[] {
+export function unlimitedInWords({ unlimitedFaults, unlimitedRounds }: RunInfo, result: SearchResult): string[] {
+  const all = [...(unlimitedRounds ? [unlimitedRounds.budget] : []), ...(unlimitedFaults ?? []).map(pluralOf)];
+  if (all.length > 0 && result.violations.length === 0 && isComplete(result))
+    return [`This covers any number of ${listed(all)}.`];
   if (unlimitedFaults === undefined) return [];
   const faults = `any number of ${listed(unlimitedFaults.map(pluralOf))}`;
   if (result.violations.some(repeatsFault))
@@ -31,7 +34,7 @@ export function unlimitedInWords({ unlimitedFaults }: RunInfo, result: SearchRes
   if (result.violations.length > 0) return [];
   if (result.sampled === undefined && LIMITS.includes(result.stopped?.by))
     return [`With ${faults}, each value that a fault can raise, such as an epoch, needs a low bound.`];
-  return isComplete(result) ? [`This covers ${faults}.`] : [];
+  return [];
 }
 
 function pluralOf(budget: string): string {

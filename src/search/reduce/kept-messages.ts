@@ -4,7 +4,7 @@
  * model has finitely many different messages, so some link collects ever more copies of one of them.
  */
 import type { Engine } from "../../engine/engine.ts";
-import { IgnoreOffWanted, off } from "../../engine/ignore/ignore-off.ts";
+import { IgnoreOffWanted, off, reducedNetworks } from "../../engine/ignore/ignore-off.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { ReduceOffWanted } from "./reduce-off.ts";
@@ -20,6 +20,12 @@ const COPIES_MAX = 6;
 /** Asks for a restart without each `m.ignore` that has no test. */
 export function expectNoLearning({ learnedNetworks }: Model): void {
   if (learnedNetworks.size > 0) throw new IgnoreOffWanted(off([...learnedNetworks], BECAUSE));
+}
+
+/** Asks for a restart without any `m.ignore`, whose audit covers only the round numbers that the search has met. */
+export function expectNoIgnore(model: Model): void {
+  const networks = reducedNetworks(model);
+  if (networks.length > 0) throw new IgnoreOffWanted(off(networks, "the number of rounds is unlimited"));
 }
 
 /** Returns the names of the networks on which only the ordinary search drops messages. */

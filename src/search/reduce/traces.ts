@@ -38,7 +38,10 @@ export function tracingProgram(
     // The guided search checks all initial states, also those that a constraint excludes.
     if (states.length === 0) continue;
     const system = systemFor(context, name);
-    const path = replayed(system, states, matcher(search, system.engine));
+    const renumbering = search.rounds?.renumbering;
+    // Closing a round is no step. A real node lags by at most one round for each closing.
+    const open = states.filter((state) => !renumbering?.isClosed(renumbering.roundOf(state)));
+    const path = replayed(system, open, matcher(search, system.engine), states.length - open.length);
     if (path === null) return null;
     const shrinker = new Shrinker(system, new Random(SEED, 0), () => context.mustStop);
     // With rounds, the real states may lack the failure.
@@ -84,8 +87,11 @@ function matcher({ space, rounds }: BoxSearch, replaying: Engine): Matches {
   };
 }
 
-/** Follows the states up to the first failure, which may be one step after the last. Returns null if no step fits. */
-function replayed(system: ModelSystem, states: StatePath, matches: Matches): Path<Ids> | null {
+/**
+ * Follows the states up to the first failure, which may be one step after the last. Returns null if no step fits.
+ * `repeatsMax`: how often an action without a message may be repeated to reach the next state.
+ */
+function replayed(system: ModelSystem, states: StatePath, matches: Matches, repeatsMax: number): Path<Ids> | null {
   const start = system.starts.findIndex((state) => matches(states[0], state));
   if (start < 0) return null;
   const steps: Step<Ids>[] = [];
@@ -98,9 +104,29 @@ function replayed(system: ModelSystem, states: StatePath, matches: Matches): Pat
       if (typeof checked === "object") return { start, steps: [...steps, step], failure: checked.failure };
     }
     if (next === states.length || matches(states[next], state)) continue;
-    const step = possible.find(({ to }) => matches(states[next], to));
-    if (step === undefined) return null;
-    steps.push(step);
+    const run = shortestRun(system, possible, (to) => matches(states[next], to), repeatsMax);
+    if (run === null) return null;
+    steps.push(run[0]);
+    // The loop checks the steps from the new state, and finds the rest of the run again.
+    if (run.length > 1) next--;
   }
   return { start, steps, failure: null };
+}
+
+/** Returns one of the possible steps, and as many repetitions of it as lead to a wanted state; or null. */
+function shortestRun(
+  system: ModelSystem,
+  possible: readonly Step<Ids>[],
+  isWanted: (state: Ids) => boolean,
+  repeatsMax: number,
+): Step<Ids>[] | null {
+  let runs = possible.map((step) => [step]);
+  for (let repeats = 0; ; repeats++) {
+    const found = runs.find((run) => isWanted(run[repeats].to));
+    if (found !== undefined || repeats === repeatsMax) return found ?? null;
+    const longer = runs
+      .filter(([{ offer }]) => offer.message < 0)
+      .flatMap((run) => system.steps(run[repeats].to, run[0].offer).map((step) => [...run, step]));
+    runs = [...new Map(longer.map((run) => [`${run[0].offer.move.ordinal} ${run.at(-1)!.to}`, run])).values()];
+  }
 }

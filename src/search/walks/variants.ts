@@ -175,7 +175,7 @@ export class Variants {
   isTolerable({ parameters, model }: Variant): boolean {
     const limits = limitsOf(this.given.model);
     const hasFewerNodes = this.sizing.some((name) => parameters[name] < this.given.parameters[name]);
-    if (hasFewerNodes && model.unlimitedBudgets.length > 0) return false;
+    if (hasFewerNodes && model.unlimitedBudgets.some(({ fault }) => fault)) return false;
     return model.variables.every(
       ({ fault, limit, name }) => !fault || limit <= (hasFewerNodes ? 0 : (limits.get(name) ?? 0)),
     );

@@ -17,14 +17,14 @@ import { UNLIMITED } from "./amounts.ts";
 const NOWHERE = -1;
 
 /** Declares a budget that never runs out. The caller has claimed the name. */
-export function addUnlimitedBudget(model: Declarations, name: string): Budget {
+export function addUnlimitedBudget(model: Declarations, name: string, fault: boolean): Budget {
   const kind = new StateVariable(NOWHERE, NOWHERE, {
     name,
     role: "budget",
     owners: [],
     initial: () => UNLIMITED,
     limit: UNLIMITED,
-    fault: true,
+    fault,
     feature: model.building.feature.value,
     place: callSite(),
   });
@@ -61,7 +61,7 @@ export function notesOfAmounts(
     .map((name) => ({
       kind: "any",
       name,
-      message: `The spec computes with the amount of the fault ${name}, which is Infinity for "any". So the verdict may differ from that for a number of faults; also check with numbers, such as ${name}=1`,
+      message: `The spec computes with the amount of ${name}, which is Infinity for "any". So the verdict may differ from that for a number; also check with numbers, such as ${name}=1`,
       location: placeOfWord(computesWith(name), spec),
     }))
     .filter(({ location }) => location !== spec);

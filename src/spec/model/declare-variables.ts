@@ -209,9 +209,9 @@ export function addNetwork(
 }
 
 export function addBudget(model: Declarations, name: string, limit: number, fault: boolean): Budget {
-  if (fault && limit === UNLIMITED) {
+  if (limit === UNLIMITED) {
     claimVariableName(model, { name, role: "budget" });
-    return addUnlimitedBudget(model, name);
+    return addUnlimitedBudget(model, name, fault);
   }
   if (!Number.isSafeInteger(limit) || limit < 0)
     throw new SpecError(`the limit of budget ${name} must be an integer >= 0, got ${limitInWords(limit)}`);

@@ -7,6 +7,7 @@ import { declareFaults, isLeftOut } from "../faults/add-faults.ts";
 import { kindOf } from "../faults/kinds.ts";
 import { notesOfRestarts } from "../faults/own-faults.ts";
 import { checkUnlimited } from "../faults/unlimited.ts";
+import { checkUnlimitedRounds } from "../rounds.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring } from "../values/unordered.ts";
@@ -23,6 +24,7 @@ export function seal(model: Declarations): void {
   addFairHandlers(model);
   declareFaults(model);
   checkUnlimited(model);
+  checkUnlimitedRounds(model);
   if (building.faults !== null) model.notes.push(...notesOfRestarts(building.faults.environment));
   if (model.driverHooks !== null) model.notes.push(...model.driverHooks.notes());
   for (const rule of model.ignores)

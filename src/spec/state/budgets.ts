@@ -26,6 +26,6 @@ export function expectReadable(budget: Budget): void {
   expectRole(budget.kind, BUDGETS, "left");
   if (isUnlimited(budget))
     throw new RuleError(
-      `reads the budget ${budget.kind.name} with left(), but faults are not counted when their number is "any"; give the fault a number, or remove the call`,
+      `reads the budget ${budget.kind.name} with left(), but a budget that is "any" counts nothing; give it a number, or remove the call`,
     );
 }

@@ -14,6 +14,14 @@ import { ABSENT, PairMap, Rows } from "../tables.ts";
 /** The result of an append that throws. */
 const THREW = -1;
 
+/** The events that one step appends to one history. */
+export interface Append {
+  readonly slot: number;
+  readonly round: number;
+  readonly operations: readonly number[];
+  readonly history: number;
+}
+
 export class Events {
   readonly #engine: Engine;
   /** A row has the events of a step for one history: the history's slot, the round, and then the operations. */
@@ -26,8 +34,15 @@ export class Events {
     this.#engine = engine;
   }
 
-  note(slot: number, round: number, operations: readonly number[], history: number): void {
-    this.#appends.intern([this.#batches.intern([slot, round, ...operations]), history]);
+  /** Returns whether the append is new. */
+  note({ slot, round, operations, history }: Append): boolean {
+    const { count } = this.#appends;
+    return this.#appends.intern([this.#batches.intern([slot, round, ...operations]), history]) === count;
+  }
+
+  /** After `test`, the list has all renamings too. */
+  get all(): Append[] {
+    return Array.from({ length: this.#appends.count }, (_, append) => this.#appendAt(append));
   }
 
   /** Returns false if `mustEnd` has ended the test. */
@@ -72,12 +87,17 @@ export class Events {
     return this.#results.set(batch, history, result ?? THREW);
   }
 
-  #noteRenamed(append: number, swap: Renaming): void {
-    const { parts } = this.#engine;
+  #appendAt(append: number): Append {
     const [batch, history] = this.#appends.list(append);
     const [slot, round, ...operations] = this.#batches.list(batch);
+    return { slot, round, operations, history };
+  }
+
+  #noteRenamed(append: number, swap: Renaming): void {
+    const { parts } = this.#engine;
+    const { slot, round, operations, history } = this.#appendAt(append);
     parts.resizeIfNeeded();
     const renamed = operations.map((code) => parts.renameOperation(code, swap, swap.slots));
-    this.note(swap.slots[slot], round, renamed, parts.rename(parts.kindAt[slot], history, swap));
+    this.note({ slot: swap.slots[slot], round, operations: renamed, history: parts.rename(parts.kindAt[slot], history, swap) });
   }
 }

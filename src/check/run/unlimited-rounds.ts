@@ -1,0 +1,26 @@
+/** A check for any number of rounds. Its model is infinite, so no other exhaustive search can take over. */
+import type { RunInfo } from "../../report/run-info.ts";
+import type { SearchOutcome } from "../../search/restart/restart.ts";
+import { wordsFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { shellCommand } from "../system/shell.ts";
+
+/** The number of rounds in the command that replaces a refused check. Most bugs of Raft need no more. */
+const BOUNDED_ROUNDS = 3;
+
+/** Turns the request for a search without rounds into a failure, which has the command for a bounded model. */
+export function withoutFallback(outcome: SearchOutcome, run: RunInfo | null, options: CheckedOptions): SearchOutcome {
+  if (run?.unlimitedRounds === undefined || !("restart" in outcome)) return outcome;
+  const { restart, abandoned } = outcome;
+  if (restart.reason !== "rounds-off" && restart.reason !== "reduce-off") return outcome;
+  const { budget, parameters: names } = run.unlimitedRounds;
+  const parameters = [
+    ...options.parameters.filter(({ name }) => !names.includes(name)),
+    ...names.map((name) => ({ name, value: BOUNDED_ROUNDS, by: "set" as const })),
+  ];
+  const command = shellCommand([run.file, ...wordsFor({ ...options, parameters }, false)]);
+  const property = restart.reason === "rounds-off" ? restart.property : undefined;
+  const remedy = property === undefined ? "Check" : `Leave out ${property} with --skip-property or --only, or check`;
+  const message = `cannot check any number of ${budget}, because ${restart.because}. ${remedy} a bounded model: ${command}`;
+  return { ...abandoned, failure: { ...abandoned.failure!, message, location: null } };
+}
