@@ -1,7 +1,7 @@
 /**
- * Histories that are kept by round: a Map with an entry for each round. When no other value names a round any more, its
- * entry loses its key, and equal entries merge. That changes no result, because the tests give the spec a stand-in for
- * the Map, which allows only the calls that cannot see the difference.
+ * Histories that are kept by round: a Map with an entry for each round. When a round closes, its entry loses its key, and
+ * equal entries merge. That changes no result, because the tests give the spec a stand-in for the Map. It allows only the
+ * calls that cannot see the difference, and a look-up of one closed round, for which each possible result is tried.
  */
 import { type Map as ImmutableMap, isMap, isOrdered, List } from "immutable";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
@@ -14,19 +14,25 @@ export function entriesOf({ name }: StateVariable, history: unknown): Entries {
   throw new RoundsOffWanted(`the history ${name} is no Map, but \`renumber.byRound\` lists it`);
 }
 
-export function merged(entries: Entries, isNamed: (round: number) => boolean): Entries {
-  return entries.mapKeys((key, entry) => (typeof key === "number" && !isNamed(key) ? List([entry]) : key));
+export function merged(entries: Entries, keepsKey: (round: number) => boolean): Entries {
+  return entries.mapKeys((key, entry) => (typeof key === "number" && !keepsKey(key) ? List([entry]) : key));
 }
 
 /** Makes stand-ins for one evaluation, and notes a call that they do not allow. */
 export class StandIns {
   /** The name of the first member that was used wrongly. */
   misused: string | null = null;
+  /** The entries that the look-up of a closed round might have found. */
+  candidates: readonly unknown[] = [];
+  /** The Map and the key of that look-up. */
+  #lookedUp: { readonly entries: Entries; readonly key: unknown } | null = null;
+  readonly #guess: number | null;
   readonly #isKey: (key: unknown) => boolean;
   readonly #made = new Set<unknown>();
 
-  /** `isKey`: whether the function may use the entry with this key. */
-  constructor(isKey: (key: unknown) => boolean) {
+  /** `isKey`: whether the entry of a round still has its key. `guess`: an index of `candidates`; null for no entry. */
+  constructor(isKey: (key: unknown) => boolean, guess: number | null = null) {
+    this.#guess = guess;
     this.#isKey = isKey;
   }
 
@@ -40,14 +46,28 @@ export class StandIns {
       if (test.length > 1) this.misused ??= name;
       return entries[name]((entry) => test(entry));
     };
-    return this.#standIn(entries, { every: testing("every"), some: testing("some"), isEmpty: () => entries.isEmpty() });
+    return this.#standIn(entries, {
+      get: (key: unknown, otherwise?: unknown) => this.#guessed(entries, key).get(key, otherwise),
+      has: (key: unknown) => this.#guessed(entries, key).has(key),
+      every: testing("every"), some: testing("some"), isEmpty: () => entries.isEmpty() });
   }
 
   /** An append may use only the entry of its own round. So the events of different rounds commute. */
   forAppend(entries: Entries): unknown {
     const changing = (name: "set" | "update") => (...given: unknown[]) =>
       this.forAppend(this.#keyed(entries, name, given) as Entries);
-    return this.#standIn(entries, { set: changing("set"), update: changing("update") });
+    return this.#standIn(entries, {
+      get: (...given: unknown[]) => this.#keyed(entries, "get", given),
+      has: (...given: unknown[]) => this.#keyed(entries, "has", given),
+      set: changing("set"), update: changing("update") });
+  }
+
+  #guessed(entries: Entries, key: unknown): Entries {
+    if (this.#isKey(key)) return entries;
+    this.#lookedUp ??= { entries, key };
+    if (this.#lookedUp.entries !== entries || this.#lookedUp.key !== key) this.misused ??= "get";
+    this.candidates = [...entries.values()];
+    return this.#guess === null ? entries : entries.set(key, this.candidates[this.#guess]);
   }
 
   #keyed(entries: Entries, name: "get" | "has" | "set" | "update", given: readonly unknown[]): unknown {
@@ -55,12 +75,7 @@ export class StandIns {
     return Reflect.apply(entries[name], entries, given);
   }
 
-  #standIn(entries: Entries, methods: object): unknown {
-    const allowed = {
-      ...methods,
-      get: (...given: unknown[]) => this.#keyed(entries, "get", given),
-      has: (...given: unknown[]) => this.#keyed(entries, "has", given),
-    };
+  #standIn(entries: Entries, allowed: object): unknown {
     const standIn = new Proxy(allowed, {
       get: (target, name) => {
         // Immutable.js recognizes its collections by such members.

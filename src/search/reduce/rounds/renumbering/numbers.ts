@@ -12,8 +12,11 @@ export const OPEN = 1000;
 /** The round of each node that lags, unless it keeps its round. It stands for an unknown number below the open round. */
 export const LAGGING = OPEN - 1;
 
-/** The distance between the closed rounds that the nodes store. It also exceeds all numbers of the tests. */
-const SPACING = 40;
+/**
+ * The number of a closed round is a multiple of one of these. No two are adjacent, so `round + 1` is never mistaken for
+ * another round. All exceed the numbers of the tests.
+ */
+const SPACING = { data: 60, history: 10, own: 2 } as const;
 
 export const INITIAL_MAX = 9;
 
@@ -28,19 +31,20 @@ export function ascending(rounds: Iterable<number>): number[] {
 }
 
 /**
- * Numbers closed rounds in their order. The number of a `major` round depends only on the other major rounds. So a log
- * keeps its value while old leaders come and go, and the evaluations of actions are reused.
+ * Numbers closed rounds in their order. The number of a round in the nodes' data depends only on the other such rounds,
+ * and that of a round in a history does not depend on the nodes' own rounds. So logs and histories keep their values while
+ * deposed leaders come and go. That saves evaluations, and lets more boxes dominate each other.
  */
-export function closedNumbering(rounds: readonly number[], major: ReadonlySet<number>): Numbering {
-  if (rounds.length > CLOSED_MAX)
+export function closedNumbering(all: readonly number[], inData: readonly number[], inHistories: readonly number[]): Numbering {
+  if (all.length > CLOSED_MAX)
     throw new RoundsOffWanted(
       `the records and histories store more than ${CLOSED_MAX} different rounds, so they may grow for ever`,
     );
   const numbering = new Map<number, number>();
-  let last = SPACING;
-  for (const round of rounds) {
-    // No two numbers are adjacent, so that `round + 1` is never mistaken for another round.
-    last = major.has(round) ? last - (last % SPACING) + SPACING : last + 2;
+  let last = SPACING.data;
+  for (const round of all) {
+    const spacing = SPACING[inData.includes(round) ? "data" : inHistories.includes(round) ? "history" : "own"];
+    last += spacing - (last % spacing);
     numbering.set(round, last);
   }
   return numbering;
