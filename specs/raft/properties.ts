@@ -188,16 +188,21 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     { meaning: "two logs with the same term at an index are equal up to that index (Raft paper, 5.3)" },
   );
 
+  // With any number of elections, the search does not store how far a follower lags. The history alone then decides,
+  // which is the guarantee as the paper states it.
+  const comparesServers = histories === null || p.maxElections !== Infinity;
+  const ofServers = ", and every entry that a server with currentTerm <= T knows to be committed";
   m.invariant(
     "LeaderCompleteness",
     two,
     (s, { i, j }) => {
       if (!isLeader(s, i)) return true;
       if (i === j) return histories === null || hasCommittedBefore(s, i, s.get(histories.committed));
+      if (!comparesServers) return true;
       return currentTerm(s, j) > currentTerm(s, i) || isPrefix(known(s, j), logOf(s, i));
     },
     meaning(
-      "a leader of term T has every entry that was committed before term T, and every entry that a server with currentTerm <= T knows to be committed (Raft paper, 5.4)",
+      `a leader of term T has every entry that was committed before term T${comparesServers ? ofServers : ""} (Raft paper, 5.4)`,
     ),
   );
 

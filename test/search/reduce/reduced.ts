@@ -10,6 +10,7 @@ import type { SearchOptions } from "../../../src/search/result.ts";
 import { type Outcomes, wipeMemory } from "../../../src/search/worker.ts";
 import { takeSpecError } from "../../../src/spec/errors.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
+import { unlimitedRoundsOf } from "../../../src/spec/rounds.ts";
 import type { Violation } from "../../../src/step/trace.ts";
 import { DEFAULTS, type Explored, reusedMemory } from "../../support/engine.ts";
 
@@ -28,7 +29,8 @@ export function reduced(
   memory = reusedMemory(model, 1),
 ): Reduced | string {
   try {
-    return withRestarts([...FOR_MESSAGES, "rounds-off"], ({ ignoreOff, roundsOff, roundsObstacle }) => {
+    const fallbacks = unlimitedRoundsOf(model) === null ? (["rounds-off"] as const) : [];
+    return withRestarts([...FOR_MESSAGES, ...fallbacks], ({ ignoreOff, roundsOff, roundsObstacle }) => {
       if ((ignoreOff ?? roundsOff) !== undefined) wipeMemory(memory);
       model.switchIgnoreOff(ignoreOff);
       const given: SearchOptions = { ...DEFAULTS, kind: { name: "reduced" }, deadlock: false, ...options };

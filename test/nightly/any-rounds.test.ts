@@ -1,0 +1,90 @@
+/** `maxElections=any` against bounded searches: on Raft, on its mistakes and seeded bugs, and on random protocols. */
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { withEdits } from "../../bench/gate/edits.js";
+import { MISTAKES } from "../../bench/gate/mistakes.js";
+import manifest from "../../specs/manifest.ts";
+import { RoundsOffWanted } from "../../src/search/reduce/reduce-off.ts";
+import { seedsFrom } from "../search/reduce/compare.ts";
+import { reduced } from "../search/reduce/reduced.ts";
+import { compareEndless } from "../search/reduce/renumbering/random.ts";
+import { modelOfRow } from "../search/reduce/rows.ts";
+import { explore, memoryFor } from "../support/engine.ts";
+import { MORE } from "../support/random-runs.ts";
+
+type Row = Parameters<typeof modelOfRow>[0];
+
+const MEMORY_BYTES = 2 ** 30;
+const GUARANTEES = ["ElectionSafety", "LeaderAppendOnly", "LogMatching", "LeaderCompleteness", "StateMachineSafety"];
+const RAFT = readFileSync(new URL("../../specs/plain/raft.ts", import.meta.url), "utf8");
+
+/** Writes a spec where it can import dscheck. Returns its path from `specs`. */
+function written(name: string, text: string): string {
+  const folder = new URL("../../.vitest/any-rounds/", import.meta.url);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(new URL(`${name}.ts`, folder), text);
+  return `../.vitest/any-rounds/${name}.ts`;
+}
+
+/** Returns "holds", the violated property, or the reason why there is no verdict. */
+async function outcomeOf(row: Row, maxElections: number | "any", properties = GUARANTEES): Promise<string> {
+  const model = await modelOfRow({ ...row, parameters: { ...row.parameters, maxElections } });
+  try {
+    const found = reduced(model, { properties, audit: false }, memoryFor(model, MEMORY_BYTES));
+    return typeof found === "string" ? found : (found.violations[0]?.property ?? "holds");
+  } catch (error) {
+    if (error instanceof RoundsOffWanted) return error.message;
+    throw error;
+  }
+}
+
+async function expectNoFalsePass(name: string, row: Row, elections: number): Promise<void> {
+  const outcome = await outcomeOf(row, "any");
+  console.log(`${name}: ${outcome}`);
+  expect(outcome).not.toContain("fails only without");
+  if (outcome === "holds") expect(await outcomeOf(row, elections)).toBe("holds");
+}
+
+test.for(MISTAKES.filter(({ name }) => name.startsWith("raft-")))("the mistake $name", async (mistake) => {
+  const spec = written(mistake.name, withEdits(RAFT, mistake));
+  // With `gate`, the bounded search has no written `m.ignore`, which a mistake could make false.
+  await expectNoFalsePass(mistake.name, { spec, parameters: { gate: true }, faults: { restart: "any" } }, 3);
+});
+
+const seeded = manifest.filter(
+  ({ spec, parameters, expect: outcome }) =>
+    spec === "raft.ts" && parameters?.bug && GUARANTEES.some((name) => outcome === `violated:${name}`),
+);
+
+test.for(seeded)("the seeded bug $parameters.bug does not pass", async (row) => {
+  const { maxTerm, ...parameters } = row.parameters!;
+  const outcome = await outcomeOf({ ...row, parameters }, "any");
+  console.log(`${parameters.bug}: ${outcome}`);
+  expect(outcome).not.toBe("holds");
+});
+
+const WATCH = `m.invariant("Watch", (s) => {
+  const all = [...nodes].map((i) => s.get(server, i));
+  const done = s.get(committed).toList().sortBy(({ index }) => index).map(({ term }) => term);
+  const terms = Set(all.flatMap(({ log }) => [...log])).union(done);
+  const text = (log) => log.map((term) => terms.count((other) => other <= term)).join();
+  seen.add(all.map((me) => text(me.log) + "/" + me.commitIndex).sort().join(" ") + " " + text(done));
+  return true;
+});`;
+
+test("three servers reach the logs and commits of the ordinary search with four elections", async () => {
+  const spec = written("watched", `export const seen = new globalThis.Set();\n${RAFT.replace("// --- rounds ---", WATCH)}`);
+  const { seen } = await import(/* @vite-ignore */ new URL(`../../specs/${spec}`, import.meta.url).href);
+  expect(await outcomeOf({ spec }, "any", ["Watch"])).toBe("holds");
+  const unlimited = new Set(seen);
+  seen.clear();
+  const model = await modelOfRow({ spec, parameters: { maxElections: 4 } });
+  explore(model, { properties: ["Watch"], audit: false, deadlock: false, secondOpinion: false }, memoryFor(model, MEMORY_BYTES));
+  console.log(`${unlimited.size} combinations of logs and commits`);
+  expect(unlimited).toEqual(seen);
+});
+
+test("random protocols agree", () => {
+  const seeds = seedsFrom(100, MORE || 40);
+  expect(seeds.filter(compareEndless).length).toBeGreaterThan(seeds.length / 2);
+});
