@@ -67,7 +67,12 @@ export default defineSpec({
   source: "Ongaro, Ousterhout: In search of an understandable consensus algorithm (extended version), 2014",
   parameters: withFormer({
     nodes: integer({ default: 3, min: 1, max: 9, meaning: "number of servers" }),
-    maxElections: integer({ default: 2, max: 20, allowsAny: true, meaning: "total number of elections that may start" }),
+    maxElections: integer({
+      default: 2,
+      max: 20,
+      allowsAny: true,
+      meaning: "total number of elections that may start",
+    }),
     maxTerm: integer({
       default: 20,
       min: 1,

@@ -49,7 +49,12 @@ export default defineSpec({
   source: "Lamport: Paxos made simple, 2001",
   parameters: {
     nodes: integer({ default: 3, min: 2, max: 9, meaning: "number of nodes" }),
-    ballots: integer({ default: 2, max: 20, allowsAny: true, meaning: "total number of ballots that may start" }),
+    ballots: integer({
+      default: 2,
+      max: 20,
+      allowsAny: true,
+      meaning: "total number of ballots that may start",
+    }),
     bug: choice(["none", "votes-ignored", "promise-broken"], { default: "none", meaning: "a seeded bug" }),
   },
   model(m, p) {
@@ -143,7 +148,9 @@ export default defineSpec({
       ofMessage: (message) => message.ballot,
       forget: (me) => me.merge(IDLE),
       // For `ballots=any`. A value is the number of a ballot, so values are renumbered too.
-      renumber: { fields: ["promised", "ballot", "votedIn", "votedFor", "latestIn", "latestFor", "value", "chosen"] },
+      renumber: {
+        fields: ["promised", "ballot", "votedIn", "votedFor", "latestIn", "latestFor", "value", "chosen"],
+      },
     });
 
     m.invariant("Agreement", (s) => s.get(chosen).size <= 1, { meaning: "at most one value is chosen" });

@@ -96,7 +96,12 @@ export default defineSpec({
   source: "Ongaro, Ousterhout: In search of an understandable consensus algorithm (extended version), 2014",
   parameters: {
     nodes: integer({ default: 3, min: 1, max: 9, meaning: "number of servers" }),
-    maxElections: integer({ default: 2, max: 20, allowsAny: true, meaning: "total number of elections that may start" }),
+    maxElections: integer({
+      default: 2,
+      max: 20,
+      allowsAny: true,
+      meaning: "total number of elections that may start",
+    }),
     requests: integer({ default: 2, max: 20, meaning: "client requests; each appends one log entry" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
   },

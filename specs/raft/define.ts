@@ -30,7 +30,12 @@ const isOfModule = (bug: string): bug is keyof typeof MODULE_BUGS => bug in MODU
 
 const PARAMETERS = {
   nodes: integer({ default: 3, min: 1, max: 7, meaning: "number of servers, including non-members" }),
-  maxElections: integer({ default: 2, max: 20, allowsAny: true, meaning: "total number of elections that may start" }),
+  maxElections: integer({
+    default: 2,
+    max: 20,
+    allowsAny: true,
+    meaning: "total number of elections that may start",
+  }),
   requests: integer({ default: 1, max: 20, meaning: "client requests; each appends one log entry" }),
   ...SWITCHES,
   ...BOUNDS,

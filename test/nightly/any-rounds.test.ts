@@ -15,7 +15,13 @@ import { MORE } from "../support/random-runs.ts";
 type Row = Parameters<typeof modelOfRow>[0];
 
 const MEMORY_BYTES = 2 ** 30;
-const GUARANTEES = ["ElectionSafety", "LeaderAppendOnly", "LogMatching", "LeaderCompleteness", "StateMachineSafety"];
+const GUARANTEES = [
+  "ElectionSafety",
+  "LeaderAppendOnly",
+  "LogMatching",
+  "LeaderCompleteness",
+  "StateMachineSafety",
+];
 const RAFT = readFileSync(new URL("../../specs/plain/raft.ts", import.meta.url), "utf8");
 
 /** Writes a spec where it can import dscheck. Returns its path from `specs`. */
@@ -73,13 +79,20 @@ const WATCH = `m.invariant("Watch", (s) => {
 });`;
 
 test("three servers reach the logs and commits of the ordinary search with four elections", async () => {
-  const spec = written("watched", `export const seen = new globalThis.Set();\n${RAFT.replace("// --- rounds ---", WATCH)}`);
+  const spec = written(
+    "watched",
+    `export const seen = new globalThis.Set();\n${RAFT.replace("// --- rounds ---", WATCH)}`,
+  );
   const { seen } = await import(/* @vite-ignore */ new URL(`../../specs/${spec}`, import.meta.url).href);
   expect(await outcomeOf({ spec }, "any", ["Watch"])).toBe("holds");
   const unlimited = new Set(seen);
   seen.clear();
   const model = await modelOfRow({ spec, parameters: { maxElections: 4 } });
-  explore(model, { properties: ["Watch"], audit: false, deadlock: false, secondOpinion: false }, memoryFor(model, MEMORY_BYTES));
+  explore(
+    model,
+    { properties: ["Watch"], audit: false, deadlock: false, secondOpinion: false },
+    memoryFor(model, MEMORY_BYTES),
+  );
   console.log(`${unlimited.size} combinations of logs and commits`);
   expect(unlimited).toEqual(seen);
 });

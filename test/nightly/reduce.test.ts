@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
 import { compareCombinations } from "../search/reduce/combinations/compare.ts";
-import { withActions } from "../search/reduce/combinations/with-actions.ts";
 import { withOutages, withUnlimitedFaults } from "../search/reduce/combinations/unlimited.ts";
+import { withActions } from "../search/reduce/combinations/with-actions.ts";
 import { withRounds } from "../search/reduce/combinations/with-rounds.ts";
 import { withoutRounds } from "../search/reduce/combinations/without-rounds.ts";
 import { compareAll, compareRounds, seedsFrom } from "../search/reduce/compare.ts";

@@ -24,7 +24,10 @@ export function declareContext(m: Model, nodes: IdSet<Node>, plan: Plan): Contex
     ...(duplication === undefined ? {} : { duplication: m.faultBudget("duplication", duplication) }),
   });
   const elections = m.budget("elections", options.maxElections);
-  const maxTerm = options.maxTerm === undefined || options.maxElections === Infinity ? null : m.bound("maxTerm", options.maxTerm);
+  const maxTerm =
+    options.maxTerm === undefined || options.maxElections === Infinity
+      ? null
+      : m.bound("maxTerm", options.maxTerm);
   const requests = m.budget("requests", options.requests);
   const histories = ghosts ? declareHistories(m) : null;
   const newEntry = declareNewEntry(m, plan);

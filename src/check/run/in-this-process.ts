@@ -216,9 +216,9 @@ async function searched(
     // All restarts share one start time, so that they share the time limit.
     const all = { startedAt: performance.now(), ...hooks, onLoaded };
     const found = await restartingSearch(round, all, async (now) => {
- const outcome = await searchWith(spec, now, all);
- return withoutFallback(outcome, loadedInfo, toCheck.options);
-});
+      const outcome = await searchWith(spec, now, all);
+      return withoutFallback(outcome, loadedInfo, toCheck.options);
+    });
     return { found: withoutRefuted(found, loadedInfo), loadedInfo };
   } catch (error) {
     throw refusal(file, error);

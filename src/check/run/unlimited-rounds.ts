@@ -9,7 +9,11 @@ import { shellCommand } from "../system/shell.ts";
 const BOUNDED_ROUNDS = 3;
 
 /** Turns the request for a search without rounds into a failure, which has the command for a bounded model. */
-export function withoutFallback(outcome: SearchOutcome, run: RunInfo | null, options: CheckedOptions): SearchOutcome {
+export function withoutFallback(
+  outcome: SearchOutcome,
+  run: RunInfo | null,
+  options: CheckedOptions,
+): SearchOutcome {
   if (run?.unlimitedRounds === undefined || !("restart" in outcome)) return outcome;
   const { restart, abandoned } = outcome;
   if (restart.reason !== "rounds-off" && restart.reason !== "reduce-off") return outcome;
@@ -20,7 +24,8 @@ export function withoutFallback(outcome: SearchOutcome, run: RunInfo | null, opt
   ];
   const command = shellCommand([run.file, ...wordsFor({ ...options, parameters }, false)]);
   const property = restart.reason === "rounds-off" ? restart.property : undefined;
-  const remedy = property === undefined ? "Check" : `Leave out ${property} with --skip-property or --only, or check`;
+  const remedy =
+    property === undefined ? "Check" : `Leave out ${property} with --skip-property or --only, or check`;
   const message = `cannot check any number of ${budget}, because ${restart.because}. ${remedy} a bounded model: ${command}`;
   return { ...abandoned, failure: { ...abandoned.failure!, message, location: null } };
 }

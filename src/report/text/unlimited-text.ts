@@ -21,8 +21,14 @@ const PLURALS: ReadonlyMap<string, string> = new Map([
 /** The limits at which the search of an infinite model ends. */
 const LIMITS: readonly (string | undefined)[] = ["states", "seconds", "memory", "capacity", "disk"];
 
-export function unlimitedInWords({ unlimitedFaults, unlimitedRounds }: RunInfo, result: SearchResult): string[] {
-  const all = [...(unlimitedRounds ? [unlimitedRounds.budget] : []), ...(unlimitedFaults ?? []).map(pluralOf)];
+export function unlimitedInWords(
+  { unlimitedFaults, unlimitedRounds }: RunInfo,
+  result: SearchResult,
+): string[] {
+  const all = [
+    ...(unlimitedRounds ? [unlimitedRounds.budget] : []),
+    ...(unlimitedFaults ?? []).map(pluralOf),
+  ];
   if (all.length > 0 && result.violations.length === 0 && isComplete(result))
     return [`This covers any number of ${listed(all)}.`];
   if (unlimitedFaults === undefined) return [];

@@ -91,7 +91,12 @@ function matcher({ space, rounds }: BoxSearch, replaying: Engine): Matches {
  * Follows the states up to the first failure, which may be one step after the last. Returns null if no step fits.
  * `repeatsMax`: how often an action without a message may be repeated to reach the next state.
  */
-function replayed(system: ModelSystem, states: StatePath, matches: Matches, repeatsMax: number): Path<Ids> | null {
+function replayed(
+  system: ModelSystem,
+  states: StatePath,
+  matches: Matches,
+  repeatsMax: number,
+): Path<Ids> | null {
   const start = system.starts.findIndex((state) => matches(states[0], state));
   if (start < 0) return null;
   const steps: Step<Ids>[] = [];
@@ -127,6 +132,8 @@ function shortestRun(
     const longer = runs
       .filter(([{ offer }]) => offer.message < 0)
       .flatMap((run) => system.steps(run[repeats].to, run[0].offer).map((step) => [...run, step]));
-    runs = [...new Map(longer.map((run) => [`${run[0].offer.move.ordinal} ${run.at(-1)!.to}`, run])).values()];
+    runs = [
+      ...new Map(longer.map((run) => [`${run[0].offer.move.ordinal} ${run.at(-1)!.to}`, run])).values(),
+    ];
   }
 }

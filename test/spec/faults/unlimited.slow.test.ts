@@ -33,7 +33,9 @@ const check = (options: string): Ran => run(`boots.ts --faults restart=any --wor
 const unwrapped = ({ stdout }: Ran): string => stdout.replace(/\s+/g, " ");
 
 test("a stopped search continues, and its verdict names the fault", () => {
-  expect(unwrapped(check("--property Capped --checkpoint saved --max-states 2"))).not.toContain("This covers");
+  expect(unwrapped(check("--property Capped --checkpoint saved --max-states 2"))).not.toContain(
+    "This covers",
+  );
   expect(unwrapped(run("resume saved --max-states 100"))).toContain("This covers any number of restarts.");
 });
 

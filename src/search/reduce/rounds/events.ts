@@ -98,6 +98,11 @@ export class Events {
     const { slot, round, operations, history } = this.#appendAt(append);
     parts.resizeIfNeeded();
     const renamed = operations.map((code) => parts.renameOperation(code, swap, swap.slots));
-    this.note({ slot: swap.slots[slot], round, operations: renamed, history: parts.rename(parts.kindAt[slot], history, swap) });
+    this.note({
+      slot: swap.slots[slot],
+      round,
+      operations: renamed,
+      history: parts.rename(parts.kindAt[slot], history, swap),
+    });
   }
 }

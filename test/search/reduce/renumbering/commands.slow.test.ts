@@ -14,7 +14,10 @@ function check(spec: string, words: string) {
 }
 
 test("the verdict names what is unlimited, and its assumption", () => {
-  const { code, text } = check("raft.ts", "--nodes 2 --set maxElections=any --set requests=1 --faults restart=any --only guarantees --reduce");
+  const { code, text } = check(
+    "raft.ts",
+    "--nodes 2 --set maxElections=any --set requests=1 --faults restart=any --only guarantees --reduce",
+  );
   expect(code).toBe(EXIT.ok);
   expect(text).toContain("This covers any number of elections and restarts.");
   expect(text).toContain("ASSUMED, not checked: the spec treats large round numbers like the first 6");
@@ -27,7 +30,10 @@ test("a violation has a trace with real ballots", () => {
 });
 
 test("a stale message with an effect gives no verdict, but a bounded command", () => {
-  const { code, text } = check("plain/paxos.ts", "--nodes 2 --set ballots=any --set bug=promise-broken --reduce");
+  const { code, text } = check(
+    "plain/paxos.ts",
+    "--nodes 2 --set ballots=any --set bug=promise-broken --reduce",
+  );
   expect(code).toBe(EXIT.rule);
   expect(text).toMatch(/action HandleAccept has an effect .* --set ballots=3 --reduce/);
 });

@@ -4,7 +4,18 @@ import { expect, test } from "vitest";
 import { modelOf } from "../../../support/engine.ts";
 import { ordinary, tracedIn } from "../agreement.ts";
 import { searched } from "../reduced.ts";
-import { acting, checked, declareWin, endless, hearing, holding, inTerm, type More, type Variant, winning } from "./endless.ts";
+import {
+  acting,
+  checked,
+  declareWin,
+  endless,
+  hearing,
+  holding,
+  inTerm,
+  type More,
+  type Variant,
+  winning,
+} from "./endless.ts";
 
 const leading = acting("Lead", (me) => me.scratch === 1 && me.set("leads", true));
 const KEEPS_LEADERS: Variant = { keepsRound: (me) => me.leads, writeCount: 0 };
@@ -26,10 +37,26 @@ type Row = [name: string, more: More[], reason: string, variant?: Variant];
 
 const NUMBERS = "depends on the numbers";
 const BROKEN: Row[] = [
-  ["an undeclared field holds a term", [acting("Note", (me) => me.set("data", me.term))], `action Note ${NUMBERS}`],
-  ["an action tests a term's parity", [acting("Odd", (me) => me.term % 2 === 1 && me.set("data", 1))], `action Odd ${NUMBERS}`],
-  ["an action waits for term 6", [acting("Six", (me) => me.term === 6 && me.set("data", 1))], `action Six ${NUMBERS}`],
-  ["an action waits for high terms", [acting("Late", (me) => me.term > 50 && me.set("data", 1))], `action Late ${NUMBERS}`],
+  [
+    "an undeclared field holds a term",
+    [acting("Note", (me) => me.set("data", me.term))],
+    `action Note ${NUMBERS}`,
+  ],
+  [
+    "an action tests a term's parity",
+    [acting("Odd", (me) => me.term % 2 === 1 && me.set("data", 1))],
+    `action Odd ${NUMBERS}`,
+  ],
+  [
+    "an action waits for term 6",
+    [acting("Six", (me) => me.term === 6 && me.set("data", 1))],
+    `action Six ${NUMBERS}`,
+  ],
+  [
+    "an action waits for high terms",
+    [acting("Late", (me) => me.term > 50 && me.set("data", 1))],
+    `action Late ${NUMBERS}`,
+  ],
   [
     "an action reads more only for adjacent terms",
     [
@@ -48,26 +75,60 @@ const BROKEN: Row[] = [
     [hearing((me, { term, last }) => term > me.term && inTerm(me, term).set("data", Number(last > me.term)))],
     `action Hear ${NUMBERS}`,
   ],
-  ["a node stores its old term", [hearing((me, { term }) => term > me.term && inTerm(me, term).set("log", List([me.term])))], "the round that its node leaves"],
-  ["a node stores a constant term", [acting("One", (me) => me.set("log", List([1])))], "action One computes a round"],
+  [
+    "a node stores its old term",
+    [hearing((me, { term }) => term > me.term && inTerm(me, term).set("log", List([me.term])))],
+    "the round that its node leaves",
+  ],
+  [
+    "a node stores a constant term",
+    [acting("One", (me) => me.set("log", List([1])))],
+    "action One computes a round",
+  ],
   ["a node skips a term", [acting("Skip", (me) => inTerm(me, me.term + 2))], "by more than 1"],
-  ["a node starts only one term", [acting("Once", (me) => me.data === 0 && inTerm(me, me.term + 1).set("data", 1))], "cannot repeat it"],
+  [
+    "a node starts only one term",
+    [acting("Once", (me) => me.data === 0 && inTerm(me, me.term + 1).set("data", 1))],
+    "cannot repeat it",
+  ],
   [
     "a start spends a budget",
-    [(m, { nodes, server, once }) => m.action("Pay", { i: nodes }, (s, { i }) => s.spend(once).update(server, i, (me) => inTerm(me, me.term + 1)))],
+    [
+      (m, { nodes, server, once }) =>
+        m.action("Pay", { i: nodes }, (s, { i }) =>
+          s.spend(once).update(server, i, (me) => inTerm(me, me.term + 1)),
+        ),
+    ],
     "cannot repeat it",
   ],
   ["a node that keeps its term starts one", [], "for which `keepsRound` is true", { keepsRound: () => true }],
-  ["a delivery keeps a forgotten field", [hearing((me, { term }) => term > me.term && me.set("term", term))], "action Hear reads a field that `forget` changes"],
+  [
+    "a delivery keeps a forgotten field",
+    [hearing((me, { term }) => term > me.term && me.set("term", term))],
+    "action Hear reads a field that `forget` changes",
+  ],
   [
     "a delivery reads a forgotten field",
     [hearing((me, { term }) => term > me.term && inTerm(me, term).set("data", me.scratch))],
     "action Hear reads a field that `forget` changes",
   ],
-  ["a stale message has an effect", [hearing((me, { term }) => term < me.term && me.set("data", 1))], "action Hear has an effect"],
+  [
+    "a stale message has an effect",
+    [hearing((me, { term }) => term < me.term && me.set("data", 1))],
+    "action Hear has an effect",
+  ],
   [
     "a stale message has an effect only between two stored terms",
-    [hearing((me, { term }) => term < me.term && me.log.size === 2 && me.log.first(0) < term && term < me.log.last(0) && me.set("data", 1))],
+    [
+      hearing(
+        (me, { term }) =>
+          term < me.term &&
+          me.log.size === 2 &&
+          me.log.first(0) < term &&
+          term < me.log.last(0) &&
+          me.set("data", 1),
+      ),
+    ],
     "action Hear has an effect",
     { writeCount: 2 },
   ],
@@ -90,14 +151,21 @@ const BROKEN: Row[] = [
     "calls s.apply",
   ],
   ["a property tests for a term", [holding((me) => me.log.last() !== 5)], `Safe ${NUMBERS}`],
-  ["a property reads more for one term", [holding((me) => me.log.last() !== 5 || me.data === 0)], `Safe ${NUMBERS}`],
+  [
+    "a property reads more for one term",
+    [holding((me) => me.log.last() !== 5 || me.data === 0)],
+    `Safe ${NUMBERS}`,
+  ],
   [
     "a property needs the term of a lagging node",
-    [hearing((me, { term, last }) => term > me.term && last > 0 && inTerm(me, term).set("data", 1)),
-    (m, { nodes, server }) => m.invariant("Safe", { i: nodes, j: nodes }, (s, { i, j }) => {
-      const last = s.get(server, j).log.last(0);
-      return s.get(server, i).data === 0 || s.get(server, i).term >= last;
-    })],
+    [
+      hearing((me, { term, last }) => term > me.term && last > 0 && inTerm(me, term).set("data", 1)),
+      (m, { nodes, server }) =>
+        m.invariant("Safe", { i: nodes, j: nodes }, (s, { i, j }) => {
+          const last = s.get(server, j).log.last(0);
+          return s.get(server, i).data === 0 || s.get(server, i).term >= last;
+        }),
+    ],
     "Safe depends on the round of a node that lags",
   ],
   [
@@ -106,13 +174,46 @@ const BROKEN: Row[] = [
     "reads the rounds of two nodes",
   ],
   ["a property counts the rounds of a history", [winning((wins) => wins.size < 9)], "uses `size`"],
-  ["a property reads the keys of a history", [winning((wins) => wins.every((_, term) => term !== 9))], "uses `every`"],
-  ["a property needs an old entry", [winning((wins, me) => me.log.isEmpty() || me.data === 0 || !wins.has(me.log.last(0))), hearing((me, { term }) => term > me.term && !me.log.isEmpty() && inTerm(me, term).set("data", 1))], "the entry of one closed round"],
-  ["an append reads other entries", [winning(() => true, (all, term) => all.set(term, Number(all.size > 8)))], "the entry of the step's round"],
+  [
+    "a property reads the keys of a history",
+    [winning((wins) => wins.every((_, term) => term !== 9))],
+    "uses `every`",
+  ],
+  [
+    "a property needs an old entry",
+    [
+      winning((wins, me) => me.log.isEmpty() || me.data === 0 || !wins.has(me.log.last(0))),
+      hearing((me, { term }) => term > me.term && !me.log.isEmpty() && inTerm(me, term).set("data", 1)),
+    ],
+    "the entry of one closed round",
+  ],
+  [
+    "an append reads other entries",
+    [
+      winning(
+        () => true,
+        (all, term) => all.set(term, Number(all.size > 8)),
+      ),
+    ],
+    "the entry of the step's round",
+  ],
   ["an undeclared event holds a term", [recording("other", 0, (old) => old)], `action Win ${NUMBERS}`],
-  ["an append tests for a term", [recording("past", false, (old, term) => old || term === 5)], `the history past ${NUMBERS}`],
-  ["a history keeps the last event", [recording("past", 0, (_, term) => term)], "depends on the order of the events"],
-  ["a history keeps all terms", [recording("past", Set<number>(), (all, term) => all.add(term))], "may grow for ever", { writeCount: 0 }],
+  [
+    "an append tests for a term",
+    [recording("past", false, (old, term) => old || term === 5)],
+    `the history past ${NUMBERS}`,
+  ],
+  [
+    "a history keeps the last event",
+    [recording("past", 0, (_, term) => term)],
+    "depends on the order of the events",
+  ],
+  [
+    "a history keeps all terms",
+    [recording("past", Set<number>(), (all, term) => all.add(term))],
+    "may grow for ever",
+    { writeCount: 0 },
+  ],
 ];
 
 test.for(BROKEN)("there is no verdict if %s", ([, more, reason, variant]) => {
@@ -146,13 +247,18 @@ test("a deposed leader keeps its term for a later violation", () => {
       const [me, { log }] = [s.get(server, i), s.get(server, j)];
       return !me.leads || log.size < 2 || me.term >= log.first(0);
     });
-  expect(tracedIn(searched(endless([leading, outdated], { ...KEEPS_LEADERS, writeCount: 2 })))).toEqual(["Safe"]);
+  expect(tracedIn(searched(endless([leading, outdated], { ...KEEPS_LEADERS, writeCount: 2 })))).toEqual([
+    "Safe",
+  ]);
 });
 
 const DEEP: [string, More[], number, number][] = [
   [
     "a follower counts its leaders",
-    [hearing((me, { term }) => term > me.term && inTerm(me, term).set("data", me.data + 1)), holding((me) => me.data < 7)],
+    [
+      hearing((me, { term }) => term > me.term && inTerm(me, term).set("data", me.data + 1)),
+      holding((me) => me.data < 7),
+    ],
     0,
     7,
   ],

@@ -34,12 +34,16 @@ function declare(m: Model, { startCount = Infinity, writeCount = 1, keepsRound }
     const old = s.get(server, i);
     if (old.leads) return;
     const me = inTerm(old, old.term + 1).set("scratch", 1);
-    const messages = nodes.others(i).map((to) => ({ type: "Lead", from: i, to, term: me.term, last: me.log.last(0) }));
+    const messages = nodes
+      .others(i)
+      .map((to) => ({ type: "Lead", from: i, to, term: me.term, last: me.log.last(0) }));
     return s.spend(starts).set(server, i, me).send(net, messages);
   });
   m.action("Write", { i: nodes }, (s, { i }) => {
     const me = s.get(server, i);
-    return me.scratch === 1 && s.spend(writes).set(server, i, me.merge({ log: me.log.push(me.term), scratch: 0 }));
+    return (
+      me.scratch === 1 && s.spend(writes).set(server, i, me.merge({ log: me.log.push(me.term), scratch: 0 }))
+    );
   });
   m.receive("Follow", net, "Lead", (s, { to, term }) =>
     term > s.get(server, to).term ? s.update(server, to, (me) => inTerm(me, term)) : s,
@@ -90,7 +94,11 @@ export function holding(test: (me: Server) => boolean): More {
 }
 
 /** Adds an action by which a node that has started a term records something. */
-export function declareWin(m: Model, { nodes, server }: Declared, record: (s: State, term: number) => State): void {
+export function declareWin(
+  m: Model,
+  { nodes, server }: Declared,
+  record: (s: State, term: number) => State,
+): void {
   m.action("Win", { i: nodes }, (s, { i }) => {
     const me = s.get(server, i);
     return me.scratch === 1 && record(s, me.term).set(server, i, me.set("scratch", 0));

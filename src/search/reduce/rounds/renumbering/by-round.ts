@@ -49,17 +49,24 @@ export class StandIns {
     return this.#standIn(entries, {
       get: (key: unknown, otherwise?: unknown) => this.#guessed(entries, key).get(key, otherwise),
       has: (key: unknown) => this.#guessed(entries, key).has(key),
-      every: testing("every"), some: testing("some"), isEmpty: () => entries.isEmpty() });
+      every: testing("every"),
+      some: testing("some"),
+      isEmpty: () => entries.isEmpty(),
+    });
   }
 
   /** An append may use only the entry of its own round. So the events of different rounds commute. */
   forAppend(entries: Entries): unknown {
-    const changing = (name: "set" | "update") => (...given: unknown[]) =>
-      this.forAppend(this.#keyed(entries, name, given) as Entries);
+    const changing =
+      (name: "set" | "update") =>
+      (...given: unknown[]) =>
+        this.forAppend(this.#keyed(entries, name, given) as Entries);
     return this.#standIn(entries, {
       get: (...given: unknown[]) => this.#keyed(entries, "get", given),
       has: (...given: unknown[]) => this.#keyed(entries, "has", given),
-      set: changing("set"), update: changing("update") });
+      set: changing("set"),
+      update: changing("update"),
+    });
   }
 
   #guessed(entries: Entries, key: unknown): Entries {

@@ -49,7 +49,10 @@ export class HistoryTests {
       for (const earlier of batches.values()) {
         if (mustEnd()) return false;
         if (earlier.slot !== later.slot) continue;
-        for (const [first, second] of small.interleavings(this.#roundsInBatch(earlier), this.#roundsIn(later)))
+        for (const [first, second] of small.interleavings(
+          this.#roundsInBatch(earlier),
+          this.#roundsIn(later),
+        ))
           this.#testPair(this.#renumberedBatch(earlier, first), this.#renumbered(later, second), known);
       }
     return true;
@@ -59,10 +62,13 @@ export class HistoryTests {
     const between = this.#appended(earlier, later.history);
     if (between !== null) {
       if (!known.has(this.#patternOf({ ...later, history: between }))) return;
-      if (this.#appended(later, between) === this.#appended(earlier, this.#appended(later, later.history))) return;
+      if (this.#appended(later, between) === this.#appended(earlier, this.#appended(later, later.history)))
+        return;
     }
     const rounds = `rounds ${earlier.round} and ${later.round}`;
-    throw new RoundsOffWanted(`the history ${this.#variableOf(later).name} depends on the order of the events of ${rounds}`);
+    throw new RoundsOffWanted(
+      `the history ${this.#variableOf(later).name} depends on the order of the events of ${rounds}`,
+    );
   }
 
   #testOwnEntry({ round, operations, history }: Append, variable: StateVariable): void {
@@ -70,7 +76,9 @@ export class HistoryTests {
     const standIns = new StandIns((key) => key === round);
     const events = operations.map((code) => parts.value(...parts.operations.appended(code)));
     const before = standIns.forAppend(entriesOf(variable, parts.value(variable.ordinal, history)));
-    const after = supposed(() => events.reduce((part, event) => variable.apply(part, "record", event), before));
+    const after = supposed(() =>
+      events.reduce((part, event) => variable.apply(part, "record", event), before),
+    );
     if (standIns.misused !== null || !standIns.has(after))
       throw new RoundsOffWanted(
         `the history ${variable.name} is in \`renumber.byRound\`, so it may only get, set or update the entry of the step's round`,
@@ -91,7 +99,9 @@ export class HistoryTests {
 
   #roundsInBatch(batch: Batch): number[] {
     const { occurrences, small } = this.#frame;
-    const inEvents = batch.operations.flatMap((code) => occurrences.inOperation(code, this.#variableOf(batch)));
+    const inEvents = batch.operations.flatMap((code) =>
+      occurrences.inOperation(code, this.#variableOf(batch)),
+    );
     return ascending([batch.round, ...inEvents]).filter((round) => round > small.initial);
   }
 
@@ -105,13 +115,18 @@ export class HistoryTests {
     return {
       slot: batch.slot,
       round: numbering.get(batch.round) ?? batch.round,
-      operations: batch.operations.map((code) => occurrences.operation(code, this.#variableOf(batch), numbering)),
+      operations: batch.operations.map((code) =>
+        occurrences.operation(code, this.#variableOf(batch), numbering),
+      ),
     };
   }
 
   #renumbered(append: Append, numbering: Numbering): Append {
     const { whole } = this.#frame.occurrences.history(this.#variableOf(append));
-    return { ...this.#renumberedBatch(append, numbering), history: whole.renumbered(append.history, numbering) };
+    return {
+      ...this.#renumberedBatch(append, numbering),
+      history: whole.renumbered(append.history, numbering),
+    };
   }
 
   /** Returns the same text for all appends that differ only in their numbering. */

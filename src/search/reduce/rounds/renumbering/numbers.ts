@@ -35,7 +35,11 @@ export function ascending(rounds: Iterable<number>): number[] {
  * and that of a round in a history does not depend on the nodes' own rounds. So logs and histories keep their values while
  * deposed leaders come and go. That saves evaluations, and lets more boxes dominate each other.
  */
-export function closedNumbering(all: readonly number[], inData: readonly number[], inHistories: readonly number[]): Numbering {
+export function closedNumbering(
+  all: readonly number[],
+  inData: readonly number[],
+  inHistories: readonly number[],
+): Numbering {
   if (all.length > CLOSED_MAX)
     throw new RoundsOffWanted(
       `the records and histories store more than ${CLOSED_MAX} different rounds, so they may grow for ever`,
@@ -43,7 +47,8 @@ export function closedNumbering(all: readonly number[], inData: readonly number[
   const numbering = new Map<number, number>();
   let last = SPACING.data;
   for (const round of all) {
-    const spacing = SPACING[inData.includes(round) ? "data" : inHistories.includes(round) ? "history" : "own"];
+    const spacing =
+      SPACING[inData.includes(round) ? "data" : inHistories.includes(round) ? "history" : "own"];
     last += spacing - (last % spacing);
     numbering.set(round, last);
   }
@@ -98,7 +103,8 @@ export class SmallNumbers {
       for (const second of this.#choose(secondCount, Math.max(TESTED_ROUNDS, firstCount + secondCount))) {
         const last = second.at(-1) ?? 0;
         for (const first of this.#choose(firstCount, last - 1))
-          if (last <= TESTED_ROUNDS || new Set([...first, ...second]).size === last) pairs.push([first, second]);
+          if (last <= TESTED_ROUNDS || new Set([...first, ...second]).size === last)
+            pairs.push([first, second]);
       }
       return pairs;
     });
