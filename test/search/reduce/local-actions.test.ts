@@ -1,5 +1,4 @@
 /** Actions that change only one node, and budgets that nothing reads. */
-import { Seq } from "immutable";
 import { describe, expect, test } from "vitest";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { modelOf } from "../../support/engine.ts";
@@ -115,7 +114,7 @@ describe("an action of one node", () => {
 test("a spec without m.receive keeps the check of its temporal properties", () => {
   const model = lamps(flip, (m, { power }) => {
     m.invariant("Off", (s) => !s.get(power));
-    m.fair("Flip");
+    m.fair("weak", ["Flip"]);
     m.eventually("On", (s) => s.get(power));
   });
   expect(reduced(model)).toContain("the temporal property On and no m.receive");
@@ -123,7 +122,7 @@ test("a spec without m.receive keeps the check of its temporal properties", () =
 
 test("the audit refuses applyEach on nodes that are chosen by their order", () => {
   const model = lamps((m, { nodes, light }) =>
-    m.action("First", (s) => s.applyEach(light, Seq(nodes.toSet()).take(1), 1)),
+    m.action("First", (s) => s.applyEach(light, nodes.toSet().valueSeq().take(1), 1)),
   );
   expect(() => ordinary(model, { audit: true })).toThrow(/First/);
 });
