@@ -4,7 +4,7 @@ import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import type { Violation } from "../step/trace.ts";
 import { isDepthFirst, type SearchKind, sampleOf } from "./kind/search-kind.ts";
-import { REDUCE, ROUNDS } from "./reduce/advice/control.ts";
+import { REDUCE } from "./reduce/control.ts";
 import type { Halt } from "./restart/restart.ts";
 import type { Sample, SearchOptions, SearchResult, StateCounts, Verdict } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
@@ -113,8 +113,8 @@ function countedAsSets(
   const sets = { generated, stored: distinct, queued };
   // If a restart has switched the rounds off, the caller replaces the reason.
   const because =
-    control[REDUCE.rounds] === ROUNDS.absent ? "the spec does not declare it" : "the search had not begun";
-  const rounds = control[REDUCE.rounds] === ROUNDS.applied ? { applied: true } : { applied: false, because };
+    control[REDUCE.hasBegun] === 1 ? "the spec does not declare it" : "the search had not begun";
+  const rounds = control[REDUCE.hasRounds] === 1 ? { applied: true } : { applied: false, because };
   return {
     states: { generated: 0, distinct: 0, queued: 0, boundTerminal: 0, depth: 0 },
     levels: [],

@@ -1,6 +1,6 @@
 /** The facts behind advice: the properties that prevent a reduction, and whether a protocol is all-to-all. */
 import { describe, expect, test } from "vitest";
-import { REDUCE } from "../../../src/search/reduce/advice/control.ts";
+import { REDUCE } from "../../../src/search/reduce/control.ts";
 import { Slowness } from "../../../src/search/reduce/advice/slowness.ts";
 import { modelOf } from "../../support/engine.ts";
 import { ordinary } from "./agreement.ts";

@@ -85,9 +85,10 @@ test("a search that is too large suggests the option", () => {
 
 const echoes = scratch.write(
   "echoes.ts",
-  specText({
-    parameters: `nodes: integer({ default: 2, meaning: "nodes" })`,
-    model: `const nodes = m.scalarset("node", p.nodes);
+  `import { defineSpec, integer } from "dscheck";
+  const parameters = { nodes: integer({ default: 2, meaning: "nodes" }) };
+  export default defineSpec({ name: "echoes", parameters, model(m, p) {
+    const nodes = m.scalarset("node", p.nodes);
     const term = m.perNode("term", nodes, 0);
     const net = m.network("net", nodes, { kind: "bag" });
     const enter = (s, i) =>
@@ -96,8 +97,8 @@ const echoes = scratch.write(
     m.receive("Echo", net, (s, { to }) => enter(s, to) || s);
     m.rounds(term, net, { of: (me) => me, ofMessage: () => 1 });
     m.invariant("Low", { i: nodes }, (s, { i }) => s.get(term, i) < 2);
-    for (const name of ["A", "B", "C"]) m.invariant(name, { i: nodes }, (s, { i }) => s.mailbox(net, i).size < 9);`,
-  }),
+    for (const name of ["A", "B", "C"]) m.invariant(name, { i: nodes }, (s, { i }) => s.mailbox(net, i).size < 9);
+  } });`,
 );
 
 test("an all-to-all protocol gets no such suggestion", () => {

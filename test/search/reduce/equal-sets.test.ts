@@ -45,7 +45,8 @@ test("an invariant sees every distribution of seven replicas, but few of their 5
   );
   // 11 choose 4.
   expect(new Set(seen).size).toBe(330);
-  expect(seen.length).toBeLessThan(500);
+  // A new branch of a decision tree costs one more call, on a state that need not be sorted.
+  expect(seen.length).toBeLessThan(3 * 330);
   expect(whySlow).toBe("");
 });
 

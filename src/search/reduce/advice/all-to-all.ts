@@ -8,7 +8,7 @@ import type { Engine } from "../../../engine/engine.ts";
 import { type CompiledOutcome, writesOf } from "../../../engine/transitions/action-evaluations.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { groups } from "../../../util/maps.ts";
-import { REDUCE } from "./control.ts";
+import { REDUCE } from "../control.ts";
 
 /** A broadcast reaches all other nodes, and at least this many. */
 const RECEIVERS_MIN = 2;

@@ -1,7 +1,7 @@
 /** Explains why a reduced search is slow, while it runs. It counts work instead of time, so every run says the same. */
 import type { Engine } from "../../../engine/engine.ts";
 import type { Check } from "../../../engine/properties/check.ts";
-import { REDUCE } from "./control.ts";
+import { REDUCE } from "../control.ts";
 
 /** Work is counted in visits of a memoized answer. A call of the spec costs about this many. */
 const EVALUATION_WORK = 200;
