@@ -1,7 +1,7 @@
 /** The facts behind advice: the properties that prevent a reduction, and whether a protocol is all-to-all. */
 import { describe, expect, test } from "vitest";
-import { REDUCE } from "../../../src/search/reduce/control.ts";
 import { Slowness } from "../../../src/search/reduce/advice/slowness.ts";
+import { REDUCE } from "../../../src/search/reduce/control.ts";
 import { modelOf } from "../../support/engine.ts";
 import { ordinary } from "./agreement.ts";
 import { searched } from "./reduced.ts";
@@ -91,4 +91,13 @@ describe("a protocol is all-to-all", () => {
     for (let box = 0; box < 4000; box++) slowness.noteBox();
     expect(explanations).toEqual([expect.stringContaining("Action Handle answers a broadcast")]);
   });
+});
+
+test("a property counts as slow only while it costs much for each box", () => {
+  const { engine } = searched(terms((m) => m.invariant("Costly", () => true))).search.space;
+  const explanations: string[] = [];
+  const slowness = new Slowness(engine, (text) => explanations.push(text));
+  for (let call = 0; call < 20_000; call++) slowness.noteEvaluation(engine.checks.all[0]);
+  for (let box = 0; box < 2000; box++) slowness.noteBox();
+  expect(explanations).toEqual([expect.stringContaining("on Costly"), ""]);
 });

@@ -46,7 +46,7 @@ test.for(KINDS)("the ordinary search takes over if only m.ignore makes a %s netw
 });
 
 test("a network without m.ignore may have many copies", () => {
-  expect(reduced(echoing("bag", 9, false), ALL)).toHaveProperty("search");
+  expect(searched(echoing("bag", 9, false), ALL).queued).toBe(0);
 });
 
 test("the ordinary search takes over at --max-states", () => {

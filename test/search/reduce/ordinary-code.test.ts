@@ -5,7 +5,7 @@ import { modelOf } from "../../support/engine.ts";
 import { agreed, tracedIn } from "./agreement.ts";
 import { compareRounds } from "./compare.ts";
 import { searched } from "./reduced.ts";
-import { type More, type Node, Server, terms } from "./terms.ts";
+import { both, handler, type More, type Node, Server, terms } from "./terms.ts";
 
 describe("an invariant that gets two records first", () => {
   const pair = (isFine: (a: Server, b: Server) => boolean) =>
@@ -64,6 +64,22 @@ describe.for<[string, () => number]>([
   test("loses rounds if the real leader enters a later round", () => {
     const { roundsOff } = searched(terms(writing(() => 2)), { audit: false });
     expect(roundsOff).toContain("action Write depends on a field that `forget` changes");
+  });
+
+  test("fails the check if a real leader without votes never lags", () => {
+    const resigning = handler("Resign", (s, { to, term, server }) =>
+      s.set(server, to, Server({ term, leads: true })),
+    );
+    const model = terms(
+      both(
+        writing(() => 0),
+        resigning,
+      ),
+      { startCount: 1 },
+    );
+    const search = () => searched(model, { audit: false });
+    if (failure === "throws") expect(tracedIn(search())).toEqual(["Write"]);
+    else expect(search).toThrow("NaN");
   });
 
   test.for([1, 6])("fails the check if a real leader loses its votes after %i steps", (steps) => {
