@@ -8,7 +8,7 @@ import { attempted } from "../../../engine/evaluation/attempted.ts";
 import { evaluateAction } from "../../../engine/evaluation/evaluate-spec.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import { Recorder } from "../../../engine/evaluation/observe.ts";
-import { type RuleError, takeSpecError } from "../../../spec/errors.ts";
+import type { RuleError } from "../../../spec/errors.ts";
 import { cached } from "../../../util/maps.ts";
 import type { BoxSpace } from "../box-space.ts";
 import { type EvaluatedRow, evaluatedRow } from "../evaluated-row.ts";
@@ -39,7 +39,6 @@ export function attemptedRow(
     transitions.onSpecError = onSpecError;
   }
   if (!row.threw) return row;
-  takeSpecError();
   // The row of a spec error has no reads.
   const recorder = new Recorder();
   attempted(() => evaluateAction(instance, null, parts.observed(state), recorder));
