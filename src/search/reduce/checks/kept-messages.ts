@@ -3,11 +3,11 @@
  * few sets. But the model may be finite only without those messages, and the ordinary search must then take over. Such a
  * model has finitely many different messages, so some link collects ever more copies of one of them.
  */
-import type { Engine } from "../../engine/engine.ts";
-import { IgnoreOffWanted, off } from "../../engine/ignore/ignore-off.ts";
-import type { Model } from "../../spec/model/model.ts";
-import type { StateVariable } from "../../spec/state/state-variable.ts";
-import { ReduceOffWanted } from "./reduce-off.ts";
+import type { Engine } from "../../../engine/engine.ts";
+import { IgnoreOffWanted, off } from "../../../engine/ignore/ignore-off.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import type { StateVariable } from "../../../spec/state/state-variable.ts";
+import { ReduceOffWanted } from "../reduce-off.ts";
 
 const BECAUSE = "--reduce does not learn its test";
 
