@@ -117,7 +117,7 @@ test("a spec without m.receive keeps the check of its temporal properties", () =
     m.fair("weak", ["Flip"]);
     m.eventually("On", (s) => s.get(power));
   });
-  expect(reduced(model)).toContain("the temporal property On and no m.receive");
+  expect(reduced(model)).toContain("only the ordinary search checks the temporal property On");
 });
 
 test("the audit refuses applyEach on nodes that are chosen by their order", () => {
