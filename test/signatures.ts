@@ -38,6 +38,8 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/\bbound: OneOfEach<R>(?: & Seen)?/g, "{ i, ... }"],
   [/\bseen: Seen\b/g, "{ ... }"],
   [/\bReadonly<Partial<Record<StandardFaultName, number>>>/g, "{ restart?: number, ... }"],
+  [/\bFairActions\b/g, "string | Network | (string | Network)[]"],
+  [/\bAnyNetwork\b/g, "Network"],
   [/\bstate: /g, "s: "],
   [/; \}/g, " }"],
 ];

@@ -14,11 +14,11 @@ import type { FinishedRun } from "../../src/check/run/in-this-process.ts";
 import type { CheckRequest } from "../../src/check/run/prepare.ts";
 import { CHECK_FIELDS, optionsOf } from "../../src/cli/recorded-check.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
+import { selectedAmong } from "../../src/spec/selection.ts";
 import { COMMAND_MODES, cellsOf, isAccepted } from "./cells.ts";
 import { type Ran, run } from "./commands.ts";
 import { type CommandMode, isWorded, lineOf } from "./lines.ts";
 import { DIRECTORY, PLAIN_TLA, TLA, TYPESCRIPT } from "./models.ts";
-import { selectedAmong } from "../../src/spec/selection.ts";
 
 // Worker threads need the built package.
 const { checkHere } = createRequire(import.meta.url)(
@@ -51,7 +51,10 @@ const prints = (pattern: RegExp): Evidence => ({ inOutput: ({ output }) => patte
 
 const INVARIANTS = ["Unbroken", "Safe"].map((name) => ({ name, kind: "invariant" }) as const);
 const selects = (...names: string[]): Evidence => ({
-  inSearch: ({ search }) => selectedAmong(INVARIANTS, search.properties).map(({ name }) => name).join() === names.join(),
+  inSearch: ({ search }) =>
+    selectedAmong(INVARIANTS, search.properties)
+      .map(({ name }) => name)
+      .join() === names.join(),
 });
 
 /** Each test must be true with its feature, and false without it. */

@@ -1,4 +1,6 @@
 /** Runs one search of a simulation, and records its findings. */
+
+import { changesOf } from "../../report/text/simulation-text.ts";
 import type { LevelsKind } from "../../search/kind/search-kind.ts";
 import { EXIT_BOUND, type SearchHooks, type SearchOptions, type SearchResult } from "../../search/result.ts";
 import { TLA_DECLARATION } from "../../search/spec-calls.ts";
@@ -8,7 +10,6 @@ import type { Key } from "../options/repeat-keys.ts";
 import { CauseBook } from "./cause-book.ts";
 import { endedBy, type Outcome } from "./ending.ts";
 import type { Searched, SimulationState } from "./state.ts";
-import { changesOf } from "../../report/text/simulation-text.ts";
 
 /** The counts of such a search do not depend on the timing of its workers. */
 export const WHOLE_LEVELS: LevelsKind = { name: "levels", completesLevels: true };

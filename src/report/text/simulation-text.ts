@@ -175,7 +175,9 @@ function neighbourInWords(neighbour: SearchedNeighbour): string {
   if (states === 0) return `${changesOf(neighbour)} (not begun)`;
   const end = outcome === "interrupt" ? "an interrupt" : `--max-${outcome}`;
   const cut = outcome === "complete" ? "" : ` to depth ${grouped(depth)}, until ${end}`;
-  const waiting = waitingForFaults ? `; a fault may hide a deadlock in ${grouped(waitingForFaults)} of them` : "";
+  const waiting = waitingForFaults
+    ? `; a fault may hide a deadlock in ${grouped(waitingForFaults)} of them`
+    : "";
   return `${changesOf(neighbour)} (${plural(states, "state")}${cut}${waiting})`;
 }
 

@@ -23,7 +23,9 @@ test("a fair network covers later handlers, but no fault and no handler with its
 });
 
 test("a network cannot be fair twice", () => {
-  expect(reportOf(pingText({ after: "m.fair(net);" })).error.message).toContain("names the network net twice");
+  expect(reportOf(pingText({ after: "m.fair(net);" })).error.message).toContain(
+    "names the network net twice",
+  );
 });
 
 const BLINK = 'const on = m.cell("on", false); m.action("Tick", (s) => s.update(on, (is) => !is));';
@@ -37,7 +39,10 @@ test.each([
   ["a stall", `${RETRY} m.fair("weak", ["HandlePing", "Tick"]);`, SIMULATE, "no-progress"],
 ])("the report of %s names the handler that is not fair", (_, before, words, kind) => {
   const expected = kind === "temporal" ? "violated" : kind;
-  const { violations } = reportOf(pingText({ before, after: FINAL + ANSWERED }), `--expect ${expected} ${words}`);
+  const { violations } = reportOf(
+    pingText({ before, after: FINAL + ANSWERED }),
+    `--expect ${expected} ${words}`,
+  );
   expect(violations[0].kind).toBe(kind);
   expect(JSON.stringify(violations[0])).toContain("Enabled, but not declared fair: HandlePong.");
 });
@@ -46,20 +51,29 @@ const VARY = "--simulate --vary --expect deadlock --max-states";
 
 test("a walk without faults finds a deadlock that restarts hide, and its number repeats it", () => {
   for (const more of ["", "--repeat n2"]) {
-    const { verdict, parameters, simulation } = reportOf(pingText(), `--faults restart=1 ${VARY} 100 ${more}`);
+    const { verdict, parameters, simulation } = reportOf(
+      pingText(),
+      `--faults restart=1 ${VARY} 100 ${more}`,
+    );
     expect([verdict, parameters.restart, simulation.isNotRepeated]).toEqual(["deadlock", 0, undefined]);
   }
 });
 
 test("a neighbour with one kind of fault finds a deadlock that the other kind hides", () => {
   // This seed's walks miss the deadlock.
-  const { verdict, simulation } = reportOf(pingText({ after: FINAL }), `--faults restart=1,loss=1 ${VARY} 40`);
+  const { verdict, simulation } = reportOf(
+    pingText({ after: FINAL }),
+    `--faults restart=1,loss=1 ${VARY} 40`,
+  );
   expect(verdict).toBe("deadlock");
   expect(simulation.neighbours.at(-1)).toMatchObject({ parameter: "restart", value: 0, outcome: "failed" });
 });
 
 test("a crash is never tried without the restart that ends it", () => {
-  const { verdict, simulation } = reportOf(pingText({ after: FINAL }), `--faults restart=1,crash=1 ${VARY} 400`);
+  const { verdict, simulation } = reportOf(
+    pingText({ after: FINAL }),
+    `--faults restart=1,crash=1 ${VARY} 400`,
+  );
   expect(verdict).toBe("stopped");
   expect(simulation.neighbours.slice(-2)).toMatchObject([
     { parameter: "restart", value: 0, others: { crash: 0, tries: 2 } },

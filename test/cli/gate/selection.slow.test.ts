@@ -39,14 +39,20 @@ test("a skipped property is still checked if a reduction rests on it", () => {
   expect(text).toContain("VIOLATED: invariant NeverDone");
 });
 
-test.each(["--only temporal", "--require-progress --simulate"])("%s without a temporal property says so", (words) => {
-  const text = "TESTED NOTHING, because the spec has no temporal property";
-  expect(run(FINAL, `spec.ts ${words}`)).toEqual([0, expect.stringContaining(text)]);
-});
+test.each(["--only temporal", "--require-progress --simulate"])(
+  "%s without a temporal property says so",
+  (words) => {
+    const text = "TESTED NOTHING, because the spec has no temporal property";
+    expect(run(FINAL, `spec.ts ${words}`)).toEqual([0, expect.stringContaining(text)]);
+  },
+);
 
 function configure(...checks: Omit<CheckConfig, "spec">[]): void {
   const config = JSON.stringify({ checks: checks.map((check) => ({ spec: "spec.ts", ...check })) });
-  scratch.write("dscheck.config.ts", `import { defineConfig } from "dscheck"; export default defineConfig(${config});`);
+  scratch.write(
+    "dscheck.config.ts",
+    `import { defineConfig } from "dscheck"; export default defineConfig(${config});`,
+  );
 }
 
 test("ci names the properties that no check covers, also from cached results", () => {
@@ -64,7 +70,10 @@ const HUGE = `${FINAL} const count = m.cell("count", 0);
   m.action("Count", { by: [0, 1] }, (s, { by }) => s.spend(tries).update(count, (n) => n + by));`;
 
 test("a search that is too large gets a smaller setting, and --fail-fast still runs the simulation", () => {
-  configure({ parameters: { tries: 1_000_000 }, faults: { restart: 1 }, maxSeconds: 1 }, { simulate: true, maxStates: 50 });
+  configure(
+    { parameters: { tries: 1_000_000 }, faults: { restart: 1 }, maxSeconds: 1 },
+    { simulate: true, maxStates: 50 },
+  );
   const [code, text] = run(HUGE, "ci --fail-fast --no-cache");
   expect(text).toContain("smaller, set parameters.tries to 800000, or faults.restart to 0");
   expect([code, text]).toEqual([1, expect.stringContaining("ok spec.ts simulate")]);
