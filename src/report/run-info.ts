@@ -1,7 +1,6 @@
 /** The plain data that reports need about a run, in addition to the SearchResult. */
 
 import type { AppliedFault, Note, PropertyResult, Remark, SearchResult } from "../search/result.ts";
-import type { PropertyFilter } from "../spec/selection.ts";
 import type { Place, Subformula } from "../step/trace.ts";
 /** The declarations of a model, for reports that list or draw them. */
 import { queuedOf } from "./counts.ts";
@@ -147,7 +146,7 @@ export interface RunInfo {
     /** Set if the selection is empty, as with `--no-properties`. */
     readonly isEmpty?: true;
     /** With `--only` or `--skip-property`: these options, and the properties that they leave out. */
-    readonly filter?: PropertyFilter;
+    readonly filter?: { readonly only: string | null; readonly skipped: readonly string[] };
     readonly leftOut?: readonly string[];
     /** The properties that were not selected, but are checked because a reduction depends on them. */
     readonly added?: readonly AddedProperty[];

@@ -5,7 +5,8 @@ import { ciRow, reportInput, result, violation } from "../report/results.ts";
 
 test("a simulation that passes gets no annotation, and one that fails gets the warning", () => {
   const stopped = { by: "sample", message: "", growing: "" } as const;
-  const input = reportInput(result({ verdict: "stopped", stopped }));
+  const properties = [{ name: "ElectionSafety", kind: "invariant", verdict: "undecided" }] as const;
+  const input = reportInput(result({ verdict: "stopped", stopped, properties }));
   expect(ciAnnotations([ciRow(0, input, { good: true })])).toBe("");
   expect(ciAnnotations([ciRow(0, input, { good: false })])).toMatch(/^::(warning|error) /);
 });

@@ -12,6 +12,7 @@ import { parseArguments, wantsJson } from "../../src/cli/arguments.ts";
 import { checkCommand } from "../../src/cli/check/check-command.ts";
 import { sparkCommand } from "../../src/cli/spark/spark-command.ts";
 import { tlcCommand } from "../../src/cli/tlc/tlc-command.ts";
+import { selectedAmong } from "../../src/spec/selection.ts";
 import { inDirectory } from "./lines.ts";
 
 export type Check = (path: string, options: CheckedOptions, hooks: CheckHooks) => Promise<FinishedRun>;
@@ -42,7 +43,9 @@ vi.mock("../../src/check/run/in-this-process.ts", () => ({
 vi.mock("../../src/check/load/spec-thread.ts", () => ({
   SpecThread: class {
     async call(_name: string, _path: string, { search }: CheckedOptions): Promise<unknown> {
-      return (search.properties ?? ["Unbroken", "Safe"]).map((name) => ({ name, kind: "invariant" }));
+      const names = ["Unbroken", "Safe"];
+      const properties = names.map((name) => ({ name, kind: "invariant" }) as const);
+      return { checked: selectedAmong(properties, search.properties), names };
     }
     async callOnce(): Promise<null> {
       now.ran.isGraphDrawn = true;

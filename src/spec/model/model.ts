@@ -392,8 +392,6 @@ export class Model extends PropertyMethods {
     return addNoteIfUnused(this, { name, message }, watched);
   }
 
-  /** Short for `m.fair("weak", network)`. */
-  fair(network: AnyNetwork, options?: FairnessOptions): void;
   /**
    * Declares actions fair. Without fairness, a behaviour may stop at any point. Weak: an action that stays enabled is
    * taken. Strong: an action that is enabled infinitely often is taken. Faults are never fair. A stuttering step counts
@@ -401,6 +399,8 @@ export class Model extends PropertyMethods {
    * A network stands for all its handlers, also later ones, except those that a call of `m.fair()` names.
    */
   fair(strength: Strength, actions: FairActions, options?: FairnessOptions): void;
+  /** Short for `m.fair("weak", network)`. */
+  fair(network: AnyNetwork, options?: FairnessOptions): void;
   fair(
     first: Strength | AnyNetwork,
     second?: FairActions | FairnessOptions,
