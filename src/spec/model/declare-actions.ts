@@ -118,6 +118,8 @@ export function addFairness(
   const given = [actions].flat();
   const names = given.filter((one) => typeof one === "string");
   const networks = given.filter(isNetwork).map(({ kind }) => kind);
+  if (isNetwork(strength))
+    throw new SpecError('m.fair(net) takes no other argument; write m.fair("weak", net, options) instead');
   if (strength !== "weak" && strength !== "strong")
     throw new SpecError(`the first argument of m.fair() must be "weak" or "strong", got ${show(strength)}`);
   if (given.length === 0 || names.length + networks.length < given.length)

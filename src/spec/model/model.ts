@@ -400,14 +400,10 @@ export class Model extends PropertyMethods {
    */
   fair(strength: Strength, actions: FairActions, options?: FairnessOptions): void;
   /** Short for `m.fair("weak", network)`. */
-  fair(network: AnyNetwork, options?: FairnessOptions): void;
-  fair(
-    first: Strength | AnyNetwork,
-    second?: FairActions | FairnessOptions,
-    options?: FairnessOptions,
-  ): void {
-    if (isNetwork(first)) addFairness(this, "weak", first, second as FairnessOptions | undefined);
-    else addFairness(this, first, second as FairActions, options);
+  fair(network: AnyNetwork): void;
+  fair(first: Strength | AnyNetwork, actions?: FairActions, options?: FairnessOptions): void {
+    if (isNetwork(first) && actions === undefined) addFairness(this, "weak", first, options);
+    else addFairness(this, first as Strength, actions ?? [], options);
   }
 
   /** Bounds the search. A successor that fails `test` is generated and checked, but neither stored nor expanded. */
