@@ -150,10 +150,11 @@ describe("a check that holds must have covered its spec", () => {
     ]);
   });
 
-  test("unless the configuration allows them by name; then nothing is told", () => {
+  test("unless the configuration allows them by name; then they are not reported", () => {
     const ran = ci(`${properties}, allow: { neverEnabled: ["Jump"], vacuous: ["NothingLost"] }`);
     expect(ran).toMatchObject({ code: 0, stderr: "" });
-    expect(ran.stdout).not.toMatch(/::|never|vacuous/);
+    expect(ran.stdout).not.toMatch(/::(error|notice)|never|vacuous/);
+    expect(ran.stdout.match(/^::.*/gm)).toEqual([expect.stringContaining("covers the property Off")]);
   });
 
   test("an allowance that is no longer needed is reported, and fails nothing", () => {
