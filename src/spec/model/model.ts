@@ -403,8 +403,6 @@ export class Model extends PropertyMethods {
     return addNoteIfUnused(this, { name, message }, watched);
   }
 
-  /** Short for `m.fair("weak", network)`. */
-  fair(network: AnyNetwork, options?: FairnessOptions): void;
   /**
    * Declares actions fair. Without fairness, a behaviour may stop at any point. Weak: an action that stays enabled is
    * taken. Strong: an action that is enabled infinitely often is taken. Faults are never fair. A stuttering step counts
@@ -412,13 +410,11 @@ export class Model extends PropertyMethods {
    * A network stands for all its handlers, also later ones, except those that a call of `m.fair()` names.
    */
   fair(strength: Strength, actions: FairActions, options?: FairnessOptions): void;
-  fair(
-    first: Strength | AnyNetwork,
-    second?: FairActions | FairnessOptions,
-    options?: FairnessOptions,
-  ): void {
-    if (isNetwork(first)) addFairness(this, "weak", first, second as FairnessOptions | undefined);
-    else addFairness(this, first, second as FairActions, options);
+  /** Short for `m.fair("weak", network)`. */
+  fair(network: AnyNetwork): void;
+  fair(first: Strength | AnyNetwork, actions?: FairActions, options?: FairnessOptions): void {
+    if (isNetwork(first) && actions === undefined) addFairness(this, "weak", first, options);
+    else addFairness(this, first as Strength, actions ?? [], options);
   }
 
   /** Bounds the search. A successor that fails `test` is generated and checked, but neither stored nor expanded. */
