@@ -19,7 +19,7 @@ export function asAmount<Other>(limit: Other): Other | "any" {
   return limit === UNLIMITED ? ANY : limit;
 }
 
-/** Whether a value from the user means "any". */
+/** Whether a value from the user means "any". A configuration may have Infinity, which its commands then print. */
 export function isAny(given: unknown): boolean {
-  return typeof given === "string" ? given.trim() === ANY : given === UNLIMITED;
+  return [ANY, String(UNLIMITED)].includes(String(given).trim());
 }

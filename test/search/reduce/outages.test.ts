@@ -161,6 +161,11 @@ test.for<[string, More]>([
   expect(agreed(faulty({ crash: 1 }, more)).roundsOff).toContain(because);
 });
 
+test("m.startAfter may begin and end an outage", () => {
+  const paused: More = (m) => m.startAfter(["Pause(n1)", "Resume(n1)"]);
+  expect(agreed(faulty({ pause: 1 }, paused)).roundsOff).toContain("reads paused");
+});
+
 test("a damaged disk switches the rounds off", () => {
   const stored: More = (m, { nodes }) => m.perNode("disk", nodes, 0, { persistent: true });
   expect(agreed(faulty({ detectedCorruption: 1 }, stored)).roundsOff).toContain("reads down");

@@ -1,9 +1,12 @@
 /** `--faults NAME=any` in the commands, and in random protocols. */
+
 import { afterAll, expect, test } from "vitest";
 import type { CheckReport } from "../../../src/index.ts";
 import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
 import { compareCombinations } from "../../search/reduce/combinations/compare.ts";
 import { withOutages, withUnlimitedFaults } from "../../search/reduce/combinations/unlimited.ts";
+import { onMockSpark } from "../../support/mock-spark.ts";
+import { NO_SPARK } from "../../support/platform.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -33,7 +36,9 @@ const check = (options: string): Ran => run(`boots.ts --faults restart=any --wor
 const unwrapped = ({ stdout }: Ran): string => stdout.replace(/\s+/g, " ");
 
 test("a stopped search continues, and its verdict names the fault", () => {
-  expect(unwrapped(check("--property Capped --checkpoint saved --max-states 2"))).not.toContain("This covers");
+  expect(unwrapped(check("--property Capped --checkpoint saved --max-states 2"))).not.toContain(
+    "This covers",
+  );
   expect(unwrapped(run("resume saved --max-states 100"))).toContain("This covers any number of restarts.");
 });
 
@@ -49,6 +54,17 @@ test("the report keeps the word, and its scenario replays", () => {
   });
   const replayed = run("replay few.yaml");
   expect([replayed.code, replayed.stdout]).toEqual([0, expect.stringContaining("Few")]);
+});
+
+test.skipIf(NO_SPARK)("an executor of Spark gets the amount", async () => {
+  const machine = { directory: scratch.directory, environment: {} };
+  const words = "boots.ts --faults restart=any --property Capped --format json".split(" ");
+  const { stdout } = await onMockSpark(
+    words,
+    { levels: [], commits: [] },
+    { user: machine, executor: machine },
+  );
+  expect(JSON.parse(stdout)).toMatchObject({ unlimitedFaults: ["restart"], states: { distinct: 9 } });
 });
 
 test("the verdict explains a loop of faults", () => {
