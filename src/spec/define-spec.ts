@@ -3,9 +3,9 @@
 import { callSite, type SourceLocation } from "./call-site.ts";
 import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { AssumptionError, ParameterError, RuleError, SpecError } from "./errors.ts";
-import { asLimit, UNLIMITED } from "./faults/amounts.ts";
+import { asLimit, needsNumber, UNLIMITED } from "./faults/amounts.ts";
 import { isStandardFault } from "./faults/index.ts";
-import { needsNumber, notesOfAmounts } from "./faults/unlimited.ts";
+import { notesOfAmounts } from "./faults/unlimited.ts";
 import { type Answers, declareWithLookahead } from "./model/lookahead.ts";
 import { Model } from "./model/model.ts";
 import {

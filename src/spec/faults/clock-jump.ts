@@ -1,9 +1,9 @@
 /** A clock jumps forward or back, but not below 0, and ticks on from there. Its node may be down or paused. */
 
 import type { Budget } from "../state/variables.ts";
+import { expectLimited } from "./amounts.ts";
 import type { Declares } from "./declares.ts";
 import type { Environment } from "./environment.ts";
-import { expectLimited } from "./unlimited.ts";
 
 export function declareClockJump(m: Declares, environment: Environment, budget: Budget): void {
   expectLimited(budget, "each jump can move a clock further");

@@ -14,12 +14,12 @@ import type { State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
+import { expectLimited } from "./amounts.ts";
 import { downOf } from "./crash.ts";
 import type { Declares } from "./declares.ts";
 import { stoppedBy } from "./disable.ts";
 import type { Environment, FaultContext } from "./environment.ts";
 import { at, type Crashed, partOf, partsOf, persistentValue, restartsOf, scopeOfRestart } from "./restart.ts";
-import { expectLimited } from "./unlimited.ts";
 
 /** A persistent field of a variable, or a variable that is persistent as a whole. */
 interface Item {

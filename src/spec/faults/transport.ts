@@ -5,7 +5,7 @@ import type { Transport } from "../model/definitions.ts";
 import type { State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import type { Addressed, Budget, Network } from "../state/variables.ts";
-import { expectLimited } from "./unlimited.ts";
+import { expectLimited } from "./amounts.ts";
 
 type Position = Required<Addressed> & { readonly position: number };
 

@@ -4,14 +4,13 @@
  */
 
 import { callSite, type SourceLocation } from "../call-site.ts";
-import { ParameterError } from "../errors.ts";
 import type { Declarations } from "../model/declarations.ts";
 import type { PropertyDefinition } from "../model/definitions.ts";
 import { type Note, note } from "../notes.ts";
 import { computesWith, placeOfWord } from "../source-facts.ts";
 import { StateVariable } from "../state/state-variable.ts";
 import type { Budget } from "../state/variables.ts";
-import { UNLIMITED } from "./amounts.ts";
+import { needsNumber, UNLIMITED } from "./amounts.ts";
 
 /** The ordinal and the slot of a variable that no state has. */
 const NOWHERE = -1;
@@ -32,11 +31,6 @@ export function addUnlimitedBudget(model: Declarations, name: string): Budget {
   return { kind, limit: UNLIMITED };
 }
 
-/** Refuses an unlimited budget for a fault that can always reach a new state. `growth` says how. */
-export function expectLimited({ kind, limit }: Budget, growth: string): void {
-  if (limit === UNLIMITED) throw needsNumber(kind.name, `${growth}, so the model would be infinite`);
-}
-
 /** Refuses unlimited faults on a real library. */
 export function checkUnlimited({ driverHooks, unlimitedBudgets: [first] }: Declarations): void {
   if (driverHooks !== null && first !== undefined)
@@ -44,10 +38,6 @@ export function checkUnlimited({ driverHooks, unlimitedBudgets: [first] }: Decla
       first.name,
       "the spec runs a real library, which may reach a new state after each fault",
     );
-}
-
-export function needsNumber(fault: string, reason: string): ParameterError {
-  return new ParameterError(`${fault}=any is not possible: ${reason}; give a number, such as ${fault}=1`);
 }
 
 /** Returns a note for each unlimited fault with whose amount the spec at `spec` computes (guard/lint/fault-amounts.ts). */
