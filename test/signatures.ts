@@ -37,7 +37,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/\bbound: OneOfEach<R> & OneOfEachComputed<C>/g, "{ i, j, ... }"],
   [/\bbound: OneOfEach<R>(?: & Seen)?/g, "{ i, ... }"],
   [/\bseen: Seen\b/g, "{ ... }"],
-  [/\bReadonly<Partial<Record<StandardFaultName, number>>>/g, "{ restart?: number, ... }"],
+  [/\bReadonly<Partial<Record<StandardFaultName, FaultAmount>>>/g, "{ restart?: FaultAmount, ... }"],
   [/\bstate: /g, "s: "],
   [/; \}/g, " }"],
 ];
