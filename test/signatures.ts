@@ -40,6 +40,7 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/\bReadonly<Partial<Record<StandardFaultName, number>>>/g, "{ restart?: number, ... }"],
   [/\bFairActions\b/g, "string | Network | (string | Network)[]"],
   [/\bAnyNetwork\b/g, "Network"],
+  [/\bReadonly<Partial<Record<StandardFaultName, FaultAmount>>>/g, "{ restart?: FaultAmount, ... }"],
   [/\bstate: /g, "s: "],
   [/; \}/g, " }"],
 ];
