@@ -57,7 +57,7 @@ describe("an action of one node", () => {
         ),
     ],
     ["changes all nodes", 2, (m, { nodes, light }) => m.action("All", (s) => s.applyEach(light, nodes, 1))],
-    ["changes only a cell", 2, (m, { power }) => m.action("Plug", (s) => s.set(power, true))],
+    ["changes only a cell", 2, (m, { nodes, lamp, power }) => m.action("Plug", { i: nodes }, (s, { i }) => s.get(lamp, i) === 0 && s.set(power, true))],
   ];
   test.for(setCounts)("that %s gives %i sets", ([, count, more]) => {
     expect(agreed(lamps(more), { audit: true }).distinct).toBe(count);
@@ -99,6 +99,22 @@ describe("an action of one node", () => {
     expect([found.hasRounds, tracedIn(found)]).toEqual([true, ["Low", "Near"]]);
   });
 
+  test("is taken on a real record that equals an earlier forgotten one", () => {
+    const model = terms((m, { nodes, server }) => {
+      const counts = m.budget("counts", 5);
+      m.action("Count", { i: nodes }, (s, { i }) => {
+        const me = s.get(server, i);
+        return me.term === 1 && me.votes > 0 && s.spend(counts).set(server, i, me.set("votes", (me.votes + 1) % 6));
+      });
+      m.action("Doubt", { i: nodes }, (s, { i }) => {
+        const me = s.get(server, i);
+        return me.leads && me.votes === 0 && s.set(server, i, me.set("data", 9));
+      });
+      m.invariant("Sure", { i: nodes }, (s, { i }) => s.get(server, i).data !== 9);
+    });
+    expect(searched(model)).toMatchObject({ hasRounds: true, violations: [{ property: "Sure" }] });
+  });
+
   test("is not taken on a forgotten record", () => {
     const model = terms((m, { nodes, server }) => {
       m.action("Doubt", { i: nodes }, (s, { i }) => {
@@ -121,8 +137,12 @@ test("a spec without m.receive keeps the check of its temporal properties", () =
 });
 
 test("the audit refuses applyEach on nodes that are chosen by their order", () => {
+  const once = (): (() => boolean) => {
+    let calls = 0;
+    return () => calls++ === 0;
+  };
   const model = lamps((m, { nodes, light }) =>
-    m.action("First", (s) => s.applyEach(light, nodes.toSet().valueSeq().take(1), 1)),
+    m.action("First", (s) => s.applyEach(light, nodes.toSet().toSeq().filter(once()), 1)),
   );
   expect(() => ordinary(model, { audit: true })).toThrow(/First/);
 });
