@@ -37,7 +37,6 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/\bbound: OneOfEach<R> & OneOfEachComputed<C>/g, "{ i, j, ... }"],
   [/\bbound: OneOfEach<R>(?: & Seen)?/g, "{ i, ... }"],
   [/\bseen: Seen\b/g, "{ ... }"],
-  [/\bReadonly<Partial<Record<StandardFaultName, number>>>/g, "{ restart?: number, ... }"],
   [/\bFairActions\b/g, "string | Network | (string | Network)[]"],
   [/\bAnyNetwork\b/g, "Network"],
   [/\bReadonly<Partial<Record<StandardFaultName, FaultAmount>>>/g, "{ restart?: FaultAmount, ... }"],

@@ -102,6 +102,7 @@ describe("an action of one node", () => {
   test("is taken on a real record that equals an earlier forgotten one", () => {
     const model = terms((m, { nodes, server }) => {
       const counts = m.budget("counts", 5);
+      m.action("Skip", { i: nodes }, (s, { i }) => s.get(server, i).term === 0 && s.update(server, i, (me) => me.set("term", 5)));
       m.action("Count", { i: nodes }, (s, { i }) => {
         const me = s.get(server, i);
         return me.term === 1 && me.votes > 0 && s.spend(counts).set(server, i, me.set("votes", (me.votes + 1) % 6));
@@ -137,12 +138,11 @@ test("a spec without m.receive keeps the check of its temporal properties", () =
 });
 
 test("the audit refuses applyEach on nodes that are chosen by their order", () => {
-  const once = (): (() => boolean) => {
-    let calls = 0;
-    return () => calls++ === 0;
-  };
+  function* first<T>(all: Iterable<T>): Iterable<T> {
+    yield [...all][0];
+  }
   const model = lamps((m, { nodes, light }) =>
-    m.action("First", (s) => s.applyEach(light, nodes.toSet().toSeq().filter(once()), 1)),
+    m.action("First", (s) => s.applyEach(light, first(nodes.toSet()), 1)),
   );
   expect(() => ordinary(model, { audit: true })).toThrow(/First/);
 });
