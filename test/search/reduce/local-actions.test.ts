@@ -111,7 +111,7 @@ describe("an action of one node", () => {
         const me = s.get(server, i);
         return me.leads && me.votes === 0 && s.set(server, i, me.set("data", 9));
       });
-      m.invariant("Sure", { i: nodes }, (s, { i }) => s.get(server, i).data !== 9);
+      m.invariant("Sure", { i: nodes }, (s, { i }) => s.get(server, i).data !== 9 || nodes.every((j) => s.get(server, j).term > 0));
     });
     expect(searched(model)).toMatchObject({ hasRounds: true, violations: [{ property: "Sure" }] });
   });
