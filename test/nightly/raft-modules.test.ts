@@ -6,6 +6,7 @@ import { type ServerRecord, termOf } from "../../specs/raft/server.ts";
 import raftModules from "../../specs/raft-modules.ts";
 import { STOP } from "../../src/engine/stop.ts";
 import { explore, memoryFor } from "../support/engine.ts";
+import { lossesOf, trialOf } from "../support/raft-variants/losses.ts";
 import { reachableTexts } from "../support/reachable.ts";
 
 const modules = Object.keys(SWITCHES);
@@ -47,3 +48,8 @@ test.each([...modules.map((module) => [module, SIZES[0]] as const), ["snapshots"
     expect(withoutCommits(stepwise)).toEqual(withoutCommits(reduced));
   },
 );
+
+test.each(modules)("with %s and any number of restarts, the reductions together lose nothing", (module) => {
+  const values = { nodes: 2, restart: "any", [module]: true };
+  expect(lossesOf(trialOf(raftModules, { ...values, lemmas: false }))).toEqual([]);
+});

@@ -10,7 +10,7 @@ export const keepsRemedy = (features: readonly AnyFeature[]): string =>
   `list those that stay sound in \`keeps\` of ${inWords(features)}: start with \`keeps: allReductions()\`, and test it on a small model with \`dscheck diff SPEC --reductions\`; see "Reductions" in docs/protocols/RAFT.md`;
 
 export const LEARNING_REMEDY =
-  "add --set learnIgnored=true, which needs no assumption, and --only guarantees, because some lemmas read the network";
+  "add --set learnIgnored=true, which needs no assumption; it applies without --reduce, if you leave out the lemmas that read the network, as --only guarantees does";
 
 /** Says how to switch off a reduction that is on. `own` has the features of the variant. */
 export function howToSwitchOff(reduction: Reduction, own: readonly AnyFeature[]): string | undefined {

@@ -4,7 +4,8 @@ import type { Cluster } from "../cluster-interface.ts";
 
 /**
  * Declares the rounds, unless a variant has its own. They need the reduction `refusals`, because a refusal answers a
- * message of an earlier term. Some lemmas read the network or a vote, so use `--only guarantees`.
+ * message of an earlier term, and `heartbeats`, because a periodic heartbeat depends on the messages in flight.
+ * Some lemmas read the network or a vote, so use `--only guarantees`.
  */
 export function declareRounds(m: Model, { nodes, server, net }: Cluster): void {
   m.rounds(server, net, {
