@@ -64,7 +64,7 @@ import {
 } from "./zab/ensemble.ts";
 import { declareLiveness } from "./zab/liveness.ts";
 import { declareProperties } from "./zab/properties.ts";
-import { equalEpochOf, PAPER, type Rules } from "./zab/protocol.ts";
+import { accepts, equalEpochOf, PAPER, type Rules } from "./zab/protocol.ts";
 import {
   numberedInVariant,
   type Part,
@@ -167,16 +167,18 @@ export const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; rea
 
 /** The differences of a variant from Zab. `defineZab` (zab/define.ts) builds them from the variant's `change`. */
 export interface Variation extends Extension {
+  readonly orderedIds?: boolean;
   /** Adapts the rules to the extra fields of the variant's servers. */
   readonly extended?: (rules: Rules) => Rules;
   readonly rules: (rules: Rules) => Partial<Rules>;
   readonly declare?: (m: Model, zab: DeclaredEnsemble & { readonly rules: Rules }) => void;
 }
 
-/** Returns the size of the smallest majority that the rules accept as a quorum, or of any majority if they accept none. */
-function quorumSizeOf({ majority, size }: IdSet<Node>, { isQuorum }: Rules): number {
-  for (let count = majority; count <= size; count++) if (isQuorum(count)) return count;
-  return majority;
+/** Returns the least size at which the rules accept every majority as a quorum, or that of any majority if there is none. */
+function quorumSizeOf(nodes: IdSet<Node>, { isQuorum }: Rules): number {
+  for (let count = nodes.majority; count <= nodes.size; count++)
+    if (nodes.subsets(count).every((some) => accepts(isQuorum, some.toSet()))) return count;
+  return nodes.majority;
 }
 
 function reducingVariant(
@@ -191,9 +193,10 @@ function reducingVariant(
 }
 
 export function declareZab(m: Model, p: Values, variation: Variation | null): void {
+  const isOrdered = variation?.orderedIds === true;
   // In the fast election the greater server id breaks ties, so the ids must be ordered.
   const nodes: IdSet<Node> =
-    p.election === "fast" ? m.orderedIds("node", p.nodes) : m.scalarset("node", p.nodes);
+    isOrdered || p.election === "fast" ? m.orderedIds("node", p.nodes) : m.scalarset("node", p.nodes);
   const isQuorum = (count: number): boolean => count >= nodes.majority;
   const paper: Rules = { ...PAPER, isQuorum, mayCommit: isQuorum };
   const version: Rules = { ...paper, writes: WRITES[p.write], equalEpoch: p.equalEpoch };
@@ -220,8 +223,14 @@ export function declareZab(m: Model, p: Values, variation: Variation | null): vo
   const intended = { ...version, ...changed };
   const quorumSize = quorumSizeOf(nodes, intended);
   const settings = { ...p, atomicWrites: intended.writes.length === 1, equalEpoch: equalEpochOf(intended) };
-  declareProperties(m, { ...settings, quorumSize }, ensemble, version);
-  if (p.calm) declareLiveness(m, p, ensemble, { ...version, isQuorum: (count) => count >= quorumSize }, calm);
+  // If the servers differ, a majority means nothing, so the properties use the variant's quorums.
+  const own = isOrdered && { isQuorum: intended.isQuorum };
+  declareProperties(m, { ...settings, quorumSize, hasOwnQuorums: isOrdered }, ensemble, {
+    ...version,
+    ...own,
+  });
+  const awaited = own || { isQuorum: (count: number) => count >= quorumSize };
+  if (p.calm) declareLiveness(m, p, ensemble, { ...version, ...awaited }, calm);
   variation?.declare?.(m, { ...ensemble, rules: watched });
 }
 

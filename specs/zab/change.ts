@@ -26,6 +26,11 @@ export interface EnsembleWith<F extends object>
 }
 
 export interface Change<F extends object = NoFields> {
+  /**
+   * Numbers the servers from 1, so that rules can distinguish them with `Number(id)`. The search then has no symmetry,
+   * and the properties use the variant's `isQuorum` instead of majorities.
+   */
+  readonly orderedIds?: boolean;
   /** Extra server fields, with their initial values. */
   readonly fields?: F;
   /** The extra fields that survive a restart. The others get their initial values again. */
@@ -42,13 +47,15 @@ export interface Change<F extends object = NoFields> {
   readonly declare?: (m: Model, zab: EnsembleWith<NoInfer<F>>) => void;
 }
 
-const KEYS = ["fields", "persistent", "rules", "afterMessage", "declare"];
+const KEYS = ["fields", "persistent", "rules", "afterMessage", "declare", "orderedIds"];
 
 /** Validates a change, and returns it in the form that zab.ts takes. `name` is the variant's name. */
 export function variationOf(name: string, change: Change): Variation & Extending {
-  const { fields = {}, persistent = [], afterMessage, declare } = change;
+  const { fields = {}, persistent = [], afterMessage, declare, orderedIds = false } = change;
   expectKnown(`${name}: \`change\` has the key`, Object.keys(change), KEYS);
   expectKnown(`${name} has the persistent field`, persistent, Object.keys(fields));
+  if (typeof orderedIds !== "boolean")
+    throw new Error(`${name}: \`orderedIds\` must be true or false, got ${typeof orderedIds}`);
   const taken = Object.keys(fields).find((field) => Server().has(field));
   if (taken !== undefined)
     throw new Error(`${name} adds the field ${taken}, which every server already has; rename it`);
@@ -61,6 +68,7 @@ export function variationOf(name: string, change: Change): Variation & Extending
   };
   return {
     initial: Extended(),
+    orderedIds,
     extended,
     // A copy of zab.ts may not call `extended`, so these rules reset the fields too.
     rules: (given) => {

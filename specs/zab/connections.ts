@@ -45,7 +45,9 @@ export function atomicConnections(m: Model, ensemble: Ensemble, disconnects: Bud
     const { leader: i } = s.get(server, j);
     if (i === null) return lookAgain(s, j);
     const me = without(s.get(server, i), j);
-    return isSupported(me, rules) ? lookAgain(s.set(server, i, me), j).disconnect(net, i, j) : resign(s, i);
+    return isSupported(me, rules, i)
+      ? lookAgain(s.set(server, i, me), j).disconnect(net, i, j)
+      : resign(s, i);
   };
 
   if (disconnects.limit > 0)
@@ -110,7 +112,7 @@ export function lazyConnections(m: Model, ensemble: Ensemble, disconnects: Budge
       if (!s.get(server, i).followers.has(j) || !s.get(isLost, i, j)) return;
       const me = without(s.get(server, i), j);
       const next = s.set(isLost, i, j, false).set(server, i, me);
-      return isSupported(me, rules) ? next : resign(next, i);
+      return isSupported(me, rules, i) ? next : resign(next, i);
     },
     { by: "i" },
   );

@@ -10,6 +10,7 @@
  */
 import type { IdSet, Model, PerNode } from "dscheck";
 import type { Election } from "./election-interface.ts";
+import type { QuorumTest } from "./protocol.ts";
 import type { Reductions, Unreduced } from "./reductions.ts";
 import type { Node, ServerRecord } from "./server.ts";
 import { votes } from "./votes.ts";
@@ -44,7 +45,7 @@ export function declareElection(
   name: ElectionName,
   nodes: IdSet<Node>,
   server: PerNode<Node, ServerRecord>,
-  isQuorum: (count: number) => boolean,
+  isQuorum: QuorumTest,
   reductions: Reductions | Unreduced,
 ): Election {
   if (name === "fast") return votes(m, nodes, server, isQuorum, reductions);

@@ -10,6 +10,7 @@ import { declareElection, type ElectionName } from "./elections.ts";
 import { type Calm, calmed } from "./liveness.ts";
 import { declareLoneLeader } from "./lone-leader.ts";
 import {
+  accepts,
   following,
   isSupported,
   leading,
@@ -126,10 +127,10 @@ function reductionsOf(
     return { asked, allowed: supportedIn(m, asked) };
   }
   const majority = (count: number): boolean => count >= nodes.majority;
-  const counts = Array.from({ length: nodes.size + 1 }, (_, count) => count);
-  const isQuorum = counts.every((count) => rules.isQuorum(count) === majority(count))
-    ? rules.isQuorum
-    : majority;
+  const isMajority = nodes
+    .subsets()
+    .every((some) => accepts(rules.isQuorum, some.toSet()) === majority(some.size));
+  const isQuorum = isMajority ? rules.isQuorum : majority;
   const paper = { ...PAPER, isQuorum, mayCommit: isQuorum };
   const asked = REDUCTIONS.filter((name) => isOn(unreduced, name));
   // The caller has not chosen the reductions, and may add actions and properties that the arguments do not cover.
@@ -280,7 +281,9 @@ export function declareEnsemble(
       { i: nodes },
       (s, { i }) => {
         const me = s.get(server, i);
-        return me.role === "leading" && !isSupported(me, rules) && !election.isAwaited(s, i) && resign(s, i);
+        return (
+          me.role === "leading" && !isSupported(me, rules, i) && !election.isAwaited(s, i) && resign(s, i)
+        );
       },
       { by: "i" },
     );

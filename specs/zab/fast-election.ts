@@ -13,6 +13,7 @@
  */
 import { type Value, value } from "dscheck";
 import { Map, Record, type RecordOf, Set } from "immutable";
+import type { QuorumTest } from "./protocol.ts";
 import type { Node } from "./server.ts";
 
 /** A vote for a server, with that server's current epoch and last zxid. */
@@ -101,11 +102,11 @@ export function onFOUND(me: Voter, { from, round, leader }: NotificationOf<"FOUN
   return me.merge({ found: me.found.set(from, found), agreeing: me.agreeing.delete(from) });
 }
 
-/** Returns whether this server and a quorum vote for `leader` in the current round. */
-export function isElected(me: Voter, leader: Node, isQuorum: (count: number) => boolean): boolean {
+/** Returns whether server i and a quorum vote for `leader` in the current round. Without i, the test gets only a count. */
+export function isElected(me: Voter, leader: Node, isQuorum: QuorumTest, i?: Node): boolean {
   if (me.vote?.leader !== leader) return false;
-  const following = me.found.count((one) => one.leader === leader && one.round === me.round);
-  return isQuorum(me.agreeing.size + following + 1);
+  const following = me.found.filter((one) => one.leader === leader && one.round === me.round);
+  return isQuorum(me.agreeing.size + following.size + 1, i && me.agreeing.union(following.keySeq()).add(i));
 }
 
 /**
@@ -113,13 +114,15 @@ export function isElected(me: Voter, leader: Node, isQuorum: (count: number) => 
  * If `leader` is another server, i must also have heard from that server that it leads. If `leader` is i itself, i
  * counts towards the quorum as long as it votes for itself.
  */
-export function isFollowed(me: Voter, i: Node, leader: Node, isQuorum: (count: number) => boolean): boolean {
+export function isFollowed(me: Voter, i: Node, leader: Node, isQuorum: QuorumTest): boolean {
   // If i is the leader, count only the servers that chose i in this round, and not in an earlier election.
   const following = me.found.filter(
     (one) => one.leader === leader && (i !== leader || one.round === me.round),
   );
-  if (i !== leader) return following.has(leader) && isQuorum(following.size);
-  return isQuorum(following.size + (me.vote?.leader === i ? 1 : 0));
+  if (i !== leader && !following.has(leader)) return false;
+  const others = following.keySeq().toSet();
+  const servers = i === leader && me.vote?.leader === i ? others.add(i) : others;
+  return isQuorum(servers.size, servers);
 }
 
 /** Returns the election state of a server that has found its leader. Only the round is kept. */

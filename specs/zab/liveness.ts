@@ -11,9 +11,9 @@
  * leader still has a quorum of connected followers. But a repeated promise of the same epoch does not count, so the
  * leader never gets a quorum of promises.
  */
-import type { Cell, Model, State, StateView } from "dscheck";
+import type { Cell, Model, State, StateView, Unordered } from "dscheck";
 import type { Election, ElectionName } from "./elections.ts";
-import { isSupported, type Rules } from "./protocol.ts";
+import { accepts, isSupported, type Rules } from "./protocol.ts";
 import type { Node } from "./server.ts";
 import type { Variables } from "./variables.ts";
 
@@ -49,7 +49,7 @@ export function declareLiveness(
   calm: Calm | null,
 ): void {
   const isLeader = (s: StateView, i: Node): boolean =>
-    s.get(server, i).role === "leading" && isSupported(s.get(server, i), rules);
+    s.get(server, i).role === "leading" && isSupported(s.get(server, i), rules, i);
 
   if (calm !== null) {
     m.action("CalmDown", { i: nodes }, (s, { i }) => {
@@ -94,10 +94,12 @@ export function declareLiveness(
   m.final("Stopped", () => true);
 
   const inBroadcast = (s: StateView, i: Node): boolean => s.get(server, i).phase === "broadcast";
+  const followersOf = (s: StateView, i: Node): Unordered<Node> =>
+    nodes.filter((j) => s.get(server, j).leader === i && inBroadcast(s, j));
   const isInCharge = (s: StateView, i: Node): boolean =>
     s.get(server, i).role === "leading" &&
     inBroadcast(s, i) &&
-    rules.isQuorum(1 + nodes.count((j) => s.get(server, j).leader === i && inBroadcast(s, j)));
+    accepts(rules.isQuorum, followersOf(s, i).toSet().add(i));
 
   m.eventuallyAlways("LeaderStays", (s) => nodes.some((i) => isInCharge(s, i)), {
     meaning: "from some point on, there is always a leader that has a quorum and broadcasts transactions",

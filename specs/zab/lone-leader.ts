@@ -1,11 +1,12 @@
 /**
  * Zab: the steps of a leader that needs no follower.
  *
- * The handlers of protocol.ts test for a quorum when a reply arrives. If changed rules accept a count of 1, the leader
+ * The handlers of protocol.ts test for a quorum when a reply arrives. If changed rules accept a single server, that leader
  * may also act before any reply. These actions exist only with such rules.
  */
-import type { Bound, Budget, IdSet, Model, PerNode, State } from "dscheck";
-import { commitAlone, proceedAlone, type Rules, type Turn } from "./protocol.ts";
+import type { Bound, Budget, IdSet, Model, PerNode, State, Unordered } from "dscheck";
+import { Set } from "immutable";
+import { accepts, commitAlone, proceedAlone, type QuorumTest, type Rules, type Turn } from "./protocol.ts";
 import type { Node, ServerRecord } from "./server.ts";
 
 interface Leaders {
@@ -21,12 +22,16 @@ interface Leaders {
 /** Declares the actions that the rules allow, and returns their names. */
 export function declareLoneLeader(m: Model, leaders: Leaders): readonly string[] {
   const { nodes, server, rules, requests, maxEpoch, take } = leaders;
-  const steps = {
-    ...(rules.isQuorum(1) && { ProceedAlone: proceedAlone }),
-    ...(requests.limit > 0 && rules.mayCommit(1) && { CommitAlone: commitAlone }),
-  };
-  for (const [name, step] of Object.entries(steps))
+  const aloneBy = (test: QuorumTest): Unordered<Node> => nodes.filter((i) => accepts(test, Set([i])));
+  const actions = [
+    { name: "ProceedAlone", step: proceedAlone, able: aloneBy(rules.isQuorum) },
+    ...(requests.limit > 0
+      ? [{ name: "CommitAlone", step: commitAlone, able: aloneBy(rules.mayCommit) }]
+      : []),
+  ].filter(({ able }) => able.size > 0);
+  for (const { name, step, able } of actions)
     m.action(name, { i: nodes }, (s, { i }) => {
+      if (!able.has(i)) return;
       const me = s.get(server, i);
       const turn = me.role === "leading" ? step(me, i, rules) : null;
       if (turn === null) return;
@@ -34,5 +39,5 @@ export function declareLoneLeader(m: Model, leaders: Leaders): readonly string[]
       if (acceptedEpoch > me.acceptedEpoch && !s.within(maxEpoch, acceptedEpoch)) return;
       return take(s, i, me, turn);
     });
-  return Object.keys(steps);
+  return actions.map(({ name }) => name);
 }

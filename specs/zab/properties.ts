@@ -11,7 +11,7 @@
 import type { Model, StateView } from "dscheck";
 import { is, Set } from "immutable";
 import type { Histories, Variables } from "./ensemble.ts";
-import { isSupported, type Rules } from "./protocol.ts";
+import { accepts, holdersOf, isSupported, type Rules } from "./protocol.ts";
 import { isOn, type Reductions, type Unreduced } from "./reductions.ts";
 import {
   counterOf,
@@ -39,6 +39,8 @@ export interface Parameters {
   readonly equalEpoch: "uncounted" | "strict" | "counted";
   /** The number of servers that a leader waits for, if a variant needs more than a majority. */
   readonly quorumSize?: number;
+  /** Whether the properties get the variant's own rule `isQuorum`. Only the goals then use `quorumSize`. */
+  readonly hasOwnQuorums?: boolean;
   /**
    * The properties need to know whether the reduction `forgetting` is on. They use the first of these that is given:
    * `Variables.forgets`, `reductions`, `unreduced`.
@@ -110,9 +112,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       if (!isPrimary(s, i) || !inBroadcast(s, i)) return true;
       const waiting = s.get(server, i).delivered + 1;
       if (waiting > historyOf(s, i).size) return true;
-      const { acked } = s.get(server, i);
-      const count = acked.count((position) => position >= waiting) + 1;
-      if (!rules.isQuorum(count) || count < quorumSize) return true;
+      const holders = holdersOf(s.get(server, i), i, waiting);
+      if (!accepts(rules.isQuorum, holders) || (!p.hasOwnQuorums && holders.size < quorumSize)) return true;
       return nodes.some((j) => !s.channel(net, i, j).isEmpty() || !s.channel(net, j, i).isEmpty());
     },
     { meaning: "once its links are idle, a leader has committed every transaction that a quorum acked" },
@@ -243,7 +244,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
 
   // These invariants hold only if leaders and followers notice a lost connection at the same time.
   function declareConnected(): void {
-    m.invariant("Supported", one, (s, { i }) => !isPrimary(s, i) || isSupported(s.get(server, i), rules), {
+    m.invariant("Supported", one, (s, { i }) => !isPrimary(s, i) || isSupported(s.get(server, i), rules, i), {
       meaning: "a leader that has finished the discovery phase has a quorum of connected followers",
     });
 
@@ -292,7 +293,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       (s) => {
         const commits = s.get(committed);
         return commits.every(({ position, txn }) =>
-          rules.isQuorum(nodes.count((i) => is(historyOf(s, i).get(position - 1), txn))),
+          accepts(rules.isQuorum, nodes.filter((i) => is(historyOf(s, i).get(position - 1), txn)).toSet()),
         );
       },
       { meaning: "a quorum has every transaction that was ever committed" },

@@ -38,11 +38,20 @@ export interface Turn {
   readonly surprise?: Surprise;
 }
 
+/**
+ * A test of a set of servers, which has `count` members. zab.ts always passes `servers`. It is optional so that a rule
+ * may call the previous rule without it.
+ */
+export type QuorumTest = (count: number, servers?: Set<Node>) => boolean;
+
+/** Applies a quorum test to a set of servers. */
+export const accepts = (test: QuorumTest, servers: Set<Node>): boolean => test(servers.size, servers);
+
 export interface Rules {
-  /** Returns whether this many servers form a quorum. */
-  readonly isQuorum: (count: number) => boolean;
-  /** Returns whether a leader may commit a transaction that this many servers have. */
-  readonly mayCommit: (count: number) => boolean;
+  /** Returns whether these servers form a quorum. */
+  readonly isQuorum: QuorumTest;
+  /** Returns whether a leader may commit a transaction that these servers have. */
+  readonly mayCommit: QuorumTest;
   /** Returns the epoch that a leader proposes, given the highest epoch in any CEPOCH. */
   readonly newEpoch: (heard: number) => number;
   /** Returns a follower's state after it has promised `epoch`. The paper calls the promised epoch f.p. */
@@ -129,9 +138,15 @@ export function following(me: ServerRecord, j: Node, i: Node): Turn {
   };
 }
 
-/** Returns whether leader `me` and its connected followers form a quorum. */
-export function isSupported(me: ServerRecord, rules: Rules): boolean {
-  return rules.isQuorum(me.followers.size + 1);
+/** Returns whether leader i and its connected followers form a quorum. Without i, the rule gets only their number. */
+export function isSupported({ followers }: ServerRecord, rules: Rules, i?: Node): boolean {
+  return rules.isQuorum(followers.size + 1, i && followers.keySeq().toSet().add(i));
+}
+
+/** Returns leader i, and the followers that have acknowledged its transaction at this position. */
+export function holdersOf({ acked }: ServerRecord, i: Node, position: number): Set<Node> {
+  const acknowledged = acked.filter((last) => last >= position);
+  return acknowledged.keySeq().toSet().add(i);
 }
 
 /**
@@ -160,7 +175,7 @@ export function onCEPOCH(before: ServerRecord, message: MessageOf<"CEPOCH">, rul
   if (me.best !== null || me.phase !== "discovery") return { me, says: [newEpoch(me, i, j)] };
   const counted = me.counted.add(j);
   const heard = Math.max(me.heard, epoch);
-  if (!rules.isQuorum(counted.size + 1)) return { me: me.merge({ counted, heard }) };
+  if (!accepts(rules.isQuorum, counted.add(i))) return { me: me.merge({ counted, heard }) };
   return proposeEpoch(me, i, heard, rules);
 }
 
@@ -219,7 +234,7 @@ export function onACKEPOCH(before: ServerRecord, message: MessageOf<"ACKEPOCH">,
   const reported: Summary = value({ epoch, history });
   const best = rules.isMoreRecent(reported, me.best) ? reported : me.best;
   const counted = me.counted.add(j);
-  if (!rules.isQuorum(counted.size + 1)) return { me: me.merge({ counted, best }) };
+  if (!accepts(rules.isQuorum, counted.add(i))) return { me: me.merge({ counted, best }) };
   return adoptHistory(me, i, best);
 }
 
@@ -284,7 +299,7 @@ export function onACKLD(before: ServerRecord, message: MessageOf<"ACKLD">, rules
     return { me: next.me, says: [reply, ...next.says] };
   }
   const counted = me.counted.add(j);
-  if (!rules.isQuorum(counted.size + 1)) return { me: me.set("counted", counted) };
+  if (!accepts(rules.isQuorum, counted.add(i))) return { me: me.set("counted", counted) };
   return establish(me, i);
 }
 
@@ -351,8 +366,7 @@ function committed(
 ): { readonly me: ServerRecord; readonly says: readonly Message[] } {
   const says: Message[] = [];
   let { delivered } = me;
-  const isAccepted = (position: number): boolean =>
-    rules.mayCommit(me.acked.count((acked) => acked >= position) + 1);
+  const isAccepted = (position: number): boolean => accepts(rules.mayCommit, holdersOf(me, i, position));
   while (delivered < last && isAccepted(delivered + 1)) {
     const zxid = zxidOf(me.history.get(delivered)!);
     says.push(

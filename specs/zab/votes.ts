@@ -28,6 +28,7 @@ import {
   Voter,
   voting,
 } from "./fast-election.ts";
+import type { QuorumTest } from "./protocol.ts";
 import { isNews, isOn, type Reductions, type Unreduced } from "./reductions.ts";
 import { lastZxid, type Node, type ServerRecord } from "./server.ts";
 
@@ -43,7 +44,7 @@ export function votes(
   m: Model,
   nodes: IdSet<Node>,
   server: PerNode<Node, ServerRecord>,
-  isQuorum: (count: number) => boolean,
+  isQuorum: QuorumTest,
   reductions: Reductions | Unreduced,
 ): Election {
   const voter = m.perNode("voter", nodes, Voter());
@@ -116,7 +117,7 @@ export function votes(
   /** Returns whether server j knows that leader i was elected. */
   const hasFound = (s: State, i: Node, j: Node): boolean => {
     const me = s.get(voter, j);
-    return isElected(me, i, isQuorum) || isFollowed(me, j, i, isQuorum);
+    return isElected(me, i, isQuorum, j) || isFollowed(me, j, i, isQuorum);
   };
 
   /** Returns whether server j has a notification in flight to it, or is ready to lead or to follow a leader. */
