@@ -5,6 +5,8 @@ import camunda5356 from "./camunda-5356.ts";
 import camunda5360 from "./camunda-5360.ts";
 import camunda10180 from "./camunda-10180.ts";
 import cassandra12126 from "./cassandra-12126.ts";
+import ccf3948 from "./ccf-3948.ts";
+import ccf5325 from "./ccf-5325.ts";
 import celo253 from "./celo-253.ts";
 import copycat265 from "./copycat-265.ts";
 import cr196 from "./cr-196.ts";
@@ -43,8 +45,10 @@ import or1796 from "./or-1796.ts";
 import or1808 from "./or-1808.ts";
 import or2091 from "./or-2091.ts";
 import pysyncobjChunk from "./pysyncobj-chunk.ts";
+import ra637 from "./ra-637.ts";
 import raftDisruption from "./raft-disruption.ts";
 import raftRs128 from "./raft-rs-128.ts";
+import ratis1912 from "./ratis-1912.ts";
 import rd9688 from "./rd-9688.ts";
 import rd13018 from "./rd-13018.ts";
 import redislabs49 from "./redislabs-49.ts";
@@ -121,6 +125,10 @@ const bugs: readonly PublishedBug[] = [
   camunda10180,
   or559,
   pysyncobjChunk,
+  ra637,
+  ccf5325,
+  ccf3948,
+  ratis1912,
   raftDisruption,
   rd9688,
   rd13018,
