@@ -307,6 +307,7 @@ export interface SearchResult {
       readonly ofTrace?: Readonly<Record<string, number | boolean | string>>;
       /** The budgets of `spent` that depend on no parameter. */
       readonly fixedBudgets: readonly string[];
+      readonly cutShortBy?: LoweringEnd;
       readonly command: string;
     };
     /** With `--vary`: the exhaustive searches with one parameter raised by one. */
@@ -319,6 +320,9 @@ export interface SearchResult {
     readonly unconfirmed?: string;
   };
 }
+
+/** The reason why the search for lower parameters has ended early. */
+export type LoweringEnd = "interrupt" | "seconds" | "memory" | "attempts" | "error";
 
 /** A finding of the kind "no-progress" that does not affect the verdict. */
 export interface ToleratedStall {

@@ -125,7 +125,7 @@ export async function checkHere(
     const placed = await withRewrittenLine(withSourcePlaces(whole, run, bundled, options.search.properties));
     const compared = await comparedWithRepair({ run, result: placed }, bundled, options, hooks);
     const simulated = { run, result: compared, options: repeating, bundle: bundleData(bundled) };
-    const result = await progress.repeatedDuring(withExhaustiveSearch(simulated, watched));
+    const result = await progress.repeatedDuring(withExhaustiveSearch(simulated, options, watched));
     const { expect } = options;
     const warningCount = warningsOf(run, result).length;
     const expected =

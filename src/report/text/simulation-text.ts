@@ -1,5 +1,11 @@
 /** Describes what `--simulate` covered, and the budgets that its counterexamples spent. */
-import type { ProgressObstacle, SearchedNeighbour, SearchResult, WalkCoverage } from "../../search/result.ts";
+import type {
+  LoweringEnd,
+  ProgressObstacle,
+  SearchedNeighbour,
+  SearchResult,
+  WalkCoverage,
+} from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { isTemporal } from "../lasso.ts";
 import { duration, grouped, listed, plural } from "../layout.ts";
@@ -183,4 +189,19 @@ export function spentInWords({ simulation }: SearchResult): string[] {
   const other =
     ofTrace === undefined ? "" : ` in another trace (the one above needs ${assignments(ofTrace).join(", ")})`;
   return [`${spent.join(", ")}${other}; to check a repair, search exhaustively:`];
+}
+
+const LOWERING_ENDS: Readonly<Record<LoweringEnd, string>> = {
+  interrupt: "an interrupt",
+  seconds: "its time limit",
+  memory: "--max-memory",
+  attempts: "its limit on attempts",
+  error: "an error",
+};
+
+/** Returns the line below the command of "Spent", if that command may be larger than necessary. */
+export function loweringEndInWords({ simulation }: SearchResult): string[] {
+  const end = simulation?.exhaustive?.cutShortBy;
+  if (end === undefined) return [];
+  return [`Lower values may suffice: the search for them was cut short by ${LOWERING_ENDS[end]}.`];
 }

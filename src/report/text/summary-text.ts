@@ -10,7 +10,7 @@ import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.
 import { faultsInWords } from "./faults-text.ts";
 import { noteLines } from "./notes-text.ts";
 import { outlookOf } from "./outlook-text.ts";
-import { neighboursInWords, spentInWords, walksInWords } from "./simulation-text.ts";
+import { loweringEndInWords, neighboursInWords, spentInWords, walksInWords } from "./simulation-text.ts";
 import { ignoreAdvice, learningInWords, reduceAdvice, reductionAdvice, speedAdvice } from "./speed-advice.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 import { typesLines } from "./types-text.ts";
@@ -71,6 +71,7 @@ export function summaryLines(
     ...row("Nearby", neighboursInWords(result)),
     ...row("Spent", spentInWords(result)),
     ...(exhaustive === undefined ? [] : ["".padEnd(10) + exhaustive.command]),
+    ...row("", loweringEndInWords(result)),
     ...row("Learned", learningInWords(result)),
     ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
     ...row("Faster", speedAdvice(result, options.recipes)),

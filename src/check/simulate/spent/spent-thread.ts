@@ -1,15 +1,19 @@
 /** The thread program that finds low parameters for the line `Spent`, with the methods of search/walks/lowering. */
 
-import type { SearchOptions } from "../../../search/result.ts";
+import type { LoweringEnd, SearchOptions } from "../../../search/result.ts";
 import { lowestFor, type Traces } from "../../../search/walks/lowering/along-trace.ts";
 import { Descent } from "../../../search/walks/lowering/descent.ts";
+import { neighboursBelow } from "../../../search/walks/lowering/neighbours.ts";
 import { Probes } from "../../../search/walks/lowering/probes.ts";
 import type { ParameterValues } from "../../../search/walks/round.ts";
 import { type Variant, Variants } from "../../../search/walks/variants.ts";
+import type { Spec } from "../../../spec/define-spec.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Violation } from "../../../step/trace.ts";
 import { type BundleFile, openBundle } from "../../load/bundle.ts";
 import { openSpec } from "../../load/load-spec.ts";
+import type { CheckedOptions } from "../../options/options.ts";
+import { givenParameters } from "../../options/options-for-spec.ts";
 import { spentIn } from "../outcome.ts";
 
 export interface NeededRequest extends Traces {
@@ -18,14 +22,23 @@ export interface NeededRequest extends Traces {
   readonly parameters: ParameterValues;
   readonly options: SearchOptions;
   readonly seed: number;
+  /** Null without `--vary`. */
+  readonly origin: Origin | null;
+}
+
+/** The parameters that the user has given, before `--vary` changed them. */
+export interface Origin extends Pick<CheckedOptions, "parameters" | "caller" | "given" | "varied"> {
+  /** The parameters whose neighbour the simulation has searched completely. */
+  readonly cleared: readonly string[];
 }
 
 export interface Needed {
   readonly parameters: ParameterValues;
-  /** The values that the reported traces need, for those of `parameters` that are lower. Absent if there are none. */
+  /** The values that the reported traces need, for those of `parameters` that differ. Absent if there are none. */
   readonly ofTrace?: ParameterValues;
   /** The budgets of `spent` that depend on no parameter. */
   readonly fixedBudgets: readonly string[];
+  readonly cutShortBy?: LoweringEnd;
 }
 
 /** The answers of `lowerParameters`. */
@@ -58,8 +71,30 @@ export async function neededParameters(request: NeededRequest): Promise<Needed> 
           violations: [other],
           ignoreOff,
         });
-  if (probes !== null) later = afterEachStep(new Descent(ofTrace, variants, probes, lowestForOther), needed);
+  if (probes !== null) {
+    const descent = new Descent(ofTrace, variants, probes, lowestForOther);
+    later = afterEachStep(descent, () => neighboursFor(spec, request, ofTrace), needed);
+  }
   return needed(ofTrace);
+}
+
+function neighboursFor(
+  spec: Spec,
+  { origin, options, violations }: NeededRequest,
+  failing: Variant,
+): Variant[] {
+  if (origin === null) return [];
+  const parameters = spec.resolve(givenParameters(spec, origin));
+  const variants = new Variants(
+    spec,
+    { parameters, model: spec.instantiate(parameters) },
+    options.properties,
+    {
+      choice: origin.varied ?? "cluster",
+      isForLiveness: violations[0].kind === "temporal",
+    },
+  );
+  return neighboursBelow(failing, variants, origin.cleared);
 }
 
 /** Looks once for a trace with lower parameters. Returns the lowest so far; null if there is nothing left to try. */
@@ -68,13 +103,19 @@ export function lowerParameters(): Needed | null {
   return done ? null : value;
 }
 
-function* afterEachStep(descent: Descent, needed: (lowest: Variant) => Needed): Generator<Needed> {
-  for (const _ of descent.steps()) yield needed(descent.best);
+function* afterEachStep(
+  descent: Descent,
+  neighbours: () => Variant[],
+  needed: (lowest: Variant) => Needed,
+): Generator<Needed> {
+  for (const _ of descent.steps(neighbours())) yield needed(descent.best);
+  if (descent.isOutOfProbes) yield { ...needed(descent.best), cutShortBy: "attempts" };
 }
 
 function valuesOf({ limiting }: Variants, lowest: Variant, ofTrace: Variant): Omit<Needed, "fixedBudgets"> {
   const differs = (name: string): boolean => lowest.parameters[name] !== ofTrace.parameters[name];
-  const names = differs("nodes") ? ["nodes", ...limiting] : limiting;
+  const others = Object.keys(lowest.parameters).filter((name) => differs(name) && !limiting.includes(name));
+  const names = [...others, ...limiting];
   const picked = ({ parameters }: Variant, chosen: readonly string[]): ParameterValues =>
     Object.fromEntries(chosen.map((name) => [name, parameters[name]]));
   return {

@@ -1,6 +1,6 @@
 /** Adds to a simulation's counterexamples the exhaustive search that contains them, with which a user checks a repair. */
 import type { RunInfo } from "../../../report/run-info.ts";
-import type { SearchOptions, SearchResult } from "../../../search/result.ts";
+import type { LoweringEnd, SearchOptions, SearchResult } from "../../../search/result.ts";
 import { failureName } from "../../../search/walks/failure-names.ts";
 import { errorData } from "../../error-data.ts";
 import { EXIT, writeInternalError } from "../../errors.ts";
@@ -11,7 +11,7 @@ import { commandFor } from "../../options/check-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { withParameters } from "../findings.ts";
 import type { SimulationHooks } from "../state.ts";
-import type { Needed, NeededRequest } from "./spent-thread.ts";
+import type { Needed, NeededRequest, Origin } from "./spent-thread.ts";
 
 /** One call of the thread takes seconds. The limit ends a spec that never returns for other parameters. */
 const CALL_SECONDS_MAX = 60;
@@ -31,9 +31,13 @@ export interface SimulatedRun {
   readonly bundle: BundleFile;
 }
 
-/** This only adds advice. An interrupt, a limit or an error of the spec ends the work, and what it has found so far stays. */
+/**
+ * This only adds advice. An interrupt, a limit or an error of the spec ends the work, and the lowest parameters so far
+ * stay. `asked` has the user's own options.
+ */
 export async function withExhaustiveSearch(
   { run, result, options, bundle }: SimulatedRun,
+  asked: CheckedOptions,
   hooks: SimulationHooks,
 ): Promise<SearchResult> {
   const { simulation, violations, bounds, ignoreOff = [] } = result;
@@ -45,7 +49,7 @@ export async function withExhaustiveSearch(
   if (isTla || (bounds.every(({ limit }) => !limit) && !("nodes" in run.parameters))) return result;
   const request = {
     ...{ file: run.file, bundle, parameters: run.parameters, options: options.search, seed: options.seed! },
-    ...{ spent: simulation.spent, violations, ignoreOff },
+    ...{ spent: simulation.spent, violations, ignoreOff, origin: originOf(asked, result) },
   };
   hooks.onFailing?.({ name: failureName(violations.at(-1)!), stage: "lowering", repeating: options });
   // A check that expects the violation is no request to repair it.
@@ -57,20 +61,41 @@ export async function withExhaustiveSearch(
   return { ...result, simulation: { ...simulation, exhaustive: { ...needed, command } } };
 }
 
+function originOf(
+  { varies, parameters, caller, varied, given: { seed } }: CheckedOptions,
+  result: SearchResult,
+): Origin | null {
+  if (!varies) return null;
+  const complete = (result.simulation?.neighbours ?? []).filter(({ outcome }) => outcome === "complete");
+  return {
+    parameters,
+    caller,
+    given: { simulate: true, ...(seed !== undefined && { seed }) },
+    ...(varied && { varied }),
+    cleared: complete.map(({ parameter }) => parameter),
+  };
+}
+
 async function neededInThread(
   request: NeededRequest,
   lowers: boolean,
   signal?: AbortSignal,
 ): Promise<Needed | null> {
   const thread: Thread = new SpecThread(new URL("./spent-thread.js", import.meta.url));
-  const stuck = setTimeout(thread.interrupt, CALL_SECONDS_MAX * 1000);
+  let stoppedBy: LoweringEnd | undefined;
+  const stop = (reason: LoweringEnd): void => {
+    stoppedBy ??= reason;
+    thread.interrupt();
+  };
+  const interrupt = (): void => stop("interrupt");
+  const stuck = setTimeout(() => stop("seconds"), CALL_SECONDS_MAX * 1000);
   let limits: NodeJS.Timeout | undefined;
   let needed: Needed | null = null;
-  signal?.addEventListener("abort", thread.interrupt);
+  signal?.addEventListener("abort", interrupt);
   try {
     needed = await thread.call("neededParameters", request);
     if (!lowers) return needed;
-    limits = watchLimits(thread, request.options);
+    limits = watchLimits(stop, request.options);
     for (let lower: Needed | null = needed; lower !== null; lower = await thread.call("lowerParameters")) {
       needed = lower;
       stuck.refresh();
@@ -78,20 +103,25 @@ async function neededInThread(
   } catch (error) {
     const { code, stack } = errorData(error);
     if (code === EXIT.internal) writeInternalError(stack!);
+    return needed && { ...needed, cutShortBy: stoppedBy ?? "error" };
   } finally {
     clearTimeout(stuck);
     clearInterval(limits);
-    signal?.removeEventListener("abort", thread.interrupt);
+    signal?.removeEventListener("abort", interrupt);
     await thread.end();
   }
   return needed;
 }
 
-function watchLimits(thread: Thread, { secondsMax, memoryBytesMax }: SearchOptions): NodeJS.Timeout {
+function watchLimits(
+  stop: (reason: LoweringEnd) => void,
+  { secondsMax, memoryBytesMax }: SearchOptions,
+): NodeJS.Timeout {
   const endAt =
     secondsMax === null ? Number.POSITIVE_INFINITY : performance.now() + 1000 * LOWERING_SECONDS_MAX;
   return setInterval(() => {
-    if (performance.now() > endAt || process.memoryUsage.rss() > memoryBytesMax) thread.interrupt();
+    if (performance.now() > endAt) stop("seconds");
+    if (process.memoryUsage.rss() > memoryBytesMax) stop("memory");
   }, LOOK_MS);
 }
 

@@ -37,13 +37,27 @@ export class Descent {
     this.#lowestFor = lowestFor;
   }
 
-  /** Yields after each probe, so that the caller can report `best`, or give up. */
-  *steps(): Generator<void> {
+  /** Whether a probe was omitted because of the limits on their number. */
+  get isOutOfProbes(): boolean {
+    return this.#searchCount > SEARCHES_MAX || this.#walksCount > WALKS_MAX;
+  }
+
+  /** Yields after each probe, so that the caller can report `best`, or give up. See neighbours.ts for `neighbours`. */
+  *steps(neighbours: readonly Variant[] = []): Generator<void> {
+    yield* this.#searchNeighbours(neighbours);
     yield* this.#lowerNodes();
     yield* this.#capAllLimits();
     // The largest budget comes first, because it is the most likely to be larger than necessary.
     const names = this.#variants.limiting.toSorted((a, b) => this.#valueOf(b) - this.#valueOf(a));
     for (const name of names) yield* this.#lowerLimit(name);
+  }
+
+  *#searchNeighbours(neighbours: readonly Variant[]): Generator<void> {
+    for (const neighbour of neighbours) {
+      const answer = this.#search(neighbour);
+      yield;
+      if (answer === "found") return;
+    }
   }
 
   /** Tries every count, because a bug may need an even or an odd one. Other quorums may need the larger budgets. */
@@ -107,9 +121,10 @@ export class Descent {
   }
 
   #isWithin({ parameters }: Variant, { parameters: others }: Variant): boolean {
-    return (
-      parameters.nodes === others.nodes &&
-      this.#variants.limiting.every((name) => parameters[name] <= others[name])
+    return Object.keys({ ...parameters, ...others }).every((name) =>
+      this.#variants.limiting.includes(name)
+        ? parameters[name] <= others[name]
+        : parameters[name] === others[name],
     );
   }
 
