@@ -12,7 +12,8 @@
  */
 import type { Environment, Model, StateView, Unordered } from "dscheck";
 import type { Cluster } from "./cluster.ts";
-import { candidate, isOfPaper, onRequestVote, type Rules, refusal, requestVotes } from "./protocol.ts";
+import { type LostRound, type Obstacle, obstacleInWords, type Vote } from "./lost-election.ts";
+import { candidate, isOfPaper, onRequestVote, type Rules, refusal, requestVote } from "./protocol.ts";
 import {
   type Heartbeat,
   isUpToDate,
@@ -116,39 +117,72 @@ export function declareAvailability(
     return rules.timedOut(withTerm(me, latestTerm(s, heard)));
   };
 
-  const canWin = (s: StateView, i: Node): boolean => {
-    if (environment.isDown(s, i)) return false;
-    const me = later(s, i);
-    if (me.role === "leader" || !rules.mayStand(me, i)) return false;
-    const near = around(s, i);
-    const voter = (j: Node): ServerRecord => later(s, j);
-    if (!rules.standsAtTimeout && !rules.wouldStand(me, near.map(voter), marked)) return false;
+  /** Returns the outcome of a request from the candidate `standing` to the server `other`. */
+  const voteOn = (request: RequestVote, standing: ServerRecord, other: ServerRecord): Vote => {
+    if (!rules.takes(other, request)) return { by: "voter", rule: "takes" };
+    const voted = onRequestVote(other, request, rules);
+    const answer = marked(voted.me, voted.answer, request);
+    if (!answer.granted)
+      return { by: "voter", rule: voted.answer.granted ? "marks" : refusingRule(voted.me, request, rules) };
+    if (!rules.takes(standing, answer)) return { by: "candidate", rule: "takes" };
+    return rules.countsVoteOf(standing, answer.term) ? "granted" : { by: "candidate", rule: "countsVoteOf" };
+  };
 
+  const absent = (s: StateView, j: Node): Vote => (environment.isDown(s, j) ? "down" : "cut off");
+
+  const lostPreVote = (s: StateView, i: Node, me: ServerRecord): LostRound | null => {
+    const near = around(s, i);
+    const voters = near.map((j) => later(s, j));
+    if (rules.wouldStand(me, voters, marked)) return null;
+    const voteOf = (j: Node): Vote | null =>
+      near.has(j) ? (rules.simulatedPreVote?.(me, later(s, j), voters, marked) ?? null) : absent(s, j);
+    return { round: "pre-vote", rule: "wouldStand", voteOf };
+  };
+
+  const lostElection = (s: StateView, i: Node, me: ServerRecord): LostRound | null => {
+    const near = around(s, i);
     const standing = settled(me, candidate(withTerm(me, latestTerm(s, nodes)), i));
-    const requests = requestVotes(standing, i, rules);
-    const isGranted = (request: RequestVote): boolean => {
-      const other = voter(request.to);
-      if (!rules.takes(other, request)) return false;
-      const voted = onRequestVote(other, request, rules);
-      const answer = marked(voted.me, voted.answer, request);
-      return answer.granted && rules.takes(standing, answer) && rules.countsVoteOf(standing, answer.term);
+    const asked = rules.peers(i);
+    const voteOf = (j: Node): Vote => {
+      if (!near.has(j)) return absent(s, j);
+      if (!asked.has(j)) return { by: "candidate", rule: "peers" };
+      return voteOn(marked(standing, requestVote(standing, i, j)), standing, later(s, j));
     };
-    return rules.isQuorum(standing, (j) =>
-      near.has(j)
-        ? requests.some((one) => one.to === j && isGranted(marked(standing, one)))
-        : standing.votesGranted.has(j),
+    const wins = rules.isQuorum(standing, (j) =>
+      near.has(j) ? voteOf(j) === "granted" : standing.votesGranted.has(j),
     );
+    return wins ? null : { round: "election", rule: "isQuorum", voteOf };
+  };
+
+  /** Returns the reason why server i cannot win an election, or null if it can. */
+  const obstacleOf = (s: StateView, i: Node): Obstacle | null => {
+    if (environment.isDown(s, i)) return "down";
+    const me = later(s, i);
+    if (me.role === "leader") return "still leader";
+    if (!rules.mayStand(me, i)) return "may not stand";
+    return (rules.standsAtTimeout ? null : lostPreVote(s, i, me)) ?? lostElection(s, i, me);
   };
 
   m.invariant(
     "Availability",
     (s) =>
       nodes.some((i) => leads(s, i)) ||
-      nodes.some((i) => canWin(s, i)) ||
+      nodes.some((i) => obstacleOf(s, i) === null) ||
       !nodes.subsets().some((group) => isEnough(s, group)),
     {
       meaning:
         "whenever a majority of the servers is up and connected, there is a leader, or some server could win a new election without any of the messages now in flight",
+      explain: (s) =>
+        nodes.reduce(
+          (text, i) => `${text}\n${obstacleInWords(i, obstacleOf(s, i)!, nodes.others(i))}`,
+          "No server can win. The deciding rules are in parentheses:",
+        ),
     },
   );
+}
+
+/** Returns the rule by which a voter has refused a request. Only a replaced `timedOut` gives a voter a later term. */
+function refusingRule(voter: ServerRecord, { from, term }: RequestVote, rules: Rules): string {
+  if (term !== voter.currentTerm) return "timedOut";
+  return rules.mayVoteFor(voter, from) ? "isUpToDate" : "mayVoteFor";
 }

@@ -8,6 +8,7 @@
 import type { IdSet, Unordered } from "dscheck";
 import { Set } from "immutable";
 import { revealed } from "./compacted.ts";
+import type { Vote } from "./lost-election.ts";
 import {
   type AppendEntries,
   type AppendEntriesResponse,
@@ -116,6 +117,13 @@ export interface Rules<Me = ServerRecord, Received = Message> extends StatedRule
    * uses this rule if `standsAtTimeout` is false.
    */
   readonly wouldStand: (me: Me, others: Unordered<Me>, marked: Marked<Me, Received>) => boolean;
+  /** Returns the response of one of the `others` in `wouldStand`, for a trace. Only modules/pre-vote.ts defines it. */
+  readonly simulatedPreVote?: (
+    me: Me,
+    voter: Me,
+    others: Unordered<Me>,
+    marked: Marked<Me, Received>,
+  ) => Vote;
 }
 
 /**
@@ -206,9 +214,11 @@ export function candidate(me: ServerRecord, i: Node): ServerRecord {
  * another server rejects one of its messages.
  */
 export function requestVotes(me: ServerRecord, i: Node, rules: Rules): Unordered<RequestVote> {
-  const { currentTerm: term, log } = me;
-  const request = { from: i, term, lastLogIndex: log.size, lastLogTerm: lastTerm(log) };
-  return rules.peers(i).map((to) => ({ type: "RequestVote", to, ...request }));
+  return rules.peers(i).map((j) => requestVote(me, i, j));
+}
+
+export function requestVote({ currentTerm: term, log }: ServerRecord, from: Node, to: Node): RequestVote {
+  return { type: "RequestVote", to, from, term, lastLogIndex: log.size, lastLogTerm: lastTerm(log) };
 }
 
 /**

@@ -11,6 +11,7 @@ import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import { type SeenStep, withStep } from "../spec/model/sees.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";
 import { HIDDEN } from "../spec/values/value.ts";
+import { explanationIn } from "./explanation.ts";
 import { withLibraryIndexes } from "./library-indexes.ts";
 import { attemptedStep, boundText, callText } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
@@ -20,7 +21,14 @@ import type { ReadValue, Violation, ViolationKind } from "./trace.ts";
 export interface Failure
   extends Pick<
     Violation,
-    "instance" | "question" | "message" | "reads" | "location" | "failedStep" | "falseConjunct"
+    | "instance"
+    | "question"
+    | "message"
+    | "reads"
+    | "location"
+    | "failedStep"
+    | "falseConjunct"
+    | "explanation"
   > {
   readonly step: number;
   readonly kind: Exclude<ViolationKind, "scenario" | "no-progress">;
@@ -90,6 +98,9 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
         ...(question.kind === "constraint" || question.kind === "premise" ? { question: question.kind } : {}),
         instance: boundText(bound, question.of),
         ...(kind === "invariant" && answer === false && falseConjunctIn(stepper, name, path.states.at(-1)!)),
+        ...(question.kind === "invariant" &&
+          answer === false &&
+          explanationIn(stepper, question.of, bound, path.states.at(-1)!)),
         message: answer instanceof Error ? answer.message : "",
         ...(question.kind === "step" && answer === false && warningAt(stepper, question.of, path)),
         reads: readValues(stepper, path.states, reads, kind === "step" ? "step" : "state"),

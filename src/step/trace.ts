@@ -264,6 +264,8 @@ export interface Violation {
   readonly failedStep?: AttemptedStep;
   /** The line that threw, or else the declaration of the property or action. */
   readonly location: Place | null;
+  /** The text from the option `explain` of the invariant. */
+  readonly explanation?: string;
   /** In TLA+: the first false conjunct of the invariant. */
   readonly falseConjunct?: Subformula;
   /** Set if the violated TLA+ formula constrains only initial states. `kind` is then `invariant`. */

@@ -96,7 +96,8 @@ function traceOf(violation: ReportedViolation): ShownTrace {
     } as TraceStep;
   });
   const ending = loopTo !== null && { loopTo, fair: fair ?? [], ...(dueAt === undefined ? {} : { dueAt }) };
-  const { kind, property, instance, message, reads, location, story } = violation;
+  const { kind, property, instance, reads, location, story } = violation;
+  const message = violation.explanation ?? violation.message;
   const failure = { kind, property, instance, message, reads, location, story, ...(ending && { ending }) };
   return { title, steps, failure: { ...failure, ...(causes && { causes }) }, omitsEnabled: true };
 }

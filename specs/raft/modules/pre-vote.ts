@@ -7,8 +7,18 @@
  * it carries a later term, and the deciding pre-vote starts the election in the same step. `unreduced=all` switches
  * these two reductions off. All refusals are also sent if a step property sees pre-votes or their responses.
  */
+import type { Unordered } from "dscheck";
 import { Set } from "immutable";
-import { type AnyFeature, feature, type RulesWith, restingOn, type ServerWith } from "../feature.ts";
+import {
+  type AnyFeature,
+  feature,
+  type MessageWith,
+  type RulesWith,
+  restingOn,
+  type ServerWith,
+} from "../feature.ts";
+import type { Vote } from "../lost-election.ts";
+import type { Marked } from "../protocol.ts";
 import { type Header, isUpToDate, lastTerm, type Node, type RequestVote, withTerm } from "../server.ts";
 
 /** A pre-vote request. Its `term` is the sender's current term, one less than the term it would campaign in. */
@@ -62,6 +72,33 @@ function onAnswer(me: Me, answer: Response, rules: RulesWith<PreVote>): Me {
 const hasPreVotes = (me: Me, rules: RulesWith<PreVote>): boolean =>
   rules.isQuorum(me, (j) => me.preVotes.has(j));
 
+type Marking = Marked<Me, MessageWith<PreVote>>;
+
+/** Returns the asking server after it has handled the response of `other`. */
+function answered(asking: Me, other: Me, marked: Marking, rules: RulesWith<PreVote>): Me {
+  const request = marked(asking, requestOf(asking, other.id));
+  const answer = answerTo(other, request, rules);
+  if (answer === null || isUseless(answer, request)) return asking;
+  return onAnswer(asking, marked(other, answer, request), rules);
+}
+
+/** Returns a server that asks for pre-votes, once no refusal gives it a later term. */
+function inLastRound(me: Me, others: Unordered<Me>, marked: Marking, rules: RulesWith<PreVote>): Me {
+  const asking = rules.polling(me);
+  const latest = others
+    .map((other) => answered(asking, other, marked, rules))
+    .reduce((best, one) => (one.currentTerm > best.currentTerm ? one : best), asking);
+  return latest === asking ? asking : inLastRound(latest, others, marked, rules);
+}
+
+function voteOf(asking: Me, voter: Me, marked: Marking, rules: RulesWith<PreVote>): Vote {
+  const answer = answerTo(voter, marked(asking, requestOf(asking, voter.id)), rules);
+  if (answer === null) return { by: "voter", rule: "takes" };
+  if (answer.grantedFor === null) return { by: "voter", rule: "grantsPreVote" };
+  const isCounted = answered(asking, voter, marked, rules).preVotes.has(voter.id);
+  return isCounted ? "granted" : { by: "candidate", rule: "takes" };
+}
+
 export const preVote = (count: number, isReduced = true): AnyFeature =>
   feature<PreVote>({
     name: "pre-vote",
@@ -71,20 +108,16 @@ export const preVote = (count: number, isReduced = true): AnyFeature =>
       grantsPreVote: (me, { term, lastLogTerm, lastLogIndex }) =>
         me.role !== "leader" && term >= me.currentTerm && rules.isUpToDate(lastLogTerm, lastLogIndex, me.log),
       learnsFromRefusal: true,
+      simulatedPreVote: (me: Me, voter: Me, others: Unordered<Me>, marked: Marking) =>
+        voteOf(inLastRound(me, others, marked, rules), voter, marked, rules),
     }),
     rules: ({ recognizing }, rules) => ({
       standsAtTimeout: false,
       recognizing: (me) => recognizing(me).set("preVotes", Set()),
       wouldStand: (me, others, marked) => {
-        const answered = (asking: Me, other: Me): Me => {
-          const request = marked(asking, requestOf(asking, other.id));
-          const answer = answerTo(other, request, rules);
-          if (answer === null || isUseless(answer, request)) return asking;
-          return onAnswer(asking, marked(other, answer, request), rules);
-        };
         const passes = (before: Me): boolean => {
           const asking = rules.polling(before);
-          const results = others.map((other) => answered(asking, other));
+          const results = others.map((other) => answered(asking, other, marked, rules));
           if (
             rules.isQuorum(
               asking,

@@ -265,6 +265,7 @@ function assembled(
           ...failed,
           trace,
           ...(found?.failedStep && { failedStep: found.failedStep }),
+          ...(found?.explanation && { explanation: found.explanation }),
           ...(found?.falseConjunct && { falseConjunct: subformulaInSource(found.falseConjunct) }),
         };
   const result = resultOf(ending);

@@ -81,7 +81,8 @@ const ICON =
 function snapshotOf({ run, result }: ReportInput): Snapshot {
   const traces = tracesOf(result).map((violation, at): ShownTrace => {
     const finding = result.findings?.at(at);
-    const { kind, property, instance, message, reads, location, ending, causes } = violation;
+    const { kind, property, instance, reads, location, ending, causes } = violation;
+    const message = violation.explanation ?? violation.message;
     return {
       title:
         (finding ? `${finding.name} (${finding.status}): ` : "") + inNotation(run, () => headline(violation)),

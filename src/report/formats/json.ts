@@ -65,7 +65,8 @@ export interface ReportedStep
 /** The fields that describe a failure, in the reports of both checks and replays. */
 export type FailureFields = "property" | "question" | "instance" | "message" | "location" | "reads";
 
-export interface ReportedViolation extends Pick<Violation, "kind" | "falseConjunct" | FailureFields> {
+export interface ReportedViolation
+  extends Pick<Violation, "kind" | "falseConjunct" | "explanation" | FailureFields> {
   /** A one-line headline: the property, the number of steps, and the location. */
   readonly title: string;
   /** The spec's description of the property; may be empty. */
@@ -283,6 +284,7 @@ function reportedViolation(violation: Violation, run: RunInfo, fullStates: boole
     instance,
     message,
     location,
+    ...(violation.explanation && { explanation: violation.explanation }),
     ...(violation.falseConjunct && { falseConjunct: violation.falseConjunct }),
     title: headline(violation),
     meaning: meaningOf(violation, run.meanings),

@@ -413,11 +413,18 @@ function groupedByValue(name: string, owned: readonly (readonly [Itf, Itf])[]): 
   });
 }
 
+/** Explains the failure by its values, and then in the spec's own words. */
+export function whyLines(violation: Violation, run: TracedModel, options: TextOptions): string[] {
+  const { explanation } = violation;
+  const values = failureValueLines(violation, run, options);
+  return explanation === undefined ? values : [...values, "", ...hangProse("", explanation, options.width)];
+}
+
 /**
  * Explains the failure by the values that the property or action read. A deadlock gets the full state instead, and so
  * does a failed action in the verbose form.
  */
-export function whyLines(violation: Violation, run: TracedModel, options: TextOptions): string[] {
+function failureValueLines(violation: Violation, run: TracedModel, options: TextOptions): string[] {
   const { kind, property, instance, trace, reads, ending } = violation;
   const { paint, width } = options;
   if (ending !== undefined) return whyFairLines(ending, trace, options);

@@ -25,6 +25,7 @@ import { SENDING } from "../../spec/state/state-variable.ts";
 import { type Id, isId } from "../../spec/values/ids.ts";
 import type { FailedPath, Failure } from "../../step/causes.ts";
 import { type ReadBy, readValues } from "../../step/evaluate.ts";
+import { explanationIn } from "../../step/explanation.ts";
 import { givenBefore } from "../../step/given-steps.ts";
 import { attemptedStep, boundText, callText } from "../../step/step-text.ts";
 import { type Parts, Stepper, type Successor } from "../../step/stepper.ts";
@@ -321,6 +322,10 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Pat
       error?.message ??
       (explain ? stepper.look(before, (s) => stepper.look(after, (t) => explain(s, t))) : ""),
     ...(finding.kind === "invariant" && falseConjunctIn(stepper, finding.name, after)),
+    ...(finding.kind === "invariant" &&
+      failure !== null &&
+      "bound" in failure &&
+      explanationIn(stepper, finding.check!.property!, failure.bound, after)),
     trace: withRelevance(trace, reads),
     reads,
     ...(failure !== null &&

@@ -10,7 +10,13 @@ import { Declarations, expectDeclaring } from "./declarations.ts";
 import { addProperty } from "./declare-properties.ts";
 import { checkDeclaration } from "./declared.ts";
 import type { PropertyDefinition, Sees, TemporalKind } from "./definitions.ts";
-import type { InvariantOptions, PremiseOptions, ReachableOptions, StepOptions } from "./options.ts";
+import type {
+  ExplainedOptions,
+  InvariantOptions,
+  PremiseOptions,
+  ReachableOptions,
+  StepOptions,
+} from "./options.ts";
 import type { OneOfEach, Ranges } from "./ranges.ts";
 import { checkSees, checkStuttering, type SeenArguments } from "./sees.ts";
 
@@ -18,17 +24,24 @@ type SeesNothing = Record<never, never>;
 
 export class PropertyMethods extends Declarations {
   /** Declares a test that must hold in every reachable state, for every combination of the ranges, if any. */
-  invariant(name: string, test: (state: StateView) => boolean, options?: PremiseOptions<Ranges>): void;
+  invariant(name: string, test: (state: StateView) => boolean, options?: ExplainedOptions<Ranges>): void;
   invariant<R extends Ranges>(
     name: string,
     ranges: R,
     test: (state: StateView, bound: OneOfEach<R>) => boolean,
-    options?: PremiseOptions<R>,
+    options?: ExplainedOptions<R>,
   ): void;
   invariant(name: string, ...rest: readonly unknown[]): void {
-    const [ranges, test, options] = withRanges<[Test, PremiseOptions<Ranges>?]>(rest);
-    checkDeclaration({ method: "invariant", name, run: test, options, known: ["premise", "meaning"] });
-    addProperty(this, { name, kind: "invariant", test, premise: options?.premise ?? null }, ranges, options);
+    const [ranges, test, options] = withRanges<[Test, ExplainedOptions<Ranges>?]>(rest);
+    const known = ["premise", "meaning", "explain"];
+    checkDeclaration({ method: "invariant", name, run: test, options, known });
+    const { premise = null, explain: explanation } = options ?? {};
+    if (explanation !== undefined && typeof explanation !== "function")
+      throw new SpecError(
+        `${name}: explain must be a function, got ${typeof explanation}; for a fixed text, use meaning`,
+      );
+    const explained = explanation && { explanation };
+    addProperty(this, { name, kind: "invariant", test, premise, ...explained }, ranges, options);
   }
 
   /**
