@@ -1,6 +1,14 @@
 /** The plain data that reports need about a run, in addition to the SearchResult. */
 
-import type { AppliedFault, Note, PropertyResult, Remark, SearchResult } from "../search/result.ts";
+import type {
+  AppliedFault,
+  Note,
+  Obstacles,
+  PropertyResult,
+  Remark,
+  SearchResult,
+} from "../search/result.ts";
+import type { PropertyFilter } from "../spec/selection.ts";
 import type { Place, Subformula } from "../step/trace.ts";
 /** The declarations of a model, for reports that list or draw them. */
 import { queuedOf } from "./counts.ts";
@@ -115,6 +123,8 @@ export interface RunInfo {
   readonly command: string;
   /** Set if an exhaustive search stopped at a limit. */
   readonly next?: NextCommands;
+  /** The properties that prevent a reduction, with the command that leaves them out. */
+  readonly obstacles?: Obstacles & { readonly command: string };
   /** Set after a pass within bounds, for the text report only. */
   readonly beyond?: Beyond;
   /** The spec's own fault parameters that are 0; absent if there are none. */
@@ -141,11 +151,16 @@ export interface RunInfo {
   readonly selected: {
     readonly checked: number;
     readonly declared: number;
-    /** Set if the selection is empty (`--no-properties`). */
+    /** Set if the selection is empty, as with `--no-properties`. */
     readonly isEmpty?: true;
+    /** With `--only` or `--skip-property`: these options, and the properties that they leave out. */
+    readonly filter?: PropertyFilter;
+    readonly leftOut?: readonly string[];
     /** The properties that were not selected, but are checked because a reduction depends on them. */
     readonly added?: readonly AddedProperty[];
   } | null;
+  /** Set by `--require-progress`. */
+  readonly requiresProgress?: true;
   /** The properties that each reduction depends on (`m.restsOn`); absent if the spec has no reductions. */
   readonly reductions?: readonly { readonly name: string; readonly restsOn: readonly string[] }[];
   /** The reductions for which `m.reduces` returned false; absent if there are none. */
@@ -171,6 +186,8 @@ export interface RunInfo {
   readonly startAfter?: readonly string[];
   /** Absent if the model has no faults. */
   readonly faults?: readonly FaultScope[];
+  /** The budgets of the faults that may happen any number of times; absent if there is none. */
+  readonly unlimitedFaults?: readonly string[];
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The suspicions about the spec; absent if there are none. Reports read them through `noteFields`. */

@@ -6,6 +6,7 @@ import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Note, Observation } from "../spec/notes.ts";
+import type { PropertySelection } from "../spec/selection.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
@@ -26,8 +27,7 @@ export interface SearchOptions {
   readonly others?: "together" | "ready" | "needed";
   readonly symmetry: boolean;
   readonly deadlock: boolean;
-  /** Check only these properties (by name); null for all. */
-  readonly properties: readonly string[] | null;
+  readonly properties: PropertySelection;
   /** Stop when this many distinct states are stored. */
   readonly statesMax: number | null;
   /** Do not expand states at this depth. */
@@ -45,6 +45,8 @@ export interface SearchOptions {
   readonly skipsIdle?: boolean;
   /** Set if a reduced search must not apply `m.rounds`. */
   readonly roundsOff?: true;
+  /** The property that has switched the rounds off, if one has. */
+  readonly roundsObstacle?: string;
   /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */
   readonly trustsView?: boolean;
   /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */
@@ -147,6 +149,8 @@ export interface SearchFailure {
   readonly isPlainValue?: true;
   /** The network whose written `m.ignore` test is false, if that is the failure. */
   readonly falseIgnore?: string;
+  /** The reduction that this test belongs to, if the spec has named one. */
+  readonly falseReduction?: string;
   /** Set if a POSTCONDITION has the value FALSE; absent if it cannot be evaluated. */
   readonly isFalsePostcondition?: true;
 }
@@ -227,10 +231,15 @@ export interface SearchResult {
     readonly applied: boolean;
     readonly because?: string;
     readonly sets?: SetCounts;
-    /** Present if the spec has `m.rounds`: whether the steps were taken in their order, or why not. */
+    /** Whether the steps were taken in the order of `m.rounds`, or why not. */
     readonly rounds?: { readonly applied: boolean; readonly because?: string };
+    /** Explains why the search was slow, with advice. */
+    readonly whySlow?: string;
     readonly deadlockChecked: false;
   };
+  readonly obstacles?: Obstacles | undefined;
+  /** Set if a search has stopped, and a node answers a broadcast with a broadcast. `--reduce` would gain little. */
+  readonly isAllToAll?: true;
   /** The networks whose `m.ignore` test was learned, in `rounds` searches, except for `keptTypes`; absent if none. */
   readonly ignoreLearned?: Pick<Learned, "rounds" | "keptTypes"> & { readonly networks: readonly string[] };
   /** The TLA+ construct that required the ordered search (one worker, no cache, TLC's order); absent if none. */
@@ -428,7 +437,9 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   /** Set while `--vary` searches a neighbour: the raised parameter, as in `requests=2`. */
   readonly neighbour?: string;
   readonly found?: FoundFailure;
-  /** Names the variables that keep growing in a long search; empty if there are none or the search is short. */
+  /** Set in a large search if the user can switch on a reduction of the spec: how to do that. */
+  readonly advice?: string;
+  /** Names the variables that keep growing in a long search, or says why a reduced search is slow; may be empty. */
   readonly growing: string;
 }
 
@@ -479,4 +490,10 @@ export interface UnfinishedRuns {
   readonly property: string;
   readonly obstacle: ProgressObstacle;
   readonly runs: number;
+}
+
+/** The properties that prevent `m.rounds`, or the learning of an `m.ignore`. A check can leave out all of them. */
+export interface Obstacles {
+  readonly reduction: "rounds" | "learning";
+  readonly properties: readonly string[];
 }

@@ -22,8 +22,8 @@ export interface CheckOptions {
   readonly nodes?: number;
   /** Parameter values by name. Other parameters keep their defaults. */
   readonly set?: Readonly<Record<string, number | boolean | string>>;
-  /** Values of the fault budget parameters, by name. */
-  readonly faults?: Readonly<Record<string, number>>;
+  /** Values of the fault budget parameters, by name. "any" allows any number of a fault. */
+  readonly faults?: Readonly<Record<string, number | "any">>;
   /** The number of worker threads (default: all cores). */
   readonly workers?: number;
   /** False turns symmetry reduction off. */
@@ -36,6 +36,10 @@ export interface CheckOptions {
   readonly reduce?: boolean;
   /** Check only these properties. An empty list checks none. */
   readonly properties?: readonly string[];
+  /** Check all properties but these. A property that a reduction rests on is still checked. */
+  readonly skipProperties?: readonly string[];
+  /** Check only the temporal properties, only the others, or only those of `m.guarantees`. Assertions and deadlocks stay checked. */
+  readonly only?: "safety" | "temporal" | "guarantees";
   /** Stop, without a verdict, at this many distinct states. */
   readonly maxStates?: number;
   /** Do not expand states at this depth. */

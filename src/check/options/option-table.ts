@@ -165,6 +165,18 @@ export const OPTION_TABLE = {
       helpOf: { conform: "check no properties" },
     },
   },
+  skipProperties: {
+    flag: "skip-property",
+    of: ["check", "mutate", "spark"],
+    value: "NAME",
+    repeatable: true,
+    help: "do not check this property (repeatable)",
+  },
+  only: {
+    of: ["check", "mutate", "spark"],
+    value: "KIND",
+    help: "'temporal' checks only the temporal properties, 'safety' only the others, and 'guarantees' only those that the spec names in m.guarantees",
+  },
   symmetry: {
     off: {
       of: ["check", "mutate", "spark"],

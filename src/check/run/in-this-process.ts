@@ -17,6 +17,7 @@ import type {
   UnloadedSpec,
 } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, search as searchInThreads } from "../../search/search.ts";
+import { isNameList, type PropertySelection } from "../../spec/selection.ts";
 import { isOfAction, type Violation } from "../../step/trace.ts";
 import { mayHaveRepair } from "../compare/repair.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
@@ -31,6 +32,7 @@ import { isTla } from "../load/tla-files.ts";
 import { Notebook } from "../notes/notebook.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { withSelection } from "../options/options.ts";
 import { keysText } from "../options/repeat-keys.ts";
 import { displayPath } from "../paths.ts";
 import { restartingSearch } from "../restart/restarting-search.ts";
@@ -41,10 +43,12 @@ import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
 import type { Searched } from "../simulate/state.ts";
 import { packageVersion } from "../version.ts";
+import { withAdvice } from "./advising.ts";
 import type { Pass } from "./beyond.ts";
 import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
 import type { CheckRequest } from "./prepare.ts";
+import { withoutObstacles } from "./without-obstacles.ts";
 
 export interface FinishedRun
   extends Pick<ReportInput, "run" | "result" | "expected" | "fullStates" | "report" | "variablesRead"> {
@@ -104,7 +108,7 @@ export async function checkHere(
     const { loadedInfo, found, repeating, tolerated, causes } =
       options.seed === null
         ? {
-            ...(await search(checkpointing.options, watched)),
+            ...(await search(checkpointing.options, withAdvice(watched))),
             repeating: options,
             tolerated: [],
             causes: null,
@@ -119,7 +123,13 @@ export async function checkHere(
     // A limit that came between a finding and its trace would do so again.
     const command = commandFor(file, repeating, found.stopped !== null && found.unconfirmed === undefined);
     const next = nextCommands(info, found, options, bundled.readers.length > 0);
-    const run = { ...notebook.addedTo(info, found, bundled), ...remarks, command, ...(next && { next }) };
+    const run = {
+      ...notebook.addedTo(info, found, bundled),
+      ...remarks,
+      command,
+      ...(next && { next }),
+      ...withoutObstacles(file, found, options),
+    };
     const findings = causes?.fields((one) => commandOfFinding(file, options, one), hasRunToItsEnd(found));
     const whole = { ...found, ...toleratedFields(file, tolerated), ...findings };
     const placed = await withRewrittenLine(withSourcePlaces(whole, run, bundled, options.search.properties));
@@ -243,14 +253,13 @@ function unloadedRun(file: string, { parameters, search }: CheckedOptions): RunI
 function undecided(
   { properties }: SearchResult,
   { declared, selected: checked }: RunInfo,
-  selected: readonly string[] | null,
+  selected: PropertySelection,
 ): SearchResult["properties"] {
   if (properties.length > 0) return properties;
   return declared.properties
     .filter(
       ({ name }) =>
-        selected === null ||
-        selected.includes(name) ||
+        (isNameList(selected) ? selected.includes(name) : !checked?.leftOut?.includes(name)) ||
         checked?.added?.some(({ property }) => property === name),
     )
     .map(({ name, kind }) => ({ name, kind, verdict: "undecided" }));
@@ -261,7 +270,7 @@ function withSourcePlaces(
   result: SearchResult,
   run: RunInfo,
   bundled: Bundle,
-  selected: readonly string[] | null,
+  selected: PropertySelection,
 ): SearchResult {
   const { actions, properties } = run.declared;
   const declarationOf = (failed: Violation) =>
@@ -344,7 +353,7 @@ function commandOfFinding(
   { key, isWarning, violation }: Traced,
 ): string {
   const { known, expect, ...others } = options.given;
-  const given = { ...others, ...(isWarning && { properties: [violation.property] }) };
+  const given = isWarning ? withSelection(others, [violation.property]) : others;
   return commandFor(
     file,
     { ...options, given: { ...given, continue: true, repeat: keysText([key]) } },

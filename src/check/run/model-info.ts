@@ -2,14 +2,17 @@
  * Describes a loaded spec and its model for reports. Locations still refer to the bundle: mapping them needs the source
  * map, and loading it would delay the worker that starts the search.
  */
+
 import { capital } from "../../report/layout.ts";
 import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
 import { suitsReduce } from "../../search/reduce/reduce-off.ts";
 import { assumedOfQuorums } from "../../spec/byzantine.ts";
+import { asAmount } from "../../spec/faults/amounts.ts";
 import { lacksIgnore } from "../../spec/model/declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { filterOf, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import { callsAssert } from "../../spec/source-facts.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
@@ -39,17 +42,20 @@ export function runInfo(
     spec: spec.name,
     file,
     parameters,
-    atDefault: Object.keys(parameters).filter((name) => spec.parameters[name]?.default === parameters[name]),
+    atDefault: Object.keys(parameters).filter(
+      (name) => asAmount(spec.parameters[name]?.default) === parameters[name],
+    ),
     command: commandFor(file, options, false),
     declared: declaredBy(model),
     networks: model.variables.filter(({ network }) => network !== null).map(({ name }) => name),
     budgets: model.variables.filter(({ role }) => role === "budget").map(({ name }) => name),
     meanings: meaningsOf(model),
     ...((model.hasInitial || model.givenSteps.length > 0) && { isPrepared: true }),
-    withoutIgnore: model.variables.filter((one) => lacksIgnore(model, one)).map(({ name }) => name),
+    withoutIgnore: networksToAdvise(model),
     ...(suitsReduce(model, options.search) && { suitsReduce: true }),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
+    ...(options.requiresProgress && { requiresProgress: true }),
     ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
     ...(model.reductionsOff.size === 0 ? {} : { reductionsOff: [...model.reductionsOff] }),
     ...(model.reductionRemedies.size > 0 && {
@@ -61,6 +67,9 @@ export function runInfo(
     ...(model.notesIfUnused.length === 0 ? {} : { notesIfUnused: model.notesIfUnused }),
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
+    ...(model.unlimitedBudgets.length > 0 && {
+      unlimitedFaults: model.unlimitedBudgets.map(({ name }) => name),
+    }),
     ...(model.driverHooks && {
       implementation: {
         ...model.driverHooks.about,
@@ -72,6 +81,12 @@ export function runInfo(
     audited: search.audit !== false,
     ...frontEndInfo(file, model, parameters, options),
   };
+}
+
+/** Returns the networks that lack an `m.ignore`; none if the spec gives its own advice, because its user may only extend it. */
+function networksToAdvise(model: Model): string[] {
+  if (model.reductionRemedies.size > 0) return [];
+  return model.variables.filter((one) => lacksIgnore(model, one)).map(({ name }) => name);
 }
 
 /** Names the checks of a run that can fail because a step is disabled. */
@@ -139,15 +154,19 @@ export function byName(properties: readonly PropertyDefinition[]): PropertyDefin
   return [...new Map(properties.map((property) => [property.name, property])).values()];
 }
 
-function selectedFrom(model: Model, selected: readonly string[]): RunInfo["selected"] {
+function selectedFrom(model: Model, selected: PropertySelection): RunInfo["selected"] {
   const checked = byName(model.checkedProperties(selected));
+  const asked = selectedAmong(model.properties, selected);
+  const leftOut = byName(model.properties).filter((one) => !checked.includes(one) && !asked.includes(one));
+  const filter = filterOf(selected);
   const added = checked
-    .filter(({ name, isRequired }) => !isRequired && !selected.includes(name))
+    .filter((one) => !one.isRequired && !asked.includes(one))
     .map(({ name }) => ({ property: name, reductions: reductionsOn(model, name) }));
   return {
     checked: checked.length,
     declared: byName(model.properties).length,
-    ...(selected.length === 0 && { isEmpty: true }),
+    ...(asked.length === 0 && { isEmpty: true }),
+    ...(filter && { filter, leftOut: leftOut.map(({ name }) => name) }),
     ...(added.length === 0 ? {} : { added }),
   };
 }

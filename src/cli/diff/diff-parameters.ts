@@ -9,6 +9,7 @@ import { wrongOption } from "../../check/errors.ts";
 import type { GivenParameter } from "../../check/options/option-table.ts";
 import type { ParameterChange } from "../../diff/behaviour-diff.ts";
 import { changedPairs } from "../../diff/paired.ts";
+import { asAmount } from "../../spec/faults/amounts.ts";
 import type { Parameter } from "../../spec/parameters.ts";
 import type { Arguments } from "../arguments.ts";
 import type { CheckedVersion, Side } from "./diff-version.ts";
@@ -46,9 +47,19 @@ export function sidesParameters(
     const after = Object.hasOwn(newer.parameters, name) ? newer.parameters[name] : undefined;
     if (after === undefined || after.default === before.default) return [];
     if (forOld.some((one) => one.name === name)) return [];
-    return [{ name, value: after.default, by: "set" as const }];
+    return [{ name, value: asAmount(after.default), by: "set" as const }];
   });
   return { old: [...forOld, ...filled], new: forNew };
+}
+
+/** Returns the parameter values for `--reductions`, which has only one version. */
+export function parametersOfOne(words: Arguments): GivenParameters {
+  return givenTexts(words).map(({ text, by }) => {
+    const { side, ...parameter } = readPair(text, by);
+    if (side !== null)
+      throw wrongOption(`--${by} ${text}: --reductions has only one version; remove "${side}:"`);
+    return parameter;
+  });
 }
 
 /** Returns the parameters that were added or removed, that have a new default, or that run with different values. */
@@ -56,7 +67,7 @@ export function parameterChanges(sides: readonly [RunSide, RunSide]): ParameterC
   return changedPairs(sides, ({ parameters, run }) =>
     Object.entries(parameters).map(([name, one]) => [
       name,
-      { default: one.default, value: run.parameters[name] },
+      { default: asAmount(one.default), value: run.parameters[name] },
     ]),
   );
 }

@@ -123,6 +123,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly properties: readonly PropertyResult[];
   /** The properties that were not selected, but were checked because a reduction depends on them; absent if none. */
   readonly added?: readonly AddedProperty[];
+  /** Present with the option `only` or `skipProperties`: the properties that were left out. */
+  readonly leftOut?: readonly string[];
   /** The networks on which `m.ignore` was turned off, each with the reason; absent if none. */
   readonly ignoreOff?: SearchResult["ignoreOff"];
   /** Present with the option `skipIdle`: whether it was applied or why not, and that deadlocks were not checked. */
@@ -133,6 +135,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly implementation?: { readonly library: string; readonly digestsAudited: boolean };
   /** The networks whose `m.ignore` test was learned, and the number of rounds that this took; absent if none. */
   readonly ignoreLearned?: SearchResult["ignoreLearned"];
+  /** The properties that prevent rounds or learned messages, with the command that leaves them out. */
+  readonly obstacles?: RunInfo["obstacles"];
   /** The spec's unchecked assumptions, on which the verdict depends; absent if none. */
   readonly assumed?: readonly string[];
   /** Describes each TLA+ operator for which only some possible results were explored; absent if there is none. */
@@ -140,6 +144,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly bounds: readonly BoundResult[];
   /** The scope of each fault; absent if the model has no faults. */
   readonly faults?: readonly FaultScope[];
+  /** The budgets of the faults that may happen any number of times; absent if there is none. */
+  readonly unlimitedFaults?: readonly string[];
   readonly violations: readonly ReportedViolation[];
   readonly reached: SearchResult["reached"];
   readonly coverage: SearchResult["coverage"];
@@ -211,6 +217,7 @@ export function checkReport(
     levels: result.levels,
     properties: result.properties,
     ...(run.selected?.added === undefined ? {} : { added: run.selected.added }),
+    ...(run.selected?.leftOut && { leftOut: run.selected.leftOut }),
     ...(result.ignoreOff === undefined ? {} : { ignoreOff: result.ignoreOff }),
     ...(result.skipIdle && { skipIdle: result.skipIdle }),
     ...(result.reduce && { reduce: result.reduce }),
@@ -221,10 +228,12 @@ export function checkReport(
       },
     }),
     ...(result.ignoreLearned && { ignoreLearned: result.ignoreLearned }),
+    ...(run.obstacles && { obstacles: run.obstacles }),
     ...(assumed.length === 0 ? {} : { assumed }),
     ...(run.uncovered === undefined ? {} : { uncovered: run.uncovered }),
     bounds: result.bounds,
     ...(run.faults === undefined ? {} : { faults: run.faults }),
+    ...(run.unlimitedFaults && { unlimitedFaults: run.unlimitedFaults }),
     violations: result.violations.map((violation) =>
       inNotation(run, () =>
         reportedViolation(violation, run, fullStates || run.declared.notation !== undefined),

@@ -99,7 +99,8 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
     unchecked.map(({ name }) => name),
   );
   if (!compact) list("reached", reached);
-  if (run.selected !== null) {
+  // The verdict names the properties that a filter leaves out.
+  if (run.selected !== null && run.selected.filter === undefined) {
     const { checked, declared, isEmpty } = run.selected;
     const option = isEmpty ? "--no-properties" : "--property";
     // Walks do not check every kind of property, so a simulation says only what was selected.
@@ -122,8 +123,10 @@ function ignoreOffInWords({
   network,
   because,
   remedy,
+  reduction,
 }: NonNullable<SearchResult["ignoreOff"]>[number]): string {
-  return `m.ignore(${network}) was off in this check: ${because}${remedy ? ` (${remedy})` : ""}`;
+  const subject = reduction === undefined ? `m.ignore(${network})` : `the reduction "${reduction}"`;
+  return `${subject} was off in this check: ${because}${remedy ? ` (${remedy})` : ""}`;
 }
 
 const NO_CROSS_CHECK = "dscheck skipped its self-test (a cross-check of sample states without caches)";

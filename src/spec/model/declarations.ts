@@ -5,8 +5,10 @@ import type { AppliedFault } from "../faults/applied.ts";
 import type { Clocks, Environment, OwnVariable } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
 import { kindOf } from "../faults/kinds.ts";
+import type { Outages } from "../faults/outages.ts";
 import type { Note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
+import { isNameList, type PropertySelection, selectedAmong } from "../selection.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { Outcome, State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
@@ -18,6 +20,7 @@ import type {
   FairnessDefinition,
   IgnoreDefinition,
   PredicateDefinition,
+  PreservedDefinition,
   PropertyDefinition,
   ReductionDefinition,
   RoundsDefinition,
@@ -70,6 +73,10 @@ export class Declarations {
   readonly reductionsOff = new Set<string>();
   /** For some of these reductions: how the user can switch them on. @internal */
   readonly reductionRemedies = new Map<string, string>();
+  /** The reductions for which `m.reduces()` returns true, each with the way to switch it off. @internal */
+  readonly reductionsOn = new Map<string, string | null>();
+  /** @internal */
+  readonly preserved: PreservedDefinition[] = [];
   /** The reductions that the spec has passed to `m.replaysWith`, with its answers. @internal */
   readonly replayReductions = new Map<string, boolean>();
   /** The claims of `m.assume()`. @internal */
@@ -110,6 +117,10 @@ export class Declarations {
   frontEnd: FrontEnd | null = null;
   /** @internal */
   readonly appliedFaults: AppliedFault[] = [];
+  /** The budgets of the faults that may happen any number of times. They are not among `variables`. @internal */
+  readonly unlimitedBudgets: StateVariable[] = [];
+  /** Null unless the model has rounds, and crashes, pauses or partitions that a search may erase. @internal */
+  outages: Outages | null = null;
   /** @internal */
   slotCount = 0;
   /**
@@ -130,6 +141,7 @@ export class Declarations {
       case "hasFault":
         return (
           (this.building.faults?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
+          this.unlimitedBudgets.some((budget) => budget.name === name) ||
           this.variables.some((variable) => variable.fault && variable.name === name && variable.limit > 0)
         );
       case "hasFaultAction":
@@ -152,10 +164,13 @@ export class Declarations {
     return this.variables;
   }
 
-  /** Returns the selected and required properties, and those that a reduction rests on. Null selects all but warnings. @internal */
-  checkedProperties(selected: readonly string[] | null): readonly PropertyDefinition[] {
+  /** Returns the selected and required properties, and those that a reduction rests on. Only its name selects a warning. @internal */
+  checkedProperties(selected: PropertySelection): readonly PropertyDefinition[] {
     if (selected === null) return this.properties.filter(({ isWarning }) => !isWarning);
-    const needed = [...selected, ...this.reductions.flatMap(({ restsOn }) => restsOn)];
+    const asked = selectedAmong(this.properties, selected).filter(
+      ({ isWarning }) => !isWarning || isNameList(selected),
+    );
+    const needed = [...asked.map(({ name }) => name), ...this.reductions.flatMap(({ restsOn }) => restsOn)];
     return this.properties.filter(({ name, isRequired }) => isRequired || needed.includes(name));
   }
 }
@@ -168,6 +183,7 @@ export function expectDeclaring(model: Declarations, what: string): void {
 
 /** Returns `name` for a fault's variable or action, with a suffix if the spec already uses that name. */
 export function freeName(model: Declarations, name: string): string {
-  const isTaken = [...model.variables, ...model.bounds, ...model.actions].some((one) => one.name === name);
+  const named = [...model.variables, ...model.unlimitedBudgets, ...model.bounds, ...model.actions];
+  const isTaken = named.some((one) => one.name === name);
   return isTaken ? freeName(model, `${name} fault`) : name;
 }

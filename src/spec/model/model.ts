@@ -7,6 +7,8 @@ import { bindMethods } from "../bound-methods.ts";
 import { callSite } from "../call-site.ts";
 import { SpecError } from "../errors.ts";
 import { addFaults, type FaultBudgets, possibleFaults, setFaults } from "../faults/add-faults.ts";
+import { asLimit, type FaultAmount } from "../faults/amounts.ts";
+import { amountOf } from "../faults/applied.ts";
 import type { Environment } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
 import { checkFaultKind, type FaultKind } from "../faults/kinds.ts";
@@ -36,7 +38,14 @@ import { noteDeclaring } from "../values/unordered.ts";
 import type { Arrange } from "./arrange.ts";
 import { addClocks, type Clock, type ClockOptions } from "./clock.ts";
 import { expectDeclaring } from "./declarations.ts";
-import { addAction, addFairness, addIgnore, addReceive, switchIgnoreOff } from "./declare-actions.ts";
+import {
+  addAction,
+  addFairness,
+  addIgnore,
+  addReceive,
+  isNetwork,
+  switchIgnoreOff,
+} from "./declare-actions.ts";
 import { addNote, addNoteIfUnused } from "./declare-notes.ts";
 import * as variables from "./declare-variables.ts";
 import { checkDeclaration } from "./declared.ts";
@@ -45,7 +54,10 @@ import { addImplementation, type Implementation, type ImplementationOptions } fr
 import type { Question } from "./lookahead.ts";
 import type {
   ActionOptions,
+  AnyNetwork,
+  FairActions,
   FairnessOptions,
+  IgnoreOptions,
   NetworkOptions,
   PerNodeOptions,
   ReceiveOptions,
@@ -139,9 +151,9 @@ export class Model extends PropertyMethods {
     return variables.addBudget(this, name, limit, false);
   }
 
-  /** Declares a budget of faults: `m.faultBudget("loss", p.loss)`. */
-  faultBudget(name: string, limit: number): Budget {
-    return variables.addBudget(this, name, limit, true);
+  /** Declares a budget of faults: `m.faultBudget("loss", p.loss)`. With "any" or Infinity, it never runs out. */
+  faultBudget(name: string, limit: FaultAmount): Budget {
+    return variables.addBudget(this, name, asLimit(limit), true);
   }
 
   /** Declares a limit on a quantity in the state, such as a term. Actions test it with `s.within(bound, amount)`. */
@@ -169,8 +181,7 @@ export class Model extends PropertyMethods {
       const budget = options[does];
       if (budget === undefined) continue;
       addTransport(this, does, kind, budget);
-      if (budget.limit > 0)
-        this.appliedFaults.push({ name: budget.kind.name, limit: budget.limit, networks: [name] });
+      if (budget.limit > 0) this.appliedFaults.push({ ...amountOf(budget), networks: [name] });
     }
     return { kind };
   }
@@ -184,7 +195,7 @@ export class Model extends PropertyMethods {
    * Declares faults of these nodes and their networks, each with a budget; 0 switches a fault off. Use the result to
    * ask whether a node is down or a link is cut. The command line can add other faults: `--faults partition=1`.
    */
-  faults(nodes: IdSet, budgets: Readonly<Partial<Record<StandardFaultName, number>>> = {}): Environment {
+  faults(nodes: IdSet, budgets: Readonly<Partial<Record<StandardFaultName, FaultAmount>>> = {}): Environment {
     return setFaults(this, nodes, budgets);
   }
 
@@ -214,9 +225,15 @@ export class Model extends PropertyMethods {
     network: Network<M>,
     variable: PerNode<Owner, T>,
     test: (receiver: NoInfer<T>, message: NoInfer<M>) => boolean,
+    options?: IgnoreOptions,
   ): void;
-  ignore(network: Network<Addressed>, variable?: PerNode<Id, unknown>, test?: unknown): void {
-    addIgnore(this, network?.kind, variable, test);
+  ignore(
+    network: Network<Addressed>,
+    variable?: PerNode<Id, unknown>,
+    test?: unknown,
+    options?: IgnoreOptions,
+  ): void {
+    addIgnore(this, network?.kind, variable, { test, options });
   }
 
   /**
@@ -329,19 +346,22 @@ export class Model extends PropertyMethods {
   /**
    * Returns whether to use a reduction that a seeded bug may switch off. In a search, that is `isSound`. When dscheck
    * replays a counterexample on the correct spec, the reduction is also off if it was off in the failing spec.
-   * A search that stops at a limit names the reductions that were off, each with its `remedy`.
+   * A large search names the reductions that are off, each with its `remedy`. `dscheck diff --reductions` tests those
+   * that are on, and prints `howToSwitchOff` for one that loses a behaviour.
    */
-  reduces(reduction: string, isSound: boolean, remedy?: string): boolean {
+  reduces(reduction: string, isSound: boolean, remedy?: string, howToSwitchOff?: string): boolean {
     expectDeclaring(this, "a reduction");
     if (typeof reduction !== "string" || typeof isSound !== "boolean")
       throw new SpecError(
         'm.reduces() takes a name and a boolean, such as m.reduces("merged votes", p.bug === "none")',
       );
-    if (remedy !== undefined && typeof remedy !== "string")
+    if ([remedy, howToSwitchOff].some((text) => text !== undefined && typeof text !== "string"))
       throw new SpecError('the remedy of m.reduces() must be a text, such as "set merged=true"');
     if (!isSound) this.reductionsOff.add(reduction);
     if (!isSound && remedy !== undefined) this.reductionRemedies.set(reduction, remedy);
-    return !this.reductionsOff.has(reduction);
+    if (this.reductionsOff.has(reduction)) this.reductionsOn.delete(reduction);
+    else this.reductionsOn.set(reduction, howToSwitchOff ?? null);
+    return this.reductionsOn.has(reduction);
   }
 
   /**
@@ -383,13 +403,22 @@ export class Model extends PropertyMethods {
     return addNoteIfUnused(this, { name, message }, watched);
   }
 
+  /** Short for `m.fair("weak", network)`. */
+  fair(network: AnyNetwork, options?: FairnessOptions): void;
   /**
    * Declares actions fair. Without fairness, a behaviour may stop at any point. Weak: an action that stays enabled is
    * taken. Strong: an action that is enabled infinitely often is taken. Faults are never fair. A stuttering step counts
    * neither as enabled nor as taken. A step that only a bound or a budget blocks counts as enabled.
+   * A network stands for all its handlers, also later ones, except those that a call of `m.fair()` names.
    */
-  fair(strength: Strength, actions: string | readonly string[], options?: FairnessOptions): void {
-    addFairness(this, strength, actions, options);
+  fair(strength: Strength, actions: FairActions, options?: FairnessOptions): void;
+  fair(
+    first: Strength | AnyNetwork,
+    second?: FairActions | FairnessOptions,
+    options?: FairnessOptions,
+  ): void {
+    if (isNetwork(first)) addFairness(this, "weak", first, second as FairnessOptions | undefined);
+    else addFairness(this, first, second as FairActions, options);
   }
 
   /** Bounds the search. A successor that fails `test` is generated and checked, but neither stored nor expanded. */

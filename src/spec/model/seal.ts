@@ -6,11 +6,12 @@ import { SpecError } from "../errors.ts";
 import { declareFaults, isLeftOut } from "../faults/add-faults.ts";
 import { kindOf } from "../faults/kinds.ts";
 import { notesOfRestarts } from "../faults/own-faults.ts";
+import { checkUnlimited } from "../faults/unlimited.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring } from "../values/unordered.ts";
 import type { Declarations } from "./declarations.ts";
-import { receiverVariables } from "./declare-actions.ts";
+import { addFairHandlers, receiverVariables } from "./declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "./definitions.ts";
 import { applySees } from "./sees.ts";
 
@@ -19,7 +20,9 @@ export function seal(model: Declarations): void {
   building.isSealed = true;
   model.picksByOrder = takeOrderRead();
   noteDeclaring(false);
+  addFairHandlers(model);
   declareFaults(model);
+  checkUnlimited(model);
   if (building.faults !== null) model.notes.push(...notesOfRestarts(building.faults.environment));
   if (model.driverHooks !== null) model.notes.push(...model.driverHooks.notes());
   for (const rule of model.ignores)

@@ -18,10 +18,14 @@ export interface IgnoreOff {
   readonly network: string;
   /** The reason, as the end of a sentence: `invariant Quiet reads the network`. */
   readonly because: string;
+  /** The property that is the reason, if the test would have been learned. */
+  readonly property?: string;
   /** How the spec can keep the reduction, if there is a simple way. */
   readonly remedy?: string;
   /** Set if the written test is false: the error with which the check ends, unless it finds a violation. */
   readonly refusal?: string;
+  /** The reduction that the false test belongs to. Reports name it in place of `m.ignore`. */
+  readonly reduction?: string;
 }
 
 /** The input of a round that learns a test, as plain data. It is valid only for one spec with one set of parameters. */
