@@ -113,7 +113,9 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       const waiting = s.get(server, i).delivered + 1;
       if (waiting > historyOf(s, i).size) return true;
       const holders = holdersOf(s.get(server, i), i, waiting);
-      if (!accepts(rules.isQuorum, holders) || (!p.hasOwnQuorums && holders.size < quorumSize)) return true;
+      // A leader that is a quorum by itself commits in a later step, CommitAlone.
+      const sizeMin = p.hasOwnQuorums ? 2 : quorumSize;
+      if (!accepts(rules.isQuorum, holders) || holders.size < sizeMin) return true;
       return nodes.some((j) => !s.channel(net, i, j).isEmpty() || !s.channel(net, j, i).isEmpty());
     },
     { meaning: "once its links are idle, a leader has committed every transaction that a quorum acked" },

@@ -107,3 +107,38 @@ test("an interrupt during the search for lower bounds keeps the violation", asyn
   expect(interrupt.signal.aborted).toBe(true);
   expect(report).toMatchObject({ verdict: "violated", violations: [{ property: "Low" }] });
 });
+
+test("the printed search is a neighbour of the defaults, although the walk needs more nodes and no try", () => {
+  const file = written(
+    "crowd",
+    "nodes: count(3), tries: count(1)",
+    `const nodes = m.orderedIds("node", p.nodes);
+    const [right, noise, tries] = [m.cell("right", 0), m.perNode("noise", nodes, 0), m.budget("tries", p.tries)];
+    m.action("Noise", { i: nodes }, (s, { i }) => s.set(noise, i, 1));
+    m.action("Dial", { d: [0, 1, 2, 3, 4, 5, 6, 7] }, (s, { d }) =>
+      s.get(right) < 0 || s.get(right) >= 12 ? undefined : s.set(right, d === s.get(right) % 8 ? s.get(right) + 1 : -1));
+    m.action("Try", (s) => (s.get(right) >= 12 ? s.spend(tries).update(right, (n) => n + 1) : undefined));
+    m.invariant("Shut", (s) => s.get(right) < 14 && nodes.count((i) => s.get(noise, i) === 1) < 5);`,
+  );
+  const { exhaustive } = reportOf(file, ...VARY, "--workers", "1").simulation;
+  expect(exhaustive).toMatchObject({ parameters: { nodes: 3, tries: 2 }, ofTrace: { nodes: 5, tries: 0 } });
+  expect(exhaustive.cutShortBy).toBeUndefined();
+  expect(reportOfCommand(exhaustive.command).violations).toMatchObject([{ property: "Shut", steps: 14 }]);
+});
+
+test("the report says that the search for lower bounds was cut short", () => {
+  // Each of the 26 budgets takes one search.
+  const names = [..."abcdefghijklmnopqrstuvwxyz"];
+  const file = written(
+    "many",
+    names.map((name) => `${name}: count(1)`).join(", "),
+    `const at = m.cell("at", 0);
+    const budgets = ${JSON.stringify(names)}.map((name) => m.budget(name, p[name]));
+    m.action("Spend", (s) => budgets.reduce((next, one) => next.spend(one), s).set(at, 1));
+    m.invariant("Unspent", (s) => s.get(at) === 0);`,
+  );
+  const { stdout } = dscheck([file, "--simulate", "--repeat", "x2", "--workers", "1"]);
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+    "Lower values may suffice: the search for them was cut short by its limit on attempts.",
+  );
+});
