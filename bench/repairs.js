@@ -4,7 +4,7 @@
  * PATTERN selects variants by name. Each check has one worker and the audit.
  *
  * After the first simulation, each command is one that dscheck has printed. The benchmark only adds the repair, the
- * fourth server, and the option `--reduce`, which a large search advises.
+ * fourth server, the option `--reduce`, which a large search advises, and a separate check of the violated lemma.
  */
 import { fileURLToPath } from "node:url";
 import { BenchError, measuredRun } from "./measured-run.js";
@@ -15,12 +15,12 @@ const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const PRINTED_SECONDS = 120;
 const FOUR_SERVERS_SECONDS = 180;
 
-/** The two membership repairs have no target for four servers. */
+/** `lemma` shows the bug. It is null for the two membership repairs, which have no target for four servers. */
 const VARIANTS = [
-  { name: "ra-637", hasLargeTarget: true },
-  { name: "ccf-5325", hasLargeTarget: true },
-  { name: "ccf-3948", hasLargeTarget: false },
-  { name: "ratis-1912", hasLargeTarget: false },
+  { name: "ra-637", lemma: "AcknowledgedIsDurable" },
+  { name: "ccf-5325", lemma: "MatchSound" },
+  { name: "ccf-3948", lemma: null },
+  { name: "ratis-1912", lemma: null },
 ];
 
 /** A search of this many sets is enough to learn which properties prevent rounds. */
@@ -54,33 +54,40 @@ function withFourServers(words) {
 }
 
 /**
- * Checks a repair, and prints the result. `spent` is the time that it took to get the command.
- * @type {(words: readonly string[], secondsMax: number, spent?: number) => Promise<void>}
+ * Checks a repair, and returns the CPU seconds. Throws unless it holds.
+ * @param {readonly string[]} words
  */
-async function measure(words, secondsMax, spent = 0) {
+async function secondsToHold(words) {
   console.log(`  dscheck ${words.join(" ")}`);
   const { output, cpuSeconds } = await dscheck([...words, "--format", "json"]);
   const { verdict, error, states, reduce } = JSON.parse(output);
-  if (error !== null) throw new BenchError(`the check failed: ${error.message}`);
+  if (verdict !== "holds-within") throw new BenchError(`the repair does not hold: ${error?.message ?? verdict}`);
   const size = reduce?.sets ? `${reduce.sets.stored} sets` : `${states.distinct} states`;
-  const seconds = spent + cpuSeconds;
-  const isMet = verdict === "holds-within" && seconds <= secondsMax;
-  const target = `target ${secondsMax} s: ${isMet ? "met" : "MISSED"}`;
-  console.log(`    ${verdict}, ${size}, ${seconds.toFixed(1)} s; ${target}`);
-  if (!isMet) process.exitCode = 1;
+  console.log(`    holds: ${size}, ${cpuSeconds.toFixed(1)} s`);
+  return cpuSeconds;
+}
+
+/** @type {(seconds: number, secondsMax: number) => void} */
+function compareWithTarget(seconds, secondsMax) {
+  console.log(`  ${seconds.toFixed(1)} s; target ${secondsMax} s: ${seconds <= secondsMax ? "met" : "MISSED"}`);
+  if (seconds > secondsMax) process.exitCode = 1;
 }
 
 /** @param {(typeof VARIANTS)[number]} variant */
-async function measureVariant({ name, hasLargeTarget }) {
+async function measureVariant({ name, lemma }) {
   const simulation = ["--simulate", "--vary", "--seed", "1", "--max-states", "1000000"];
   const found = await dscheck([`specs/raft/reports/${name}.ts`, ...simulation]);
   const repair = [...commandUnder("Spent", found.output), "--set", "fixed=true"];
   console.log(`${name}: the simulation printed its bounds after ${found.cpuSeconds.toFixed(1)} s`);
-  await measure(repair, PRINTED_SECONDS);
-  if (!hasLargeTarget) return;
+  compareWithTarget(await secondsToHold(repair), PRINTED_SECONDS);
+  if (lemma === null) return;
 
-  const probe = await dscheck([...withFourServers(repair), "--reduce", "--max-states", PROBE_SETS]);
-  await measure(commandUnder("Faster", probe.output), FOUR_SERVERS_SECONDS, probe.cpuSeconds);
+  const large = [...withFourServers(repair), "--reduce"];
+  const probe = await dscheck([...large, "--max-states", PROBE_SETS]);
+  const withRounds = await secondsToHold(commandUnder("Faster", probe.output));
+  // That command skips the lemma that has shown the bug, so it alone might pass without the repair.
+  const ofLemma = await secondsToHold([...large, "--property", lemma]);
+  compareWithTarget(probe.cpuSeconds + withRounds + ofLemma, FOUR_SERVERS_SECONDS);
 }
 
 try {
