@@ -142,11 +142,14 @@ function withMergedOptions(text: string): string {
 
 /** `{ kind, from?, loss? }`. */
 function optionsOf(name: string): string {
+  return `{ ${allFieldsOf(name).join(", ")} }`;
+}
+
+function allFieldsOf(name: string): string[] {
   const inherited = new RegExp(`(?:interface|type) ${name}(?:<[^{]*>)? (?:extends|=) (\\w+)`).exec(
     declarations,
   )?.[1];
-  const names = fieldsOf(name);
-  return `{ ${[...names, ...(inherited === undefined ? [] : fieldsOf(inherited))].join(", ")} }`;
+  return [...fieldsOf(name), ...(inherited === undefined ? [] : allFieldsOf(inherited))];
 }
 
 function fieldsOf(name: string): string[] {

@@ -135,9 +135,10 @@ test("the report says that the search for lower bounds was cut short", () => {
     `const at = m.cell("at", 0);
     const budgets = ${JSON.stringify(names)}.map((name) => m.budget(name, p[name]));
     m.action("Spend", (s) => budgets.reduce((next, one) => next.spend(one), s).set(at, 1));
-    m.invariant("Unspent", (s) => s.get(at) === 0);`,
+    m.action("Grow", { d: [0, 1, 2, 3, 4, 5, 6, 7] }, (s, { d }) => s.get(at) > 0 && s.set(at, 8 * s.get(at) + d));
+    m.invariant("Small", (s) => s.get(at) < 8 ** 9);`,
   );
-  const { stdout } = dscheck([file, "--simulate", "--repeat", "x2", "--workers", "1"]);
+  const { stdout } = dscheck([file, "--simulate", "--max-states", "500", "--workers", "1"]);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
     "Lower values may suffice: the search for them was cut short by its limit on attempts.",
   );

@@ -1,5 +1,7 @@
 /** Raft's modules: every pair of them holds, and no reduction that a module keeps hides what its servers can reach. */
 import { describe, expect, test } from "vitest";
+import { defineRaft } from "../../specs/raft/define.ts";
+import { followerWrites } from "../../specs/raft/modules/follower-writes.ts";
 import { SWITCHES } from "../../specs/raft/modules/index.ts";
 import { REDUCTIONS } from "../../specs/raft/reductions.ts";
 import { type ServerRecord, termOf } from "../../specs/raft/server.ts";
@@ -8,6 +10,7 @@ import { STOP } from "../../src/engine/stop.ts";
 import { explore, memoryFor } from "../support/engine.ts";
 import { lossesOf, trialOf } from "../support/raft-variants/losses.ts";
 import { reachableTexts } from "../support/reachable.ts";
+import { firstFailure } from "./comparison.ts";
 
 const modules = Object.keys(SWITCHES);
 const pairs = modules.flatMap((one, at) => modules.slice(at + 1).map((other) => [one, other] as const));
@@ -24,6 +27,11 @@ describe.each(SIZES)("pairs with $nodes servers", (bounds) => {
     expect(violations.map(({ property }) => property ?? "deadlock")).toEqual([]);
     expect(stop).toBe(STOP.none);
   });
+});
+
+test.each(modules)("%s holds with background writes on followers", (module) => {
+  const spec = defineRaft({ name: "background", modules: [followerWrites] });
+  expect(firstFailure(spec, { ...SIZES[0], [module]: true })).toBeNull();
 });
 
 // Only a third server can lag behind a commit, and be sent a snapshot.

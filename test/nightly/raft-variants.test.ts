@@ -5,7 +5,9 @@
  * variants. DSCHECK_SHARE=N selects the share, and DSCHECK_SHARE=all takes all variants, for about an hour.
  * `-t` selects variants by their names: `npm run test:nightly -- raft-variants -t "two-leaders isQuorum"`.
  */
-import { afterAll, describe, expect, test } from "vitest";
+import { readFileSync } from "node:fs";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { DocumentProject } from "../document-project.ts";
 import { rulesOf, type Variant, variantsOf } from "../support/raft-variants/generate.ts";
 import { compare } from "../support/raft-variants/search.ts";
 import { SETTINGS } from "../support/raft-variants/settings.ts";
@@ -45,4 +47,15 @@ for (const { name, values, variants, step } of generated)
 // An open or refused variant passes its own test, although no verdicts were compared.
 test("the verdicts of most variants were compared", () => {
   expect(outcomes.same, JSON.stringify(outcomes)).toBeGreaterThan(2 * (outcomes.open + outcomes.refused));
+});
+
+test("the repair in DEEP-BUGS holds with four servers and any number of restarts", () => {
+  const text = readFileSync(new URL("../../docs/guides/DEEP-BUGS.md", import.meta.url), "utf8");
+  const project = new DocumentProject(text);
+  onTestFinished(() => project.remove());
+  const [, command] = /^npx dscheck (.* --nodes 4 .*restart=any.*)$/m.exec(text)!;
+  expect(project.check(command!.split(" "))).toMatchObject({
+    exitCode: 0,
+    reduce: { rounds: { applied: true } },
+  });
 });

@@ -1,8 +1,9 @@
 /** Raft's followers that write in the background. */
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { defineRaft } from "../../specs/raft/define.ts";
 import { type FollowerWrites, followerWrites } from "../../specs/raft/modules/follower-writes.ts";
 import { type ServerRecord, termOf } from "../../specs/raft/server.ts";
+import { dscheck, Scratch } from "../cli/binary.ts";
 import { firstFailure, type Values } from "../nightly/comparison.ts";
 import { reachableTexts } from "../support/reachable.ts";
 
@@ -12,6 +13,20 @@ const variant = {
   modules: [followerWrites],
 };
 const correct = defineRaft(variant);
+
+test("a follower catches up after a restart has lost its queued entry", () => {
+  const scratch = new Scratch();
+  onTestFinished(() => scratch.remove());
+  const file = scratch.write(
+    "mine.ts",
+    `import { defineRaft } from "dscheck/specs/raft/define.ts";
+    import { followerWrites } from "dscheck/specs/raft/modules/follower-writes.ts";
+    const defaults = { nodes: 2, maxElections: 1, restart: 1, catchUp: true };
+    export default defineRaft({ name: "mine", defaults, modules: [followerWrites] });`,
+  );
+  const { code, stdout } = dscheck([file, "--property", "FollowerCatchesUp", "--workers", "1"]);
+  expect(code, stdout).toBe(0);
+});
 
 test("a restart loses an entry that a follower has acknowledged before its write", () => {
   const hasty = defineRaft<FollowerWrites>({
@@ -24,7 +39,7 @@ test("a restart loses an entry that a follower has acknowledged before its write
 });
 
 test.each<Values>([
-  { pipelining: true, entriesMax: 2, requests: 2, catchUp: true },
+  { pipelining: true, entriesMax: 2, requests: 2 },
   { leaderWrites: true, writeError: 1, restart: 0, powerLoss: 1 },
   { snapshots: true, compaction: true, requests: 2 },
 ])("every property holds with %j", (values) => {

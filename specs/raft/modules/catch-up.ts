@@ -30,10 +30,14 @@ export function declareCatchUp(
 ): void {
   const { nodes, server, laterActions = [] } = cluster;
 
-  if (losesMessages) declareRetry(m, cluster);
+  // A follower that writes in the background loses the responses that it owes when it restarts.
+  const writesLater = cluster.rules.withResponseOwed !== undefined;
+  if (writesLater) m.fair("weak", "FollowerWriteDone");
+  const retries = losesMessages || writesLater;
+  if (retries) declareRetry(m, cluster);
   const deliveries = ["HandleAppendEntries", "HandleAppendEntriesResponse", "HandleHeartbeat"];
   const leading = laterActions.filter((name) => name !== "BecomeLeader");
-  m.fair("weak", [...(losesMessages ? ["RetryLost"] : []), ...deliveries, ...leading, ...snapshotActions]);
+  m.fair("weak", [...(retries ? ["RetryLost"] : []), ...deliveries, ...leading, ...snapshotActions]);
 
   const reaches = (s: StateView, i: Node, j: Node): boolean =>
     !environment.isDown(s, j) && !environment.isCut(s, i, j);

@@ -113,7 +113,6 @@ function declareWrite(m: Model, { nodes, server, net, rules, become }: ClusterWi
     if (!hasWrite && due.length === 0) return;
     return become(s, i, me.set("owed", me.owed.filterNot(isDue))).send(net, ...due);
   });
-  if (m.hasProperty("FollowerCatchesUp")) m.fair("weak", "FollowerWriteDone");
 }
 
 function declareDurability(m: Model, { nodes, server }: ClusterWith<FollowerWrites>): void {
