@@ -10,6 +10,7 @@ import type { PropertySelection } from "../spec/selection.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
+import type { RepairSearch } from "./walks/lowering/needed.ts";
 import type { ProgressObstacle } from "./walks/progress/answers.ts";
 import type { FixedSizes, WalkReport } from "./walks/round.ts";
 
@@ -309,16 +310,7 @@ export interface SearchResult {
     /** With violations: the value for `--repeat`, and how much of each budget the traces spend. */
     readonly repeat?: string;
     readonly spent?: Readonly<Record<string, number>>;
-    /** The lowest parameters of budgets and bounds that are known to show the violations, and the exhaustive search with them. */
-    readonly exhaustive?: {
-      readonly parameters: Readonly<Record<string, number | boolean | string>>;
-      /** The values that the reported traces need, for the parameters that another trace has lowered. */
-      readonly ofTrace?: Readonly<Record<string, number | boolean | string>>;
-      /** The budgets of `spent` that depend on no parameter. */
-      readonly fixedBudgets: readonly string[];
-      readonly cutShortBy?: LoweringEnd;
-      readonly command: string;
-    };
+    readonly exhaustive?: RepairSearch;
     /** With `--vary`: the exhaustive searches with one parameter raised by one. */
     readonly neighbours?: readonly SearchedNeighbour[];
     /** Set if a trace keeps the messages that `m.ignore` drops. */
@@ -329,9 +321,6 @@ export interface SearchResult {
     readonly unconfirmed?: string;
   };
 }
-
-/** The reason why the search for lower parameters has ended early. */
-export type LoweringEnd = "interrupt" | "seconds" | "memory" | "attempts" | "error";
 
 /** A finding of the kind "no-progress" that does not affect the verdict. */
 export interface ToleratedStall {

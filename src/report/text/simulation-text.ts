@@ -1,11 +1,5 @@
 /** Describes what `--simulate` covered, and the budgets that its counterexamples spent. */
-import type {
-  LoweringEnd,
-  ProgressObstacle,
-  SearchedNeighbour,
-  SearchResult,
-  WalkCoverage,
-} from "../../search/result.ts";
+import type { ProgressObstacle, SearchedNeighbour, SearchResult, WalkCoverage } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { isTemporal } from "../lasso.ts";
 import { duration, grouped, listed, plural } from "../layout.ts";
@@ -181,7 +175,9 @@ function neighbourInWords(neighbour: SearchedNeighbour): string {
   if (states === 0) return `${changesOf(neighbour)} (not begun)`;
   const end = outcome === "interrupt" ? "an interrupt" : `--max-${outcome}`;
   const cut = outcome === "complete" ? "" : ` to depth ${grouped(depth)}, until ${end}`;
-  const waiting = waitingForFaults ? `; a fault may hide a deadlock in ${grouped(waitingForFaults)} of them` : "";
+  const waiting = waitingForFaults
+    ? `; a fault may hide a deadlock in ${grouped(waitingForFaults)} of them`
+    : "";
   return `${changesOf(neighbour)} (${plural(states, "state")}${cut}${waiting})`;
 }
 
@@ -200,7 +196,7 @@ export function spentInWords({ simulation }: SearchResult): string[] {
   return [`${spent.join(", ")}${other}; to check a repair, search exhaustively:`];
 }
 
-const LOWERING_ENDS: Readonly<Record<LoweringEnd, string>> = {
+const LOWERING_ENDS = {
   interrupt: "an interrupt",
   seconds: "its time limit",
   memory: "--max-memory",

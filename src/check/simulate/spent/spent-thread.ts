@@ -1,8 +1,9 @@
 /** The thread program that finds low parameters for the line `Spent`, with the methods of search/walks/lowering. */
 
-import type { LoweringEnd, SearchOptions } from "../../../search/result.ts";
+import type { SearchOptions } from "../../../search/result.ts";
 import { lowestFor, type Traces } from "../../../search/walks/lowering/along-trace.ts";
 import { Descent } from "../../../search/walks/lowering/descent.ts";
+import type { Needed } from "../../../search/walks/lowering/needed.ts";
 import { neighboursBelow } from "../../../search/walks/lowering/neighbours.ts";
 import { Probes } from "../../../search/walks/lowering/probes.ts";
 import type { ParameterValues } from "../../../search/walks/round.ts";
@@ -30,15 +31,6 @@ export interface NeededRequest extends Traces {
 export interface Origin extends Pick<CheckedOptions, "parameters" | "caller" | "given" | "varied"> {
   /** The parameters whose neighbour the simulation has searched completely. */
   readonly cleared: readonly string[];
-}
-
-export interface Needed {
-  readonly parameters: ParameterValues;
-  /** The values that the reported traces need, for those of `parameters` that differ. Absent if there are none. */
-  readonly ofTrace?: ParameterValues;
-  /** The budgets of `spent` that depend on no parameter. */
-  readonly fixedBudgets: readonly string[];
-  readonly cutShortBy?: LoweringEnd;
 }
 
 /** The answers of `lowerParameters`. */

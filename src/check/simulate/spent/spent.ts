@@ -1,7 +1,8 @@
 /** Adds to a simulation's counterexamples the exhaustive search that contains them, with which a user checks a repair. */
 import type { RunInfo } from "../../../report/run-info.ts";
-import type { LoweringEnd, SearchOptions, SearchResult } from "../../../search/result.ts";
+import type { SearchOptions, SearchResult } from "../../../search/result.ts";
 import { failureName } from "../../../search/walks/failure-names.ts";
+import type { LoweringEnd, Needed } from "../../../search/walks/lowering/needed.ts";
 import { errorData } from "../../error-data.ts";
 import { EXIT, writeInternalError } from "../../errors.ts";
 import { isMet } from "../../exit-code.ts";
@@ -11,7 +12,7 @@ import { commandFor } from "../../options/check-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { withParameters } from "../findings.ts";
 import type { SimulationHooks } from "../state.ts";
-import type { Needed, NeededRequest, Origin } from "./spent-thread.ts";
+import type { NeededRequest, Origin } from "./spent-thread.ts";
 
 /** One call of the thread takes seconds. The limit ends a spec that never returns for other parameters. */
 const CALL_SECONDS_MAX = 60;
