@@ -61,7 +61,8 @@ async function secondsToHold(words) {
   console.log(`  dscheck ${words.join(" ")}`);
   const { output, cpuSeconds } = await dscheck([...words, "--format", "json"]);
   const { verdict, error, states, reduce } = JSON.parse(output);
-  if (verdict !== "holds-within") throw new BenchError(`the repair does not hold: ${error?.message ?? verdict}`);
+  if (verdict !== "holds-within")
+    throw new BenchError(`the repair does not hold: ${error?.message ?? verdict}`);
   const size = reduce?.sets ? `${reduce.sets.stored} sets` : `${states.distinct} states`;
   console.log(`    holds: ${size}, ${cpuSeconds.toFixed(1)} s`);
   return cpuSeconds;
@@ -69,15 +70,22 @@ async function secondsToHold(words) {
 
 /** @type {(seconds: number, secondsMax: number) => void} */
 function compareWithTarget(seconds, secondsMax) {
-  console.log(`  ${seconds.toFixed(1)} s; target ${secondsMax} s: ${seconds <= secondsMax ? "met" : "MISSED"}`);
+  console.log(
+    `  ${seconds.toFixed(1)} s; target ${secondsMax} s: ${seconds <= secondsMax ? "met" : "MISSED"}`,
+  );
   if (seconds > secondsMax) process.exitCode = 1;
 }
 
 /** @param {(typeof VARIANTS)[number]} variant */
 async function measureVariant({ name, lemma }) {
   const simulation = ["--simulate", "--vary", "--seed", "1", "--max-states", "1000000"];
-  const found = await dscheck([`specs/raft/reports/${name}.ts`, ...simulation]);
-  const repair = [...commandUnder("Spent", found.output), "--set", "fixed=true"];
+  const spec = `specs/raft/reports/${name}.ts`;
+  const found = await dscheck([spec, ...simulation]);
+  if (!/^Verdict +VIOLATED/m.test(found.output))
+    throw new BenchError(`the simulation misses the bug of ${name}`);
+  // A simulation starts with a short exhaustive search. If that search finds the bug, the given bounds are enough.
+  const exhaustive = /^Spent /m.test(found.output) ? commandUnder("Spent", found.output) : [spec];
+  const repair = [...exhaustive, "--set", "fixed=true"];
   console.log(`${name}: the simulation printed its bounds after ${found.cpuSeconds.toFixed(1)} s`);
   compareWithTarget(await secondsToHold(repair), PRINTED_SECONDS);
   if (lemma === null) return;

@@ -66,7 +66,12 @@ function lossLines(
     return [
       ...title,
       "",
-      ...violationLines(violation, input.run, { paint, width, fullStates: false }, isSampled ? "replay" : "partial"),
+      ...violationLines(
+        violation,
+        input.run,
+        { paint, width, fullStates: false },
+        isSampled ? "replay" : "partial",
+      ),
     ];
   return [
     ...title,

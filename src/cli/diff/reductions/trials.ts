@@ -120,5 +120,9 @@ function lossOf(model: Model, violation: Violation, { isSampled }: Searched): Lo
   // Omit the locations: they point into the bundle, not into a source file.
   const trace = violation.trace.map((step) => ({ ...step, location: null, relevant: false }));
   const { isCutShort, ...others } = violation;
-  return { preserved: preservedOf(model, violation), violation: { ...others, trace, location: null }, isSampled };
+  return {
+    preserved: preservedOf(model, violation),
+    violation: { ...others, trace, location: null },
+    isSampled,
+  };
 }
