@@ -195,3 +195,18 @@ export function spentInWords({ simulation }: SearchResult): string[] {
     ofTrace === undefined ? "" : ` in another trace (the one above needs ${assignments(ofTrace).join(", ")})`;
   return [`${spent.join(", ")}${other}; to check a repair, search exhaustively:`];
 }
+
+const LOWERING_ENDS = {
+  interrupt: "an interrupt",
+  seconds: "its time limit",
+  memory: "--max-memory",
+  attempts: "its limit on attempts",
+  error: "an error",
+};
+
+/** Returns the line below the command of "Spent", if that command may be larger than necessary. */
+export function loweringEndInWords({ simulation }: SearchResult): string[] {
+  const end = simulation?.exhaustive?.cutShortBy;
+  if (end === undefined) return [];
+  return [`Lower values may suffice: the search for them was cut short by ${LOWERING_ENDS[end]}.`];
+}
