@@ -180,6 +180,21 @@ const BROKEN: Row[] = [
     "uses `every`",
   ],
   [
+    "a property counts the entries that it visits",
+    [
+      winning((wins) => {
+        let visits = 0;
+        return wins.every(() => ++visits < 6);
+      }),
+    ],
+    "counts the entries",
+  ],
+  [
+    "a property takes the key as an optional parameter",
+    [winning((wins) => wins.every((_, term = 0) => term !== 3))],
+    NUMBERS,
+  ],
+  [
     "a property needs an old entry",
     [
       winning((wins, me) => me.log.isEmpty() || me.data === 0 || !wins.has(me.log.last(0))),
@@ -278,6 +293,21 @@ test("a node that lags catches up in the trace", () => {
       return ours.size < 2 || theirs.last(0) <= ours.last(0);
     });
   expect(tracedIn(searched(endless([overtaken], { writeCount: 3 })))).toEqual(["Safe"]);
+});
+
+test("a trace continues after an entry of a history by round, while a node lags", () => {
+  const allEqual = winning((wins) => wins.every((one) => wins.every((other) => one === other)));
+  expect(tracedIn(searched(endless([allEqual])))).toEqual(["Safe"]);
+});
+
+test("a search that continues after a violation keeps its trace if a last test fails", () => {
+  const failing = acting("Fail", (me) => {
+    if (me.log.size > 0) throw new Error("the log has an entry");
+    return false;
+  });
+  const found = searched(endless([failing, holding(() => true)]), { keepGoing: true });
+  expect(tracedIn(found)).toEqual(["Fail"]);
+  expect(found.properties).toMatchObject([{ name: "Safe", verdict: "undecided" }]);
 });
 
 test("an unlimited budget needs the option renumber", () => {

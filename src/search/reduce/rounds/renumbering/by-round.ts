@@ -4,10 +4,17 @@
  * calls that cannot see the difference, and a look-up of one closed round, for which each possible result is tried.
  */
 import { type Map as ImmutableMap, isMap, isOrdered, List } from "immutable";
+import { TESTED_ROUNDS } from "../../../../spec/rounds.ts";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
 import { RoundsOffWanted } from "../../reduce-off.ts";
 
 type Entries = ImmutableMap<unknown, unknown>;
+
+/**
+ * A merged entry stands for any number of rounds. So `every` and `some` visit each entry once with each of these keys. That
+ * changes the answer of a property that counts its visits, or takes the key as an optional parameter.
+ */
+const SUPPOSED_KEYS = Array.from({ length: TESTED_ROUNDS }, (_, at) => at + 1);
 
 export function entriesOf({ name }: StateVariable, history: unknown): Entries {
   if (isMap(history) && !isOrdered(history as unknown)) return history;
@@ -22,6 +29,8 @@ export function merged(entries: Entries, keepsKey: (round: number) => boolean): 
 export class StandIns {
   /** The name of the first member that was used wrongly. */
   misused: string | null = null;
+  /** Whether `every` or `some` was called. */
+  hasVisited = false;
   /** The entries that the look-up of a closed round might have found. */
   candidates: readonly unknown[] = [];
   /** The Map and the key of that look-up. */
@@ -42,9 +51,10 @@ export class StandIns {
 
   /** A property may look up a round, or test all entries without their keys. */
   forProperty(entries: Entries): unknown {
-    const testing = (name: "every" | "some") => (test: (entry: unknown) => boolean) => {
+    const testing = (name: "every" | "some") => (test: (entry: unknown, key: number) => boolean) => {
       if (test.length > 1) this.misused ??= name;
-      return entries[name]((entry) => test(entry));
+      this.hasVisited = true;
+      return entries[name]((entry) => SUPPOSED_KEYS[name]((key) => test(entry, key)));
     };
     return this.#standIn(entries, {
       get: (key: unknown, otherwise?: unknown) => this.#guessed(entries, key).get(key, otherwise),
