@@ -1,9 +1,9 @@
 import { availableParallelism } from "node:os";
-import { configDefaults, defineConfig, type UserWorkspaceConfig } from "vitest/config";
+import { configDefaults, defineConfig, mergeConfig, type UserWorkspaceConfig } from "vitest/config";
 import { IS_FULL } from "./test/support/full.ts";
 import { quickFilesAlone } from "./test/support/sharing/own-process.ts";
 import { testConfig } from "./test/support/test-config.ts";
-import { V8_FLAGS } from "./test/support/v8-flags.mjs";
+import { SLOW_FILE_FLAGS, V8_FLAGS } from "./test/support/v8-flags.mjs";
 
 // They need a browser, Spark, Go, a grammar, or hours: npm run test:browser, test:spark, test:systems, test:grammar, test:nightly.
 const OTHERS = [
@@ -18,6 +18,15 @@ const SLOW = "test/**/*.slow.test.ts";
 
 /** The quick files that cannot share a process. */
 const ALONE = quickFilesAlone();
+
+/** Saves much of V8's compiling in the slow tests. The full form does without it, as users do. */
+const LESS_COMPILING: UserWorkspaceConfig = {
+  test: {
+    execArgv: SLOW_FILE_FLAGS,
+    globalSetup: ["test/support/code-cache/global-setup.ts"],
+    setupFiles: ["test/support/code-cache/setup.ts"],
+  },
+};
 
 function project(name: string, include: string[], exclude: readonly string[]): UserWorkspaceConfig {
   // A quick file would spend most of its time on starting and importing. A slow file would gain little from sharing.
@@ -47,7 +56,7 @@ export default defineConfig({
     projects: [
       project("quick", ["test/**/*.test.ts"], [SLOW, ...ALONE]),
       project("alone", ALONE, []),
-      project("slow", [SLOW], []),
+      mergeConfig(project("slow", [SLOW], []), IS_FULL ? {} : LESS_COMPILING),
     ],
   },
 });

@@ -1,14 +1,29 @@
-/** The flags of the processes that run many small searches: the warm process, and those that test files share. */
+/** The flags of the processes that run many small searches. */
+
+/**
+ * Most searches end before much optimization would pay off. Versions after Node.js 20 try a faster compiler first.
+ * @param {number} interruptBudget the higher it is, the later V8 optimizes a function
+ */
+function compilerFlags(interruptBudget) {
+  if (!process.version.startsWith("v20.")) return [];
+  return [
+    `--interrupt-budget=${interruptBudget}`,
+    "--max-inlined-bytecode-size-cumulative=450",
+    "--no-turbo-loop-peeling",
+    "--no-allocation-site-pretenuring",
+  ];
+}
 
 /** The tests keep all cores busy, so threads of the garbage collector only add work. */
-const FLAGS = ["--expose-gc", "--single-threaded-gc", "--min-semi-space-size=16"];
+const ONE_COLLECTOR = "--single-threaded-gc";
 
-/** Most searches end before much optimization would pay off. Later versions try a faster compiler first. */
-const FLAGS_OF_NODE_20 = [
-  "--interrupt-budget=1000000",
-  "--max-inlined-bytecode-size-cumulative=450",
-  "--no-turbo-loop-peeling",
-  "--no-allocation-site-pretenuring",
+/** For the warm process, and the processes that quick test files share. */
+export const V8_FLAGS = [
+  "--expose-gc",
+  ONE_COLLECTOR,
+  "--min-semi-space-size=16",
+  ...compilerFlags(1_000_000),
 ];
 
-export const V8_FLAGS = process.version.startsWith("v20.") ? [...FLAGS, ...FLAGS_OF_NODE_20] : FLAGS;
+/** For the process of a slow test file. Its own thread searches for longer, and some of its tests measure memory. */
+export const SLOW_FILE_FLAGS = [ONE_COLLECTOR, ...compilerFlags(250_000)];

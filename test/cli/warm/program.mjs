@@ -4,9 +4,12 @@
  */
 import { setImmediate as immediate } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { runAndReturn } from "../../../dist/cli/main.js";
+import { useCodeCache } from "../../support/code-cache/code-cache.cjs";
 
-const [mark] = process.argv.slice(2);
+const [mark, codeCache] = process.argv.slice(2);
+
+if (codeCache !== "") useCodeCache(codeCache);
+const { runAndReturn } = await import("../../../dist/cli/main.js");
 
 let threadCount = 0;
 process.on("worker", (thread) => {

@@ -3,6 +3,7 @@
  * Test files that share a process also share its warm process.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
+import { inject } from "vitest";
 import { commandLimitMs, hungCommand } from "../../support/command-limit.ts";
 
 export interface Ran {
@@ -22,7 +23,8 @@ let port: MessagePort | null = null;
 
 function startThread(): MessagePort {
   const { port1, port2 } = new MessageChannel();
-  const options = { workerData: { port: port2, answered }, transferList: [port2], execArgv: [] };
+  const workerData = { port: port2, answered, codeCache: inject("codeCaches")?.warmProcess };
+  const options = { workerData, transferList: [port2], execArgv: [] };
   new Worker(new URL("./thread.mjs", import.meta.url), options).unref();
   return port1;
 }
