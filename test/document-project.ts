@@ -19,11 +19,22 @@ const GATE = "gate";
 
 const WITH_TYPES = { DSCHECK_TYPES: undefined };
 
+/**
+ * Runs a command of the manual. A check gets one worker: a second one needs more CPU time, and may change which walk
+ * fails first. One worker may need more than the default time for `--vary`.
+ */
+function runSample(words: readonly string[], directory: string): Ran {
+  const isCheck = words[0] === "reproduce" || words[0]!.endsWith(".ts") || words.includes("--vary");
+  const workers = isCheck && !words.includes("--workers") ? ["--workers", "1"] : [];
+  const seconds = words.includes("--vary") ? ["--max-seconds", "240"] : [];
+  return dscheck([...words, ...workers, ...seconds], directory, WITH_TYPES);
+}
+
 const samplesInRoot = new Map<string, Ran>();
 
 /** Runs a command of the manual in the repository's root. Tests that need the same command share one run. */
 export function sampleInRoot(words: readonly string[]): Ran {
-  return cached(samplesInRoot, JSON.stringify(words), () => dscheck(words, ROOT, WITH_TYPES));
+  return cached(samplesInRoot, JSON.stringify(words), () => runSample(words, ROOT));
 }
 
 export class DocumentProject {
@@ -95,11 +106,8 @@ export class DocumentProject {
    * numbers. Otherwise all is given, to be shortened by hand.
    */
   #outputOf(words: readonly string[], before: string): string {
-    // The walk that fails first depends on the number of workers. One worker may need more than the default time.
-    const more = words.includes("--vary") ? ["--workers", "1", "--max-seconds", "240"] : [];
-    const all = [...words, ...more];
     const directory = this.#directoryFor(words[0]!);
-    const { stdout, stderr } = directory === ROOT ? sampleInRoot(all) : dscheck(all, directory, WITH_TYPES);
+    const { stdout, stderr } = directory === ROOT ? sampleInRoot(words) : runSample(words, directory);
     expect(withoutProgress(stderr)).toBe("");
     const time = /^Time .*\n(?: .*\n)*/m;
     const [known] = time.exec(before) ?? [];

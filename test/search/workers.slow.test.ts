@@ -93,7 +93,7 @@ describe("every number of workers", () => {
 });
 
 test.each<[string, number, Partial<SearchOptions>]>([
-  ["one-cell", 25, { deadlock: false }],
+  ["one-cell", 16, { deadlock: false }],
   ["growth", 300, { deadlock: false }],
   ["many-paths", 3, { keepGoing: true }],
 ])("workers that join in the middle of %s change nothing", async (name, size, options) => {

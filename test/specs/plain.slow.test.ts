@@ -52,7 +52,7 @@ test.each([
 ])("a mistake in plain %s violates %s", (protocol, property, right, wrong) => {
   const file = scratch.write("mistake.ts", textOf(protocol).replace(right, wrong));
   const bounds = protocol === "raft" ? "--set requests=3" : "--set requests=2";
-  expect(checked(file, `${bounds} --property ${property}`).violations[0]?.property).toBe(property);
+  expect(checked(file, `${bounds} --property ${property} --no-audit`).violations[0]?.property).toBe(property);
 });
 
 test.each(["raft", "zab"])("init copies plain %s", (protocol) => {

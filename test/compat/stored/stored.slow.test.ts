@@ -217,7 +217,7 @@ test("the cache of dscheck ci answers with nothing that another build has found"
 test.each(["1ed564e", "dd74878"])("an unfinished check of dscheck ci begins anew beside the search of %s", (release) => {
   open(release, "cache");
   const before = filesIn("cache/checkpoints");
-  const { code, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts");
+  const { code, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts", "--workers", "1");
   // A fast machine comes to the end within the two seconds of this check.
   expect([0, 1]).toContain(code);
   expect(stderr).toMatch(
@@ -230,7 +230,7 @@ test.each(["fbedefea", "c6424319", "0b0824da"])("an unfinished check of dscheck 
   open(release, "cache");
   const before = filesIn("cache/checkpoints");
   const manifest = Object.keys(before).find((file) => file.endsWith("checkpoint.json"))!;
-  const { stdout, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts", "--format", "json");
+  const { stdout, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts", "--workers", "1", "--format", "json");
   expect(stderr).toBe("");
   expect(JSON.parse(stdout).checks[0].statesBefore).toBe(JSON.parse(readFileSync(manifest, "utf8")).states);
   expect(filesIn("cache/checkpoints")).toMatchObject(before);

@@ -76,7 +76,8 @@ function expectSameSteps(setting: Setting): void {
     [missing && `missing ${missing}`, extra && `extra ${extra}`].filter(Boolean),
     JSON.stringify(setting),
   ).toEqual([]);
-  const searched = explore(model, { symmetry: false, deadlock: false, audit: false });
+  // The graph above already is a second opinion, on all states.
+  const searched = explore(model, { symmetry: false, deadlock: false, audit: false, secondOpinion: false });
   expect(searched.distinct, JSON.stringify(setting)).toBe(found.count);
 }
 
