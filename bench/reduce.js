@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Measures `--reduce`: node bench/reduce.js [PATTERN]. Build first. PATTERN selects rows by their names. Each check has
- * one worker and the audit. All rows together take about an hour, half of it for the ordinary search of three elections.
+ * one worker and the audit. All rows together take one to two hours.
  */
 import { fileURLToPath } from "node:url";
 import { BenchError, measuredRun } from "./measured-run.js";
@@ -17,6 +17,31 @@ const GUARANTEES = [
 ];
 const PLAIN = "specs/plain/raft.ts --nodes 5";
 const PAPER = `specs/raft.ts --nodes 5 --set maxElections=4 ${GUARANTEES.map((name) => `--property ${name}`).join(" ")}`;
+const STAR = "specs/plain/zab-star.ts";
+
+/** @type {(nodes: number, requests: number, epochs: number) => string} */
+const star = (nodes, requests, epochs) =>
+  `${STAR} --nodes ${nodes} --set requests=${requests} --set maxEpoch=${epochs}`;
+
+/** The seeded bugs of zab-star.ts, with the options that they need. */
+const STAR_BUGS = [
+  "epoch-not-later",
+  "promise-not-kept",
+  "equal-epoch-counted --set election=free",
+  "own-history",
+  "history-by-epoch-alone",
+  "history-by-zxid-alone",
+  "longest-history",
+  "commit-as-acknowledged",
+  "proposals-to-synced",
+  "commit-without-quorum",
+  "accepted-epoch-not-persisted",
+  "current-epoch-not-persisted",
+  "last-transaction-not-persisted",
+];
+
+/** For the rows that show how far a larger model gets. They may end without a verdict. */
+const CUT_OFF = "--max-seconds 600";
 
 /**
  * @typedef {{ verdict: string, stored: number, cpuSeconds: number, mebibytes: number, hasRounds: boolean }} Measured
@@ -36,6 +61,13 @@ const fewerItems = (factor) => ({
 const inTime = (verdict) => ({
   text: `${verdict} in 15 minutes and 8 GiB`,
   isMet: (reduced) => reduced.verdict === verdict && reduced.cpuSeconds <= 15 * 60,
+});
+
+/** @type {(verdict: string, seconds: number) => Target} */
+const inSeconds = (verdict, seconds) => ({
+  text: `${verdict} in ${seconds} CPU seconds and 2 GiB`,
+  isMet: (reduced) =>
+    reduced.verdict === verdict && reduced.cpuSeconds <= seconds && reduced.mebibytes <= 2048,
 });
 
 /** @type {readonly Row[]} */
@@ -60,6 +92,30 @@ const ROWS = [
   { name: "raft, restart", words: `${PLAIN} --faults restart=1` },
   { name: "raft, 7 servers", words: "specs/plain/raft.ts --nodes 7 --set requests=1" },
   { name: "paxos", words: "specs/plain/paxos.ts --nodes 5 --set ballots=3" },
+  {
+    name: "any restarts, raft",
+    words: `${PLAIN} --set maxElections=4 --faults restart=any`,
+    target: inSeconds("holds-within", 360),
+  },
+  { name: "any restarts, paper", words: `${PAPER} --faults restart=any` },
+  {
+    name: "any restarts, 3 requests",
+    words: `${PLAIN} --set maxElections=3 --set requests=3 --faults restart=any ${CUT_OFF}`,
+  },
+  { name: "any restarts, 7 servers", words: `specs/plain/raft.ts --nodes 7 --faults restart=any ${CUT_OFF}` },
+  { name: "zab-star, 4 epochs", words: star(5, 2, 4), target: inSeconds("holds-within", 60) },
+  {
+    name: "zab-star, free election",
+    words: `${star(5, 2, 4)} --set election=free`,
+    target: inSeconds("holds-within", 100),
+  },
+  ...STAR_BUGS.map((bug) => ({
+    name: `zab-star, bug ${bug}`,
+    words: `${star(5, 2, 3)} --set bug=${bug}`,
+    target: inSeconds("violated", 20),
+  })),
+  { name: "zab-star, 3 requests", words: `${star(5, 3, 3)} ${CUT_OFF}` },
+  { name: "zab-star, 7 servers", words: `${star(7, 2, 3)} ${CUT_OFF}` },
 ];
 
 const interrupt = new AbortController();

@@ -223,6 +223,10 @@ export function declareZab(m: Model, p: Values, variation: Variation | null): vo
   declareProperties(m, { ...settings, quorumSize }, ensemble, version);
   if (p.calm) declareLiveness(m, p, ensemble, { ...version, isQuorum: (count) => count >= quorumSize }, calm);
   variation?.declare?.(m, { ...ensemble, rules: watched });
+
+  // A search that grows too large prints this advice. That spec checks no liveness.
+  if (p.nodes >= 5 && !p.calm)
+    m.reduces("ordering by leader", false, "check or adapt dscheck/specs/plain/zab-star.ts with --reduce");
 }
 
 export default defineSpec({

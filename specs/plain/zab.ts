@@ -161,6 +161,10 @@ export default defineSpec({
       return isEarliest ? all.set(commit.position, commit) : all;
     });
 
+    // A search that grows too large prints this advice.
+    if (p.nodes >= 5)
+      m.reduces("ordering by leader", false, "check or adapt dscheck/specs/plain/zab-star.ts with --reduce");
+
     // In all that follows, i is a leader and j is a follower.
 
     // [own vote] A leader sends itself no messages. It takes its steps as a follower at once, and is in every quorum.

@@ -1,0 +1,114 @@
+/**
+ * Compares specs/plain/zab-star.ts with the other specs of Zab, under any number of faults. An added invariant collects the
+ * data that the specs share. The star gets the reduced search, and the others the ordinary search.
+ */
+import { readFileSync } from "node:fs";
+import * as dscheck from "dscheck";
+import { transformSync } from "esbuild";
+import * as immutable from "immutable";
+import { expect } from "vitest";
+import { defineZab } from "../../specs/zab/define.ts";
+import { type Txn, zxidOf } from "../../specs/zab/server.ts";
+import type { ParameterValue } from "../../src/spec/parameters.ts";
+import { searched } from "../search/reduce/reduced.ts";
+import { explore, memoryFor } from "./engine.ts";
+
+const MEMORY_BYTES = 2 ** 30;
+const OPTIONS = {
+  audit: false,
+  deadlock: false,
+  secondOpinion: false,
+  keepGoing: true,
+  statesMax: 1_500_000,
+};
+const ANY_FAULTS = { disconnect: "any", restart: "any" };
+const MODULES: Readonly<Record<string, unknown>> = { dscheck, immutable };
+
+export type Size = { readonly nodes: number; readonly maxEpoch: number; readonly requests: number };
+type Values = Readonly<Record<string, ParameterValue>>;
+
+/** Replaces the only occurrence of a text in a spec. */
+export type Edit = readonly [right: string, wrong: string];
+
+export interface Reached {
+  /** Each combination of the servers' epochs, histories and deliveries, up to symmetry. */
+  readonly servers: Set<string>;
+  /** The same, each with the values of the history variables. */
+  readonly withEvents: Set<string>;
+  /** The names of the violated properties and failed actions. */
+  readonly violated: Set<string>;
+}
+
+interface Server {
+  readonly acceptedEpoch: number;
+  readonly currentEpoch: number;
+  readonly history: immutable.List<Txn>;
+  readonly delivered: number;
+}
+
+type Observer = (servers: readonly Server[], histories: readonly unknown[]) => true;
+
+function textOf({ acceptedEpoch, currentEpoch, history, delivered }: Server): string {
+  return `${acceptedEpoch}/${currentEpoch}/${history.map(zxidOf).join()}/${delivered}`;
+}
+
+function collect(
+  specWith: (observe: Observer) => Pick<dscheck.Spec, "resolve" | "instantiate">,
+  values: Values,
+  search: typeof explore,
+): Reached {
+  const [servers, withEvents] = [new Set<string>(), new Set<string>()];
+  const spec = specWith((records, histories) => {
+    const text = records.map(textOf).sort().join(" ");
+    servers.add(text);
+    withEvents.add(`${text} ${JSON.stringify(histories)}`);
+    return true;
+  });
+  const model = spec.instantiate(spec.resolve({ ...ANY_FAULTS, ...values }));
+  const { violations, queued } = search(model, OPTIONS, memoryFor(model, MEMORY_BYTES));
+  expect(queued).toBe(0);
+  return { servers, withEvents, violated: new Set(violations.map(({ property }) => property)) };
+}
+
+const OBSERVING: Edit = [
+  "m.restsOn(",
+  `m.invariant("Observed", (s) =>
+    observe([...nodes].map((j) => s.get(server, j)), [s.get(leaders), s.get(established), s.get(committed)]));
+  m.restsOn(`,
+];
+
+function editedSpec(file: string, edits: readonly Edit[], observe: Observer): dscheck.Spec {
+  let text = readFileSync(new URL(`../../specs/plain/${file}`, import.meta.url), "utf8");
+  for (const [right, wrong] of [OBSERVING, ...edits]) {
+    expect(text.split(right).length - 1, `occurrences of ${right} in ${file}`).toBe(1);
+    text = text.replace(right, wrong);
+  }
+  const { code } = transformSync(text, { loader: "ts", format: "cjs" });
+  const load = new Function("require", "module", "observe", `${code}; return module.exports.default;`);
+  return load((name: string) => MODULES[name], {}, observe);
+}
+
+export function reachedByStar(values: Size & Values, edits: readonly Edit[] = []): Reached {
+  return collect((observe) => editedSpec("zab-star.ts", edits, observe), values, searched);
+}
+
+/** plain/zab.ts has no bound on epochs, so an edit disables the steps that exceed it. */
+export function reachedByPlain({ maxEpoch, ...values }: Size, edits: readonly Edit[] = []): Reached {
+  const bound: Edit = ["const proposal:", `if (acceptedEpoch > ${maxEpoch}) return; const proposal:`];
+  return collect((observe) => editedSpec("zab.ts", [bound, ...edits], observe), values, explore);
+}
+
+/** zab.ts has other history variables, so only `servers` can be compared. */
+export function reachedByFull(values: Size & Values): Reached {
+  const observed = (observe: Observer) =>
+    defineZab({
+      name: "observed",
+      change: {
+        declare(m, { nodes, server }) {
+          const serversIn = (s: dscheck.StateView) => [...nodes].map((j) => s.get(server, j));
+          m.invariant("Observed", (s) => observe(serversIn(s), []));
+        },
+      },
+    });
+  return collect(observed, values, explore);
+}
