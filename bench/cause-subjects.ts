@@ -49,7 +49,7 @@ export async function subjects(): Promise<Subject[]> {
       ...patterns.map(({ spec, runs }) => ({ runs: runs.map((run) => ({ ...run, spec })) })),
     ].flatMap(({ runs }) => runs.map((run) => ({ run, steps: run.steps, others: runs as readonly Run[] }))),
   ]
-    .filter(({ run }) => run.expect?.startsWith("violated") && !("simulate" in run))
+    .filter(({ run }) => run.expect?.startsWith("violated") && !("simulate" in run || "reduce" in run))
     .map((one) => ({ ...one, seconds: secondsOf(one.run) }))
     .sort((a, b) => Number(a.seconds > SLOW) - Number(b.seconds > SLOW) || (b.steps ?? 0) - (a.steps ?? 0));
   const found = new Map<string, Subject>();

@@ -16,6 +16,7 @@ import { reportChecks } from "./manifest/raft-reports.ts";
 import { joinChecks, livenessChecks } from "./manifest/raft-scenarios.ts";
 import { redisChecks } from "./manifest/redis.ts";
 import { zabChecks } from "./manifest/zab.ts";
+import { zabStarChecks } from "./manifest/zab-star.ts";
 import { zookeeperFileChecks } from "./manifest/zookeeper-files.ts";
 import patternChecks from "./patterns/manifest.ts";
 import systems from "./systems/manifest.ts";
@@ -33,6 +34,7 @@ const checks: readonly RecordedCheck[] = [
   ...systems,
   ...protocolChecks,
   ...plainChecks,
+  ...zabStarChecks,
   ...zookeeperFileChecks,
 ];
 

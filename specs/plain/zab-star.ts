@@ -73,6 +73,7 @@ interface PersistentState {
 
 /** A server's role, and both ends of its connection to the leader. Messages arrive in order. */
 interface Connection {
+  /** Only a free election has a stalled leader. It has lost its followers, but has not timed out yet. */
   role: "looking" | "following" | "leading" | "stalled";
   toLeader: List<Message>;
   toFollower: List<Message>;
@@ -307,12 +308,13 @@ export default defineSpec({
       };
       m.action("Stall", { i: nodes }, stall, { fault: "disconnect" });
 
-      m.action("Resume", { i: nodes }, (s, { i }) => {
+      const resume = (s: State, { i }: { i: Node }) => {
         const [me, rival] = [s.get(server, i), s.get(leader)];
         if (me.role !== "stalled" || rival === null) return;
         const next = closeConnections(s, rival, s.get(centre).awaited === "ACKEPOCH" ? "stalled" : "looking");
         return lead(next, i, Centre({ awaited: "ACKEPOCH", epoch: me.acceptedEpoch }));
-      });
+      };
+      m.action("Resume", { i: nodes }, resume, { by: "i" });
     }
 
     /** A stalled leader times out when its rival proposes another epoch, or commits. */
@@ -424,7 +426,7 @@ export default defineSpec({
 
     // l.3.1: The leader proposes a transaction to every follower to which it has sent NEWLEADER.
     // [proposing] Appending and proposing are one step. Unsound if the leader can send NEWLEADER in between.
-    m.action("Request", { i: nodes }, (s, { i }) => {
+    function request(s: State, { i }: { i: Node }) {
       const now = s.get(centre);
       if (now.awaited !== "ACK" || s.get(leader) !== i) return;
       const zxid = nextZxid(now.history.last(0), now.epoch);
@@ -434,7 +436,8 @@ export default defineSpec({
         .update(server, i, (me) => me.set("history", history))
         .set(centre, now.set("history", history));
       return broadcast(next, i, rules.proposalReceivers(), { type: "PROPOSE", zxid });
-    });
+    }
+    m.action("Request", { i: nodes }, request, { by: "i" });
 
     // A follower accepts a proposal: it appends the transaction to its history, and acknowledges it.
     receive("toFollower", "PROPOSE", (me, { zxid }) => {

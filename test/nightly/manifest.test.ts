@@ -74,7 +74,7 @@ async function searchResult(row: RecordedCheck) {
 }
 
 const rows = manifest
-  .filter((row) => isCompared(row) || row.counts?.distinct === undefined)
+  .filter((row) => isCompared(row) || (row.counts?.distinct === undefined && !row.reduce))
   .map(
     (row) => [row.spec, row.parameters ?? {}, row.properties ?? "all", row.symmetry ?? true, row] as const,
   );

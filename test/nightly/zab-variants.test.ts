@@ -1,11 +1,12 @@
 /**
  * Generated variants of Zab have the same verdicts with the reductions as with `unreduced=all`, unless the verdict names
- * the reduction that makes the difference.
+ * the reduction that makes the difference. And plain/zab-star.ts reaches the same data as the other specs.
  *
  * A run takes all variants, for 15 to 20 minutes.
  * `-t` selects variants by their names: `npm run test:nightly -- zab-variants -t "restarted reads"`.
  */
 import { describe, expect, test } from "vitest";
+import { expectSameAsPlain, reachedByFull, reachedByStar } from "../support/zab-star.ts";
 import { OWN_INVARIANTS, READING, REPLACING, type Variant } from "../support/zab-variants/generate.ts";
 import { compare, type Values } from "../support/zab-variants/search.ts";
 
@@ -34,5 +35,22 @@ describe.each(SETTINGS)("%j", (values, variants) => {
     );
     expect(unnamed, "verdicts that a reduction changes, although the verdict does not name it").toEqual([]);
     if (!SEES_IDLE_SERVERS.test(name)) expect(differing).toEqual([]);
+  });
+});
+
+describe("the star", () => {
+  test.for([
+    [{ nodes: 3, maxEpoch: 2, requests: 2 }, 2287],
+    [{ nodes: 3, maxEpoch: 3, requests: 1 }, 4207],
+    [{ nodes: 4, maxEpoch: 2, requests: 0 }, 150],
+    [{ nodes: 5, maxEpoch: 1, requests: 1 }, 91],
+  ] as const)("agrees with plain/zab.ts: %j", ([size, count]) => expectSameAsPlain(size, count));
+
+  test.for([
+    { nodes: 3, maxEpoch: 3, requests: 0 },
+    { nodes: 3, maxEpoch: 2, requests: 1 },
+  ])("agrees with zab.ts if the election is free, and disconnects are noticed late: %j", (size) => {
+    const free = { ...size, election: "free" };
+    expect(reachedByStar(free).servers).toEqual(reachedByFull({ ...free, lazy: true }).servers);
   });
 });

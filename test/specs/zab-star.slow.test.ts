@@ -1,19 +1,23 @@
 /** specs/plain/zab-star.ts agrees with the other specs of Zab. test/nightly/zab-variants.test.ts has larger models. */
 import { describe, expect, test } from "vitest";
+import { zabStarChecks } from "../../specs/manifest/zab-star.ts";
+import star from "../../specs/plain/zab-star.ts";
 import { dscheck } from "../cli/binary.ts";
-import { type Edit, reachedByFull, reachedByPlain, reachedByStar } from "../support/zab-star.ts";
+import { compareViolation } from "../search/reduce/rows.ts";
+import { sweepOf } from "../support/full.ts";
+import {
+  type Edit,
+  expectSameAsPlain,
+  reachedByFull,
+  reachedByPlain,
+  reachedByStar,
+} from "../support/zab-star.ts";
 
 const DISCOVERY = { nodes: 3, maxEpoch: 1, requests: 0 };
 
-test.for([[{ nodes: 3, maxEpoch: 2, requests: 1 }, 458]] as const)(
-  "both elections reach the epochs, histories and deliveries of plain/zab.ts: %j",
-  ([size, count]) => {
-    const plain = reachedByPlain(size);
-    expect([plain.withEvents.size, plain.violated.size]).toEqual([count, 0]);
-    expect(reachedByStar(size)).toEqual(plain);
-    expect(reachedByStar({ ...size, election: "free" })).toEqual(plain);
-  },
-);
+test("both elections reach the epochs, histories and deliveries of plain/zab.ts", () => {
+  expectSameAsPlain({ nodes: 3, maxEpoch: 2, requests: 1 }, 458);
+});
 
 describe("the same mistake violates the same guarantees in both layouts", () => {
   const MISTAKES: readonly (readonly [mistake: string, guarantees: string[], plainAndStar: Edit[]])[] = [
@@ -50,6 +54,18 @@ test.for([
   ["FreshZxid", ['.set(centre, now.set("history", history))', ""]],
 ] as const)("%s fails if a leader's own step leads to a reused zxid", ([property, edit]) => {
   expect(reachedByStar({ nodes: 2, maxEpoch: 1, requests: 1 }, [edit]).violated).toContain(property);
+});
+
+describe("the seeded bugs", () => {
+  const rows = zabStarChecks.filter(({ parameters }) => parameters?.bug !== undefined);
+
+  test("each have a row in the manifest", () => {
+    expect(["none", ...rows.map(({ parameters }) => parameters?.bug)]).toEqual(star.parameters.bug.choices);
+  });
+
+  test.for(sweepOf(4, rows))("are found on three servers too: $parameters.bug", async (row) => {
+    expect(await compareViolation({ ...row, parameters: { ...row.parameters, nodes: 3 } })).toBeNull();
+  });
 });
 
 describe("counting a repeated promise", () => {

@@ -19,7 +19,7 @@ const OPTIONS = {
   deadlock: false,
   secondOpinion: false,
   keepGoing: true,
-  statesMax: 1_500_000,
+  statesMax: 5_000_000,
 };
 const ANY_FAULTS = { disconnect: "any", restart: "any" };
 const MODULES: Readonly<Record<string, unknown>> = { dscheck, immutable };
@@ -111,4 +111,12 @@ export function reachedByFull(values: Size & Values): Reached {
       },
     });
   return collect(observed, values, explore);
+}
+
+/** Expects that plain/zab.ts holds with `count` combinations, and that both elections of the star reach the same ones. */
+export function expectSameAsPlain(size: Size, count: number): void {
+  const plain = reachedByPlain(size);
+  expect(reachedByStar(size)).toEqual(plain);
+  expect(reachedByStar({ ...size, election: "free" })).toEqual(plain);
+  expect([plain.withEvents.size, plain.violated.size]).toEqual([count, 0]);
 }
