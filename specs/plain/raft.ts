@@ -22,7 +22,7 @@
  * A comment with the same name in brackets marks each one. Its "Unsound if" lists changes to the protocol after which
  * the simplification could hide a bug. Remove the simplification before you make such a change.
  */
-import { defineSpec, faultBudget, integer, type ModelValue, type State, value } from "dscheck";
+import { defineSpec, faultBudget, flag, integer, type ModelValue, type State, type StateView, value } from "dscheck";
 import { List, Map, Record, Set } from "immutable";
 
 // --- state and messages (figure 2) ---
@@ -99,6 +99,8 @@ export default defineSpec({
     maxElections: integer({ default: 2, max: 20, meaning: "total number of elections that may start" }),
     requests: integer({ default: 2, max: 20, meaning: "client requests; each appends one log entry" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
+    gate: flag({ default: false, meaning: "adds CommitHasMajority, and learns which messages to ignore" }),
+    progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
@@ -108,6 +110,7 @@ export default defineSpec({
     const requests = m.budget("requests", p.requests);
     const restarts = m.faultBudget("restart", p.restart);
     const environment = m.faults(nodes);
+    const stable = p.progress ? m.cell<boolean>("stable", false) : null;
 
     // Only the properties read these: how often each term was won, and the earliest commit of each index.
     const wins = m.history("wins", Map<number, number>(), (all, term: number) =>
@@ -123,6 +126,7 @@ export default defineSpec({
 
     // Server i becomes a candidate in a new term, votes for itself, and asks all other servers for their votes.
     m.action("Timeout", { i: nodes }, (s, { i }) => {
+      if (hearsLeader(s, i)) return;
       const me = s.get(server, i);
       if (me.role === "leader") return;
       const term = me.currentTerm + 1;
@@ -277,16 +281,20 @@ export default defineSpec({
     }
     if (p.restart > 0) m.action("Restart", { i: nodes }, restart, { fault: "restart" });
 
-    // [ignored] The network drops a message that can never have an effect again.
-    // Unsound if a server can forget its term or vote, or acts on a stale message. dscheck detects this; then delete the call.
-    m.ignore(net, server, (me, message) => {
+    // [ignored] The network drops a message that can never have an effect again. With `gate`, dscheck learns which
+    // messages these are, so any change of the protocol is safe. Without it, `isIgnored` decides.
+    // Unsound if `gate` is off, and a server can forget its term or vote, or acts on a stale message. dscheck detects this.
+    if (p.gate) m.ignore(net);
+    else m.ignore(net, server, isIgnored);
+
+    function isIgnored(me: Server, message: Message): boolean {
       if (message.term !== me.currentTerm) return message.term < me.currentTerm;
       if (message.type === "RequestVote") return !mayVoteFor(me, message.from);
       if (message.type === "RequestVoteResponse") return me.role !== "candidate";
       if (message.type === "AppendEntriesResponse") return me.role === "follower";
       const isKnown = message.type === "Heartbeat" && message.leaderCommit <= me.commitIndex;
       return isKnown && me.role === "follower" && p.restart === 0;
-    });
+    }
 
     // --- the five guarantees (figure 3) ---
 
@@ -342,6 +350,17 @@ export default defineSpec({
       { meaning: "at each index, every server applies the entry that was first committed there" },
     );
 
+    // This invariant fails at a wrong commit. LeaderCompleteness needs one more election to show the loss.
+    function commitHasMajority(s: StateView): boolean {
+      const copies = ({ index, term }: Commit) =>
+        nodes.count((j) => termAt(s.get(server, j).log, index) === term);
+      return s.get(committed).every((commit) => 2 * copies(commit) > nodes.size);
+    }
+    if (p.gate)
+      m.invariant("CommitHasMajority", commitHasMajority, {
+        meaning: "a majority stores every committed entry",
+      });
+
     // Index and term identify a command only while these two hold, so every run checks them.
     m.restsOn("entries", ["ElectionSafety", "LeaderAppendOnly"]);
 
@@ -349,6 +368,61 @@ export default defineSpec({
       meaning: "every server commits every request, so the guarantees are not vacuous",
       expected: p.maxElections > 0,
     });
+
+    // --- progress (5.6) ---
+
+    // Raft makes progress only once the network is stable: heartbeats then arrive before a follower times out.
+    // Without this rule, a fair timeout would replace a leader that is stuck, and hide the bug.
+    function hearsLeader(s: StateView, i: Node): boolean {
+      return stable !== null && s.get(stable) && nodes.some((leader) => leads(s, leader, i));
+    }
+
+    /** Returns whether server i is a running leader whose term server j would accept. */
+    function leads(s: StateView, i: Node, j: Node): boolean {
+      const me = s.get(server, i);
+      if (me.role !== "leader" || environment.isDown(s, i)) return false;
+      return me.currentTerm >= s.get(server, j).currentTerm;
+    }
+
+    // The properties need a running majority. They fail if a message is lost, because a leader never retries.
+    if (stable !== null) {
+      // The network becomes stable at any moment, and stays so. The budget keeps walks from always taking this step early.
+      const stabilizations = m.budget("stabilizations", 1);
+      m.action("Stabilize", (s) => !s.get(stable) && s.spend(stabilizations).set(stable, true));
+
+      // Every delivery is fair, also that of a new handler. If progress depends on a new `m.action`, add it to the list.
+      m.fair("weak", net);
+      m.fair("weak", ["Stabilize", "Timeout"]);
+
+      m.infinitelyOften(
+        "LeaderElected",
+        (s) => nodes.some((i) => nodes.every((j) => environment.isDown(s, j) || leads(s, i, j))),
+        { meaning: "some server becomes the leader of all running servers" },
+      );
+
+      m.infinitelyOften(
+        "FollowerCatchesUp",
+        { i: nodes, j: nodes },
+        (s, { i, j }) => {
+          if (!leads(s, i, j) || environment.isDown(s, j)) return true;
+          const [leader, follower] = [s.get(server, i), s.get(server, j)];
+          // A restart loses commitIndex, and the leader announces each commit only once.
+          const knowsCommit = p.restart > 0 || follower.commitIndex >= leader.commitIndex;
+          return knowsCommit && isPrefix(leader.log, follower.log);
+        },
+        { meaning: "a running follower gets its leader's log and, without restarts, its commit index" },
+      );
+
+      m.infinitelyOften(
+        "RequestCommitted",
+        { i: nodes },
+        (s, { i }) => {
+          const me = s.get(server, i);
+          return !leads(s, i, i) || !me.log.skip(me.commitIndex).includes(me.currentTerm);
+        },
+        { meaning: "a leader commits every request that it has accepted, unless it stops leading" },
+      );
+    }
 
     // --- rounds ---
 

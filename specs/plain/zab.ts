@@ -15,6 +15,7 @@ import {
   assert,
   defineSpec,
   faultBudget,
+  flag,
   integer,
   type ModelValue,
   type State,
@@ -136,6 +137,8 @@ export default defineSpec({
     requests: integer({ default: 1, max: COUNTERS - 1, meaning: "client requests, one transaction each" }),
     disconnect: faultBudget({ default: 1, meaning: "lost connections between a leader and a follower" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
+    gate: flag({ default: false, meaning: "adds CommitHasMajority and EpochHasMajority" }),
+    progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
@@ -146,6 +149,7 @@ export default defineSpec({
     const disconnects = m.faultBudget("disconnect", p.disconnect);
     const restarts = m.faultBudget("restart", p.restart);
     const environment = m.faults(nodes);
+    const stable = p.progress ? m.cell<boolean>("stable", false) : null;
 
     // Only the properties read these: the number of leaders of each epoch, the initial history of each established
     // epoch, and the earliest commit at each position.
@@ -179,6 +183,7 @@ export default defineSpec({
     // [oracle] The oracle may name any looking server as the prospective leader. Servers join only the one named last.
     // Unsound if a bug needs two prospective leaders that gain followers in turns. Try election=free in specs/zab.ts.
     m.action("Lead", { i: nodes }, (s, { i }) => {
+      if (keepsLeader(s)) return;
       const me = s.get(server, i);
       if (me.role !== "looking") return;
       const leader = me.merge({ role: "leading", phase: "discovery", highestEpoch: me.acceptedEpoch });
@@ -458,16 +463,95 @@ export default defineSpec({
     });
     m.restsOn("payload", ["OneLeaderPerEpoch"]);
 
-    // A state without steps is no deadlock if all servers have delivered the whole history of their leader.
-    m.final("Settled", (s) =>
-      nodes.every((j) => {
-        const { phase, leader, delivered } = s.get(server, j);
-        return phase === "broadcast" && delivered === s.get(server, leader ?? j).history.size;
-      }),
-    );
+    // These invariants fail at the wrong step. The others need one more leader to show the loss.
+    if (p.gate) {
+      const isOnMajority = (s: StateView, test: (me: Server) => boolean) =>
+        2 * nodes.count((j) => test(s.get(server, j))) > nodes.size;
+
+      m.invariant(
+        "CommitHasMajority",
+        (s) => s.get(committed).every(({ zxid }) => isOnMajority(s, (me) => me.history.includes(zxid))),
+        { meaning: "a majority stores every committed transaction" },
+      );
+
+      m.invariant(
+        "EpochHasMajority",
+        (s) => s.get(established).every((_, epoch) => isOnMajority(s, (me) => me.currentEpoch >= epoch)),
+        { meaning: "a majority has adopted every established epoch, or a later one" },
+      );
+    }
 
     m.reachable("AllDelivered", (s) => nodes.every((j) => s.get(server, j).delivered === p.requests), {
       meaning: "every server delivers every request, so the guarantees are not vacuous",
     });
+
+    // --- progress ---
+
+    // Zab makes progress only once the oracle is stable: it then names no other server while its leader runs.
+    function keepsLeader(s: StateView): boolean {
+      const i = stable !== null && s.get(stable) ? s.get(oracle) : null;
+      return i !== null && isLeading(s, i);
+    }
+
+    function isLeading(s: StateView, i: Node): boolean {
+      return s.get(server, i).role === "leading" && !environment.isDown(s, i);
+    }
+
+    /** Returns whether leader i has a quorum of connections, but may never get all running servers into its epoch. */
+    function needsNewElection(s: StateView, i: Node): boolean {
+      const me = s.get(server, i);
+      if (me.role !== "leading" || !isQuorum(me.followers.size)) return false;
+      if (s.get(oracle) !== i) return true;
+      if (me.phase === "discovery" && me.bestOffer === null) return false;
+      const isUncounted = (progress: Progress, j: Node) => progress === "ACKEPOCH" && !me.replied.has(j);
+      const hasRepeatedPromises = me.phase === "discovery" && me.followers.some(isUncounted);
+      return hasRepeatedPromises || nodes.some((j) => s.get(server, j).acceptedEpoch > me.acceptedEpoch);
+    }
+
+    // The properties need a running majority, and no partition.
+    if (stable !== null) {
+      // The oracle becomes stable at any moment, and stays so. The budget keeps walks from always taking this step early.
+      const stabilizations = m.budget("stabilizations", 1);
+      m.action("Stabilize", (s) => !s.get(stable) && s.spend(stabilizations).set(stable, true));
+
+      // Progress needs two more timeouts. For safety, the fault Disconnect stands for them.
+      const abdicate = (s: State, { i }: { i: Node }) => s.get(stable) && needsNewElection(s, i) && resign(s, i);
+      m.action("Abdicate", { i: nodes }, abdicate, { by: "i" });
+
+      const noticeCrash = (s: State, { node, peer }: { node: Node; peer: Node }) => {
+        if (!environment.isDown(s, peer)) return;
+        if (s.get(server, node).leader === peer) return leave(s, peer, node);
+        return s.get(server, peer).leader === node && leave(s, node, peer);
+      };
+      m.action("NoticeCrash", { node: nodes, peer: nodes }, noticeCrash, { by: "node" });
+
+      // Every delivery is fair, also that of a new handler. If progress depends on a new `m.action`, add it to the list.
+      m.fair("weak", net);
+      m.fair("weak", ["Stabilize", "Lead", "Join", "GiveUp", "Abdicate", "NoticeCrash"]);
+
+      const isEstablished = (s: StateView, i: Node) => isLeading(s, i) && s.get(server, i).phase === "broadcast";
+
+      m.infinitelyOften("LeaderElected", (s) => nodes.some((i) => isEstablished(s, i)), {
+        meaning: "some running server becomes an established leader",
+      });
+
+      m.infinitelyOften(
+        "FollowerCatchesUp",
+        { i: nodes, j: nodes },
+        (s, { i, j }) => {
+          if (!isEstablished(s, i) || environment.isDown(s, j)) return true;
+          const me = s.get(server, j);
+          return me.phase === "broadcast" && me.delivered >= s.get(server, i).delivered;
+        },
+        { meaning: "every running server joins the established leader, and delivers what it has committed" },
+      );
+
+      m.infinitelyOften(
+        "RequestCommitted",
+        { i: nodes },
+        (s, { i }) => !isEstablished(s, i) || s.get(server, i).delivered === s.get(server, i).history.size,
+        { meaning: "a leader commits every request that it has accepted, unless it stops leading" },
+      );
+    }
   },
 });
