@@ -1,32 +1,38 @@
 // @ts-check
 /**
- * Measures which mistakes of gate/mistakes.js the checks of `dscheck init` catch. Build first.
+ * Measures the gate of `dscheck init` on the rows of gate/correct-changes.js and gate/mistakes.js. Build first.
  *
- *   node bench/gate.js [--only REGEXP] [--held-out] [--workers 2] [--list]
+ *   node bench/gate.js [--only REGEXP] [--held-out] [--checks 4,1] [--workers 2] [--list]
  *
- * Each row makes one mistake in a new project, and runs `dscheck ci` without the type check. The rows `raft-unchanged`
- * and `zab-unchanged` must pass. The exit code is 1 if one of them fails, or if a mistake without a mark gets no
- * counterexample.
+ * Each row edits the spec of a new project. A correct change must pass `dscheck ci` as generated. A mistake runs one
+ * check at a time, without the type check, until a check gives a trace. `--checks` runs only the checks with these
+ * numbers, in this order. The exit code is 1 if a row without a mark has the wrong result.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { MISTAKES, withMistake } from "./gate/mistakes.js";
+import { CORRECT_CHANGES } from "./gate/correct-changes.js";
+import { withEdits } from "./gate/edits.js";
+import { MISTAKES } from "./gate/mistakes.js";
 import { BenchError, measuredRun } from "./measured-run.js";
 
 /**
- * @typedef {import("./gate/mistakes.js").Mistake} Mistake
- * @typedef {{ name: string, asExpected: boolean, verdict: string, differences: string[], simulation?: { steps: number } }} Check
+ * @typedef {import("./gate/edits.js").Row} Row
+ * @typedef {{ asExpected: boolean | null, verdict: string, differences: string[], simulation?: { steps: number } }} Check
+ * @typedef {{ isRight: boolean, result: string, cpuSeconds: number }} Outcome
  */
 
 const DSCHECK = [process.execPath, fileURLToPath(new URL("../bin/dscheck.js", import.meta.url))];
+
+const VERDICTS_WITH_TRACE = ["violated", "deadlock", "no-progress"];
 
 const { values: options } = parseArgs({
   options: {
     only: { type: "string", default: "" },
     "held-out": { type: "boolean" },
+    checks: { type: "string" },
     workers: { type: "string", default: "2" },
     list: { type: "boolean" },
   },
@@ -35,61 +41,97 @@ const interrupt = new AbortController();
 process.on("SIGINT", () => interrupt.abort());
 const { signal } = interrupt;
 
-/** @returns {Mistake[]} */
+/** @returns {Row[]} */
 function selectedRows() {
-  /** @type {Mistake[]} */
-  const unchanged = ["raft", "zab"].map((protocol) => ({
-    name: `${protocol}-unchanged`,
-    protocol,
-    edits: [],
-  }));
-  const rows = [...unchanged, ...MISTAKES].filter(
+  const rows = [...CORRECT_CHANGES, ...MISTAKES].filter(
     ({ name, isHeldOut }) => new RegExp(options.only).test(name) && (isHeldOut || !options["held-out"]),
   );
   if (rows.length === 0) throw new BenchError(`--only ${options.only} matches no row; --list shows the rows`);
   return rows;
 }
 
-/** @type {(check: Check) => boolean} */
-function hasCounterexample({ verdict }) {
-  return verdict === "violated" || verdict === "deadlock";
+/** Returns the numbers of the checks to run, counted from 1. @type {(project: string) => number[]} */
+function checkNumbers(project) {
+  const config = readFileSync(join(project, "dscheck.config.ts"), "utf8");
+  const all = [...config.matchAll(/^ +spec: /gm)].map((_, at) => at + 1);
+  const numbers = options.checks?.split(",").map(Number) ?? all;
+  if (numbers.every((number) => all.includes(number))) return numbers;
+  throw new BenchError(`--checks ${options.checks}: give numbers from 1 to ${all.length}`);
 }
 
-/** Describes the first counterexample of some checks, or else their first failure. @type {(checks: Check[]) => string} */
-function cellOf(checks) {
-  const check = checks.find(hasCounterexample) ?? checks.find(({ asExpected }) => !asExpected);
-  if (check === undefined) return "pass";
-  if (!hasCounterexample(check)) return check.verdict;
-  const found = /got: ([^.;]*)/.exec(check.differences[0])?.[1] ?? check.verdict;
-  return check.simulation === undefined ? found : `${found}, ${check.simulation.steps} steps of walks`;
+/**
+ * Runs some checks of the project, each with these further fields.
+ * @type {(project: string, numbers: number[], fields: object) => Promise<{ checks: Check[], cpuSeconds: number }>}
+ */
+async function runChecks(project, numbers, fields) {
+  const config = `import { defineConfig } from "dscheck";
+    import generated from "./dscheck.config.ts";
+    const { checks, ...rest } = generated.definition;
+    const selected = [${numbers}].map((number) => ({ ...checks[number - 1], ...${JSON.stringify(fields)} }));
+    export default defineConfig({ ...rest, checks: selected });`;
+  writeFileSync(join(project, "selected.config.js"), config);
+  const words = ["ci", "--config", "selected.config.js", "--no-cache", "--fail-fast", "--format", "json"];
+  const command = [...DSCHECK, ...words, "--workers", options.workers];
+  const { code, output, cpuSeconds } = await measuredRun(command, { cwd: project, signal });
+  const checks = output === "" ? undefined : JSON.parse(output).checks;
+  if (checks === undefined) throw new BenchError(`dscheck ci exited with ${code}`);
+  return { checks, cpuSeconds };
 }
 
-/** Prints the row, and returns whether the checks did their job. @type {(row: Mistake, project: string) => Promise<boolean>} */
+/** @type {(project: string) => Promise<Outcome>} */
+async function expectPass(project) {
+  const numbers = checkNumbers(project);
+  const { checks, cpuSeconds } = await runChecks(project, numbers, {});
+  const failed = checks.findIndex(({ asExpected }) => !asExpected);
+  const result = failed < 0 ? "pass" : `check ${numbers[failed]}: ${checks[failed].differences[0]}`;
+  return { isRight: failed < 0, result, cpuSeconds };
+}
+
+/** @type {(project: string) => Promise<Outcome>} */
+async function expectTrace(project) {
+  let cpuSeconds = 0;
+  const verdicts = [];
+  for (const number of checkNumbers(project)) {
+    // A simulation that expects its violation does not spend time on lower bounds for it.
+    const run = await runChecks(project, [number], { expect: "violated", types: "off" });
+    const [check] = run.checks;
+    cpuSeconds += run.cpuSeconds;
+    if (VERDICTS_WITH_TRACE.includes(check.verdict))
+      return { isRight: true, result: `check ${number}: ${findingOf(check)}`, cpuSeconds };
+    verdicts.push(check.verdict);
+  }
+  return { isRight: false, result: `no trace: ${verdicts.join(", ")}`, cpuSeconds };
+}
+
+/** @type {(check: Check) => string} */
+function findingOf({ verdict, simulation }) {
+  return simulation === undefined ? verdict : `${verdict}, ${simulation.steps} steps of walks`;
+}
+
+/** Prints the row, and returns whether its result is acceptable. @type {(row: Row, project: string) => Promise<boolean>} */
 async function measureRow(row, project) {
   const spec = join(project, `specs/${row.protocol}.ts`);
-  const right = readFileSync(spec, "utf8");
-  writeFileSync(spec, withMistake(right, row));
-  const words = ["ci", "--no-cache", "--types", "off", "--workers", options.workers, "--format", "json"];
-  const { output, wallSeconds } = await measuredRun([...DSCHECK, ...words], { cwd: project, signal });
-  writeFileSync(spec, right);
-  /** @type {{ checks: Check[] }} */
-  const { checks } = JSON.parse(output);
-  const cells = [checks.slice(0, -1), checks.slice(-1)].map(cellOf);
+  const generated = readFileSync(spec, "utf8");
+  writeFileSync(spec, withEdits(generated, row));
+  const start = performance.now();
+  const { isRight, result, cpuSeconds } = await (row.isCorrect ? expectPass(project) : expectTrace(project));
+  const seconds = [cpuSeconds, (performance.now() - start) / 1000].map(Math.round);
+  writeFileSync(spec, generated);
   const mark = row.isHeldOut ? " *" : row.mayBeHarmless ? " ?" : "";
-  console.log(`| ${row.name}${mark} | ${cells.join(" | ")} | ${wallSeconds.toFixed(0)} |`);
-  if (row.edits.length === 0) return checks.every(({ asExpected }) => asExpected);
-  return row.mayBeHarmless === true || row.isHeldOut === true || checks.some(hasCounterexample);
+  const cells = [`${row.name}${mark}`, row.isCorrect ? "correct" : "mistake", result, ...seconds];
+  console.log(`| ${cells.join(" | ")} |`);
+  return isRight || mark !== "";
 }
 
-/** @type {(rows: Mistake[], directory: string) => Promise<void>} */
+/** @type {(rows: Row[], directory: string) => Promise<void>} */
 async function printTable(rows, directory) {
   for (const protocol of new Set(rows.map((row) => row.protocol))) {
     const init = [...DSCHECK, "init", protocol, "--pattern", protocol];
     const { code } = await measuredRun(init, { cwd: directory, signal });
     if (code !== 0) throw new BenchError(`dscheck init --pattern ${protocol} exited with ${code}`);
   }
-  console.log("| mistake (* held out, ? may be harmless) | exhaustive searches | simulation | seconds |");
-  console.log("|---|---|---|--:|");
+  console.log("| change (* held out, ? may be harmless) | kind | result | CPU s | wall s |");
+  console.log("|---|---|---|--:|--:|");
   const missed = [];
   for (const row of rows) if (!(await measureRow(row, join(directory, row.protocol)))) missed.push(row.name);
   if (missed.length === 0) return;

@@ -1,14 +1,9 @@
 // @ts-check
-/**
- * Mistakes in the one-file Raft and Zab of specs/plain. Each is a few replacements in the text of the spec.
- *
- * `mayBeHarmless`: no search has found a violation for this mistake. `isHeldOut`: the checks of `dscheck init` were chosen
- * before this mistake was tried. Never tune on those.
- *
- * @typedef {readonly [right: string, wrong: string]} Edit
- * @typedef {{ edits: readonly Edit[], mayBeHarmless?: true, isHeldOut?: true }} Change
- * @typedef {Change & { name: string, protocol: string }} Mistake
- */
+/** Mistakes in the one-file Raft and Zab. The gate must fail each one with a trace. To add a row, extend a table below. */
+import { BACKTRACK, BATCH, PRE_VOTE, STEP_DOWN } from "./correct-changes.js";
+import { combined, perhapsHarmless, replacing, rowsOf } from "./edits.js";
+
+/** @typedef {import("./edits.js").Change} Change */
 
 const UP_TO_DATE = "lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= me.log.size)";
 const CONSISTENCY_CHECK = "termAt(me.log, prevLogIndex) !== prevLogTerm";
@@ -17,15 +12,6 @@ const LATER_ZXID = "one.history.last(0) > other.history.last(0)";
 const IN_SAME_EPOCH = ` || (one.epoch === other.epoch && ${LATER_ZXID})`;
 const MORE_RECENT = `one.epoch > other.epoch${IN_SAME_EPOCH}`;
 const AFTER_RESTART = "...LOOKING, delivered: 0";
-
-/** @type {(right: string, wrong: string) => Change} */
-const replacing = (right, wrong) => ({ edits: [[right, wrong]] });
-
-/** @type {(change: Change) => Change} */
-const perhapsHarmless = (change) => ({ ...change, mayBeHarmless: true });
-
-/** @type {(change: Change) => Change} */
-const heldOut = (change) => ({ ...change, isHeldOut: true });
 
 /** @type {Record<string, Change>} */
 const RAFT = {
@@ -64,19 +50,29 @@ const RAFT = {
   ),
   "leader-stays": replacing("me.merge({ ...FOLLOWER, currentTerm: term", "me.merge({ currentTerm: term"),
   "match-from-own-log": replacing("get(j)!, matchIndex)", "get(j)!, success ? me.log.size : 0)"),
-  "votes-in-old-term": heldOut(replacing("term < me.currentTerm || !mayVoteFor", "!mayVoteFor")),
-  "failure-acknowledged": heldOut(replacing("matchIndex: next === null ? 0 : ", "matchIndex: ")),
-  "gap-accepted": heldOut(
-    replacing(CONSISTENCY_CHECK, `prevLogIndex <= me.log.size && ${CONSISTENCY_CHECK}`),
-  ),
-  "index-before-term": heldOut(
-    replacing(
+  "votes-in-old-term": replacing("term < me.currentTerm || !mayVoteFor", "!mayVoteFor"),
+  "failure-acknowledged": replacing("matchIndex: next === null ? 0 : ", "matchIndex: "),
+  "gap-accepted":     replacing(CONSISTENCY_CHECK, `prevLogIndex <= me.log.size && ${CONSISTENCY_CHECK}`),
+  "index-before-term":     replacing(
       UP_TO_DATE,
       "lastLogIndex > me.log.size || (lastLogIndex === me.log.size && lastLogTerm >= lastTerm)",
     ),
+  "own-term-anywhere": replacing(OWN_TERM, "me.log.last(0) === me.currentTerm && isOnMajority"),
+  "uncommitted-not-saved": replacing(", log: me.log });", ", log: me.log.take(me.commitIndex) });"),
+  "batch-first-only": combined(BATCH, replacing("isPrefix(entries, ", "isPrefix(entries.take(1), ")),
+  "stepdown-clears-vote": combined(STEP_DOWN, replacing("i, me.merge(FOLLOWER)", 'i, me.merge(FOLLOWER).set("votedFor", null)')),
+  "prevote-counts": combined(PRE_VOTE, replacing('if (me.role !== "precandidate" ||',
+  `if (me.role === "candidate" && term === me.currentTerm)
+        return countVotes(s, i, me.set("votesGranted", me.votesGranted.add(from)));
+      if (me.role !== "precandidate" ||`)),
+  "prevote-replaces-log-check": combined(PRE_VOTE, replacing(" || !isUpToDate", "")),
+  "votes-as-counter": combined(
+    replacing("commitSent: Map<Node, number>;", "commitSent: Map<Node, number>;\n  votes: number;"),
+    replacing("commitSent: Map(),", "commitSent: Map(),\n  votes: 0,"),
+    replacing("votesGranted: Set([i])", "votes: 1"),
+    replacing('me.set("votesGranted", me.votesGranted.add(from))', 'me.set("votes", me.votes + 1)'),
+    replacing("me.votesGranted.size <", "me.votes <"),
   ),
-  "own-term-anywhere": heldOut(replacing(OWN_TERM, "me.log.last(0) === me.currentTerm && isOnMajority")),
-  "uncommitted-not-saved": heldOut(replacing(", log: me.log });", ", log: me.log.take(me.commitIndex) });")),
 };
 
 /** @type {Record<string, Change>} */
@@ -101,25 +97,28 @@ const ZAB = {
   ),
   "late-commits-all": replacing("deliveredBy(me).last(0) }", "me.history.last(0) }"),
   "half-is-quorum": replacing("nodes.majority", "Math.ceil(nodes.size / 2)"),
-  "epoch-not-adopted": heldOut(
-    replacing("me.merge({ currentEpoch: epoch, history })", "me.merge({ history })"),
-  ),
-  "established-on-one-ack": heldOut(
-    replacing("if (!isQuorum(me.replied.size)) return s;", "if (me.replied.isEmpty()) return s;"),
-  ),
-  "last-offer-wins": heldOut(replacing("isMoreRecent(offer, me.bestOffer) ? offer : me.bestOffer", "offer")),
-  "undelivered-not-saved": heldOut(replacing(AFTER_RESTART, `${AFTER_RESTART}, history: deliveredBy(me)`)),
+  "epoch-not-adopted":     replacing("me.merge({ currentEpoch: epoch, history })", "me.merge({ history })"),
+  "established-on-one-ack":     replacing("if (!isQuorum(me.replied.size)) return s;", "if (me.replied.isEmpty()) return s;"),
+  "last-offer-wins": replacing("isMoreRecent(offer, me.bestOffer) ? offer : me.bestOffer", "offer"),
+  "undelivered-not-saved": replacing(AFTER_RESTART, `${AFTER_RESTART}, history: deliveredBy(me)`),
+  "own-epoch-ignored": replacing("highestEpoch: me.acceptedEpoch", "highestEpoch: 0"),
 };
 
-/** @type {readonly Mistake[]} */
-export const MISTAKES = Object.entries({ raft: RAFT, zab: ZAB }).flatMap(([protocol, changes]) =>
-  Object.entries(changes).map(([name, change]) => ({ ...change, protocol, name: `${protocol}-${name}` })),
-);
+/** These mistakes only stop progress. @type {Record<string, Change>} */
+const RAFT_PROGRESS = {
+  "no-backoff": replacing("Math.max(match + 1, me.nextIndex.get(j)! - 1)", "me.nextIndex.get(j)!"),
+  "vote-never-reset": replacing("currentTerm: term, votedFor: null }", "currentTerm: term }"),
+  "candidate-never-retries": replacing('if (me.role === "leader") return;', 'if (me.role !== "follower") return;'),
+  "hint-skips-conflict": combined(BACKTRACK, replacing("conflict + 1", "Math.min(me.log.size, prevLogIndex) + 1")),
+  "commit-announced-once": replacing("index <= me.commitSent.get(j)!", "index === 0 || me.commitSent.get(j)! > 0"),
+  "commit-needs-all": replacing(">= index) >= nodes.majority", ">= index) >= nodes.size"),
+};
 
-/** Returns the text of a spec with a mistake. @type {(text: string, mistake: Mistake) => string} */
-export function withMistake(text, { name, edits }) {
-  return edits.reduce((edited, [right, wrong]) => {
-    if (!edited.includes(right)) throw new Error(`${name}: the spec no longer has the text ${right}`);
-    return edited.replaceAll(right, wrong);
-  }, text);
-}
+/** @type {Record<string, Change>} */
+const ZAB_PROGRESS = {
+  "no-rejoin": replacing("epoch < me.acceptedEpoch", "epoch <= me.acceptedEpoch"),
+  "late-ack-commits-nothing": replacing("commitAcknowledged(s.set(server, i, me).send(net, reply), i)", "s.set(server, i, me).send(net, reply)"),
+  "quorum-without-leader": replacing("followerCount + 1 >=", "followerCount >="),
+};
+
+export const MISTAKES = rowsOf({ raft: { ...RAFT, ...RAFT_PROGRESS }, zab: { ...ZAB, ...ZAB_PROGRESS } }, { isCorrect: false });

@@ -407,7 +407,7 @@ export default defineSpec({
           if (!leads(s, i, j) || environment.isDown(s, j)) return true;
           const [leader, follower] = [s.get(server, i), s.get(server, j)];
           // A restart loses commitIndex, and the leader announces each commit only once.
-          const knowsCommit = p.restart > 0 || follower.commitIndex >= leader.commitIndex;
+          const knowsCommit = s.left(restarts) < p.restart || follower.commitIndex >= leader.commitIndex;
           return knowsCommit && isPrefix(leader.log, follower.log);
         },
         { meaning: "a running follower gets its leader's log and, without restarts, its commit index" },

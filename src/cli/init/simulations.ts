@@ -1,14 +1,13 @@
 /**
- * The simulation that ends every configuration of `dscheck init`. An exhaustive check needs small bounds, and many
- * classic mistakes show only beyond them: with more nodes, more elections or a fault. bench/gate.js measures how many
- * of them the checks catch.
+ * The simulation that ends the configuration of the lock service and of each pattern. An exhaustive check needs small
+ * bounds, and many classic mistakes show only beyond them: with more nodes, larger budgets or a fault.
  */
 import type { CheckConfig } from "../ci/config.ts";
 
 /** The values from which a simulation starts. `vary` raises them, but never switches a fault on. */
 export type Simulated = Pick<CheckConfig, "parameters" | "faults" | "properties">;
 
-/** The options of every generated simulation. It has no time limit, so its result is the same on every machine. */
+/** The options of this simulation. It has no time limit, so its result is the same on every machine. */
 const OPTIONS: Partial<CheckConfig> = {
   simulate: true,
   vary: true,

@@ -9,6 +9,7 @@ import { literal } from "../../report/formats/literals.ts";
 import type { Itf } from "../../step/trace.ts";
 import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";
 import type { CheckConfig } from "../ci/config.ts";
+import { PROTOCOLS, type Protocol, withGateOn } from "./protocols.ts";
 import { SIMULATION_COMMENT, type Simulated, simulationOf } from "./simulations.ts";
 
 export interface Start {
@@ -33,41 +34,11 @@ const STRICT = `  // A likely type error, such as a misspelt field, fails the ch
 
 const packaged = (file: string): string => readFileSync(new URL(file, SPECS), "utf8");
 
-type Example = Pick<Pattern, "id" | "name" | "spec" | "runs">;
-
-/** By the id of an example. The other examples are simulated with the values of their last run, the repaired one. */
-const SIMULATED: Readonly<Record<string, Simulated>> = {
-  raft: { faults: { restart: 1, duplication: 1 } },
-  zab: { parameters: { requests: 2 }, faults: { disconnect: 2, restart: 1 } },
-};
-
-const HOLDS = { expect: "holds", steps: null };
-
-/** The protocols in specs/plain. `--pattern` accepts them too, although they show no bug. */
-const PROTOCOLS: readonly Example[] = [
-  {
-    id: "raft",
-    name: "Raft in one file",
-    spec: "plain/raft.ts",
-    runs: [
-      { shows: "three servers, two elections and two requests", parameters: {}, ...HOLDS },
-      { shows: "a server restarts", parameters: { requests: 1, restart: 1 }, ...HOLDS },
-      { shows: "a message arrives twice", parameters: { duplication: 1 }, ...HOLDS },
-    ],
-  },
-  {
-    id: "zab",
-    name: "Zab in one file",
-    spec: "plain/zab.ts",
-    runs: [
-      { shows: "three servers, one request and one lost connection", parameters: {}, ...HOLDS },
-      { shows: "a server restarts", parameters: { disconnect: 0, restart: 1 }, ...HOLDS },
-    ],
-  },
-];
-
 export async function startOf(patternId: string | undefined): Promise<Start> {
-  if (patternId !== undefined) return fromPattern(await findExample(patternId));
+  if (patternId !== undefined) {
+    const example = await findExample(patternId);
+    return "runs" in example ? fromPattern(example) : fromProtocol(example);
+  }
   const file = {
     path: SPEC,
     text: packaged("first/lock-service.ts"),
@@ -76,7 +47,7 @@ export async function startOf(patternId: string | undefined): Promise<Start> {
   return { spec: SPEC, files: [file], config: CONFIG, firstCheck: [SPEC] };
 }
 
-async function findExample(id: string): Promise<Example> {
+async function findExample(id: string): Promise<Pattern | Protocol> {
   const examples = [...(await readPatterns()), ...PROTOCOLS];
   const found = examples.find((example) => example.id === id.toLowerCase());
   if (found !== undefined) return found;
@@ -84,7 +55,17 @@ async function findExample(id: string): Promise<Example> {
   throw wrongOption(`--pattern ${id}: unknown pattern; choose one of ${ids}`);
 }
 
-function fromPattern(pattern: Example): Start {
+function fromProtocol(protocol: Protocol): Start {
+  const spec = posix.join("specs", posix.basename(protocol.spec));
+  const file = { path: spec, text: withGateOn(packaged(protocol.spec)), what: `an example spec: ${protocol.name}` };
+  const config = configText(
+    "The field `only` selects properties by class, so a new invariant or temporal property needs no edit here.",
+    protocol.checks.map(({ comment, ...check }) => checkText(comment, { spec, ...check })),
+  );
+  return { spec, files: [file], config, firstCheck: [spec], isCorrect: true };
+}
+
+function fromPattern(pattern: Pattern): Start {
   const pathOf = (file: string): string =>
     posix.join("specs", posix.relative(posix.dirname(pattern.spec), file));
   const spec = pathOf(pattern.spec);
@@ -93,16 +74,10 @@ function fromPattern(pattern: Example): Start {
     text: packaged(file),
     what: file === pattern.spec ? `an example spec: ${pattern.name}` : "imported by the spec",
   }));
-  const config = `import { defineConfig } from "dscheck";
-
-// The checks that \`npx dscheck ci\` runs. By default, a check passes if all properties hold.
-// A check that expects a violation fails if dscheck no longer finds that violation.
-export default defineConfig({
-${STRICT}
-  checks: [
-${pattern.runs.map((run) => runText(spec, run)).join("")}${simulationText(spec, simulatedIn(pattern))}  ],
-});
-`;
+  const config = configText("A check that expects a violation fails if dscheck no longer finds that violation.", [
+    ...pattern.runs.map((run) => runText(spec, run)),
+    simulationText(spec, simulatedIn(pattern)),
+  ]);
   const { parameters, properties, steps } = pattern.runs[0];
   const firstCheck = [
     spec,
@@ -112,9 +87,23 @@ ${pattern.runs.map((run) => runText(spec, run)).join("")}${simulationText(spec, 
   return { spec, files, config, firstCheck, isCorrect: steps === null };
 }
 
-function simulatedIn({ id, runs }: Example): Simulated {
+function configText(comment: string, checks: readonly string[]): string {
+  return `import { defineConfig } from "dscheck";
+
+// The checks that \`npx dscheck ci\` runs. By default, a check passes if all properties hold.
+// ${comment}
+export default defineConfig({
+${STRICT}
+  checks: [
+${checks.join("")}  ],
+});
+`;
+}
+
+/** A pattern is simulated with the values of its last run, the repaired one. */
+function simulatedIn({ runs }: Pattern): Simulated {
   const { parameters, properties } = runs.at(-1)!;
-  return SIMULATED[id] ?? { parameters, ...(properties && { properties }) };
+  return { parameters, ...(properties && { properties }) };
 }
 
 /** Returns a packaged file and all files that it imports by relative path, transitively. */

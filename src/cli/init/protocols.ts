@@ -1,0 +1,109 @@
+/**
+ * The gates that `dscheck init` writes for the protocols in specs/plain. bench/gate.js measures them: they must pass
+ * correct changes of the spec, and catch mistakes. A new property joins the checks of its class without an edit.
+ *
+ * Only walks test temporal properties. A bounded search leaves "a leader is elected" undecided, and must keep all
+ * ignored messages. The walks vary only `nodes`, because each varied budget adds the search of a neighbour, and these
+ * searches cost several times as much as the walks.
+ */
+import type { CheckConfig } from "../ci/config.ts";
+
+export interface GateCheck extends Omit<CheckConfig, "spec"> {
+  readonly comment: readonly string[];
+}
+
+export interface Protocol {
+  readonly id: string;
+  readonly name: string;
+  /** The path of the spec in specs/. */
+  readonly spec: string;
+  readonly checks: readonly GateCheck[];
+}
+
+type Bounds = Pick<CheckConfig, "parameters" | "faults">;
+
+function search(comment: string, { parameters, ...options }: Bounds & Pick<CheckConfig, "reduce">): GateCheck {
+  return { comment: [comment], parameters: { gate: true, ...parameters }, ...options, only: "safety" };
+}
+
+function progressWalks({ parameters, ...options }: Bounds): GateCheck {
+  return {
+    comment: [
+      "Random walks on 3, 4, 5 and 7 servers test every temporal property.",
+      "requireProgress fails the check if the fair actions do not reach the goal of such a property.",
+      "maxStates limits the work, so the result is the same on every machine. Raise it to search longer.",
+    ],
+    parameters: { gate: true, progress: true, ...parameters },
+    ...options,
+    only: "temporal",
+    simulate: true,
+    vary: ["nodes"],
+    requireProgress: true,
+    maxStates: 15_000,
+  };
+}
+
+/** This check names its properties, because a user's property seldom makes an exception for a server that is down. */
+function crashWalks({ parameters }: Pick<CheckConfig, "parameters">): GateCheck {
+  return {
+    comment: ["A majority makes progress while one server stays down. List only properties that allow for this."],
+    parameters: { gate: true, progress: true, ...parameters },
+    faults: { crash: 1 },
+    properties: ["LeaderElected", "FollowerCatchesUp", "RequestCommitted"],
+    simulate: true,
+    requireProgress: true,
+    maxStates: 3000,
+  };
+}
+
+function safetyWalks({ parameters, ...options }: Bounds): GateCheck {
+  return {
+    comment: [
+      "Random walks look for safety bugs beyond the bounds of the searches. Give a new budget a generous value here.",
+      "The checks above have already audited the spec's code.",
+    ],
+    parameters: { gate: true, ...parameters },
+    ...options,
+    only: "safety",
+    simulate: true,
+    vary: ["nodes"],
+    audit: false,
+    maxStates: 100_000,
+  };
+}
+
+export const PROTOCOLS: readonly Protocol[] = [
+  {
+    id: "raft",
+    name: "Raft in one file",
+    spec: "plain/raft.ts",
+    checks: [
+      search("Three servers, two elections and two requests.", {}),
+      search("A server restarts.", { parameters: { requests: 1 }, faults: { restart: 1 }, reduce: true }),
+      search("A message arrives twice.", { faults: { duplication: 1 }, reduce: true }),
+      progressWalks({
+        parameters: { maxElections: 5, requests: 4 },
+        faults: { restart: 1, duplication: 1 },
+      }),
+      crashWalks({ parameters: { maxElections: 3 } }),
+      safetyWalks({ parameters: { maxElections: 8, requests: 8 }, faults: { restart: 2, duplication: 2 } }),
+    ],
+  },
+  {
+    id: "zab",
+    name: "Zab in one file",
+    spec: "plain/zab.ts",
+    checks: [
+      search("Three servers, one request and one lost connection.", {}),
+      search("A server restarts.", { faults: { disconnect: 0, restart: 1 } }),
+      progressWalks({ parameters: { requests: 4 }, faults: { disconnect: 2, restart: 1 } }),
+      crashWalks({ parameters: { requests: 2 } }),
+      safetyWalks({ parameters: { requests: 8 }, faults: { disconnect: 4, restart: 2 } }),
+    ],
+  },
+];
+
+/** Switches `gate` on in the text of a spec, so that a check on the command line agrees with `dscheck ci`. */
+export function withGateOn(text: string): string {
+  return text.replace(/(?<=gate: flag\(\{\s+default: )false/, "true");
+}
