@@ -1,23 +1,28 @@
-/** The checks of `dscheck init` catch mistakes that only their simulation can show. bench/gate.js has the whole table. */
+/** The gate of `dscheck init` passes correct changes, and catches mistakes. bench/gate.js has the whole table. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { MISTAKES, withMistake } from "../../bench/gate/mistakes.js";
+import { CORRECT_CHANGES } from "../../bench/gate/correct-changes.js";
+import { withEdits } from "../../bench/gate/edits.js";
+import { MISTAKES } from "../../bench/gate/mistakes.js";
 import { ROOT, runModule } from "../cli/binary.ts";
 
-test("every mistake still fits its spec", () => {
-  for (const mistake of MISTAKES) {
-    const text = readFileSync(join(ROOT, `specs/plain/${mistake.protocol}.ts`), "utf8");
-    expect(withMistake(text, mistake), mistake.name).not.toBe(text);
+test("every change still fits its spec", () => {
+  for (const row of [...CORRECT_CHANGES, ...MISTAKES].filter(({ edits }) => edits.length > 0)) {
+    const text = readFileSync(join(ROOT, `specs/plain/${row.protocol}.ts`), "utf8");
+    expect(withEdits(text, row), row.name).not.toBe(text);
   }
 });
 
-test.each(["raft-figure-8", "zab-half-is-quorum"])(
-  "%s passes the exhaustive searches, and fails the simulation",
-  { timeout: 300_000 },
-  (name) => {
-    const { code, stdout } = runModule("bench/gate.js", ["--only", `^${name}$`, "--workers", "1"]);
-    expect(stdout).toContain(`| ${name} | pass | VIOLATED: invariant `);
-    expect(code).toBe(0);
-  },
-);
+test.each([
+  ["raft-reject", "1", "correct | pass"],
+  ["raft-commit-announced-once", "1,4", "mistake | check 4: violated"],
+  ["raft-figure-8", "6", "mistake | check 6: violated"],
+  ["zab-no-rejoin", "3", "mistake | check 3: violated"],
+  ["zab-established-on-one-ack", "5", "mistake | check 5: violated"],
+])("%s with the checks %s: %s", { timeout: 300_000 }, (name, checks, cells) => {
+  const words = ["--only", `^${name}$`, "--checks", checks, "--workers", "1"];
+  const { code, stdout } = runModule("bench/gate.js", words);
+  expect(stdout).toContain(`| ${name} | ${cells}`);
+  expect(code).toBe(0);
+});

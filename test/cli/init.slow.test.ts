@@ -9,14 +9,15 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
-  symlinkSync,
+  writeFileSync,
 } from "node:fs";
 import { delimiter, join } from "node:path";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
 import { parse } from "yaml";
 import { COMPILER } from "../support/compiler.ts";
+import { seedCount } from "../support/full.ts";
 import { install } from "../support/install.mjs";
-import { dscheck, type Ran, ROOT, Scratch, usersEnvironment } from "./binary.ts";
+import { cleanEnvironment, dscheck, type Ran, ROOT, Scratch, usersEnvironment } from "./binary.ts";
 import { PACKED, WRITTEN } from "./written-project.ts";
 
 const INSTALL_MS = 600_000;
@@ -33,7 +34,18 @@ const read = (...names: string[]): string => readFileSync(at(...names), "utf8");
 // Packing takes seconds. So it is done once, and the tests that install nothing have an npm that copies the result.
 const once = new Scratch();
 const TARBALL = join(once.directory, "dscheck-0.6.0.tgz");
+const INSTALLED = join(once.directory, "node_modules/dscheck");
+const COMMAND = join(INSTALLED, "bin/dscheck.js");
+
+/** Writes the manifest of the shared installation. It lists only `bin`, so that init copies few files for packing. */
+function writeManifest(fields: object = {}): void {
+  const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as object;
+  writeFileSync(join(INSTALLED, "package.json"), JSON.stringify({ ...manifest, files: ["bin"], ...fields }));
+}
+
+beforeEach(() => writeManifest());
 beforeAll(() => {
+  install(ROOT, once.directory);
   const pack = ran(ROOT, "npm", "pack", "--ignore-scripts", "--pack-destination", once.directory);
   expect(pack.code, pack.stderr).toBe(0);
   chmodSync(
@@ -44,7 +56,12 @@ beforeAll(() => {
 afterAll(() => once.remove());
 
 const NPM = { TARBALL, PATH: `${once.directory}${delimiter}${process.env.PATH}` };
-const init = (...words: string[]): Ran => dscheck(["init", ...words], scratch.directory, NPM);
+
+function init(...words: string[]): Ran {
+  const options = { cwd: scratch.directory, env: { ...cleanEnvironment(), ...NPM }, encoding: "utf8" } as const;
+  const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, "init", ...words], options);
+  return { code: status, stdout, stderr };
+}
 
 /** Runs a program in a directory as a user does. */
 function ran(cwd: string, program: string, ...words: string[]): Ran {
@@ -79,6 +96,9 @@ test(
     const check = ran(project, "npx", "--no-install", "dscheck", "specs/lock-service.ts");
     expect(check.stdout).toContain("Verdict   VIOLATED: step property NoStaleWrite after 7 steps.");
     expect(check.code).toBe(13);
+    const config = read("project/dscheck.config.ts");
+    expect(config).toContain("maxStates: 100000");
+    scratch.write("project/dscheck.config.ts", config.replace("100000", `${seedCount(2000, 100_000)}`));
     const ci = ran(project, "npm", "run", "check");
     expect(ci.stdout).toContain("4 of 4 checks as expected");
     expect(ci.code).toBe(0);
@@ -207,13 +227,8 @@ test("without npm, which packs, nothing is written", () => {
 });
 
 test("a release is named by its version, and no copy is made", () => {
-  const released = at("node_modules/dscheck");
-  for (const name of ["bin", "dist", "specs"])
-    cpSync(join(ROOT, name), join(released, name), { recursive: true });
-  const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as object;
-  scratch.write("node_modules/dscheck/package.json", JSON.stringify({ ...manifest, published: true }));
-  symlinkSync(join(ROOT, "node_modules"), join(released, "node_modules"));
-  const run = ran(scratch.directory, process.execPath, join(released, "bin/dscheck.js"), "init", "project");
+  writeManifest({ published: true });
+  const run = ran(scratch.directory, process.execPath, COMMAND, "init", "project");
   expect(run).toMatchObject({ code: 0, stderr: "" });
   expect(JSON.parse(read("project/package.json"))).toMatchObject({ devDependencies: { dscheck: "0.6.0" } });
   expect(existsSync(at("project/vendor"))).toBe(false);
@@ -336,12 +351,11 @@ test("a directory that cannot be made is said in one line", () => {
 test(
   "an installation with hard links, as pnpm makes it, is packed as plain files",
   () => {
-    const command = install(ROOT, scratch.directory);
-    linkSync(command, `${command}.link`);
-    expect(ran(scratch.directory, process.execPath, command, "init")).toMatchObject({ code: 0, stderr: "" });
+    linkSync(COMMAND, `${COMMAND}.link`);
+    expect(ran(scratch.directory, process.execPath, COMMAND, "init")).toMatchObject({ code: 0, stderr: "" });
     for (const name of ["dscheck.js", "dscheck.js.link"]) {
       const { stdout } = ran(scratch.directory, "tar", "-xOf", PACKED, `package/bin/${name}`);
-      expect(stdout).toBe(readFileSync(command, "utf8"));
+      expect(stdout).toBe(readFileSync(COMMAND, "utf8"));
     }
   },
   INSTALL_MS,

@@ -33,7 +33,9 @@ test.each([
   expect([plain.error, plain.verdict]).toEqual([null, "holds-within"]);
   expect(plain.levels).toEqual(full.levels);
   expect(plain.states.generated).toBe(full.states.generated);
-  expect(plain.warnings).toEqual(full.warnings.filter(({ kind }) => kind === "stuck"));
+  // Only the full Zab declares final states, so it may count fewer stuck states.
+  const stuck = full.warnings.filter(({ kind }) => kind === "stuck");
+  expect(plain.warnings).toMatchObject(protocol === "zab" ? stuck.map(({ kind }) => ({ kind })) : stuck);
 });
 
 test.each(["raft", "zab"])("plain %s imports only dscheck and immutable", (protocol) => {
@@ -55,12 +57,12 @@ test.each([
   expect(checked(file, `${bounds} --property ${property}`).violations[0]?.property).toBe(property);
 });
 
-test.each(["raft", "zab"])("init copies plain %s", (protocol) => {
+test.each(["raft", "zab"])("init copies plain %s, and switches its parameter gate on", (protocol) => {
   const { stdout } = dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
   expect(stdout).toMatch(new RegExp(`npx dscheck specs/${protocol}.ts +check the spec`));
-  expect(readFileSync(join(scratch.directory, protocol, `specs/${protocol}.ts`), "utf8")).toBe(
-    textOf(protocol),
-  );
+  const copy = readFileSync(join(scratch.directory, protocol, `specs/${protocol}.ts`), "utf8");
+  expect(copy).toMatch(/gate: flag\(\{\s+default: true/);
+  expect(copy.replace("default: true", "default: false")).toBe(textOf(protocol));
 });
 
 test.each(["raft", "zab"])("the checks that init writes for %s pass", { timeout: 600_000 }, (protocol) => {
@@ -68,7 +70,8 @@ test.each(["raft", "zab"])("the checks that init writes for %s pass", { timeout:
   const config = join(protocol, "dscheck.config.ts");
   const written = readFileSync(join(scratch.directory, config), "utf8");
   expect(written).toContain("maxStates: 100000");
-  scratch.write(config, written.replace("maxStates: 100000", `maxStates: ${seedCount(10_000, 100_000)}`));
+  const shortened = (states: string): string => `${seedCount(Number(states) / 10, Number(states))}`;
+  scratch.write(config, written.replaceAll(/(?<=maxStates: )\d+/g, shortened));
   const { code, stdout } = dscheck(["ci", "--workers", "1"], join(scratch.directory, protocol));
   expect(code, stdout).toBe(0);
 });
