@@ -1,4 +1,6 @@
 /** Runs one search of a simulation, and records its findings. */
+
+import { changesOf } from "../../report/text/simulation-text.ts";
 import type { LevelsKind } from "../../search/kind/search-kind.ts";
 import { EXIT_BOUND, type SearchHooks, type SearchOptions, type SearchResult } from "../../search/result.ts";
 import { TLA_DECLARATION } from "../../search/spec-calls.ts";
@@ -32,7 +34,7 @@ export async function searchWith(
     state.hooks.onProgress?.({
       ...progress,
       seconds: state.seconds,
-      ...(state.neighbour && { neighbour: `${state.neighbour.parameter}=${state.neighbour.value}` }),
+      ...(state.neighbour && { neighbour: changesOf(state.neighbour) }),
       ...(search.kind.name === "walks" &&
         state.widest && { walks: state.totals.coverage(state.widest.found) }),
       ...(search.kind.name === "walks" && state.totals.shrinking && { shrinking: state.totals.shrinking }),
