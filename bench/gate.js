@@ -8,7 +8,7 @@
  * check at a time, without the type check, until a check gives a trace. `--checks` runs only the checks with these
  * numbers, in this order. The exit code is 1 if a row without a mark has the wrong result.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -17,15 +17,17 @@ import { CORRECT_CHANGES } from "./gate/correct-changes.js";
 import { withEdits } from "./gate/edits.js";
 import { MISTAKES } from "./gate/mistakes.js";
 import { BenchError, measuredRun } from "./measured-run.js";
+import { ProcessTimes } from "./process-times.js";
 
 /**
  * @typedef {import("./gate/edits.js").Row} Row
  * @typedef {{ asExpected: boolean | null, verdict: string, differences: string[], simulation?: { steps: number } }} Check
- * @typedef {{ isRight: boolean, result: string, cpuSeconds: number }} Outcome
+ * @typedef {{ isRight: boolean, result: string }} Outcome
  */
 
 const DSCHECK = [process.execPath, fileURLToPath(new URL("../bin/dscheck.js", import.meta.url))];
 
+const SAMPLE_MS = 500;
 const VERDICTS_WITH_TRACE = ["violated", "deadlock", "no-progress"];
 
 const { values: options } = parseArgs({
@@ -61,7 +63,7 @@ function checkNumbers(project) {
 
 /**
  * Runs some checks of the project, each with these further fields.
- * @type {(project: string, numbers: number[], fields: object) => Promise<{ checks: Check[], cpuSeconds: number }>}
+ * @type {(project: string, numbers: number[], fields: object) => Promise<Check[]>}
  */
 async function runChecks(project, numbers, fields) {
   const config = `import { defineConfig } from "dscheck";
@@ -72,35 +74,32 @@ async function runChecks(project, numbers, fields) {
   writeFileSync(join(project, "selected.config.js"), config);
   const words = ["ci", "--config", "selected.config.js", "--no-cache", "--fail-fast", "--format", "json"];
   const command = [...DSCHECK, ...words, "--workers", options.workers];
-  const { code, output, cpuSeconds } = await measuredRun(command, { cwd: project, signal });
+  const { code, output } = await measuredRun(command, { cwd: project, signal });
   const checks = output === "" ? undefined : JSON.parse(output).checks;
   if (checks === undefined) throw new BenchError(`dscheck ci exited with ${code}`);
-  return { checks, cpuSeconds };
+  return checks;
 }
 
 /** @type {(project: string) => Promise<Outcome>} */
 async function expectPass(project) {
   const numbers = checkNumbers(project);
-  const { checks, cpuSeconds } = await runChecks(project, numbers, {});
+  const checks = await runChecks(project, numbers, {});
   const failed = checks.findIndex(({ asExpected }) => !asExpected);
   const result = failed < 0 ? "pass" : `check ${numbers[failed]}: ${checks[failed].differences[0]}`;
-  return { isRight: failed < 0, result, cpuSeconds };
+  return { isRight: failed < 0, result };
 }
 
 /** @type {(project: string) => Promise<Outcome>} */
 async function expectTrace(project) {
-  let cpuSeconds = 0;
   const verdicts = [];
   for (const number of checkNumbers(project)) {
     // A simulation that expects its violation does not spend time on lower bounds for it.
-    const run = await runChecks(project, [number], { expect: "violated", types: "off" });
-    const [check] = run.checks;
-    cpuSeconds += run.cpuSeconds;
+    const [check] = await runChecks(project, [number], { expect: "violated", types: "off" });
     if (VERDICTS_WITH_TRACE.includes(check.verdict))
-      return { isRight: true, result: `check ${number}: ${findingOf(check)}`, cpuSeconds };
+      return { isRight: true, result: `check ${number}: ${findingOf(check)}` };
     verdicts.push(check.verdict);
   }
-  return { isRight: false, result: `no trace: ${verdicts.join(", ")}`, cpuSeconds };
+  return { isRight: false, result: `no trace: ${verdicts.join(", ")}` };
 }
 
 /** @type {(check: Check) => string} */
@@ -108,14 +107,30 @@ function findingOf({ verdict, simulation }) {
   return simulation === undefined ? verdict : `${verdict}, ${simulation.steps} steps of walks`;
 }
 
+/**
+ * Returns a function that gives the CPU and wall seconds since now. `dscheck ci` does not wait for its last process, so
+ * only samples of Linux's /proc see all CPU time.
+ * @returns {() => string[]}
+ */
+function startClocks() {
+  const start = performance.now();
+  const times = existsSync("/proc/self/stat") ? new ProcessTimes() : null;
+  const timer = setInterval(() => times?.sample(), SAMPLE_MS).unref();
+  return () => {
+    clearInterval(timer);
+    const cpuSeconds = times?.all().reduce((sum, { seconds }) => sum + seconds, 0);
+    return [cpuSeconds?.toFixed(0) ?? "unknown", ((performance.now() - start) / 1000).toFixed(0)];
+  };
+}
+
 /** Prints the row, and returns whether its result is acceptable. @type {(row: Row, project: string) => Promise<boolean>} */
 async function measureRow(row, project) {
   const spec = join(project, `specs/${row.protocol}.ts`);
   const generated = readFileSync(spec, "utf8");
   writeFileSync(spec, withEdits(generated, row));
-  const start = performance.now();
-  const { isRight, result, cpuSeconds } = await (row.isCorrect ? expectPass(project) : expectTrace(project));
-  const seconds = [cpuSeconds, (performance.now() - start) / 1000].map(Math.round);
+  const stopClocks = startClocks();
+  const { isRight, result } = await (row.isCorrect ? expectPass(project) : expectTrace(project));
+  const seconds = stopClocks();
   writeFileSync(spec, generated);
   const mark = row.isHeldOut ? " *" : row.mayBeHarmless ? " ?" : "";
   const cells = [`${row.name}${mark}`, row.isCorrect ? "correct" : "mistake", result, ...seconds];

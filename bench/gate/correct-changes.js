@@ -45,7 +45,10 @@ const REJECT = combined(
   ),
   replacing("from: i, to: from, term }", "from: i, to: from, term, granted: true }"),
   replacing("(s, { from, to: i, term })", "(s, { from, to: i, term, granted })"),
-  replacing('if (me.role !== "candidate" ||', `${ADOPT_TERM}\n      if (!granted || me.role !== "candidate" ||`),
+  replacing(
+    'if (me.role !== "candidate" ||',
+    `${ADOPT_TERM}\n      if (!granted || me.role !== "candidate" ||`,
+  ),
   replacing(
     "entries } = message;\n      if (term < s.get(server, i).currentTerm) return s;",
     `entries } = message;
@@ -85,7 +88,10 @@ export const PRE_VOTE = combined(
     function campaign(s: State, i: Node, me: Server): State {
       const term = me.currentTerm + 1;`,
   ),
-  replacing("s.spend(elections).send(net, messages), i, next);\n    });", "s.send(net, messages), i, next);\n    }"),
+  replacing(
+    "s.spend(elections).send(net, messages), i, next);\n    });",
+    "s.send(net, messages), i, next);\n    }",
+  ),
 );
 
 const TRANSFER = combined(
@@ -133,7 +139,8 @@ const RAFT_PROPERTIES = adding(`m.fair("weak", ["Timeout", "HandleRequestVote", 
       ),
     );`);
 
-const ZAB_PROPERTIES = adding(`m.fair("weak", ["GiveUp", "CEPOCH", "NEWEPOCH", "ACKEPOCH", "NEWLEADER", "ACKLD"]);
+const ZAB_PROPERTIES =
+  adding(`m.fair("weak", ["GiveUp", "CEPOCH", "NEWEPOCH", "ACKEPOCH", "NEWLEADER", "ACKLD"]);
     m.fair("weak", ["COMMITLD", "PROPOSE", "ACK", "COMMIT"]);
     m.fair("strong", "Join");
     m.infinitelyOften("JoinerServes", { j: nodes }, (s, { j }) => {

@@ -28,7 +28,12 @@ export const heldOut = (change) => ({ ...change, isHeldOut: true });
 /** @type {(byProtocol: Record<string, Record<string, Change>>, kind: Pick<Row, "isCorrect">) => Row[]} */
 export function rowsOf(byProtocol, kind) {
   return Object.entries(byProtocol).flatMap(([protocol, changes]) =>
-    Object.entries(changes).map(([name, change]) => ({ ...change, ...kind, protocol, name: `${protocol}-${name}` })),
+    Object.entries(changes).map(([name, change]) => ({
+      ...change,
+      ...kind,
+      protocol,
+      name: `${protocol}-${name}`,
+    })),
   );
 }
 

@@ -52,19 +52,27 @@ const RAFT = {
   "match-from-own-log": replacing("get(j)!, matchIndex)", "get(j)!, success ? me.log.size : 0)"),
   "votes-in-old-term": replacing("term < me.currentTerm || !mayVoteFor", "!mayVoteFor"),
   "failure-acknowledged": replacing("matchIndex: next === null ? 0 : ", "matchIndex: "),
-  "gap-accepted":     replacing(CONSISTENCY_CHECK, `prevLogIndex <= me.log.size && ${CONSISTENCY_CHECK}`),
-  "index-before-term":     replacing(
-      UP_TO_DATE,
-      "lastLogIndex > me.log.size || (lastLogIndex === me.log.size && lastLogTerm >= lastTerm)",
-    ),
+  "gap-accepted": replacing(CONSISTENCY_CHECK, `prevLogIndex <= me.log.size && ${CONSISTENCY_CHECK}`),
+  "index-before-term": replacing(
+    UP_TO_DATE,
+    "lastLogIndex > me.log.size || (lastLogIndex === me.log.size && lastLogTerm >= lastTerm)",
+  ),
   "own-term-anywhere": replacing(OWN_TERM, "me.log.last(0) === me.currentTerm && isOnMajority"),
   "uncommitted-not-saved": replacing(", log: me.log });", ", log: me.log.take(me.commitIndex) });"),
   "batch-first-only": combined(BATCH, replacing("isPrefix(entries, ", "isPrefix(entries.take(1), ")),
-  "stepdown-clears-vote": combined(STEP_DOWN, replacing("i, me.merge(FOLLOWER)", 'i, me.merge(FOLLOWER).set("votedFor", null)')),
-  "prevote-counts": combined(PRE_VOTE, replacing('if (me.role !== "precandidate" ||',
-  `if (me.role === "candidate" && term === me.currentTerm)
+  "stepdown-clears-vote": combined(
+    STEP_DOWN,
+    replacing("i, me.merge(FOLLOWER)", 'i, me.merge(FOLLOWER).set("votedFor", null)'),
+  ),
+  "prevote-counts": combined(
+    PRE_VOTE,
+    replacing(
+      'if (me.role !== "precandidate" ||',
+      `if (me.role === "candidate" && term === me.currentTerm)
         return countVotes(s, i, me.set("votesGranted", me.votesGranted.add(from)));
-      if (me.role !== "precandidate" ||`)),
+      if (me.role !== "precandidate" ||`,
+    ),
+  ),
   "prevote-replaces-log-check": combined(PRE_VOTE, replacing(" || !isUpToDate", "")),
   "votes-as-counter": combined(
     replacing("commitSent: Map<Node, number>;", "commitSent: Map<Node, number>;\n  votes: number;"),
@@ -97,8 +105,11 @@ const ZAB = {
   ),
   "late-commits-all": replacing("deliveredBy(me).last(0) }", "me.history.last(0) }"),
   "half-is-quorum": replacing("nodes.majority", "Math.ceil(nodes.size / 2)"),
-  "epoch-not-adopted":     replacing("me.merge({ currentEpoch: epoch, history })", "me.merge({ history })"),
-  "established-on-one-ack":     replacing("if (!isQuorum(me.replied.size)) return s;", "if (me.replied.isEmpty()) return s;"),
+  "epoch-not-adopted": replacing("me.merge({ currentEpoch: epoch, history })", "me.merge({ history })"),
+  "established-on-one-ack": replacing(
+    "if (!isQuorum(me.replied.size)) return s;",
+    "if (me.replied.isEmpty()) return s;",
+  ),
   "last-offer-wins": replacing("isMoreRecent(offer, me.bestOffer) ? offer : me.bestOffer", "offer"),
   "undelivered-not-saved": replacing(AFTER_RESTART, `${AFTER_RESTART}, history: deliveredBy(me)`),
   "own-epoch-ignored": replacing("highestEpoch: me.acceptedEpoch", "highestEpoch: 0"),
@@ -108,17 +119,32 @@ const ZAB = {
 const RAFT_PROGRESS = {
   "no-backoff": replacing("Math.max(match + 1, me.nextIndex.get(j)! - 1)", "me.nextIndex.get(j)!"),
   "vote-never-reset": replacing("currentTerm: term, votedFor: null }", "currentTerm: term }"),
-  "candidate-never-retries": replacing('if (me.role === "leader") return;', 'if (me.role !== "follower") return;'),
-  "hint-skips-conflict": combined(BACKTRACK, replacing("conflict + 1", "Math.min(me.log.size, prevLogIndex) + 1")),
-  "commit-announced-once": replacing("index <= me.commitSent.get(j)!", "index === 0 || me.commitSent.get(j)! > 0"),
+  "candidate-never-retries": replacing(
+    'if (me.role === "leader") return;',
+    'if (me.role !== "follower") return;',
+  ),
+  "hint-skips-conflict": combined(
+    BACKTRACK,
+    replacing("conflict + 1", "Math.min(me.log.size, prevLogIndex) + 1"),
+  ),
+  "commit-announced-once": replacing(
+    "index <= me.commitSent.get(j)!",
+    "index === 0 || me.commitSent.get(j)! > 0",
+  ),
   "commit-needs-all": replacing(">= index) >= nodes.majority", ">= index) >= nodes.size"),
 };
 
 /** @type {Record<string, Change>} */
 const ZAB_PROGRESS = {
   "no-rejoin": replacing("epoch < me.acceptedEpoch", "epoch <= me.acceptedEpoch"),
-  "late-ack-commits-nothing": replacing("commitAcknowledged(s.set(server, i, me).send(net, reply), i)", "s.set(server, i, me).send(net, reply)"),
+  "late-ack-commits-nothing": replacing(
+    "commitAcknowledged(s.set(server, i, me).send(net, reply), i)",
+    "s.set(server, i, me).send(net, reply)",
+  ),
   "quorum-without-leader": replacing("followerCount + 1 >=", "followerCount >="),
 };
 
-export const MISTAKES = rowsOf({ raft: { ...RAFT, ...RAFT_PROGRESS }, zab: { ...ZAB, ...ZAB_PROGRESS } }, { isCorrect: false });
+export const MISTAKES = rowsOf(
+  { raft: { ...RAFT, ...RAFT_PROGRESS }, zab: { ...ZAB, ...ZAB_PROGRESS } },
+  { isCorrect: false },
+);

@@ -22,7 +22,16 @@
  * A comment with the same name in brackets marks each one. Its "Unsound if" lists changes to the protocol after which
  * the simplification could hide a bug. Remove the simplification before you make such a change.
  */
-import { defineSpec, faultBudget, flag, integer, type ModelValue, type State, type StateView, value } from "dscheck";
+import {
+  defineSpec,
+  faultBudget,
+  flag,
+  integer,
+  type ModelValue,
+  type State,
+  type StateView,
+  value,
+} from "dscheck";
 import { List, Map, Record, Set } from "immutable";
 
 // --- state and messages (figure 2) ---
@@ -99,7 +108,8 @@ export default defineSpec({
     maxElections: integer({ default: 2, max: 20, meaning: "total number of elections that may start" }),
     requests: integer({ default: 2, max: 20, meaning: "client requests; each appends one log entry" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
-    gate: flag({ default: false, meaning: "adds CommitHasMajority, and learns which messages to ignore" }),
+    learn: flag({ default: false, meaning: "lets dscheck learn which messages to ignore" }),
+    lemmas: flag({ default: false, meaning: "adds invariants that show a mistake before it does harm" }),
     progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
@@ -281,10 +291,10 @@ export default defineSpec({
     }
     if (p.restart > 0) m.action("Restart", { i: nodes }, restart, { fault: "restart" });
 
-    // [ignored] The network drops a message that can never have an effect again. With `gate`, dscheck learns which
+    // [ignored] The network drops a message that can never have an effect again. With `learn`, dscheck learns which
     // messages these are, so any change of the protocol is safe. Without it, `isIgnored` decides.
-    // Unsound if `gate` is off, and a server can forget its term or vote, or acts on a stale message. dscheck detects this.
-    if (p.gate) m.ignore(net);
+    // Unsound if `learn` is off, and a server can forget its term or vote, or acts on a stale message. dscheck detects this.
+    if (p.learn) m.ignore(net);
     else m.ignore(net, server, isIgnored);
 
     function isIgnored(me: Server, message: Message): boolean {
@@ -350,17 +360,6 @@ export default defineSpec({
       { meaning: "at each index, every server applies the entry that was first committed there" },
     );
 
-    // This invariant fails at a wrong commit. LeaderCompleteness needs one more election to show the loss.
-    function commitHasMajority(s: StateView): boolean {
-      const copies = ({ index, term }: Commit) =>
-        nodes.count((j) => termAt(s.get(server, j).log, index) === term);
-      return s.get(committed).every((commit) => 2 * copies(commit) > nodes.size);
-    }
-    if (p.gate)
-      m.invariant("CommitHasMajority", commitHasMajority, {
-        meaning: "a majority stores every committed entry",
-      });
-
     // Index and term identify a command only while these two hold, so every run checks them.
     m.restsOn("entries", ["ElectionSafety", "LeaderAppendOnly"]);
 
@@ -368,6 +367,41 @@ export default defineSpec({
       meaning: "every server commits every request, so the guarantees are not vacuous",
       expected: p.maxElections > 0,
     });
+
+    // --- lemmas ---
+
+    // These invariants fail at a wrong commit or vote. The guarantees need more elections to show the harm.
+    if (p.lemmas) {
+      const logsIn = (s: StateView) => nodes.map((i) => s.get(server, i).log);
+      const hasCommits = (s: StateView, log: Log) =>
+        s.get(committed).every(({ index, term }) => termAt(log, index) === term);
+      const isBehind = (log: Log, other: Log) =>
+        log.last(0) === other.last(0) ? log.size < other.size : log.last(0) < other.last(0);
+
+      m.invariant("CommitHasMajority", (s) => 2 * logsIn(s).count((log) => hasCommits(s, log)) > nodes.size, {
+        meaning: "a majority stores every committed entry",
+      });
+
+      m.invariant(
+        "ElectableHasCommits",
+        (s) => {
+          const logs = logsIn(s);
+          const isElectable = (log: Log) => 2 * logs.count((other) => !isBehind(log, other)) > nodes.size;
+          return logs.every((log) => hasCommits(s, log) || !isElectable(log));
+        },
+        { meaning: "a log that is up to date for a majority has every committed entry (5.4.3)" },
+      );
+
+      m.invariant(
+        "VoteHasCandidate",
+        { i: nodes },
+        (s, { i }) => {
+          const { votedFor, currentTerm } = s.get(server, i);
+          return votedFor === null || s.get(server, votedFor).currentTerm >= currentTerm;
+        },
+        { meaning: "a server votes in a term only for a server that has reached this term" },
+      );
+    }
 
     // --- progress (5.6) ---
 

@@ -137,7 +137,7 @@ export default defineSpec({
     requests: integer({ default: 1, max: COUNTERS - 1, meaning: "client requests, one transaction each" }),
     disconnect: faultBudget({ default: 1, meaning: "lost connections between a leader and a follower" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
-    gate: flag({ default: false, meaning: "adds CommitHasMajority and EpochHasMajority" }),
+    lemmas: flag({ default: false, meaning: "adds invariants that show a mistake before it does harm" }),
     progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
@@ -463,8 +463,8 @@ export default defineSpec({
     });
     m.restsOn("payload", ["OneLeaderPerEpoch"]);
 
-    // These invariants fail at the wrong step. The others need one more leader to show the loss.
-    if (p.gate) {
+    // These lemmas fail at a wrong commit. The guarantees need one more leader to show the loss.
+    if (p.lemmas) {
       const isOnMajority = (s: StateView, test: (me: Server) => boolean) =>
         2 * nodes.count((j) => test(s.get(server, j))) > nodes.size;
 
@@ -515,7 +515,8 @@ export default defineSpec({
       m.action("Stabilize", (s) => !s.get(stable) && s.spend(stabilizations).set(stable, true));
 
       // Progress needs two more timeouts. For safety, the fault Disconnect stands for them.
-      const abdicate = (s: State, { i }: { i: Node }) => s.get(stable) && needsNewElection(s, i) && resign(s, i);
+      const abdicate = (s: State, { i }: { i: Node }) =>
+        s.get(stable) && needsNewElection(s, i) && resign(s, i);
       m.action("Abdicate", { i: nodes }, abdicate, { by: "i" });
 
       const noticeCrash = (s: State, { node, peer }: { node: Node; peer: Node }) => {
@@ -529,7 +530,8 @@ export default defineSpec({
       m.fair("weak", net);
       m.fair("weak", ["Stabilize", "Lead", "Join", "GiveUp", "Abdicate", "NoticeCrash"]);
 
-      const isEstablished = (s: StateView, i: Node) => isLeading(s, i) && s.get(server, i).phase === "broadcast";
+      const isEstablished = (s: StateView, i: Node) =>
+        isLeading(s, i) && s.get(server, i).phase === "broadcast";
 
       m.infinitelyOften("LeaderElected", (s) => nodes.some((i) => isEstablished(s, i)), {
         meaning: "some running server becomes an established leader",

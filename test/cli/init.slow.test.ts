@@ -58,7 +58,11 @@ afterAll(() => once.remove());
 const NPM = { TARBALL, PATH: `${once.directory}${delimiter}${process.env.PATH}` };
 
 function init(...words: string[]): Ran {
-  const options = { cwd: scratch.directory, env: { ...cleanEnvironment(), ...NPM }, encoding: "utf8" } as const;
+  const options = {
+    cwd: scratch.directory,
+    env: { ...cleanEnvironment(), ...NPM },
+    encoding: "utf8",
+  } as const;
   const { status, stdout, stderr } = spawnSync(process.execPath, [COMMAND, "init", ...words], options);
   return { code: status, stdout, stderr };
 }

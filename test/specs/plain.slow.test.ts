@@ -57,13 +57,18 @@ test.each([
   expect(checked(file, `${bounds} --property ${property}`).violations[0]?.property).toBe(property);
 });
 
-test.each(["raft", "zab"])("init copies plain %s, and switches its parameter gate on", (protocol) => {
-  const { stdout } = dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
-  expect(stdout).toMatch(new RegExp(`npx dscheck specs/${protocol}.ts +check the spec`));
-  const copy = readFileSync(join(scratch.directory, protocol, `specs/${protocol}.ts`), "utf8");
-  expect(copy).toMatch(/gate: flag\(\{\s+default: true/);
-  expect(copy.replace("default: true", "default: false")).toBe(textOf(protocol));
-});
+test.each(["raft", "zab"])(
+  "init copies plain %s, with learned messages instead of a written test",
+  (protocol) => {
+    const { stdout } = dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
+    expect(stdout).toMatch(new RegExp(`npx dscheck specs/${protocol}.ts +check the spec`));
+    const copy = readFileSync(join(scratch.directory, protocol, `specs/${protocol}.ts`), "utf8");
+    expect(copy).toBe(
+      textOf(protocol).replace("learn: flag({ default: false", "learn: flag({ default: true"),
+    );
+    expect(copy.includes("learn: flag({ default: true")).toBe(copy.includes("m.ignore("));
+  },
+);
 
 test.each(["raft", "zab"])("the checks that init writes for %s pass", { timeout: 600_000 }, (protocol) => {
   dscheck(["init", protocol, "--pattern", protocol], scratch.directory);

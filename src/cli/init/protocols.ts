@@ -22,8 +22,14 @@ export interface Protocol {
 
 type Bounds = Pick<CheckConfig, "parameters" | "faults">;
 
-function search(comment: string, { parameters, ...options }: Bounds & Pick<CheckConfig, "reduce">): GateCheck {
-  return { comment: [comment], parameters: { gate: true, ...parameters }, ...options, only: "safety" };
+function search(comment: string, { parameters, ...options }: Bounds): GateCheck {
+  return { comment: [comment], parameters: { lemmas: true, ...parameters }, ...options, only: "safety" };
+}
+
+/** With faults, Raft has far fewer sets than states, especially after a change that adds messages. */
+function reducedSearch(comment: string, bounds: Bounds): GateCheck {
+  const reason = "reduce is faster without VoteHasCandidate, which reads the votes of old terms.";
+  return { ...search(`${comment} ${reason}`, bounds), skipProperties: ["VoteHasCandidate"], reduce: true };
 }
 
 function progressWalks({ parameters, ...options }: Bounds): GateCheck {
@@ -33,21 +39,23 @@ function progressWalks({ parameters, ...options }: Bounds): GateCheck {
       "requireProgress fails the check if the fair actions do not reach the goal of such a property.",
       "maxStates limits the work, so the result is the same on every machine. Raise it to search longer.",
     ],
-    parameters: { gate: true, progress: true, ...parameters },
+    parameters: { progress: true, ...parameters },
     ...options,
     only: "temporal",
     simulate: true,
     vary: ["nodes"],
     requireProgress: true,
-    maxStates: 15_000,
+    maxStates: 20_000,
   };
 }
 
 /** This check names its properties, because a user's property seldom makes an exception for a server that is down. */
 function crashWalks({ parameters }: Pick<CheckConfig, "parameters">): GateCheck {
   return {
-    comment: ["A majority makes progress while one server stays down. List only properties that allow for this."],
-    parameters: { gate: true, progress: true, ...parameters },
+    comment: [
+      "A majority makes progress while one server stays down. List only properties that allow for this.",
+    ],
+    parameters: { progress: true, ...parameters },
     faults: { crash: 1 },
     properties: ["LeaderElected", "FollowerCatchesUp", "RequestCommitted"],
     simulate: true,
@@ -62,7 +70,7 @@ function safetyWalks({ parameters, ...options }: Bounds): GateCheck {
       "Random walks look for safety bugs beyond the bounds of the searches. Give a new budget a generous value here.",
       "The checks above have already audited the spec's code.",
     ],
-    parameters: { gate: true, ...parameters },
+    parameters: { lemmas: true, ...parameters },
     ...options,
     only: "safety",
     simulate: true,
@@ -78,15 +86,21 @@ export const PROTOCOLS: readonly Protocol[] = [
     name: "Raft in one file",
     spec: "plain/raft.ts",
     checks: [
-      search("Three servers, two elections and two requests.", {}),
-      search("A server restarts.", { parameters: { requests: 1 }, faults: { restart: 1 }, reduce: true }),
-      search("A message arrives twice.", { faults: { duplication: 1 }, reduce: true }),
+      search("Three servers, two elections and two requests.", { parameters: { learn: true } }),
+      reducedSearch("A server restarts.", {
+        parameters: { learn: true, requests: 1 },
+        faults: { restart: 1 },
+      }),
+      reducedSearch("A message arrives twice.", { parameters: { learn: true }, faults: { duplication: 1 } }),
       progressWalks({
-        parameters: { maxElections: 5, requests: 4 },
+        parameters: { learn: true, maxElections: 5, requests: 4 },
         faults: { restart: 1, duplication: 1 },
       }),
-      crashWalks({ parameters: { maxElections: 3 } }),
-      safetyWalks({ parameters: { maxElections: 8, requests: 8 }, faults: { restart: 2, duplication: 2 } }),
+      crashWalks({ parameters: { learn: true, maxElections: 3 } }),
+      safetyWalks({
+        parameters: { learn: true, maxElections: 8, requests: 8 },
+        faults: { restart: 2, duplication: 2 },
+      }),
     ],
   },
   {
@@ -103,7 +117,7 @@ export const PROTOCOLS: readonly Protocol[] = [
   },
 ];
 
-/** Switches `gate` on in the text of a spec, so that a check on the command line agrees with `dscheck ci`. */
-export function withGateOn(text: string): string {
-  return text.replace(/(?<=gate: flag\(\{\s+default: )false/, "true");
+/** Switches `learn` on in the text of a spec that has this flag, so that it also applies on the command line. */
+export function withLearning(text: string): string {
+  return text.replace(/(?<=learn: flag\(\{\s+default: )false/, "true");
 }

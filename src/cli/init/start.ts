@@ -9,7 +9,7 @@ import { literal } from "../../report/formats/literals.ts";
 import type { Itf } from "../../step/trace.ts";
 import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";
 import type { CheckConfig } from "../ci/config.ts";
-import { PROTOCOLS, type Protocol, withGateOn } from "./protocols.ts";
+import { PROTOCOLS, type Protocol, withLearning } from "./protocols.ts";
 import { SIMULATION_COMMENT, type Simulated, simulationOf } from "./simulations.ts";
 
 export interface Start {
@@ -57,7 +57,11 @@ async function findExample(id: string): Promise<Pattern | Protocol> {
 
 function fromProtocol(protocol: Protocol): Start {
   const spec = posix.join("specs", posix.basename(protocol.spec));
-  const file = { path: spec, text: withGateOn(packaged(protocol.spec)), what: `an example spec: ${protocol.name}` };
+  const file = {
+    path: spec,
+    text: withLearning(packaged(protocol.spec)),
+    what: `an example spec: ${protocol.name}`,
+  };
   const config = configText(
     "The field `only` selects properties by class, so a new invariant or temporal property needs no edit here.",
     protocol.checks.map(({ comment, ...check }) => checkText(comment, { spec, ...check })),
@@ -74,10 +78,10 @@ function fromPattern(pattern: Pattern): Start {
     text: packaged(file),
     what: file === pattern.spec ? `an example spec: ${pattern.name}` : "imported by the spec",
   }));
-  const config = configText("A check that expects a violation fails if dscheck no longer finds that violation.", [
-    ...pattern.runs.map((run) => runText(spec, run)),
-    simulationText(spec, simulatedIn(pattern)),
-  ]);
+  const config = configText(
+    "A check that expects a violation fails if dscheck no longer finds that violation.",
+    [...pattern.runs.map((run) => runText(spec, run)), simulationText(spec, simulatedIn(pattern))],
+  );
   const { parameters, properties, steps } = pattern.runs[0];
   const firstCheck = [
     spec,

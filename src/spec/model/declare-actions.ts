@@ -153,6 +153,19 @@ export function addFairHandlers({ fairness, actions }: Declarations): void {
   fairness.splice(0, fairness.length, ...completed.filter((one) => one.actions.length > 0));
 }
 
+/** Removes an action from a fairness that another call of `m.fair()` implies, because the engine takes one for each action. */
+export function dropImpliedFairness({ fairness }: Declarations): void {
+  const needed = fairness.map((one, at) => {
+    const implying = fairness.filter(({ per, strength }, otherAt) => {
+      if (per !== one.per || per === "group") return false;
+      return strength === one.strength ? otherAt < at : strength === "strong";
+    });
+    const implied = new Set(implying.flatMap(({ actions }) => actions));
+    return { ...one, actions: one.actions.filter((name) => !implied.has(name)) };
+  });
+  fairness.splice(0, fairness.length, ...needed.filter((one) => one.actions.length > 0));
+}
+
 /** Implements `m.ignore()`. Without `variable` and `test`, the search learns the test (engine/ignore/learner.ts). */
 export function addIgnore(
   model: Declarations,

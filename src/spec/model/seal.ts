@@ -10,7 +10,7 @@ import type { StateVariable } from "../state/state-variable.ts";
 import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring } from "../values/unordered.ts";
 import type { Declarations } from "./declarations.ts";
-import { addFairHandlers, receiverVariables } from "./declare-actions.ts";
+import { addFairHandlers, dropImpliedFairness, receiverVariables } from "./declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "./definitions.ts";
 import { applySees } from "./sees.ts";
 
@@ -20,6 +20,7 @@ export function seal(model: Declarations): void {
   model.picksByOrder = takeOrderRead();
   noteDeclaring(false);
   addFairHandlers(model);
+  dropImpliedFairness(model);
   declareFaults(model);
   if (building.faults !== null) model.notes.push(...notesOfRestarts(building.faults.environment));
   if (model.driverHooks !== null) model.notes.push(...model.driverHooks.notes());
