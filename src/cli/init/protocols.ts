@@ -22,14 +22,9 @@ export interface Protocol {
 
 type Bounds = Pick<CheckConfig, "parameters" | "faults">;
 
+/** No search uses `reduce`. After a change such as pre-vote, it would have neither rounds nor ignored messages. */
 function search(comment: string, { parameters, ...options }: Bounds): GateCheck {
   return { comment: [comment], parameters: { lemmas: true, ...parameters }, ...options, only: "safety" };
-}
-
-/** With faults, Raft has far fewer sets than states, especially after a change that adds messages. */
-function reducedSearch(comment: string, bounds: Bounds): GateCheck {
-  const reason = "reduce is faster without VoteHasCandidate, which reads the votes of old terms.";
-  return { ...search(`${comment} ${reason}`, bounds), skipProperties: ["VoteHasCandidate"], reduce: true };
 }
 
 function progressWalks({ parameters, ...options }: Bounds): GateCheck {
@@ -87,11 +82,11 @@ export const PROTOCOLS: readonly Protocol[] = [
     spec: "plain/raft.ts",
     checks: [
       search("Three servers, two elections and two requests.", { parameters: { learn: true } }),
-      reducedSearch("A server restarts.", {
+      search("A server restarts.", {
         parameters: { learn: true, requests: 1 },
         faults: { restart: 1 },
       }),
-      reducedSearch("A message arrives twice.", { parameters: { learn: true }, faults: { duplication: 1 } }),
+      search("A message arrives twice.", { parameters: { learn: true }, faults: { duplication: 1 } }),
       progressWalks({
         parameters: { learn: true, maxElections: 5, requests: 4 },
         faults: { restart: 1, duplication: 1 },
