@@ -22,7 +22,16 @@
  * A comment with the same name in brackets marks each one. Its "Unsound if" lists changes to the protocol after which
  * the simplification could hide a bug. Remove the simplification before you make such a change.
  */
-import { defineSpec, faultBudget, integer, type ModelValue, type State, value } from "dscheck";
+import {
+  defineSpec,
+  faultBudget,
+  flag,
+  integer,
+  type ModelValue,
+  type State,
+  type StateView,
+  value,
+} from "dscheck";
 import { List, Map, Record, Set } from "immutable";
 
 // --- state and messages (figure 2) ---
@@ -104,6 +113,9 @@ export default defineSpec({
     }),
     requests: integer({ default: 2, max: 20, meaning: "client requests; each appends one log entry" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
+    learn: flag({ default: false, meaning: "lets dscheck learn which messages to ignore" }),
+    lemmas: flag({ default: false, meaning: "adds invariants that show a mistake before it does harm" }),
+    progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
@@ -113,6 +125,7 @@ export default defineSpec({
     const requests = m.budget("requests", p.requests);
     const restarts = m.faultBudget("restart", p.restart);
     const environment = m.faults(nodes);
+    const stable = p.progress ? m.cell<boolean>("stable", false) : null;
 
     // Only the properties read these: how often each term was won, and the earliest commit of each index.
     const wins = m.history("wins", Map<number, number>(), (all, term: number) =>
@@ -128,6 +141,7 @@ export default defineSpec({
 
     // Server i becomes a candidate in a new term, votes for itself, and asks all other servers for their votes.
     m.action("Timeout", { i: nodes }, (s, { i }) => {
+      if (hearsLeader(s, i)) return;
       const me = s.get(server, i);
       if (me.role === "leader") return;
       const term = me.currentTerm + 1;
@@ -282,16 +296,20 @@ export default defineSpec({
     }
     if (p.restart > 0) m.action("Restart", { i: nodes }, restart, { fault: "restart" });
 
-    // [ignored] The network drops a message that can never have an effect again.
-    // Unsound if a server can forget its term or vote, or acts on a stale message. dscheck detects this; then delete the call.
-    m.ignore(net, server, (me, message) => {
+    // [ignored] The network drops a message that can never have an effect again. With `learn`, dscheck learns which
+    // messages these are, so any change of the protocol is safe. Without it, `isIgnored` decides.
+    // Unsound if `learn` is off, and a server can forget its term or vote, or acts on a stale message. dscheck detects this.
+    if (p.learn) m.ignore(net);
+    else m.ignore(net, server, isIgnored);
+
+    function isIgnored(me: Server, message: Message): boolean {
       if (message.term !== me.currentTerm) return message.term < me.currentTerm;
       if (message.type === "RequestVote") return !mayVoteFor(me, message.from);
       if (message.type === "RequestVoteResponse") return me.role !== "candidate";
       if (message.type === "AppendEntriesResponse") return me.role === "follower";
       const isKnown = message.type === "Heartbeat" && message.leaderCommit <= me.commitIndex;
       return isKnown && me.role === "follower" && p.restart === 0;
-    });
+    }
 
     // --- the five guarantees (figure 3) ---
 
@@ -354,6 +372,96 @@ export default defineSpec({
       meaning: "every server commits every request, so the guarantees are not vacuous",
       expected: p.maxElections > 0,
     });
+
+    // --- lemmas ---
+
+    // These invariants fail at a wrong commit or vote. The guarantees need more elections to show the harm.
+    if (p.lemmas) {
+      const logsIn = (s: StateView) => nodes.map((i) => s.get(server, i).log);
+      const hasCommits = (s: StateView, log: Log) =>
+        s.get(committed).every(({ index, term }) => termAt(log, index) === term);
+      const isBehind = (log: Log, other: Log) =>
+        log.last(0) === other.last(0) ? log.size < other.size : log.last(0) < other.last(0);
+
+      m.invariant("CommitHasMajority", (s) => 2 * logsIn(s).count((log) => hasCommits(s, log)) > nodes.size, {
+        meaning: "a majority stores every committed entry",
+      });
+
+      m.invariant(
+        "ElectableHasCommits",
+        (s) => {
+          const logs = logsIn(s);
+          const isElectable = (log: Log) => 2 * logs.count((other) => !isBehind(log, other)) > nodes.size;
+          return logs.every((log) => hasCommits(s, log) || !isElectable(log));
+        },
+        { meaning: "a log that is up to date for a majority has every committed entry (5.4.3)" },
+      );
+
+      m.invariant(
+        "VoteHasCandidate",
+        { i: nodes },
+        (s, { i }) => {
+          const { votedFor, currentTerm } = s.get(server, i);
+          return votedFor === null || s.get(server, votedFor).currentTerm >= currentTerm;
+        },
+        { meaning: "a server votes in a term only for a server that has reached this term" },
+      );
+    }
+
+    // --- progress (5.6) ---
+
+    // Raft makes progress only once the network is stable: heartbeats then arrive before a follower times out.
+    // Without this rule, a fair timeout would replace a leader that is stuck, and hide the bug.
+    function hearsLeader(s: StateView, i: Node): boolean {
+      return stable !== null && s.get(stable) && nodes.some((leader) => leads(s, leader, i));
+    }
+
+    /** Returns whether server i is a running leader whose term server j would accept. */
+    function leads(s: StateView, i: Node, j: Node): boolean {
+      const me = s.get(server, i);
+      if (me.role !== "leader" || environment.isDown(s, i)) return false;
+      return me.currentTerm >= s.get(server, j).currentTerm;
+    }
+
+    // The properties need a running majority. They fail if a message is lost, because a leader never retries.
+    if (stable !== null) {
+      // The network becomes stable at any moment, and stays so. The budget keeps walks from always taking this step early.
+      const stabilizations = m.budget("stabilizations", 1);
+      m.action("Stabilize", (s) => !s.get(stable) && s.spend(stabilizations).set(stable, true));
+
+      // Every delivery is fair, also that of a new handler. If progress depends on a new `m.action`, add it to the list.
+      m.fair("weak", net);
+      m.fair("weak", ["Stabilize", "Timeout"]);
+
+      m.infinitelyOften(
+        "LeaderElected",
+        (s) => nodes.some((i) => nodes.every((j) => environment.isDown(s, j) || leads(s, i, j))),
+        { meaning: "some server becomes the leader of all running servers" },
+      );
+
+      m.infinitelyOften(
+        "FollowerCatchesUp",
+        { i: nodes, j: nodes },
+        (s, { i, j }) => {
+          if (!leads(s, i, j) || environment.isDown(s, j)) return true;
+          const [leader, follower] = [s.get(server, i), s.get(server, j)];
+          // A restart loses commitIndex, and the leader announces each commit only once.
+          const knowsCommit = s.left(restarts) < p.restart || follower.commitIndex >= leader.commitIndex;
+          return knowsCommit && isPrefix(leader.log, follower.log);
+        },
+        { meaning: "a running follower gets its leader's log and, without restarts, its commit index" },
+      );
+
+      m.infinitelyOften(
+        "RequestCommitted",
+        { i: nodes },
+        (s, { i }) => {
+          const me = s.get(server, i);
+          return !leads(s, i, i) || !me.log.skip(me.commitIndex).includes(me.currentTerm);
+        },
+        { meaning: "a leader commits every request that it has accepted, unless it stops leading" },
+      );
+    }
 
     // --- rounds ---
 

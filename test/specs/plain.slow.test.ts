@@ -33,7 +33,9 @@ test.each([
   expect([plain.error, plain.verdict]).toEqual([null, "holds-within"]);
   expect(plain.levels).toEqual(full.levels);
   expect(plain.states.generated).toBe(full.states.generated);
-  expect(plain.warnings).toEqual(full.warnings.filter(({ kind }) => kind === "stuck"));
+  // Only the full Zab declares final states, so it may count fewer stuck states.
+  const stuck = full.warnings.filter(({ kind }) => kind === "stuck");
+  expect(plain.warnings).toMatchObject(protocol === "zab" ? stuck.map(({ kind }) => ({ kind })) : stuck);
 });
 
 test.each(["raft", "zab"])("plain %s imports only dscheck and immutable", (protocol) => {
@@ -55,20 +57,26 @@ test.each([
   expect(checked(file, `${bounds} --property ${property} --no-audit`).violations[0]?.property).toBe(property);
 });
 
-test.each(["raft", "zab"])("init copies plain %s", (protocol) => {
-  const { stdout } = dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
-  expect(stdout).toMatch(new RegExp(`npx dscheck specs/${protocol}.ts +check the spec`));
-  expect(readFileSync(join(scratch.directory, protocol, `specs/${protocol}.ts`), "utf8")).toBe(
-    textOf(protocol),
-  );
-});
+test.each(["raft", "zab"])(
+  "init copies plain %s, with learned messages instead of a written test",
+  (protocol) => {
+    const { stdout } = dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
+    expect(stdout).toMatch(new RegExp(`npx dscheck specs/${protocol}.ts +check the spec`));
+    const copy = readFileSync(join(scratch.directory, protocol, `specs/${protocol}.ts`), "utf8");
+    expect(copy).toBe(
+      textOf(protocol).replace("learn: flag({ default: false", "learn: flag({ default: true"),
+    );
+    expect(copy.includes("learn: flag({ default: true")).toBe(copy.includes("m.ignore("));
+  },
+);
 
 test.each(["raft", "zab"])("the checks that init writes for %s pass", { timeout: 600_000 }, (protocol) => {
   dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
   const config = join(protocol, "dscheck.config.ts");
   const written = readFileSync(join(scratch.directory, config), "utf8");
   expect(written).toContain("maxStates: 100000");
-  scratch.write(config, written.replace("maxStates: 100000", `maxStates: ${seedCount(10_000, 100_000)}`));
+  const shortened = (states: string): string => `${seedCount(Number(states) / 10, Number(states))}`;
+  scratch.write(config, written.replaceAll(/(?<=maxStates: )\d+/g, shortened));
   const { code, stdout } = dscheck(["ci", "--workers", "1"], join(scratch.directory, protocol));
   expect(code, stdout).toBe(0);
 });
