@@ -57,7 +57,12 @@ describe("an action of one node", () => {
         ),
     ],
     ["changes all nodes", 2, (m, { nodes, light }) => m.action("All", (s) => s.applyEach(light, nodes, 1))],
-    ["changes only a cell", 2, (m, { nodes, lamp, power }) => m.action("Plug", { i: nodes }, (s, { i }) => s.get(lamp, i) === 0 && s.set(power, true))],
+    [
+      "changes only a cell",
+      2,
+      (m, { nodes, lamp, power }) =>
+        m.action("Plug", { i: nodes }, (s, { i }) => s.get(lamp, i) === 0 && s.set(power, true)),
+    ],
   ];
   test.for(setCounts)("that %s gives %i sets", ([, count, more]) => {
     expect(agreed(lamps(more), { audit: true }).distinct).toBe(count);
@@ -102,16 +107,26 @@ describe("an action of one node", () => {
   test("is taken on a real record that equals an earlier forgotten one", () => {
     const model = terms((m, { nodes, server }) => {
       const counts = m.budget("counts", 5);
-      m.action("Skip", { i: nodes }, (s, { i }) => s.get(server, i).term === 0 && s.update(server, i, (me) => me.set("term", 5)));
+      m.action(
+        "Skip",
+        { i: nodes },
+        (s, { i }) => s.get(server, i).term === 0 && s.update(server, i, (me) => me.set("term", 5)),
+      );
       m.action("Count", { i: nodes }, (s, { i }) => {
         const me = s.get(server, i);
-        return me.term === 1 && me.votes > 0 && s.spend(counts).set(server, i, me.set("votes", (me.votes + 1) % 6));
+        return (
+          me.term === 1 && me.votes > 0 && s.spend(counts).set(server, i, me.set("votes", (me.votes + 1) % 6))
+        );
       });
       m.action("Doubt", { i: nodes }, (s, { i }) => {
         const me = s.get(server, i);
         return me.leads && me.votes === 0 && s.set(server, i, me.set("data", 9));
       });
-      m.invariant("Sure", { i: nodes }, (s, { i }) => s.get(server, i).data !== 9 || nodes.every((j) => s.get(server, j).term > 0));
+      m.invariant(
+        "Sure",
+        { i: nodes },
+        (s, { i }) => s.get(server, i).data !== 9 || nodes.every((j) => s.get(server, j).term > 0),
+      );
     });
     expect(searched(model)).toMatchObject({ hasRounds: true, violations: [{ property: "Sure" }] });
   });
