@@ -115,6 +115,7 @@ const ROWS = [
     target: inSeconds("violated", 20),
   })),
   { name: "zab-star, 3 requests", words: `${star(5, 3, 3)} ${CUT_OFF}` },
+  { name: "zab-star, 3 requests, 4 epochs", words: `${star(5, 3, 4)} ${CUT_OFF}` },
   { name: "zab-star, 7 servers", words: `${star(7, 2, 3)} ${CUT_OFF}` },
 ];
 
