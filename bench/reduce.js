@@ -17,6 +17,7 @@ const GUARANTEES = [
 ];
 const PLAIN = "specs/plain/raft.ts --nodes 5";
 const PAPER = `specs/raft.ts --nodes 5 --set maxElections=4 ${GUARANTEES.map((name) => `--property ${name}`).join(" ")}`;
+const ENDLESS = "--set maxElections=any --faults restart=any";
 const STAR = "specs/plain/zab-star.ts";
 
 /** @type {(nodes: number, requests: number, epochs: number) => string} */
@@ -63,11 +64,11 @@ const inTime = (verdict) => ({
   isMet: (reduced) => reduced.verdict === verdict && reduced.cpuSeconds <= 15 * 60,
 });
 
-/** @type {(verdict: string, seconds: number) => Target} */
-const inSeconds = (verdict, seconds) => ({
-  text: `${verdict} in ${seconds} CPU seconds and 2 GiB`,
+/** @type {(verdict: string, seconds: number, gibibytes?: number) => Target} */
+const inSeconds = (verdict, seconds, gibibytes = 2) => ({
+  text: `${verdict} in ${seconds} CPU seconds and ${gibibytes} GiB`,
   isMet: (reduced) =>
-    reduced.verdict === verdict && reduced.cpuSeconds <= seconds && reduced.mebibytes <= 2048,
+    reduced.verdict === verdict && reduced.cpuSeconds <= seconds && reduced.mebibytes <= 1024 * gibibytes,
 });
 
 /** @type {readonly Row[]} */
@@ -103,6 +104,17 @@ const ROWS = [
     words: `${PLAIN} --set maxElections=3 --set requests=3 --faults restart=any ${CUT_OFF}`,
   },
   { name: "any restarts, 7 servers", words: `specs/plain/raft.ts --nodes 7 --faults restart=any ${CUT_OFF}` },
+  {
+    name: "any elections, raft",
+    words: `${PLAIN} ${ENDLESS}`,
+    target: inSeconds("holds-within", 600, 4),
+  },
+  ...[2, 3, 4].map((requests) => ({
+    name: `any elections, 3 servers, ${requests} requests`,
+    words: `specs/plain/raft.ts --set requests=${requests} ${ENDLESS} ${CUT_OFF}`,
+  })),
+  { name: "any elections, paper", words: `specs/raft.ts --only guarantees ${ENDLESS}` },
+  { name: "any elections, paxos", words: "specs/plain/paxos.ts --set ballots=any" },
   { name: "zab-star, 4 epochs", words: star(5, 2, 4), target: inSeconds("holds-within", 60) },
   {
     name: "zab-star, free election",

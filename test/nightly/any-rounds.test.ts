@@ -53,8 +53,8 @@ async function expectNoFalsePass(name: string, row: Row, elections: number): Pro
 
 test.for(MISTAKES.filter(({ name }) => name.startsWith("raft-")))("the mistake $name", async (mistake) => {
   const spec = written(mistake.name, withEdits(RAFT, mistake));
-  // With `gate`, the bounded search has no written `m.ignore`, which a mistake could make false.
-  await expectNoFalsePass(mistake.name, { spec, parameters: { gate: true }, faults: { restart: "any" } }, 3);
+  // With `learn`, the bounded search has no written `m.ignore`, which a mistake could make false.
+  await expectNoFalsePass(mistake.name, { spec, parameters: { learn: true }, faults: { restart: "any" } }, 3);
 });
 
 const seeded = manifest.filter(
@@ -66,7 +66,7 @@ test.for(seeded)("the seeded bug $parameters.bug does not pass", async (row) => 
   const { maxTerm, ...parameters } = row.parameters!;
   const outcome = await outcomeOf({ ...row, parameters }, "any");
   console.log(`${parameters.bug}: ${outcome}`);
-  expect(outcome).not.toBe("holds");
+  expect(outcome).not.toMatch(/^holds|fails only without/);
 });
 
 const WATCH = `m.invariant("Watch", (s) => {

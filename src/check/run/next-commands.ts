@@ -36,8 +36,9 @@ export function nextCommands(
   const kinds = kindsOf(run, result, readsFiles);
   const isOpenTo = (mode: Mode): boolean => kinds.every((kind) => accepts(mode, kind));
   const canSave = isOpenTo("checkpoint");
+  const mayEnd = TIME_LIMITS.has(stopped.by) && run.unlimitedRounds === undefined;
   return {
-    longer: TIME_LIMITS.has(stopped.by) ? longerCommand(run, result, options, canSave) : null,
+    longer: mayEnd ? longerCommand(run, result, options, canSave) : null,
     simulate: isOpenTo("simulate") && hasWorkForWalks(run, result) ? simulateCommand(run, options) : null,
   };
 }

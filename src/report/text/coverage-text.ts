@@ -41,6 +41,8 @@ export function undecidedInWords(run: RunInfo, result: SearchResult): string[] {
   const count = length === 1 ? "1 property is undecided" : `${length} properties are undecided`;
   const why = unsoundReduction(run, result);
   if (why !== null) return [`${count}: ${why}`];
+  // A failed test of the rounds leaves them undecided even with --continue.
+  if (run.unlimitedRounds !== undefined) return [`${count}; repair the violation, and check again`];
   // --continue would not help after a stop at a limit.
   return [result.stopped === null ? `${count}; --continue checks ${length === 1 ? "it" : "them"}` : count];
 }

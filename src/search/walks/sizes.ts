@@ -1,6 +1,7 @@
 /** Finds the parameters that set the sizes of a model, by declaring it with other values. No name matters here. */
 
 import type { Spec } from "../../spec/define-spec.ts";
+import { isAny } from "../../spec/faults/amounts.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { FixedSizes, ParameterValues } from "./round.ts";
 
@@ -69,7 +70,7 @@ export class Sizes {
 
   /** Returns the sizes that all walked models share. Any integer may be a size, so all candidates count. */
   fixedIn(walked: readonly Model[], varied: readonly string[]): FixedSizes {
-    const parameters = this.candidates.filter((name) => !varied.includes(name));
+    const parameters = this.candidates.filter((name) => !varied.includes(name) && !isAny(this.#parameters[name]));
     const sets = this.#model.idSets.filter(({ name, size }) =>
       walked.every((one) => sizesOf(one).get(name) === size),
     );

@@ -132,5 +132,6 @@ function exhaustiveOptions(run: RunInfo, options: CheckedOptions, needed: Needed
   const values = Object.entries({ ...run.parameters, ...needed.parameters }).filter(
     ([name, value]) => value !== run.parameters[name] || !run.atDefault?.includes(name),
   );
-  return { ...withParameters(options, Object.fromEntries(values)), given };
+  const reducing = run.unlimitedRounds && { reduce: true };
+  return { ...withParameters(options, Object.fromEntries(values)), given: { ...given, ...reducing } };
 }
