@@ -143,7 +143,8 @@ test(
                 project, so other machines cannot install it; the npm command
                 below fixes this
 `);
-    expect(readFileSync(join(project, PACKED))).toEqual(readFileSync(at("dscheck-0.6.0.tgz")));
+    // toEqual would take many seconds to compare these megabytes.
+    expect(readFileSync(join(project, PACKED)).equals(readFileSync(at("dscheck-0.6.0.tgz")))).toBe(true);
     const command = `npm install --save-dev dscheck@file:${PACKED}`;
     expect(stdout).toContain(`\n  ${command}\n`);
 
