@@ -68,5 +68,9 @@ test("no test can leave the usual form: the full form changes only seeds, sweeps
     .map((name) => name.replaceAll("\\", "/"))
     .filter((name) => /\.(ts|m?js)$/.test(name) && !name.includes("node_modules/"))
     .filter((name) => /\b(IS|DSCHECK)_FULL\b/.test(readFileSync(join(ROOT, "test", name), "utf8")));
-  expect(asking.sort()).toEqual(["cli/binary.ts", "support/full.ts"]);
+  expect(asking.sort()).toEqual([
+    "cli/binary.ts",
+    "support/code-cache/code-cache.slow.test.ts",
+    "support/full.ts",
+  ]);
 });

@@ -132,7 +132,9 @@ export function readParameter(name: string, parameter: Parameter, given: Paramet
       }
       const number = typeof given === "string" ? (wholeNumber(given) ?? given) : given;
       if (typeof number !== "number" || !Number.isSafeInteger(number))
-        throw new ParameterError(`parameter ${name}: ${JSON.stringify(asAmount(given))} is not a whole number`);
+        throw new ParameterError(
+          `parameter ${name}: ${JSON.stringify(asAmount(given))} is not a whole number`,
+        );
       if (number < parameter.min || number > parameter.max)
         throw new ParameterError(
           `parameter ${name}: ${number} is out of range; choose ${parameter.min} to ${parameter.max}`,

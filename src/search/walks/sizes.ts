@@ -70,7 +70,9 @@ export class Sizes {
 
   /** Returns the sizes that all walked models share. Any integer may be a size, so all candidates count. */
   fixedIn(walked: readonly Model[], varied: readonly string[]): FixedSizes {
-    const parameters = this.candidates.filter((name) => !varied.includes(name) && !isAny(this.#parameters[name]));
+    const parameters = this.candidates.filter(
+      (name) => !varied.includes(name) && !isAny(this.#parameters[name]),
+    );
     const sets = this.#model.idSets.filter(({ name, size }) =>
       walked.every((one) => sizesOf(one).get(name) === size),
     );

@@ -97,7 +97,7 @@ test("a spec that limits the fault is refused", () => {
   expect(() => withAny((m, amount) => m.faultBudget("rot", Math.min(amount, 3)))).toThrow(
     "rot=any is not possible",
   );
-  expect(() => withAny((m, amount) => m.budget("repairs", amount))).toThrow("give that fault a number");
+  expect(() => withAny((m, amount) => m.budget("repairs", amount))).toThrow('give a number instead of "any"');
 });
 
 test("a read of the budget is refused", () => {

@@ -3,6 +3,7 @@
  * events of different rounds must commute. events.ts explains that condition. Here, the search has met the two batches
  * of events under different numberings, so they are tried in all interleavings.
  */
+import { applied } from "../../../../engine/evaluation/evaluate-spec.ts";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
 import { RoundsOffWanted } from "../../reduce-off.ts";
 import type { Append } from "../events.ts";
@@ -77,7 +78,7 @@ export class HistoryTests {
     const events = operations.map((code) => parts.value(...parts.operations.appended(code)));
     const before = standIns.forAppend(entriesOf(variable, parts.value(variable.ordinal, history)));
     const after = supposed(() =>
-      events.reduce((part, event) => variable.apply(part, "record", event), before),
+      events.reduce((part, event) => applied(variable, part, "record", event), before),
     );
     if (standIns.misused !== null || !standIns.has(after))
       throw new RoundsOffWanted(
