@@ -75,6 +75,16 @@ function safetyWalks({ parameters, ...options }: Bounds): GateCheck {
   };
 }
 
+/** This is a simulation, because a search without requests would fail for each action that needs a log entry. */
+const RAFT_ELECTIONS: GateCheck = {
+  comment: ["Only elections, among five servers. With three, a single vote hides a mistake in counting."],
+  parameters: { lemmas: true, learn: true, nodes: 5, requests: 0 },
+  faults: { duplication: 2 },
+  only: "safety",
+  simulate: true,
+  maxStates: 20_000,
+};
+
 export const PROTOCOLS: readonly Protocol[] = [
   {
     id: "raft",
@@ -96,6 +106,7 @@ export const PROTOCOLS: readonly Protocol[] = [
         parameters: { learn: true, maxElections: 8, requests: 8 },
         faults: { restart: 2, duplication: 2 },
       }),
+      RAFT_ELECTIONS,
     ],
   },
   {
