@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Measures the gate of `dscheck init` on the rows of gate/correct-changes.js and gate/mistakes.js. Build first.
+ * Measures the gate of `dscheck init` on the correct changes and the mistakes in gate/. Build first.
  *
  *   node bench/gate.js [--only REGEXP] [--held-out] [--checks 4,1] [--workers 2] [--list]
  *
@@ -16,6 +16,7 @@ import { parseArgs } from "node:util";
 import { CORRECT_CHANGES } from "./gate/correct-changes.js";
 import { withEdits } from "./gate/edits.js";
 import { MISTAKES } from "./gate/mistakes.js";
+import { TRIAL } from "./gate/trial.js";
 import { BenchError, measuredRun } from "./measured-run.js";
 import { ProcessTimes } from "./process-times.js";
 
@@ -45,7 +46,7 @@ const { signal } = interrupt;
 
 /** @returns {Row[]} */
 function selectedRows() {
-  const rows = [...CORRECT_CHANGES, ...MISTAKES].filter(
+  const rows = [...CORRECT_CHANGES, ...MISTAKES, ...TRIAL].filter(
     ({ name, isHeldOut }) => new RegExp(options.only).test(name) && (isHeldOut || !options["held-out"]),
   );
   if (rows.length === 0) throw new BenchError(`--only ${options.only} matches no row; --list shows the rows`);
