@@ -139,7 +139,7 @@ const SAFETY_MISTAKES = {
     // The upper median is wrong only for an even number of servers.
     "commits-upper-median": replacing(
       "nodes.count((j) => j === i || me.matchIndex.get(j)! >= index) >= nodes.majority",
-      "nodes.map((j) => me.matchIndex.get(j, me.log.size)).sort().get(Math.floor(nodes.size / 2))! >= index",
+      "me.matchIndex.toList().push(me.log.size).sort().get(Math.floor(nodes.size / 2))! >= index",
     ),
   },
   zab: {
