@@ -423,14 +423,16 @@ export default defineSpec({
       return me.currentTerm >= s.get(server, j).currentTerm;
     }
 
+    // Every delivery is fair, also that of a new handler. A temporal property needs some fairness even in the checks that skip it.
+    if (p.progress || p.lemmas) m.fair("weak", net);
+
     // The properties need a running majority. They fail if a message is lost, because a leader never retries.
     if (stable !== null) {
       // The network becomes stable at any moment, and stays so. The budget keeps walks from always taking this step early.
       const stabilizations = m.budget("stabilizations", 1);
       m.action("Stabilize", (s) => !s.get(stable) && s.spend(stabilizations).set(stable, true));
 
-      // Every delivery is fair, also that of a new handler. If progress depends on a new `m.action`, add it to the list.
-      m.fair("weak", net);
+      // If progress depends on a new `m.action`, add it to this list.
       m.fair("weak", ["Stabilize", "Timeout"]);
 
       m.infinitelyOften(
@@ -446,7 +448,8 @@ export default defineSpec({
           if (!leads(s, i, j) || environment.isDown(s, j)) return true;
           const [leader, follower] = [s.get(server, i), s.get(server, j)];
           // A restart loses commitIndex, and the leader announces each commit only once.
-          const knowsCommit = s.left(restarts) < p.restart || follower.commitIndex >= leader.commitIndex;
+          const mayHaveRestarted = restarts.limit === Infinity || s.left(restarts) < restarts.limit;
+          const knowsCommit = mayHaveRestarted || follower.commitIndex >= leader.commitIndex;
           return knowsCommit && isPrefix(leader.log, follower.log);
         },
         { meaning: "a running follower gets its leader's log and, without restarts, its commit index" },

@@ -512,6 +512,9 @@ export default defineSpec({
       return hasRepeatedPromises || nodes.some((j) => s.get(server, j).acceptedEpoch > me.acceptedEpoch);
     }
 
+    // Every delivery is fair, also that of a new handler. A temporal property needs some fairness even in the checks that skip it.
+    if (p.progress || p.lemmas) m.fair("weak", net);
+
     // The properties need a running majority, and no partition.
     if (stable !== null) {
       // The oracle becomes stable at any moment, and stays so. The budget keeps walks from always taking this step early.
@@ -530,8 +533,7 @@ export default defineSpec({
       };
       m.action("NoticeCrash", { node: nodes, peer: nodes }, noticeCrash, { by: "node" });
 
-      // Every delivery is fair, also that of a new handler. If progress depends on a new `m.action`, add it to the list.
-      m.fair("weak", net);
+      // If progress depends on a new `m.action`, add it to this list.
       m.fair("weak", ["Stabilize", "Lead", "Join", "GiveUp", "Abdicate", "NoticeCrash"]);
 
       const isEstablished = (s: StateView, i: Node) =>

@@ -104,11 +104,17 @@ function checkFinite(model: Model, { search, seed, caller }: CheckedOptions): vo
   );
 }
 
-function checkSelection(spec: Spec, model: Model, { search, caller }: CheckedOptions): void {
+function checkSelection(
+  spec: Spec,
+  model: Model,
+  { search, caller, given, hasOtherParameters }: CheckedOptions,
+): void {
   const selection = search.properties;
   const label = labelOf(isNameList(selection) ? "properties" : "skipProperties", caller);
   const names = [...new Set(model.properties.map((property) => property.name))];
-  for (const name of namesIn(selection))
+  // With the parameters that `--vary` has chosen, the spec may lack a property that the user skips.
+  const mayLack = !isNameList(selection) && (hasOtherParameters === true || given.repeat !== undefined);
+  for (const name of mayLack ? [] : namesIn(selection))
     if (!names.includes(name))
       throw wrongOption(`${label}: ${spec.name} has no property ${name}${didYouMean(name, names)}`);
   if (filterOf(selection)?.only === "guarantees" && !model.properties.some((one) => one.isGuarantee))

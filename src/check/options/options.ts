@@ -27,6 +27,8 @@ export const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
 const SEED_MAX = 2 ** 31 - 1;
 
 export interface CheckedOptions {
+  /** Set if a simulation has changed the parameters that the user gave. */
+  readonly hasOtherParameters?: true;
   readonly caller: Caller;
   /** A simulation runs several searches with these options, and gives each its own kind. */
   readonly search: SearchOptions;

@@ -8,6 +8,9 @@ import { shellCommand } from "../system/shell.ts";
 /** The number of rounds in the command that replaces a refused check. Most bugs of Raft need no more. */
 const BOUNDED_ROUNDS = 3;
 
+/** Explains the numbers of search/reduce/rounds/renumbering/numbers.ts. */
+const LEGEND = " (1000 stands for the latest round, and 999 for an earlier one)";
+
 /** Turns the request for a search without rounds into a failure, which has the command for a bounded model. */
 export function withoutFallback(
   outcome: SearchOutcome,
@@ -26,6 +29,7 @@ export function withoutFallback(
   const property = restart.reason === "rounds-off" ? restart.property : undefined;
   const remedy =
     property === undefined ? "Check" : `Leave out ${property} with --skip-property or --only, or check`;
-  const message = `cannot check any number of ${budget}, because ${restart.because}. ${remedy} a bounded model: ${command}`;
+  const legend = /\b(999|1000)\b/.test(restart.because) ? LEGEND : "";
+  const message = `cannot check any number of ${budget}, because ${restart.because}${legend}. ${remedy} a bounded model: ${command}`;
   return { ...abandoned, failure: { ...abandoned.failure!, message, location: null } };
 }

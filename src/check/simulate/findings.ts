@@ -163,5 +163,5 @@ export function withParameters(options: CheckedOptions, values: ParameterValues)
       value,
       by: parameters.get(name)?.by ?? (name === "nodes" ? "nodes" : "set"),
     });
-  return { ...options, varies: false, parameters: [...parameters.values()] };
+  return { ...options, varies: false, hasOtherParameters: true, parameters: [...parameters.values()] };
 }

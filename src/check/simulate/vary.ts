@@ -32,12 +32,12 @@ export function neighboursOf(spec: Spec, given: Variant, options: CheckedOptions
     );
   return [
     ...raisedNeighbours(variants, options),
-    ...(dropsFaults(options) ? neighboursWithFewerFaults(variants) : []),
+    ...(dropsFaults(options) ? neighboursWithFewerFaults(variants, options) : []),
   ];
 }
 
 /** These neighbours raise all other budgets and bounds by one, because a step that a budget blocks also hides a deadlock. */
-function neighboursWithFewerFaults(variants: Variants): NeighbourToSearch[] {
+function neighboursWithFewerFaults(variants: Variants, { search }: CheckedOptions): NeighbourToSearch[] {
   const { given, limiting, faults, sizing } = variants;
   const budgets = limiting.filter((name) => !faults.includes(name) && !sizing.includes(name));
   const raised = budgets.reduce((variant, name) => {
@@ -46,12 +46,16 @@ function neighboursWithFewerFaults(variants: Variants): NeighbourToSearch[] {
   }, given);
   const faultless = withoutFaults(variants, raised);
   if (faultless === null) return [];
-  return [faultless, ...withSingleFaults(variants, raised)].map(({ parameters }) => {
+  return [faultless, ...withSingleFaults(variants, raised)].map(({ parameters, model }) => {
     const changed = [...faults, ...budgets].filter((name) => parameters[name] !== given.parameters[name]);
     const [[parameter, value], ...others] = changed.map(
       (name) => [name, Number(parameters[name] ?? 0)] as const,
     );
-    return { parameter, value, others: Object.fromEntries(others) };
+    const neighbour = { parameter, value, others: Object.fromEntries(others) };
+    // Progress may need a fault that this neighbour lacks, such as a retry after a loss.
+    const asked = selectedAmong(model.properties, search.properties);
+    const properties = asked.filter(({ kind }) => !isTemporal(kind)).map(({ name }) => name);
+    return properties.length === asked.length ? neighbour : { ...neighbour, properties };
   });
 }
 

@@ -122,6 +122,9 @@ export class ModelSubject implements Subject<Ids> {
   }
 
   testProgress(path: Path<Ids>, walk: number): SampledTest | null {
+    this.#finding = null;
+    // Progress may need a fault that this variant lacks, such as a retry after a loss.
+    if (this.#variantsFor(walk) === this.#withFewerFaults) return null;
     const tested = this.#progress.test(
       this.#systems.get(this.#lastWalked)!,
       path,

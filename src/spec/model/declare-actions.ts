@@ -152,12 +152,14 @@ export function addFairHandlers({ fairness, actions }: Declarations): void {
   const repeated = networks.find((network, at) => networks.indexOf(network) !== at);
   if (repeated !== undefined) throw new SpecError(`m.fair() names the network ${repeated.name} twice`);
   const named = new Set(fairness.flatMap((one) => one.actions));
-  const open = actions.filter(
-    ({ name, fault, transport }) => fault === null && transport === null && !named.has(name),
-  );
+  const open = actions.filter(({ fault, transport }) => fault === null && transport === null);
   const completed = fairness.map((one) => {
     const handlers = open.filter(({ receive }) => receive !== null && one.networks.includes(receive.network));
-    return { ...one, actions: [...one.actions, ...handlers.map(({ name }) => name)] };
+    // A smaller group would be a stronger assumption. So the handler stays in it, and is refused as named twice.
+    const isOmitted = (name: string): boolean =>
+      one.per === "group" ? one.actions.includes(name) : named.has(name);
+    const added = handlers.map(({ name }) => name).filter((name) => !isOmitted(name));
+    return { ...one, actions: [...one.actions, ...added] };
   });
   fairness.splice(0, fairness.length, ...completed.filter((one) => one.actions.length > 0));
 }

@@ -22,6 +22,11 @@ test("a fair network covers later handlers, but no fault and no handler with its
   ]);
 });
 
+test("a handler cannot leave the group of its network", () => {
+  const before = 'm.fair("weak", net, { per: "group" }); m.fair("weak", "HandlePing");';
+  expect(reportOf(pingText({ before })).error.message).toContain("names the action HandlePing twice");
+});
+
 test("a network cannot be fair twice", () => {
   expect(reportOf(pingText({ after: "m.fair(net);" })).error.message).toContain(
     "names the network net twice",
