@@ -57,16 +57,16 @@ test.for(MISTAKES.filter(({ name }) => name.startsWith("raft-")))("the mistake $
   await expectNoFalsePass(mistake.name, { spec, parameters: { learn: true }, faults: { restart: "any" } }, 3);
 });
 
-const seeded = manifest.filter(
-  ({ spec, parameters, expect: outcome }) =>
-    spec === "raft.ts" && parameters?.bug && GUARANTEES.some((name) => outcome === `violated:${name}`),
+/** One recorded check for each seeded bug. Most expect a lemma, so the bounded search decides whether a guarantee fails. */
+const seeded = new Map(
+  manifest
+    .filter(({ spec, parameters = {} }) => spec === "raft.ts" && parameters.bug && !parameters.calm)
+    .map((row) => [String(row.parameters!.bug), row]),
 );
 
-test.for(seeded)("the seeded bug $parameters.bug does not pass", async (row) => {
-  const { maxTerm, ...parameters } = row.parameters!;
-  const outcome = await outcomeOf({ ...row, parameters }, "any");
-  console.log(`${parameters.bug}: ${outcome}`);
-  expect(outcome).not.toMatch(/^holds|fails only without/);
+test.for([...seeded])("the seeded bug %s", async ([bug, row]) => {
+  const { maxTerm, nodes, unreduced, ...parameters } = row.parameters!;
+  await expectNoFalsePass(bug, { ...row, parameters }, 3);
 });
 
 const WATCH = `m.invariant("Watch", (s) => {

@@ -20,7 +20,9 @@ test("a skipped property does not exclude the sizes that lack it", () => {
     m.invariant("OneWinner", (s) => !(wins(s, 1) && wins(s, 2)));
     if (p.nodes % 2 === 1) m.reachable("Won", (s) => wins(s, 1));`,
   });
-  expect(simulated(text, "--skip-property", "Won").violations).toMatchObject([{ property: "OneWinner" }]);
+  expect(simulated(text, "--skip-property", "Won", "--max-depth", "20").violations).toMatchObject([
+    { property: "OneWinner" },
+  ]);
 });
 
 const RETRYING = `import { defineSpec, faultBudget } from "dscheck";
