@@ -98,12 +98,18 @@ const ROWS = [
     words: `${PLAIN} --set maxElections=4 --faults restart=any`,
     target: inSeconds("holds-within", 360),
   },
-  { name: "any restarts, paper", words: `${PAPER} --faults restart=any` },
+  {
+    name: "any restarts, paper",
+    words: "specs/raft.ts --nodes 5 --set maxElections=3 --faults restart=any --only guarantees",
+  },
   {
     name: "any restarts, 3 requests",
-    words: `${PLAIN} --set maxElections=3 --set requests=3 --faults restart=any ${CUT_OFF}`,
+    words: `${PLAIN} --set requests=3 --faults restart=any`,
   },
-  { name: "any restarts, 7 servers", words: `specs/plain/raft.ts --nodes 7 --faults restart=any ${CUT_OFF}` },
+  {
+    name: "any restarts, 7 servers",
+    words: "specs/plain/raft.ts --nodes 7 --set requests=1 --faults restart=any",
+  },
   {
     name: "any elections, raft",
     words: `${PLAIN} ${ENDLESS}`,
