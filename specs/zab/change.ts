@@ -50,7 +50,10 @@ export interface Change<F extends object = NoFields> {
 const KEYS = ["fields", "persistent", "rules", "afterMessage", "declare", "orderedIds"];
 
 /** Validates a change, and returns it in the form that zab.ts takes. `name` is the variant's name. */
-export function variationOf(name: string, change: Change): Variation & Extending {
+export function variationOf(
+  name: string,
+  change: Change,
+): Variation & Extending & Pick<Change, "orderedIds"> {
   const { fields = {}, persistent = [], afterMessage, declare, orderedIds = false } = change;
   expectKnown(`${name}: \`change\` has the key`, Object.keys(change), KEYS);
   expectKnown(`${name} has the persistent field`, persistent, Object.keys(fields));

@@ -310,7 +310,8 @@ export interface SearchResult {
     /** With violations: the value for `--repeat`, and how much of each budget the traces spend. */
     readonly repeat?: string;
     readonly spent?: Readonly<Record<string, number>>;
-    readonly exhaustive?: RepairSearch;
+    /** The members are spelled out, because the recorded types of the releases list them here. */
+    readonly exhaustive?: { readonly [Field in keyof RepairSearch]: RepairSearch[Field] };
     /** With `--vary`: the exhaustive searches with one parameter raised by one. */
     readonly neighbours?: readonly SearchedNeighbour[];
     /** Set if a trace keeps the messages that `m.ignore` drops. */
