@@ -53,7 +53,9 @@ test.each([
   expect(code).toBe(151);
 });
 
-test("--vary finds figure 8 beyond the default budgets, and its command gives the same trace", () => {
+test("--vary finds figure 8 beyond the default budgets, and its command gives the same trace", {
+  timeout: 400_000,
+}, () => {
   const words =
     "specs/raft.ts --set bug=commit-old-term --property StateMachineSafety --simulate --vary --max-seconds 150 --format json";
   const report = JSON.parse(dscheck(words.split(" ")).stdout);
