@@ -467,6 +467,15 @@ export default defineSpec({
     });
     m.restsOn("payload", ["OneLeaderPerEpoch"]);
 
+    // Stored searches of this file need this declaration. The gate omits it, and has the progress properties instead.
+    if (!p.lemmas && !p.progress)
+      m.final("Settled", (s) =>
+        nodes.every((j) => {
+          const { phase, leader, delivered } = s.get(server, j);
+          return phase === "broadcast" && delivered === s.get(server, leader ?? j).history.size;
+        }),
+      );
+
     // These lemmas fail at a wrong commit. The guarantees need one more leader to show the loss.
     if (p.lemmas) {
       const isOnMajority = (s: StateView, test: (me: Server) => boolean) =>

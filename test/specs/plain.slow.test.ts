@@ -33,9 +33,7 @@ test.each([
   expect([plain.error, plain.verdict]).toEqual([null, "holds-within"]);
   expect(plain.levels).toEqual(full.levels);
   expect(plain.states.generated).toBe(full.states.generated);
-  // Only the full Zab declares final states, so it may count fewer stuck states.
-  const stuck = full.warnings.filter(({ kind }) => kind === "stuck");
-  expect(plain.warnings).toMatchObject(protocol === "zab" ? stuck.map(({ kind }) => ({ kind })) : stuck);
+  expect(plain.warnings).toEqual(full.warnings.filter(({ kind }) => kind === "stuck"));
 });
 
 test.each(["raft", "zab"])("plain %s imports only dscheck and immutable", (protocol) => {

@@ -23,7 +23,7 @@ const MAKERS: ReadonlyMap<string | null, Kind> = new Map([
 
 /** The methods of a model that take ranges, such as `{ i: nodes }` or `{ from: clients, to: servers }`. */
 const TAKES_RANGES =
-  /^(network|action|invariant|stepProperty|reachable|eventually(Always)?|leadsTo|infinitelyOften)$/;
+  /^(network|action|invariant|stepProperty|reachable|eventually(Always)?|leadsTo|infinitelyOften|preserves)$/;
 /** The methods of a model that declare ids, or take the owners of a variable. */
 const DECLARES = /^(scalarset|orderedIds|perNode|perPair|network|clock|faults|implementation)$/;
 /** The methods of a collection, and the functions, that use only the members of a set. */
