@@ -226,7 +226,7 @@ const BROKEN: Row[] = [
   [
     "a history keeps all terms",
     [recording("past", Set<number>(), (all, term) => all.add(term))],
-    "may grow for ever",
+    "may grow forever",
     { writeCount: 0 },
   ],
 ];

@@ -20,7 +20,7 @@ const SPACING = { data: 60, history: 10, own: 2 } as const;
 
 export const INITIAL_MAX = 9;
 
-/** A box with more closed rounds probably collects them for ever. */
+/** A box with more closed rounds probably collects them forever. */
 const CLOSED_MAX = 14;
 
 /** The new number of each round. A round without an entry keeps its number. */
@@ -42,7 +42,7 @@ export function closedNumbering(
 ): Numbering {
   if (all.length > CLOSED_MAX)
     throw new RoundsOffWanted(
-      `the records and histories store more than ${CLOSED_MAX} different rounds, so they may grow for ever`,
+      `the records and histories store more than ${CLOSED_MAX} different rounds, so they may grow forever`,
     );
   const numbering = new Map<number, number>();
   let last = SPACING.data;
