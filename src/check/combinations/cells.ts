@@ -11,9 +11,7 @@ export interface Works {
 
 export interface Refusal {
   readonly works: false;
-  /** The reason, for readers of the table. Users get the message of `error`. */
-  readonly reason: string;
-  /** Limits the refusal to some values of an option, or to runs that lack a third feature. `reason` says to which. */
+  /** Limits the refusal to some values of an option, or to runs that lack a third feature. */
   readonly when?: (features: Features) => boolean;
   /** Absent if the pair never reaches the row, because the parser or another cell has refused it. */
   readonly error?: (pair: Pair) => Error;
@@ -54,14 +52,12 @@ export function all<Same extends Cell, Name extends Feature>(
   return Object.fromEntries(names.map((name) => [name, cell])) as Record<Name, Same>;
 }
 
-export function refusal(reason: string, error?: Refusal["error"]): Refusal {
-  return { works: false, reason, ...(error && { error }) };
+export function refusal(error: (pair: Pair) => Error): Refusal {
+  return { works: false, error };
 }
 
-/** Returns a refusal that only follows from another cell, and so needs no message. */
-export function consequence(reason: string): Refusal {
-  return { works: false, reason };
-}
+/** A pair that the parser or another cell refuses first, and that therefore needs no message. */
+export const REFUSED_EARLIER: Refusal = { works: false };
 
 export function onlyIf(when: (features: Features) => boolean, cell: Refusal): ConditionalRefusal {
   return { ...cell, when };
