@@ -34,6 +34,14 @@ test("an action that is never enabled is told with the reason", () => {
   );
 });
 
+test("a standard fault that is never enabled is explained without its guard", () => {
+  const { stdout, code } = dscheck([fixture("nothing-to-lose"), "--faults", "restart=1,disconnect=1"]);
+  const never = "is never enabled: this fault would change nothing in any reachable state";
+  expect(code).toBe(0);
+  expect(words(stdout)).toContain(`Action Restart ${never}, because no node would lose data`);
+  expect(words(stdout)).toContain(`Action Disconnect ${never}, because no message would be lost`);
+});
+
 test("a build can fail on what may be a deadlock", () => {
   const spec = fixture("deadlock-after-fault");
   expect(dscheck([spec]).code).toBe(0);

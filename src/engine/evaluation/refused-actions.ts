@@ -56,7 +56,8 @@ export class RefusedActions {
   }
 
   /** Returns why an action was never enabled, as the end of a sentence. */
-  reason({ ordinal, receive, computed }: ActionDefinition): string {
+  reason(action: ActionDefinition): string {
+    const { ordinal, receive } = action;
     const at = WORDS * ordinal;
     const known = this.#words[at];
     const limits = this.#limits.filter((_, bit) => (this.#words[at + 1] & (1 << bit)) !== 0);
@@ -67,13 +68,22 @@ export class RefusedActions {
         ? "the range of one of its parameters is empty"
         : "no message that this action receives can ever be delivered";
     if ((known & KNOWN.hadOutcome) === 0)
-      return limits.length === 0
-        ? `its guard is false in every reachable state${computed.length === 0 ? "" : ", or a parameter range that depends on the state is empty"}`
-        : `the bound ${named(limits)} disables it`;
+      return limits.length === 0 ? falseGuardInWords(action) : `the bound ${named(limits)} disables it`;
     const empty = limits.filter(({ isBudget, limit }) => isBudget && limit === 0);
     if (empty.length > 0) return `the budget that it spends is 0 (${named(empty)})`;
     return limits.length === 0
       ? "whenever its guard is true, the action makes a call that disables the step, such as sendOnce() of a message that was already sent"
       : `whenever its guard is true, a budget or bound disables the action (${named(limits)})`;
   }
+}
+
+/** The user did not write the guard of a standard fault. Such a fault takes no step that would only spend its budget. */
+function falseGuardInWords({ isStandardFault, fault, computed }: ActionDefinition): string {
+  if (isStandardFault && fault !== null) {
+    const noEffect = "this fault would change nothing in any reachable state";
+    if (fault === "restart" || fault === "amnesia") return `${noEffect}, because no node would lose data`;
+    return fault === "disconnect" ? `${noEffect}, because no message would be lost` : noEffect;
+  }
+  const orEmpty = computed.length === 0 ? "" : ", or a parameter range that depends on the state is empty";
+  return `its guard is false in every reachable state${orEmpty}`;
 }
