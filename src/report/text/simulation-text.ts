@@ -78,7 +78,9 @@ export const NO_PROOF = "That is evidence of a liveness bug, but no proof.";
 
 /** Describes findings of the kind "no-progress". */
 export function stallsInWords(stalls: readonly Violation[]): string {
-  const goals = stalls.map(({ property, trace }) => `${property} after ${plural(trace.length - 1, "step")}`);
+  const goals = stalls.map(
+    ({ property, trace }) => `${property} from the state after ${plural(trace.length - 1, "step")}`,
+  );
   return `long runs of the fair actions did not reach the goal of ${listed(goals)}`;
 }
 
