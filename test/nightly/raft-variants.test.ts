@@ -28,10 +28,11 @@ const outcomes = { same: 0, open: 0, refused: 0, differs: 0 };
 
 afterAll(() => console.log(`share ${share}:`, outcomes));
 
-test("some variant replaces each rule of the core and the modules", () => {
+test("some variant replaces each rule of the core and the modules that a search calls", () => {
   const replaced = new Set(generated.flatMap(({ variants }) => variants.map(({ rule }) => rule)));
   const rules = new Set(SETTINGS.flatMap(({ values }) => Object.keys(rulesOf(values))));
-  expect([...rules].filter((rule) => !replaced.has(rule))).toEqual([]);
+  // No search calls `simulatedPreVote`: it only explains a finished trace.
+  expect([...rules].filter((rule) => !replaced.has(rule))).toEqual(["simulatedPreVote"]);
 });
 
 for (const { name, values, variants, step } of generated)
