@@ -87,28 +87,52 @@ test("reproduce compares with the recorded repair", () => {
   expect(code).toBe(0);
 });
 
-test("ci --base compares with the base, and keeps the comparison out of the cache", () => {
+/** Commits the correct spec, and saves the wrong one over it. Returns a function that runs `ci` and reads its summary. */
+function changedProject(correct: string, wrong: string, check: object = {}) {
   const project = new Scratch();
   onTestFinished(() => project.remove());
   const git = (...words: string[]) =>
     execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@example.com", ...words], {
       cwd: project.directory,
     });
-  project.write("store.ts", storeText("7"));
+  const checks = JSON.stringify([{ spec: "spec.ts", ...check }]);
+  project.write("spec.ts", correct);
   project.write(
     "dscheck.config.ts",
-    'import { defineConfig } from "dscheck"; export default defineConfig({ checks: [{ spec: "store.ts" }] });',
+    `import { defineConfig } from "dscheck"; export default defineConfig({ checks: ${checks} });`,
   );
   git("init", "--quiet");
   git("add", ".");
   git("commit", "--quiet", "--message", "correct");
-  project.write("store.ts", storeText("0"));
-  const summary = (...words: string[]): string => {
+  project.write("spec.ts", wrong);
+  return (...words: string[]): string => {
     expect(dscheck(["ci", "--workers", "1", ...words], project.directory).code).toBe(1);
     return readFileSync(join(project.directory, "dscheck-report/summary.md"), "utf8");
   };
+}
+
+test("ci --base compares with the base, and keeps the comparison out of the cache", () => {
+  const summary = changedProject(storeText("7"), storeText("0"));
   expect(summary("--base", "HEAD")).toContain(
     "Step 2, Save, is the first that differs from the spec in HEAD.",
   );
   expect(summary()).not.toContain("differs");
+});
+
+const RAFT = readFileSync(new URL("../../specs/plain/raft.ts", import.meta.url), "utf8");
+
+test("ci --base compares a spec that learns which messages to ignore", () => {
+  const summary = changedProject(RAFT, RAFT.replace(" || !isUpToDate", ""), { parameters: { learn: true } });
+  expect(summary("--base", "HEAD")).toMatch(/Step 8, HandleRequestVote\(\S+\), is the first that differs/);
+});
+
+test("ci --base compares at the number of nodes that vary has chosen", () => {
+  const summary = changedProject(RAFT, RAFT.replaceAll("nodes.majority", "2"), {
+    parameters: { requests: 0 },
+    properties: ["ElectionSafety"],
+    simulate: true,
+    vary: ["nodes"],
+    maxStates: 20_000,
+  });
+  expect(summary("--base", "HEAD")).toMatch(/HandleRequestVoteResponse\(\S+\), is the first that differs/);
 });

@@ -8,10 +8,18 @@ import { givenParameters } from "../options/options-for-spec.ts";
 import { firstDifference, hasSameReductions } from "./first-difference.ts";
 import { repairsOf, type Values } from "./repair.ts";
 
-/** The failing spec with other parameters (see `repairsOf`), or another file with the options of its own check. */
+/**
+ * The failing spec with other parameters (see `repairsOf`), or another file with the options of its own check.
+ * `varied` names the parameters that `--vary` chose for the trace. The other file gets the same values for them.
+ */
 export type CorrectVersion =
   | { readonly bundle: BundleFile; readonly holding: readonly Values[] }
-  | { readonly name: string; readonly path: string; readonly options: RawOptions };
+  | {
+      readonly name: string;
+      readonly path: string;
+      readonly options: RawOptions;
+      readonly varied: readonly string[];
+    };
 
 interface LoadedVersion {
   readonly name: string;
@@ -41,10 +49,14 @@ export async function compare(
 
 async function load(correct: CorrectVersion, run: RunInfo): Promise<LoadedVersion[]> {
   if ("path" in correct) {
-    const { name, path } = correct;
+    const { name, path, varied } = correct;
     const options = checkOptions(correct.options, "program");
     const loaded = await loadSpec(path, options.files);
-    return [{ name, loaded, values: givenParameters(loaded.spec, options) }];
+    const given = loaded.resolve(givenParameters(loaded.spec, options));
+    const chosen = Object.entries(run.parameters).filter(
+      ([parameter]) => varied.includes(parameter) && Object.hasOwn(given, parameter),
+    );
+    return [{ name, loaded, values: { ...given, ...Object.fromEntries(chosen) } }];
   }
   const loaded = await openSpec(run.file, openBundle(correct.bundle));
   return repairsOf(loaded.spec, run.parameters, correct.holding).map((repair) => {

@@ -29,9 +29,9 @@ export async function withComparison(
   return { ...result, violations: violations.map((one, at) => explained(one, found[at] ?? null)) };
 }
 
-/** A replay of TLA+ or of a real library may write files or start programs. A learned `m.ignore` needs a search. */
-function isComparable(run: RunInfo, { violations, ignoreLearned }: SearchResult): boolean {
-  if (isTla(run.file) || run.implementation !== undefined || ignoreLearned !== undefined) return false;
+/** A replay of TLA+ or of a real library may write files or start programs. */
+function isComparable(run: RunInfo, { violations }: SearchResult): boolean {
+  if (isTla(run.file) || run.implementation !== undefined) return false;
   return violations.some(({ trace, isCutShort }) => trace.length > 1 && isCutShort !== true);
 }
 

@@ -1,6 +1,7 @@
 /**
  * Replays a counterexample on a correct version of its spec, up to the first step that differs. The trace is plain
- * data, so the failing version need not be loaded.
+ * data, so the failing version need not be loaded. Nor is a learned `m.ignore` needed, because a trace keeps the
+ * messages that it drops (search/trace/all-messages.ts).
  *
  * Budgets are not compared, because the versions may have other bounds. One version may add fields to its messages. So
  * a message that lacks a field counts as a difference only once it matters: if the step that receives it differs, or
