@@ -169,3 +169,23 @@ test.each([
     subjects,
   );
 });
+
+test.each([
+  ["specs/raft/modules/pre-vote.ts", "StartElection", ["Raft's Availability after a successful pre-vote"]],
+  ["specs/raft/modules/pre-vote.ts", "AskPreVotes", []],
+  ["specs/zab.ts", "StartElection", []],
+])("a search of engine 15 with %s and the action %s restarts for %j", (path, action, subjects) => {
+  const module = new ParsedModule(`\n// ${path}\nrun();`, [{ name: path, path, isOwn: false }]);
+  const model = {
+    sets: [],
+    variables: [],
+    actions: [action],
+    instances: 0,
+    checks: [],
+    limits: [],
+    kinds: [],
+  };
+  expect(correctionsSince(15, { search: { model, tables: {} }, words: [], tla: null, module })).toEqual(
+    subjects,
+  );
+});

@@ -43,3 +43,20 @@ describe.each([
     expect(compared.outcome, JSON.stringify(compared)).not.toBe("differs");
   });
 });
+
+describe("a server that refuses pre-votes during its own round", () => {
+  const { values, variants } = generated("preVote");
+  const refusingIf = (condition: string) =>
+    compare(
+      variants.find(({ name }) => name === `grantsPreVote gives false if ${condition}`)!.replace,
+      values,
+    );
+
+  test("can block all elections", () => {
+    expect(refusingIf("preVotes > 0")).toMatchObject({ outcome: "same", violated: ["Availability"] });
+  });
+
+  test("blocks nothing if it refuses only when it has won that round", () => {
+    expect(refusingIf("preVotes > 1")).toMatchObject({ outcome: "same", violated: [] });
+  });
+});

@@ -72,6 +72,10 @@ function onAnswer(me: Me, answer: Response, rules: RulesWith<PreVote>): Me {
 const hasPreVotes = (me: Me, rules: RulesWith<PreVote>): boolean =>
   rules.isQuorum(me, (j) => me.preVotes.has(j));
 
+/** Returns whether the server has won a round of pre-votes, and has not yet started its election. */
+const isAboutToStand = (me: Me, rules: RulesWith<PreVote>): boolean =>
+  !me.preVotes.isEmpty() && hasPreVotes(me, rules);
+
 type Marking = Marked<Me, MessageWith<PreVote>>;
 
 /** Returns the asking server after it has handled the response of `other`. */
@@ -128,7 +132,8 @@ export const preVote = (count: number, isReduced = true): AnyFeature =>
           // A refusal may have given the server a later term. The server then asks again in that term.
           return results.some((one) => one.currentTerm > before.currentTerm && passes(one));
         };
-        return passes(me);
+        // A server that can take the step StartElection need not ask again.
+        return (!isReduced && isAboutToStand(me, rules)) || passes(me);
       },
     }),
     settles: (me, { before }) =>
@@ -175,10 +180,11 @@ export const preVote = (count: number, isReduced = true): AnyFeature =>
       });
 
       if (!isReduced)
-        m.action("StartElection", { i: nodes }, (s, { i }) => {
-          const me = s.get(server, i);
-          return !me.preVotes.isEmpty() && hasPreVotes(me, rules) && stand(s, i);
-        });
+        m.action(
+          "StartElection",
+          { i: nodes },
+          (s, { i }) => isAboutToStand(s.get(server, i), rules) && stand(s, i),
+        );
 
       m.invariant(
         "PreVoteIsEarned",

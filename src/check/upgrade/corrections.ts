@@ -12,7 +12,7 @@
 
 import { ENGINE } from "../../formats.ts";
 import { OF_ENGINE_14 } from "./engine-14.ts";
-import { OF_ENGINE_15, OF_SEEN_STUTTERING } from "./engine-15.ts";
+import { imports, OF_ENGINE_15, OF_SEEN_STUTTERING } from "./engine-15.ts";
 import type { Correction, Evidence } from "./evidence.ts";
 
 const always = (): boolean => true;
@@ -71,7 +71,14 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   13: [OF_SYMMETRY_TEST, { subject: "prints of a clock", affects: ({ tla }) => tla === null }],
   14: OF_ENGINE_14,
   15: OF_ENGINE_15,
-  16: [OF_SEEN_STUTTERING],
+  16: [
+    OF_SEEN_STUTTERING,
+    {
+      subject: "Raft's Availability after a successful pre-vote",
+      affects: ({ module, search }) =>
+        imports(module, "specs/raft/modules/pre-vote.ts") && search.model.actions.includes("StartElection"),
+    },
+  ],
 };
 
 function isSymmetric({ model }: Evidence["search"]): boolean {

@@ -47,7 +47,7 @@ function names(module: ParsedModule, wanted: readonly string[]): boolean {
   return variantNodes(module).some((node) => wanted.includes(keyName(node, false) ?? ""));
 }
 
-function imports({ files }: ParsedModule, path: string): boolean {
+export function imports({ files }: ParsedModule, path: string): boolean {
   return files.some(({ file }) => file.name.endsWith(path));
 }
 

@@ -120,7 +120,7 @@ export const REVISED_FILES: readonly string[] = [
   "raft/modules/leases.ts 8e69a0a4fa2bf2f7 6b59d36c30463388 8e69a0a4fa2bf2f7@15",
   "raft/modules/no-op.ts a42ce177ee771449 e4eaed507bb6fe04 a42ce177ee771449@15",
   "raft/modules/pipelining.ts ee35abbf50e0f59e 0d9e43b309ef4e3a ee35abbf50e0f59e@15",
-  "raft/modules/pre-vote.ts f45aea3a7b2cbade 1ad02f06bef04466 64607cab12c939c4@13 2cd9d9ae727eef04@15",
+  "raft/modules/pre-vote.ts 8df08be76e5b4534 883916ef2bcc7517 64607cab12c939c4@13 2cd9d9ae727eef04@15",
   "raft/modules/read-index.ts 7edc5302ba8c0541 e8166effce91580d 7edc5302ba8c0541@15",
   "raft/modules/reads.ts c40345e742425f83 828e07797de86cc3 c40345e742425f83@15",
   "raft/modules/sessions.ts 24eaee80794632ea c30ce771b3916c51 5c5132ebf058d488@13 24eaee80794632ea@15",
