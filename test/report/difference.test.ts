@@ -104,7 +104,12 @@ test("an internal error of the comparison is reported, and the verdict stays", a
     location: null,
   } as const;
   const found = result({ verdict: "violated", violations: [{ ...failure, reads: [], trace: usualTrace() }] });
-  const compared = await withComparison(run(), found, { name: "the base", path: "base.ts", options: {} });
+  const compared = await withComparison(run(), found, {
+    name: "the base",
+    path: "base.ts",
+    options: {},
+    varied: [],
+  });
   expect(compared).toMatchObject(found);
   expect(storyOf(compared.violations[0], run())).toEqual([
     "The comparison with the correct version failed: broken. This is a bug in dscheck; please report it.",
