@@ -41,6 +41,14 @@ test.each([
   ["zk-4925", "3.9.3", LOST, ["3.9.6", "not reproduced"]],
 ])("%s is in %s, and not in the repaired release", expectReproduced);
 
+test("the first command of the manual prints what the page shows", () => {
+  const page = readFileSync(new URL("../../docs/real-code/ZOOKEEPER.md", import.meta.url), "utf8");
+  const [, line, shown] = /^npx dscheck (.*)\n```\n\n```text\n([^`]*)```/m.exec(page)!;
+  const { code, stdout } = dscheck(line!.split(" "));
+  for (const part of shown!.split("[...]\n")) expect(stdout).toContain(part);
+  expect(code).toBe(0);
+});
+
 test("a release that lacks a method at which the driver must pause is refused", () => {
   const { directory, command } = buildDriver("zookeeper", "3.9.6");
   const copy = join(scratch.directory, "renamed");
