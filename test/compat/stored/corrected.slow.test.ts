@@ -1,7 +1,7 @@
 /**
  * Stored searches whose first states are wrong, because a release misread their specs. Continuing one of them would give
  * a false HOLDS. In `corrected`, `saved` is from fbedefea, and the two limits, `mailbox` and `reconnect` from c6424319.
- * `continued` is `saved` after c6424319 has wrongly continued it.
+ * `continued` is `saved` after c6424319 has wrongly continued it. In `won-pre-vote`, 0b0824da has stored a false violation.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
@@ -23,6 +23,12 @@ function resumed(directory: string) {
   const { code, stdout, stderr } = dscheck(["resume", directory, "--format", "json"], scratch.directory);
   const [{ property, trace }] = JSON.parse(stdout).violations;
   return { code, property, steps: trace.length - 1, stderr };
+}
+
+function resumedInProject(directory: string) {
+  const words = [install(ROOT, scratch.directory), "resume", directory, "--format", "json"];
+  const options = { cwd: scratch.directory, env: cleanEnvironment(), encoding: "utf8" } as const;
+  return spawnSync(process.execPath, words, options);
 }
 
 test.each([
@@ -62,10 +68,17 @@ test("a warning that c6424319 has stored becomes a note, although the remaining 
 });
 
 test("the search of a library whose idle connections never closed restarts, and finds the bug", () => {
-  const words = [install(ROOT, scratch.directory), "resume", "reconnect", "--format", "json"];
-  const options = { cwd: scratch.directory, env: cleanEnvironment(), encoding: "utf8" } as const;
-  const { stdout, stderr } = spawnSync(process.execPath, words, options);
+  const { stdout, stderr } = resumedInProject("reconnect");
   expect(JSON.parse(stdout).violations).toMatchObject([{ property: "TermGrows", steps: 3 }]);
   expect(stderr).toContain("the search restarts");
   expect(stderr).not.toContain("continues");
+});
+
+test("a search with a false violation of Availability restarts and holds, and the old checkpoint stays", () => {
+  const manifest = join(scratch.directory, "won-pre-vote/checkpoint.json");
+  const before = readFileSync(manifest, "utf8");
+  const { stdout, stderr } = resumedInProject("won-pre-vote");
+  expect(JSON.parse(stdout)).toMatchObject({ exitCode: 0, violations: [], states: { distinct: 192 } });
+  expect(stderr).toContain("Availability after a successful pre-vote\ndscheck: the search restarts");
+  expect(readFileSync(manifest, "utf8")).toBe(before);
 });
