@@ -22,6 +22,7 @@ import { storedFiles } from "../load/tla-files.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { packageVersion } from "../version.ts";
+import { assumedOfImportedShortcuts } from "./imported-shortcuts.ts";
 
 export function runInfo(
   { spec, file }: Pick<LoadedFile, "spec" | "file">,
@@ -36,6 +37,7 @@ export function runInfo(
   const assumed = [
     ...(roundsBudget !== null && search.kind.name === "reduced" ? [LARGE_ROUNDS] : []),
     ...model.assumed,
+    ...assumedOfImportedShortcuts(model, spec.location),
     ...assumedOfQuorums(model.idSets, spec.location, progressChecks(model, options)),
   ];
   const faultsOff = Object.entries(spec.parameters).flatMap(([name, parameter]) =>

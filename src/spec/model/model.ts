@@ -383,6 +383,7 @@ export class Model extends PropertyMethods {
       );
     if ([remedy, howToSwitchOff].some((text) => text !== undefined && typeof text !== "string"))
       throw new SpecError('the remedy of m.reduces() must be a text, such as "set merged=true"');
+    this.reductionLocations.set(reduction, callSite());
     if (!isSound) this.reductionsOff.add(reduction);
     if (!isSound && remedy !== undefined) this.reductionRemedies.set(reduction, remedy);
     if (this.reductionsOff.has(reduction)) this.reductionsOn.delete(reduction);
