@@ -190,11 +190,6 @@ function declareRaft(m: Model, p: Values, { own, changes, prefix, learnIgnored }
     variant: { ownFeatures: features.filter(({ name }) => ownNames.includes(name)), learnIgnored },
   });
   declareRounds(m, cluster);
-  // The pre-vote module has reductions of its own, which `keeps` does not control.
-  if (p.preVote && p.unreduced !== "all" && own.length + changes.length > 0)
-    m.assume(
-      "the variant does not depend on a refused pre-vote, or on the moment between the deciding pre-vote and the election (set unreduced=all to drop this assumption)",
-    );
   const environment = m.faults(nodes, { crash: p.crash, restart: p.restart, powerLoss: p.powerLoss });
   declareGivingUp(m, cluster, {
     stepDown: m.faultBudget("stepDown", p.stepDown),

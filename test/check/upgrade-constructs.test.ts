@@ -171,7 +171,7 @@ test.each([
 });
 
 test.each([
-  ["specs/raft/modules/pre-vote.ts", "StartElection", ["Raft's Availability after a successful pre-vote"]],
+  ["specs/raft/modules/pre-vote.ts", "StartElection", ["Raft's won and refused pre-votes"]],
   ["specs/raft/modules/pre-vote.ts", "AskPreVotes", []],
   ["specs/zab.ts", "StartElection", []],
 ])("a search of engine 15 with %s and the action %s restarts for %j", (path, action, subjects) => {

@@ -1,5 +1,6 @@
 /**
- * Generated variants of Raft have the same verdicts with the reductions as with `unreduced=all`.
+ * Generated variants of Raft have the same verdicts with the reductions as with `unreduced=all`, apart from those in
+ * AGAINST_ASSUMPTION.
  *
  * A run takes a share of the variants, for 15 to 30 minutes. The share depends on the date, so that nine nights cover all
  * variants. DSCHECK_SHARE=N selects the share, and DSCHECK_SHARE=all takes all variants, for about an hour.
@@ -10,7 +11,7 @@ import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { DocumentProject } from "../document-project.ts";
 import { rulesOf, type Variant, variantsOf } from "../support/raft-variants/generate.ts";
 import { compare } from "../support/raft-variants/search.ts";
-import { SETTINGS } from "../support/raft-variants/settings.ts";
+import { AGAINST_ASSUMPTION, SETTINGS } from "../support/raft-variants/settings.ts";
 
 const DAY_MS = 86_400_000;
 const share = process.env.DSCHECK_SHARE ?? String(Math.floor(Date.now() / DAY_MS));
@@ -41,7 +42,8 @@ for (const { name, values, variants, step } of generated)
       test(variant.name, () => {
         const compared = compare(variant.replace, values);
         outcomes[compared.outcome]++;
-        expect(compared.outcome, JSON.stringify(compared)).not.toBe("differs");
+        const isAssumedAway = AGAINST_ASSUMPTION.includes(variant.name);
+        expect(compared.outcome === "differs", JSON.stringify(compared)).toBe(isAssumedAway);
       });
   });
 

@@ -183,9 +183,9 @@ export function declareClaims(m: Model, plan: Plan): void {
     hasOwnParts: options.hasOnlyFeatures !== true,
     hasSwitch: options.unreduced !== undefined,
   });
+  const remedy =
+    options.unreduced === undefined ? 'pass unreduced: "all" to declareCluster' : "set unreduced=all";
   // A feature without `keeps` makes no claim above, but its own actions and properties could look for such a refusal.
   if (!seesRefusals && features.some(({ declare, keeps }) => declare !== undefined && keeps === undefined))
-    m.assume(
-      "no added action or property looks for a refused vote (set unreduced=all to drop this assumption)",
-    );
+    m.assume(`no added action or property looks for a refused vote (${remedy} to drop this assumption)`);
 }

@@ -118,6 +118,7 @@ export function declareModules(
       preVote(
         p.maxElections + p.extraPolls,
         m.reduces("pre-votes", p.unreduced !== "all", undefined, "set unreduced=all"),
+        "set unreduced=all",
       ),
     p.checkQuorum && checkQuorum,
     p.transfer && transfer(p.transfers),

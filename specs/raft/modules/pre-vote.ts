@@ -69,6 +69,10 @@ function onAnswer(me: Me, answer: Response, rules: RulesWith<PreVote>): Me {
   return counts ? me.set("preVotes", me.preVotes.add(answer.from)) : me;
 }
 
+/** Returns whether the server takes a refusal while it asks for pre-votes. */
+const isRefusalInRound = (me: Me, answer: Response, rules: RulesWith<PreVote>): boolean =>
+  answer.grantedFor === null && !me.preVotes.isEmpty() && rules.takes(me, answer);
+
 const hasPreVotes = (me: Me, rules: RulesWith<PreVote>): boolean =>
   rules.isQuorum(me, (j) => me.preVotes.has(j));
 
@@ -103,7 +107,12 @@ function voteOf(asking: Me, voter: Me, marked: Marking, rules: RulesWith<PreVote
   return isCounted ? "granted" : { by: "candidate", rule: "takes" };
 }
 
-export const preVote = (count: number, isReduced = true): AnyFeature =>
+/** `count` bounds the rounds of pre-votes. The verdict prints `howToSwitchOff` beside the assumption of `isReduced`. */
+export const preVote = (
+  count: number,
+  isReduced = true,
+  howToSwitchOff = "pass false as the second argument of preVote",
+): AnyFeature =>
   feature<PreVote>({
     name: "pre-vote",
     fields: { preVotes: Set() },
@@ -149,6 +158,11 @@ export const preVote = (count: number, isReduced = true): AnyFeature =>
       const polls = m.budget("polls", count);
       const isSeen = m.isSeen("HandlePreVote") || m.isSeen("HandlePreVoteResponse");
       const omitsRefusals = m.reduces("pre-vote refusals", isReduced && !isSeen);
+      // No `keeps` controls this module's own reductions, so they stay on with any other feature.
+      if (isReduced)
+        m.assume(
+          `no rule or property depends on a refused pre-vote, or on the moment between the deciding pre-vote and the election (${howToSwitchOff} to drop this assumption)`,
+        );
 
       // Server i has not heard from a leader, and asks whether the others would vote for it in the next term.
       m.action("AskPreVotes", { i: nodes }, (s, { i }) => {
@@ -174,7 +188,9 @@ export const preVote = (count: number, isReduced = true): AnyFeature =>
       m.receive("HandlePreVoteResponse", net, "PreVoteResponse", (s, answer) => {
         const before = s.get(server, answer.to);
         const me = onAnswer(before, answer, rules);
-        if (me === before) return s;
+        // A refusal may change nothing here, but the hook `settles` of another feature can react to it.
+        const isHeard = !isReduced && isRefusalInRound(before, answer, rules);
+        if (me === before && !isHeard) return s;
         const stands = isReduced && answer.grantedFor !== null && hasPreVotes(me, rules);
         return stands ? stand(s, answer.to, answer) : become(s, answer.to, me, answer);
       });

@@ -74,7 +74,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   16: [
     OF_SEEN_STUTTERING,
     {
-      subject: "Raft's Availability after a successful pre-vote",
+      subject: "Raft's won and refused pre-votes",
       affects: ({ module, search }) =>
         imports(module, "specs/raft/modules/pre-vote.ts") && search.model.actions.includes("StartElection"),
     },

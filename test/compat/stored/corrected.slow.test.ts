@@ -79,6 +79,6 @@ test("a search with a false violation of Availability restarts and holds, and th
   const before = readFileSync(manifest, "utf8");
   const { stdout, stderr } = resumedInProject("won-pre-vote");
   expect(JSON.parse(stdout)).toMatchObject({ exitCode: 0, violations: [], states: { distinct: 192 } });
-  expect(stderr).toContain("Availability after a successful pre-vote\ndscheck: the search restarts");
+  expect(stderr).toContain("won and refused pre-votes\ndscheck: the search restarts");
   expect(readFileSync(manifest, "utf8")).toBe(before);
 });
