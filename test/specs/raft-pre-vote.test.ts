@@ -14,7 +14,7 @@ const variant = defineRaft({
 const ofPreVotes = ({ assumed }: { readonly assumed: readonly string[] }) =>
   assumed.filter((claim) => claim.includes("the deciding pre-vote"));
 
-test("a spec that calls preVote itself is told which argument drops the assumption", () => {
+test("the assumption of a spec that calls preVote names the argument to change", () => {
   const model = assembled.instantiate(assembled.resolve({}));
   expect(ofPreVotes(model)).toEqual([expect.stringContaining("the second argument of preVote")]);
 });
