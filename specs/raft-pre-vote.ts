@@ -36,7 +36,7 @@ export default defineSpec({
       rules,
       faults: p,
       hasOnlyFeatures: true,
-      features: [preVote(POLLS), ...(p.forgets ? [forgetting] : [])],
+      features: [preVote(POLLS, m.reduces("pre-votes", true)), ...(p.forgets ? [forgetting] : [])],
     });
     declareProperties(
       m,

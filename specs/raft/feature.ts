@@ -198,7 +198,7 @@ export function combined(
   // because the new rule might read the intermediate state that `steps` skips. If the replaced rule is not a core
   // rule, but one that another feature added, it also switches `heartbeats` off.
   const isLost = (reduction: Reduction): boolean =>
-    // The reduction `sending` bypasses the rule `sent`, so it must be off if that rule is replaced.
+    // The reduction `sending` sends each follower one message in a step. Another rule `sent` may allow more.
     (reduction === "sending" && rules.sent !== core.sent) ||
     replaced.some((rule) => reduction === "steps" || (reduction === "heartbeats" && !(rule in core)));
   const marking = features.flatMap(({ marks }) => marks ?? []);

@@ -14,12 +14,22 @@ export function nextMessage(
   const isUnsure = me.matchIndex.get(j)! < next - 1;
   if (rules.maySend(me, j) && (next <= me.log.size || isUnsure)) {
     const message = appendEntries(me, i, j, entriesMax, rules);
-    return { me: rules.sent(me, message).setIn(["commitSent", j], message.leaderCommit), message };
+    return { me: afterSending(me, message, rules), message };
   }
   const message = heartbeat(me, i, j, rules);
   return message.leaderCommit > me.commitSent.get(j)!
-    ? { me: me.setIn(["commitSent", j], message.leaderCommit), message }
+    ? { me: afterSending(me, message, rules), message }
     : null;
+}
+
+/** Returns the leader's state after it has sent a message. */
+export function afterSending(
+  me: ServerRecord,
+  message: AppendEntries | Heartbeat,
+  rules: Rules,
+): ServerRecord {
+  const sender = message.type === "AppendEntries" ? rules.sent(me, message) : me;
+  return sender.setIn(["commitSent", message.to], message.leaderCommit);
 }
 
 /** Returns an empty AppendEntries that refers only to entries which server j is known to have. */

@@ -1,10 +1,12 @@
 /** The unchecked assumptions of a verdict. Every report takes them from here, so a new source needs no change there. */
 import type { SearchResult } from "../search/result.ts";
 import { assumedInWords, isComplete, type RunInfo } from "./run-info.ts";
+import { assumedOfShortcuts } from "./shortcuts/shortcuts.ts";
 
 /** Returns the assumptions that were known before the search, and then those that the search met. */
 export function assumptionsOf(run: RunInfo, result: SearchResult): string[] {
-  return [...new Set([...(run.assumed ?? []), ...(result.assumed ?? [])])];
+  const ofShortcuts = run.shortcuts === undefined ? [] : assumedOfShortcuts(run.shortcuts);
+  return [...new Set([...(run.assumed ?? []), ...(result.assumed ?? []), ...ofShortcuts])];
 }
 
 /** Whether the verdict says that some violation does not exist. */

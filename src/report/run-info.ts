@@ -13,6 +13,7 @@ import type { Place, Subformula } from "../step/trace.ts";
 import { queuedOf } from "./counts.ts";
 import { listed } from "./layout.ts";
 import type { LibraryVariables, Notation } from "./notation.ts";
+import type { Shortcuts } from "./shortcuts/shortcuts.ts";
 import type { TypeCheck } from "./type-check.ts";
 
 export interface Declared {
@@ -172,6 +173,11 @@ export interface RunInfo {
   readonly reductionsOff?: readonly string[];
   /** For some of these reductions: how the user can switch them on. */
   readonly reductionRemedies?: Readonly<Record<string, string>>;
+  /** The shortcuts for which `m.reduces` is true, and the names of `m.simplifies`; absent if none. */
+  readonly reductionsOn?: readonly string[];
+  readonly simplifications?: readonly string[];
+  /** Set after a pass of a spec with shortcuts, and if dscheck has switched one off. */
+  readonly shortcuts?: Shortcuts;
   /** The assumptions that are known before the search, such as those of `m.assume`; absent if there are none. */
   readonly assumed?: readonly string[];
   readonly trustsSymmetry?: true;

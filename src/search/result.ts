@@ -40,6 +40,8 @@ export interface SearchOptions {
   readonly keepGoing: boolean;
   /** Whether the audit checks that the spec is pure and symmetric; "full" audits every memoized evaluation. */
   readonly audit: boolean | "full" | "sample";
+  /** Tests the claims of `m.ignore`, although `audit` is false. */
+  readonly auditsIgnore?: true;
   /** False disables the splitting of Sets and Maps. */
   readonly split?: false;
   /** Whether to skip idle steps (engine/idle). `deadlock` must then be false. */

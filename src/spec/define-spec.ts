@@ -11,15 +11,17 @@ import { Model } from "./model/model.ts";
 import {
   checkParameter,
   faultBudget,
+  type Parameter,
   type Parameters,
   type ParameterValue,
   type ParameterValues,
   readParameter,
 } from "./parameters.ts";
+import { SHORTCUTS_OFF, SHORTCUTS_OFF_PARAMETER, switchedOffIn } from "./shortcuts/switch.ts";
 import { isOptional } from "./source-facts.ts";
 
 /** The parameter definition for a standard fault (faults/index.ts) whose budget the spec does not declare itself. */
-export const STANDARD_FAULT = faultBudget({ default: 0, meaning: "" });
+const STANDARD_FAULT = faultBudget({ default: 0, meaning: "" });
 
 export interface Assumption<P extends Parameters> {
   /** Returns whether the parameter values are valid together. */
@@ -91,19 +93,27 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     return current;
   }
 
+  /** Returns a parameter of the spec, or one that every spec accepts; null for any other name. @internal */
+  parameterNamed(name: string): Parameter | null {
+    if (Object.hasOwn(this.parameters, name)) return this.parameters[name];
+    if (name === SHORTCUTS_OFF) return SHORTCUTS_OFF_PARAMETER;
+    return isStandardFault(name) ? STANDARD_FAULT : null;
+  }
+
   /** Returns all parameter values: the given ones, validated, and the defaults of the others. */
   resolve(all: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue> {
     const given = this.withoutRemoved(all);
     for (const name of Object.keys(given))
-      if (!Object.hasOwn(this.parameters, name) && !isStandardFault(name))
+      if (this.parameterNamed(name) === null)
         throw new ParameterError(
           `${this.name} has no parameter ${name}${didYouMean(name, Object.keys(this.parameters))}`,
         );
     const values: Record<string, ParameterValue> = {};
     for (const [name, parameter] of Object.entries(this.parameters))
       values[name] = readParameter(name, parameter, given[name] ?? parameter.default);
-    for (const [name, count] of Object.entries(given))
-      if (!Object.hasOwn(this.parameters, name)) values[name] = readParameter(name, STANDARD_FAULT, count);
+    for (const [name, value] of Object.entries(given))
+      if (!Object.hasOwn(this.parameters, name))
+        values[name] = readParameter(name, this.parameterNamed(name)!, value);
     for (const assumption of this.#definition.assumptions ?? [])
       if (!assumption.holds(this.#declared(this.withLimits(values))))
         throw new AssumptionError(`${this.name}: ${assumption.meaning}`);
@@ -112,7 +122,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
 
   /** Returns resolved values as the spec's code gets them: a fault that is "any" becomes Infinity. @internal */
   withLimits(values: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue> {
-    const isInteger = (name: string): boolean => (this.parameters[name] ?? STANDARD_FAULT).type === "integer";
+    const isInteger = (name: string): boolean => this.parameterNamed(name)?.type === "integer";
     return Object.fromEntries(
       Object.entries(values).map(([name, value]) => [name, isInteger(name) ? asLimit(value) : value]),
     );
@@ -192,6 +202,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     const model = new Model();
     model.lookahead = lookahead;
     for (const name of reductionsOff) model.reductionsOff.add(name);
+    for (const name of switchedOffIn(values)) model.switchedOff.add(name);
     for (const name of reductionsOn) model.replayReductions.set(name, true);
     const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]]));
     // Let the spec read the budgets from --faults, so that it can switch off a reduction that those faults break.
@@ -204,7 +215,9 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
       throw new SpecError(
         "the model function returns a promise; it must not be async, and must declare everything before it returns",
       );
-    const added = Object.entries(values).filter(([name]) => !Object.hasOwn(this.parameters, name));
+    const added = Object.entries(values).filter(
+      ([name]) => !Object.hasOwn(this.parameters, name) && name !== SHORTCUTS_OFF,
+    );
     if (added.length > 0) model.addFaults(this.name, Object.fromEntries(added));
     return model;
   }

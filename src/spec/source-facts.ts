@@ -60,14 +60,6 @@ export function factsAt(place: Pick<SourceLocation, "file"> | null): SourceFacts
   return null;
 }
 
-/** Returns whether two locations come from one source file, which may be part of a bundle. */
-export function isSameSource(a: SourceLocation | null, b: SourceLocation | null): boolean {
-  if (a === null || b === null || a.file !== b.file) return false;
-  const files = factsAt(a)?.files ?? [];
-  const indexOf = ({ line }: SourceLocation): number => files.findLastIndex(([first]) => first <= line);
-  return indexOf(a) === indexOf(b);
-}
-
 let unedit: (file: string, piece: string) => string | null = () => null;
 
 /** Sets the function that undoes the edits of the lint rules in a piece of a bundle. */

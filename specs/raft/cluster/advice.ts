@@ -26,7 +26,8 @@ export function blameForIgnored(
   own: readonly AnyFeature[],
   replacements: readonly Replacement[],
 ): string | undefined {
-  if (own.length === 0) return undefined;
+  if (own.length === 0)
+    return "A handler may act on a stale message by mistake. If it should act, add --set shortcuts-off=ignored";
   const replaced = replacements.filter(({ by }) => own.includes(by));
   const needed = replaced.filter(({ name }) => RULES_OF_IGNORED.includes(name));
   const blamed = needed.length > 0 ? own.filter((one) => needed.some(({ by }) => by === one)) : own;

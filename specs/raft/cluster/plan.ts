@@ -78,6 +78,11 @@ function observedIn(m: Model, options: ClusterOptions, all: Combined, nodes: IdS
   ).filter((reduction) => !m.replaysWith(reduction));
 }
 
+/** The reduction `heartbeats` passes `commitFor` the end of the message as a cap. Without it, the rule gets the whole log. */
+function withoutCap(rules: Rules): Rules {
+  return { ...rules, commitFor: (me) => rules.commitFor(me, Math.max(me.log.size, me.commitIndex)) };
+}
+
 const KEPT_FOR_PREFIX =
   "the shortcut sending may hide a violation of a replaced rule, but it stays on because startAfter may need it; add the SendAppendEntries steps to startAfter, or set unreduced=sending";
 
@@ -133,10 +138,9 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
   const { reduces } = grounds;
   if (observable.includes("sending") && reduces("sending")) m.note("sending", KEPT_FOR_PREFIX);
   const sendsHeartbeats = heartbeats && !reduces("heartbeats");
-  const wholeCommit: Partial<Rules> =
-    sendsHeartbeats && isOfPaper(core, "commitFor") ? { commitFor: (me) => me.commitIndex } : {};
-  // Combine the rules a second time, so that features build on the `commitFor` that `wholeCommit` has chosen.
-  const final = combined({ ...core, ...wholeCommit }, features);
+  const isUncapped = sendsHeartbeats && isOfPaper(core, "commitFor");
+  // Combine the rules a second time, so that features see the same leaderCommit as followers do.
+  const final = combined(isUncapped ? withoutCap(core) : core, features);
   noteUnusedRules(m, final.rules, unlessParameter(options.watchedRules) ?? [], core);
   const seesVotes = m.isSeen("HandleRequestVote") || m.isSeen("HandleRequestVoteResponse");
   const needsRefusals = final.seesRefusals || unreduced === "all" || seesVotes;

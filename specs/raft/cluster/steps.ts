@@ -1,7 +1,7 @@
 /** Raft: the parts of steps that several actions share. cluster-interface.ts describes those that features use. */
 import { type State, value } from "dscheck";
 import { candidate, committable, isElected, leader, refusal, requestVotes } from "../protocol.ts";
-import { nextMessage } from "../sending.ts";
+import { afterSending, nextMessage } from "../sending.ts";
 import { type Message, type Node, type ServerRecord, withTerm } from "../server.ts";
 import type { Context } from "./context.ts";
 
@@ -104,15 +104,11 @@ function sendToAll(c: Context, s: State, i: Node): State {
   if (me.role !== "leader") return s;
   const others = rules.others(me, i);
   const all = others.toMap((j) => nextFor(c, me, i, j)?.message);
-  const receivers = others.filter((j) => all.get(j) !== undefined);
-  if (receivers.size === 0) return s;
-  const asked = receivers.filter((j) => all.get(j)!.type === "AppendEntries").toSet();
-  const after = me.merge({
-    awaiting: me.awaiting.union(asked),
-    commitSent: me.commitSent.map((before, j) => all.get(j)?.leaderCommit ?? before),
-  });
+  const messages = others.filter((j) => all.get(j) !== undefined).map((j) => all.get(j)!);
+  if (messages.size === 0) return s;
+  const after = messages.reduce((sender, message) => afterSending(sender, message, rules), me);
   return s.set(server, i, after).send(
     net,
-    receivers.map((j) => marked(after, all.get(j)!)),
+    messages.map((message) => marked(after, message)),
   );
 }

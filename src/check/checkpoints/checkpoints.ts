@@ -4,6 +4,7 @@ import { rmdirSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { grouped } from "../../report/layout.ts";
 import type { NotePolicy } from "../../report/notes.ts";
+import type { SwitchedOffShortcut } from "../../report/shortcuts/shortcuts.ts";
 import type { TypesMode } from "../../report/type-check.ts";
 import { CheckpointError, isResumable } from "../../search/checkpoint/checkpoint.ts";
 import {
@@ -33,6 +34,8 @@ export interface CheckpointAbout extends SearchedSpec {
   readonly notePolicy?: NotePolicy;
   /** The observations from which the notes follow. Checkpoints of releases before 0.5.0 have none. */
   readonly observations?: readonly Observation[];
+  /** The shortcuts that dscheck has switched off for this search. `words` does not name them. */
+  readonly switchedOff?: readonly SwitchedOffShortcut[];
   /** Set in the copy of another version's checkpoint, until this version has repeated its first levels. */
   readonly isCopy?: true;
 }

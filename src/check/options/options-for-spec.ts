@@ -9,6 +9,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import { filterOf, isNameList, namesIn } from "../../spec/selection.ts";
+import { SHORTCUTS_OFF, switchNameOf } from "../../spec/shortcuts/switch.ts";
 import type { Features } from "../combinations/features.ts";
 import { modelFeatures } from "../combinations/model-features.ts";
 import { refuseCombinations } from "../combinations/refuse.ts";
@@ -92,7 +93,20 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
   refuseCombinations({ ...searchFeatures(options), ...kinds }, options.caller);
   checkDecidable(model, options);
   checkFinite(model, options);
+  checkSwitchedOff(spec, model, options);
   checkExpectation(spec, model, options, label("expect"));
+}
+
+function checkSwitchedOff(spec: Spec, model: Model, options: CheckedOptions): void {
+  // With the parameters that dscheck has chosen, the spec may lack a shortcut.
+  if (options.hasOtherParameters || options.switchedOff || options.given.repeat !== undefined) return;
+  const known = [...model.reductionsOn.keys(), ...model.reductionsOff].map(switchNameOf);
+  const unknown = [...model.switchedOff].find((name) => !known.includes(name));
+  if (unknown === undefined) return;
+  const remedy = known.length === 0 ? "remove the parameter" : `choose among ${known.join(", ")}`;
+  throw wrongOption(
+    `${SHORTCUTS_OFF}: ${spec.name} has no shortcut ${unknown} that can be switched off; ${remedy}`,
+  );
 }
 
 /** Refuses an ordinary search of any number of rounds, unless a depth ends it. */

@@ -6,6 +6,7 @@
  */
 
 import type { NotePolicy, TlaFiles } from "../../report/run-info.ts";
+import type { SwitchedOffShortcut } from "../../report/shortcuts/shortcuts.ts";
 import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
@@ -53,6 +54,13 @@ export interface CheckedOptions {
   readonly requiresProgress?: true;
   /** The names of the findings of a library that do not fail a simulation. */
   readonly known?: readonly string[];
+  /** By default, shortcuts are tested unless the spec's sources are in the record (check/shortcuts). */
+  readonly testsShortcuts?: "always" | "never";
+  /** Set if dscheck has switched shortcuts off. `parameters` then differs from the parameters that the user gave. */
+  readonly switchedOff?: {
+    readonly shortcuts: readonly SwitchedOffShortcut[];
+    readonly askedParameters: readonly GivenParameter[];
+  };
   /** The command that repeats the run, if it cannot be derived from the options. */
   readonly command?: string;
   /** Set if the caller prints the text report. Advice that only this report has is then worth its time. */

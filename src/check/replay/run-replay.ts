@@ -8,12 +8,11 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult, Verdict } from "../../search/result.ts";
-import { type Spec, STANDARD_FAULT } from "../../spec/define-spec.ts";
+import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { EvaluationError, ParameterError, RuleError } from "../../spec/errors.ts";
-import { isStandardFault } from "../../spec/faults/index.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { type Parameter, type ParameterValue, readParameter } from "../../spec/parameters.ts";
+import { type ParameterValue, readParameter } from "../../spec/parameters.ts";
 import {
   CLAIMS,
   type Claim,
@@ -152,14 +151,8 @@ export function stepError(error: unknown): unknown {
 }
 
 function scenarioValue(spec: Spec, { parameters }: ReplayRequest, name: string): ParameterValue {
-  const parameter = parameterOf(spec, name)!;
+  const parameter = spec.parameterNamed(name)!;
   return readParameter(name, parameter, parameters[name] ?? parameter.default);
-}
-
-/** Returns a parameter's declaration, or null. Standard faults that `--faults` added count as parameters too. */
-function parameterOf({ parameters }: Spec, name: string): Parameter | null {
-  if (Object.hasOwn(parameters, name)) return parameters[name];
-  return isStandardFault(name) ? STANDARD_FAULT : null;
 }
 
 /** Throws a UserError if the scenario sets an unknown parameter or an invalid value. */
@@ -169,7 +162,7 @@ export function checkParameters(spec: Spec, { parameters, placeOf = nowhere }: F
     try {
       // Skip a parameter that the spec lists as removed. `withoutRemoved` throws if `value` has no equivalent now.
       if (!Object.hasOwn(spec.withoutRemoved({ [parameter]: value }), parameter)) continue;
-      const declared = parameterOf(spec, parameter);
+      const declared = spec.parameterNamed(parameter);
       if (declared === null)
         throw wrongOption(
           `${place}${spec.name} has no parameter ${parameter}${didYouMean(parameter, Object.keys(spec.parameters))}`,

@@ -1,7 +1,9 @@
 /** Adds the advice on reductions to the progress of a large search, so that the user need not stop it to get the advice. */
 import type { RunInfo } from "../../report/run-info.ts";
+import { switchedOffInWords } from "../../report/shortcuts/shortcuts.ts";
 import { reductionAdvice } from "../../report/text/speed-advice.ts";
 import type { Progress, SearchHooks } from "../../search/result.ts";
+import type { CheckedOptions } from "../options/options.ts";
 
 /** A search is large once it reaches one of these. Either count takes about five seconds for a variant of Raft. */
 const LARGE = { states: 300_000, sets: 5000, seconds: 30 };
@@ -10,13 +12,14 @@ function isLarge({ distinct, countsSets, seconds }: Progress): boolean {
   return distinct >= (countsSets ? LARGE.sets : LARGE.states) || seconds >= LARGE.seconds;
 }
 
-export function withAdvice(hooks: SearchHooks): SearchHooks {
-  let advice: string | undefined;
+export function withAdvice(hooks: SearchHooks, { switchedOff }: CheckedOptions): SearchHooks {
+  const last = switchedOff?.shortcuts.at(-1);
+  let advice = last && `${switchedOffInWords(last)} To see that now, run: ${last.command}`;
   return {
     ...hooks,
     onLoaded(loaded) {
       const run = loaded as RunInfo;
-      if (run.reductionRemedies !== undefined) [advice] = reductionAdvice(run);
+      if (last === undefined && run.reductionRemedies !== undefined) [advice] = reductionAdvice(run);
       hooks.onLoaded?.(loaded);
     },
     onProgress(progress) {

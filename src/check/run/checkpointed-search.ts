@@ -37,14 +37,23 @@ export async function prepareCheckpointing(
   const checkpoint = options.search.checkpoint!;
   const { directory, isDisk } = checkpoint;
   const own = ownDirectory(directory);
+  const { switchedOff } = options;
+  // The command that the user gave must resume this search too.
+  const asked = { ...options, parameters: switchedOff?.askedParameters ?? options.parameters };
   // Hash the source files now: after a later edit they would describe a different spec.
   const about = {
-    ...(await searchedSpec(path, bundled, options)),
+    ...(await searchedSpec(path, bundled, asked)),
     isDisk,
+    ...(switchedOff && { switchedOff: switchedOff.shortcuts }),
     ...(options.types && { types: options.types }),
     ...(options.notePolicy && { notePolicy: options.notePolicy }),
   };
-  if (!checkpoint.resume) expectNoCheckpoint(directory, about);
+  if (!checkpoint.resume && switchedOff === undefined) expectNoCheckpoint(directory, about);
+  if (!checkpoint.resume && switchedOff !== undefined) {
+    // This search replaces the finished search that had the shortcut on.
+    removeCheckpoint(own);
+    prepareCheckpoint(own);
+  }
   const resumed = checkpoint.resume ? await resumable(check, about) : null;
   if (resumed !== null) notebook.restore(resumed.observations);
   const hooks: SearchHooks = {

@@ -38,6 +38,7 @@ import { displayPath } from "../paths.ts";
 import { restartingSearch } from "../restart/restarting-search.ts";
 import { restartingSimulation } from "../restart/restarting-simulation.ts";
 import { splittingSearch } from "../restart/splitting-search.ts";
+import { testingShortcuts } from "../shortcuts/testing-search.ts";
 import type { Traced } from "../simulate/cause-book.ts";
 import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
@@ -77,44 +78,18 @@ export type SearchWith = (
 /** Checks the spec at `path`. Throws a UserError only for wrong inputs; the search's findings are in the result. */
 export async function checkHere(
   path: string,
-  options: CheckedOptions,
+  asked: CheckedOptions,
   hooks: CheckHooks,
   searchWith: SearchWith = isTla(path) ? searchInThreads : splittingSearch,
 ): Promise<FinishedRun> {
   const file = displayPath(path);
-  const bundling = bundleSpec(path, options.files);
-  const notebook = new Notebook(path);
+  const bundling = bundleSpec(path, asked.files);
   const progress = new FailureProgress(hooks);
   try {
-    let checkpointing = { options, hooks: {} };
-    if (options.search.checkpoint !== undefined) {
-      const bundled = await bundling;
-      const { prepareCheckpointing } = await import("./checkpointed-search.ts");
-      const spec = unloadedSpec({ file, bundling, options });
-      const searchOnce = (round: SearchOptions) =>
-        searchInThreads(spec, round, {
-          ...(hooks.signal && { signal: hooks.signal }),
-          onObserved: notebook.add,
-        }).then(withoutRestart, (error) => Promise.reject(refusal(file, error)));
-      checkpointing = await prepareCheckpointing({ path, bundled, options, notebook, searchOnce });
-    }
-    const search = (given: CheckedOptions, searchHooks: SearchHooks, round = given.search) =>
-      searched(
-        { file, bundling, options: given },
-        round,
-        { ...searchHooks, ...checkpointing.hooks, onObserved: notebook.add },
-        searchWith,
+    const { options, loadedInfo, found, repeating, tolerated, causes, notebook, watched } =
+      await testingShortcuts({ bundling, options: asked, signal: hooks.signal }, (now) =>
+        searchOrSimulate({ file, bundling, options: now }, { path, hooks, progress, searchWith }),
       );
-    const watched = progress.hooksFor(file, options);
-    const { loadedInfo, found, repeating, tolerated, causes } =
-      options.seed === null
-        ? {
-            ...(await search(checkpointing.options, withAdvice(watched))),
-            repeating: options,
-            tolerated: [],
-            causes: null,
-          }
-        : await progress.repeatedDuring(restartingSimulation(options, options.seed, watched, search));
     const bundled = await bundling;
     const info =
       loadedInfo === null
@@ -161,6 +136,51 @@ export async function checkHere(
     if (bundled !== null) hooks.onRead?.(variablesRead(bundled));
     bundled?.dispose();
   }
+}
+
+interface Surroundings {
+  readonly path: string;
+  readonly hooks: CheckHooks;
+  readonly progress: FailureProgress;
+  readonly searchWith: SearchWith;
+}
+
+/** Runs the search or the simulation that the options ask for, with its checkpoints and restarts. */
+async function searchOrSimulate(
+  { file, bundling, options }: SpecToCheck,
+  { path, hooks, progress, searchWith }: Surroundings,
+) {
+  const notebook = new Notebook(path);
+  let checkpointing = { options, hooks: {} };
+  if (options.search.checkpoint !== undefined) {
+    const bundled = await bundling;
+    const { prepareCheckpointing } = await import("./checkpointed-search.ts");
+    const spec = unloadedSpec({ file, bundling, options });
+    const searchOnce = (round: SearchOptions) =>
+      searchInThreads(spec, round, {
+        ...(hooks.signal && { signal: hooks.signal }),
+        onObserved: notebook.add,
+      }).then(withoutRestart, (error) => Promise.reject(refusal(file, error)));
+    checkpointing = await prepareCheckpointing({ path, bundled, options, notebook, searchOnce });
+  }
+  const search = (given: CheckedOptions, searchHooks: SearchHooks, round = given.search) =>
+    searched(
+      { file, bundling, options: given },
+      round,
+      { ...searchHooks, ...checkpointing.hooks, onObserved: notebook.add },
+      searchWith,
+    );
+  const watched = progress.hooksFor(file, options);
+  const outcome =
+    options.seed === null
+      ? {
+          ...(await search(checkpointing.options, withAdvice(watched, options))),
+          repeating: options,
+          tolerated: [],
+          causes: null,
+        }
+      : await progress.repeatedDuring(restartingSimulation(options, options.seed, watched, search));
+  return { ...outcome, notebook, watched };
 }
 
 /** Adds to a pass within bounds what lies beyond them, if a text report will show it. */

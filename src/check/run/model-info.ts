@@ -22,7 +22,6 @@ import { storedFiles } from "../load/tla-files.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { packageVersion } from "../version.ts";
-import { assumedOfImportedShortcuts } from "./imported-shortcuts.ts";
 
 export function runInfo(
   { spec, file }: Pick<LoadedFile, "spec" | "file">,
@@ -37,7 +36,6 @@ export function runInfo(
   const assumed = [
     ...(roundsBudget !== null && search.kind.name === "reduced" ? [LARGE_ROUNDS] : []),
     ...model.assumed,
-    ...assumedOfImportedShortcuts(model, spec.location),
     ...assumedOfQuorums(model.idSets, spec.location, progressChecks(model, options)),
   ];
   const faultsOff = Object.entries(spec.parameters).flatMap(([name, parameter]) =>
@@ -63,6 +61,8 @@ export function runInfo(
     selected: properties === null ? null : selectedFrom(model, properties),
     ...(options.requiresProgress && { requiresProgress: true }),
     ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
+    ...(model.reductionsOn.size > 0 && { reductionsOn: [...model.reductionsOn.keys()] }),
+    ...(model.simplifications.size > 0 && { simplifications: [...model.simplifications] }),
     ...(model.reductionsOff.size === 0 ? {} : { reductionsOff: [...model.reductionsOff] }),
     ...(model.reductionRemedies.size > 0 && {
       reductionRemedies: Object.fromEntries(model.reductionRemedies),

@@ -99,7 +99,7 @@ export async function searched(
     const notebook = new Notebook(about.path);
     const seen = () => thread.call("seenSoFar");
     const local = { now, files, ask: askCoordinator, seen, notebook, locator: locator(bundle), notify };
-    const cluster = await openCluster(driver, storageFor(storage, ask.options.search, options), local);
+    const cluster = await openCluster(driver, storageFor(storage, ask.options, options), local);
     const onLevel = (progressed: Progressed): void =>
       onProgress?.({
         ...progressOf(progressed),
@@ -121,14 +121,23 @@ export async function searched(
 }
 
 /**
- * Returns the storage for a search. A search that turned off `m.ignore` or SYMMETRY has other states than the one that
- * was `asked` for, so it gets its own subdirectory. A resume finds that subdirectory again: it first resumes the
+ * Returns the storage for a search. A search that turned off a shortcut, `m.ignore` or SYMMETRY has other states than the
+ * one that was `asked` for, so it gets its own subdirectory. A resume finds that subdirectory again: it first resumes the
  * original search, which repeats its last level and then restarts in the same way.
  */
-function storageFor(storage: ClusterStorage, asked: SearchOptions, options: SearchOptions): ClusterStorage {
-  const within = (name: string) => ({ ...storage, url: `${storage.url.replace(/\/+$/, "")}/${name}` });
-  if (options.symmetry !== asked.symmetry) return within("symmetry-off");
-  return options.ignoreOff?.length ? within(`ignore-off-${options.ignoreOff.length}`) : storage;
+function storageFor(
+  all: ClusterStorage,
+  asked: CheckRequest["options"],
+  options: SearchOptions,
+): ClusterStorage {
+  const { switchedOff, search } = asked;
+  const storage = switchedOff ? within(all, `shortcuts-off-${switchedOff.shortcuts.length}`) : all;
+  if (options.symmetry !== search.symmetry) return within(storage, "symmetry-off");
+  return options.ignoreOff?.length ? within(storage, `ignore-off-${options.ignoreOff.length}`) : storage;
+}
+
+function within(storage: ClusterStorage, name: string): ClusterStorage {
+  return { ...storage, url: `${storage.url.replace(/\/+$/, "")}/${name}` };
 }
 
 /**

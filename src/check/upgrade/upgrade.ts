@@ -102,8 +102,13 @@ export function restartLines(directory: string, own: string, why: string): strin
  */
 export function copyCheckpoint(to: string, found: FoundCheckpoint, now: SearchedSpec): void {
   const { place: from, manifest } = found;
-  const { isDisk, variablesRead = [], observations } = found.about;
-  const kept = { isDisk, variablesRead, ...(observations && { observations }) };
+  const { isDisk, variablesRead = [], observations, switchedOff } = found.about;
+  const kept = {
+    isDisk,
+    variablesRead,
+    ...(observations && { observations }),
+    ...(switchedOff && { switchedOff }),
+  };
   const about = writtenIn(to, { ...now, ...kept, isCopy: true });
   try {
     removeCheckpoint(to);

@@ -6,7 +6,7 @@ import { SpecThread } from "../../check/load/spec-thread.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
 import type { RawOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
-import { runCheck } from "../../check/run/check.ts";
+import { type CommandHooks, runCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import type { SpecCode } from "../../diff/declared-texts.ts";
@@ -44,13 +44,17 @@ export function versionThread(
   const thread: Thread = new SpecThread(new URL("./diff-worker.js", import.meta.url), { onNote });
   /** Calls a function of diff-worker.ts. */
   const call: Thread["call"] = (name, ...given) => labelled(thread.call(name, ...given));
-  const check = (given: GivenParameters, options: RawOptions) => labelled(checked(given, options));
+  const check = (...given: Parameters<typeof checked>) => labelled(checked(...given));
   return { source, label, call, check, notes: log.notes, end: () => thread.end() };
 
-  async function checked(given: GivenParameters, options: RawOptions): Promise<CheckedVersion> {
+  async function checked(
+    given: GivenParameters,
+    options: RawOptions,
+    hooks: CommandHooks = {},
+  ): Promise<CheckedVersion> {
     const { values: set, code } = await thread.call("declare", given);
     const raw = { ...options, set, continue: true, types: "off", signal: interrupted };
-    const { run, result, internalError } = await runCheck(source.path, raw, "program");
+    const { run, result, internalError } = await runCheck(source.path, raw, "program", null, hooks);
     // If the search failed, there are no behaviours to compare, so the diff ends. A violation does not end the diff.
     if (internalError !== null) throw new InternalError(internalError);
     if (result.failure !== null) throw new UserError(exitCodeOf(result), result.failure.message);

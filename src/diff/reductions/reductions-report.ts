@@ -2,7 +2,7 @@
 import { type ReportedError, type ReportedStep, reportedStep } from "../../report/formats/json.ts";
 import type { NoteFields } from "../../report/notes.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { SearchResult } from "../../search/result.ts";
+import type { PropertyVerdict, SearchResult } from "../../search/result.ts";
 import type { Violation, ViolationKind } from "../../step/trace.ts";
 
 /** The reductions of a model that are on, and the names of its `m.preserves` declarations. */
@@ -20,6 +20,13 @@ export interface Loss {
   readonly isSampled: boolean;
 }
 
+/** A property or goal whose verdict depends on the shortcuts. A hidden violation is a loss instead. */
+export interface ChangedVerdict {
+  readonly name: string;
+  readonly withShortcuts: PropertyVerdict;
+  readonly withoutShortcuts: PropertyVerdict;
+}
+
 /** A search without some reductions. */
 export interface Trial {
   /** The shortcuts that were off. */
@@ -29,6 +36,12 @@ export interface Trial {
   readonly isComplete: boolean;
   /** Violations come before values, and short traces before long ones. */
   readonly losses: readonly Loss[];
+  /** Absent if there are none. */
+  readonly changedVerdicts?: readonly ChangedVerdict[];
+}
+
+export function differs({ losses, changedVerdicts }: Trial): boolean {
+  return losses.length > 0 || changedVerdicts !== undefined;
 }
 
 export interface ReductionsInput extends Reductions {
@@ -67,7 +80,7 @@ export interface ReductionsReport
   readonly schemaVersion: number;
   /** Identifies this kind of report. */
   readonly kind: "diff-reductions";
-  /** True if the shortcuts lose nothing; null if no loss was found, but the model was too large for a verdict. */
+  /** True if the shortcuts lose nothing and change no verdict; null if no difference was found, but the model was too large for a verdict. */
   readonly same: boolean | null;
   /** The names of the spec's `m.preserves`. */
   readonly preserved: readonly string[];
@@ -84,8 +97,8 @@ export interface ReductionsReport
 /** Builds the document. As for two versions, its exit code is 0 for same, 1 for different and 152 for undecided. */
 export function reductionsReport(input: ReductionsInput): ReductionsReport {
   const { run, result, trials } = input;
-  const hasLoss = trials.some(({ losses }) => losses.length > 0);
-  const same = hasLoss || trials[0].isComplete ? !hasLoss : null;
+  const isDifferent = trials.some(differs);
+  const same = isDifferent || trials[0].isComplete ? !isDifferent : null;
   return {
     dscheck: run.version,
     schemaVersion: 1,

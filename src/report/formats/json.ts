@@ -35,6 +35,7 @@ import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
 import { type NoteFields, noteFields } from "../notes.ts";
 import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
+import type { Shortcuts } from "../shortcuts/shortcuts.ts";
 import { storyOf } from "../story.ts";
 import { violatedBy } from "../text/findings.ts";
 import { headline } from "../text/trace-text.ts";
@@ -169,6 +170,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
    * `--trust-symmetry`; absent if none.
    */
   readonly assumed?: readonly string[];
+  /** The shortcuts on which a pass rests, with their tests, and those that dscheck switched off; absent if none. */
+  readonly shortcuts?: Shortcuts;
   /** Describes each TLA+ operator for which only some possible results were explored; absent if there is none. */
   readonly uncovered?: readonly string[];
   /** The bounds, budgets and constraints of the model. */
@@ -277,6 +280,7 @@ export function checkReport(
     ...(result.ignoreLearned && { ignoreLearned: result.ignoreLearned }),
     ...(run.obstacles && { obstacles: run.obstacles }),
     ...(assumed.length === 0 ? {} : { assumed }),
+    ...(run.shortcuts && { shortcuts: run.shortcuts }),
     ...(run.uncovered === undefined ? {} : { uncovered: run.uncovered }),
     bounds: result.bounds,
     ...(run.faults === undefined ? {} : { faults: run.faults }),

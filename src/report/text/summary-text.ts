@@ -5,6 +5,7 @@ import { setsInWords } from "../counts.ts";
 import { bytes, duration, grouped, hang, listed, plural } from "../layout.ts";
 import { noteFields } from "../notes.ts";
 import { type Beyond, type Expected, isComplete, type RunInfo } from "../run-info.ts";
+import { recordedInWords } from "../shortcuts/shortcuts.ts";
 import { warningsOf, warningText } from "../warnings.ts";
 import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.ts";
 import { faultsInWords } from "./faults-text.ts";
@@ -67,6 +68,7 @@ export function summaryLines(
   const isLarge = result.states.distinct >= LARGE_STATES;
   const outlook = run.next && outlookOf(run.next, result);
   const exhaustive = result.simulation?.exhaustive;
+  const switchedOff = run.shortcuts?.switchedOff ?? [];
   const details = [
     ...row("Outlook", outlook ? [outlook.text] : []),
     // Commands are not wrapped, so that they can be copied.
@@ -80,6 +82,8 @@ export function summaryLines(
     ...row("Checked", compact && result.sampled === undefined ? checkedInWords(run, result) : []),
     ...row("Bounds", hasScope && hasBounds ? [boundsInWords(result, compact)] : []),
     ...row("Faults", hasScope ? faultsInWords(run.faults ?? [], compact) : []),
+    ...row("Shortcuts", recordedInWords(run.shortcuts)),
+    ...(violations.length === 0 ? switchedOff : []).map(({ command }) => "Hidden".padEnd(10) + command),
     ...(run.beyond === undefined ? [] : ["Beyond".padEnd(10) + beyondInWords(run.beyond)]),
     ...row("Coverage", coverageInWords(run, result, compact)),
     ...row("Walks", walksInWords(result)),

@@ -59,8 +59,10 @@ export class AuditHooks {
     this.#options = options;
     this.#specErrors = specErrors;
     this.#setup = setup;
+    const { model, transitions, checks } = engine;
+    const auditsIgnore = options.audit !== false || options.auditsIgnore === true;
+    if (auditsIgnore && model.ignores.length > 0) this.#ignored = this.#watchIgnored();
     if (options.audit === false) return;
-    const { model, memory, transitions, checks } = engine;
     if (checks.plain !== null) checks.plain.isOn = options.audit !== "full";
     this.#plan = new AuditPlan(engine, {
       isSample: options.audit === "sample",
@@ -78,15 +80,23 @@ export class AuditHooks {
     transitions.onAppend = (...append) => audit.afterAppend(...append);
     checks.onEvaluation = (evaluation) => audit.afterAnswer(evaluation);
     engine.ignored.onAsked = (asked) => audit.afterIgnoring(asked);
-    if (model.ignores.length === 0) return;
+  }
+
+  #watchIgnored(): IgnoredAudit {
+    const { memory, transitions } = this.#engine;
     const ignored = new IgnoredAudit(
-      engine,
-      (error) => specErrors.note(Number.MAX_SAFE_INTEGER, error),
+      this.#engine,
+      (error) => this.#specErrors.note(Number.MAX_SAFE_INTEGER, error),
       () => memory.control[CONTROL.interrupt] !== STOP.none,
-      options.checkpoint !== undefined,
+      this.#options.checkpoint !== undefined,
     );
-    this.#ignored = ignored;
     transitions.onChange = (...change) => ignored.note(...change);
+    // The full audit replaces this hook.
+    transitions.onEvaluation = (...evaluated) => {
+      ignored.noteEvaluation(...evaluated);
+      return [];
+    };
+    return ignored;
   }
 
   /** Builds the initial states a second time, and records a spec error if they differ. */
@@ -119,7 +129,8 @@ export class AuditHooks {
   }
 
   get hasFinalChecks(): boolean {
-    return this.audit !== null || this.#hasCrossCheck || this.#engine.model.learnedNetworks.size > 0;
+    const isAudited = this.audit !== null || this.#ignored !== null;
+    return isAudited || this.#hasCrossCheck || this.#engine.model.learnedNetworks.size > 0;
   }
 
   /** Finishes the audit and runs the cross-check, which both need the last level to be complete. */

@@ -1,6 +1,5 @@
 /** The data of a Model. The package's types omit the members that are marked internal, but keep those that a release had. */
 
-import type { SourceLocation } from "../call-site.ts";
 import { RuleError } from "../errors.ts";
 import type { AppliedFault } from "../faults/applied.ts";
 import type { Clocks, Environment, OwnVariable } from "../faults/environment.ts";
@@ -76,8 +75,10 @@ export class Declarations {
   readonly reductionRemedies = new Map<string, string>();
   /** The reductions for which `m.reduces()` returns true, each with the way to switch it off. @internal */
   readonly reductionsOn = new Map<string, string | null>();
-  /** The call of `m.reduces()` for each reduction. @internal */
-  readonly reductionLocations = new Map<string, SourceLocation | null>();
+  /** The names in the parameter `shortcuts-off`. @internal */
+  readonly switchedOff = new Set<string>();
+  /** The names of `m.simplifies()`. @internal */
+  readonly simplifications = new Set<string>();
   /** @internal */
   readonly preserved: PreservedDefinition[] = [];
   /** The reductions that the spec has passed to `m.replaysWith`, with its answers. @internal */

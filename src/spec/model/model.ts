@@ -15,6 +15,7 @@ import { checkFaultKind, type FaultKind } from "../faults/kinds.ts";
 import { addTransport } from "../faults/transport.ts";
 import { requirePatches } from "../patch-hooks.ts";
 import { addRounds } from "../rounds.ts";
+import { switchNameOf } from "../shortcuts/switch.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { Outcome, State, StateView } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
@@ -370,10 +371,10 @@ export class Model extends PropertyMethods {
   }
 
   /**
-   * Returns whether to use a shortcut that a seeded bug may switch off. In a search, that is `isSound`. When dscheck
-   * replays a counterexample on the correct spec, the shortcut is also off if it was off in the failing spec.
+   * Returns whether to use a shortcut: `isSound`, unless dscheck or `--set shortcuts-off=NAME` has switched it off.
+   * Before a check passes, dscheck searches a small model without the shortcut, so the spec must work with both answers.
    * Use each name once. A large search names the shortcuts that are off; `remedy` completes its "To switch it on, ...".
-   * `dscheck diff --reductions` tests those that are on; `howToSwitchOff` completes its "To switch it off, ...".
+   * `howToSwitchOff` completes the sentence "To switch it off, ..." of `dscheck diff --reductions`.
    */
   reduces(reduction: string, isSound: boolean, remedy?: string, howToSwitchOff?: string): boolean {
     expectDeclaring(this, "a shortcut");
@@ -383,8 +384,7 @@ export class Model extends PropertyMethods {
       );
     if ([remedy, howToSwitchOff].some((text) => text !== undefined && typeof text !== "string"))
       throw new SpecError('the remedy of m.reduces() must be a text, such as "set merged=true"');
-    this.reductionLocations.set(reduction, callSite());
-    if (!isSound) this.reductionsOff.add(reduction);
+    if (!isSound || this.switchedOff.has(switchNameOf(reduction))) this.reductionsOff.add(reduction);
     if (!isSound && remedy !== undefined) this.reductionRemedies.set(reduction, remedy);
     if (this.reductionsOff.has(reduction)) this.reductionsOn.delete(reduction);
     else this.reductionsOn.set(reduction, howToSwitchOff ?? null);

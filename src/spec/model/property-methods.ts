@@ -201,6 +201,18 @@ export class PropertyMethods extends Declarations {
     if (!isKnown) this.reductions.push({ name: reduction, restsOn: properties });
   }
 
+  /**
+   * Names the shortcuts that the spec cannot switch off, so that dscheck cannot test them. A passing verdict lists them.
+   * @example
+   * m.simplifies(["atomic writes", "no retries"]);
+   */
+  simplifies(names: readonly string[]): void {
+    expectDeclaring(this, "m.simplifies()");
+    if (!Array.isArray(names) || names.some((name) => typeof name !== "string" || name === ""))
+      throw new SpecError('m.simplifies() takes a list of names, such as ["atomic writes"]');
+    for (const name of names) this.simplifications.add(name);
+  }
+
   /** Marks declared properties as the protocol's guarantees, as opposed to its lemmas. `--only guarantees` selects them. */
   guarantees(properties: readonly string[]): void {
     expectDeclaring(this, "m.guarantees()");

@@ -4,6 +4,7 @@ import { withNotes } from "../../../check/notes/note-policy.ts";
 import { checkOptions } from "../../../check/options/options.ts";
 import { interruptible, stopHandlingInterrupts } from "../../../check/system/interrupt.ts";
 import {
+  differs,
   type ReductionsInput,
   reductionsReport,
   type Trial,
@@ -61,11 +62,15 @@ async function compare(given: Arguments, thread: VersionThread, statesMax: numbe
     );
 
   const deadlock = !given.flags.has("no-deadlock");
-  const { run, result } = await thread.check(parameters, {
-    ...resources(given),
-    maxStates: statesMax,
-    deadlock,
-  });
+  const { run, result } = await thread.check(
+    parameters,
+    {
+      ...resources(given),
+      maxStates: statesMax,
+      deadlock,
+    },
+    { adjust: (options) => ({ ...options, testsShortcuts: "never" }) },
+  );
   if (result.stopped !== null && result.stopped.by !== "bounds")
     throw new UserError(
       EXIT.stopped,
@@ -73,7 +78,13 @@ async function compare(given: Arguments, thread: VersionThread, statesMax: numbe
     );
   const { memoryBytesMax } = checkOptions(resources(given), "command").search;
   const known = result.violations.map(({ kind, property }) => ({ kind, property }));
-  await thread.call("prepareTrials", { statesMax, memoryBytesMax, deadlock, known });
+  await thread.call("prepareTrials", {
+    statesMax,
+    memoryBytesMax,
+    deadlock,
+    known,
+    verdicts: result.properties,
+  });
   const trials = await trialsOf(
     thread,
     reductions.on.map(({ name }) => name),
@@ -93,7 +104,7 @@ async function compare(given: Arguments, thread: VersionThread, statesMax: numbe
 /** A search without one reduction names the cause of a loss, and may be complete if the search without all is not. */
 async function trialsOf(thread: VersionThread, names: readonly string[]): Promise<Trial[]> {
   const trials = [await thread.call("trial", names)];
-  const isSettled = trials[0].isComplete && trials[0].losses.length === 0;
+  const isSettled = trials[0].isComplete && !differs(trials[0]);
   if (isSettled || names.length === 1) return trials;
   for (const name of names) trials.push(await thread.call("trial", [name]));
   return trials;

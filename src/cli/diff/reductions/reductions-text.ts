@@ -1,6 +1,7 @@
 /** Formats the result of `dscheck diff --reductions`: a lost behaviour, a row for each search, and the verdict. */
 import {
   compareLosses,
+  differs,
   type Loss,
   type ReductionsInput,
   type ReductionsReport,
@@ -28,7 +29,11 @@ export function reductionsText(input: ReductionsInput, report: ReductionsReport,
     ...losing.slice(0, 1).map((trial) => lossLines(trial, input, style)),
     columns(rowsOf(input), "", width),
     [
-      ...hang("Compared  ", ["violations", ...input.preserved].join("; "), width),
+      ...hang(
+        "Compared  ",
+        ["the verdicts of all properties and goals", ...input.preserved].join("; "),
+        width,
+      ),
       ...hang("Verdict   ", verdictOf(input, report), width).map(colour),
       ...remediesOf(input).flatMap((text) => hang("Next      ", text, width)),
       ...noteLines(report, notePolicy, style),
@@ -47,9 +52,12 @@ function losingTrials({ trials }: ReductionsInput): Trial[] {
     );
 }
 
-/** Returns the reductions that lose a behaviour by themselves. */
-const culpritsOf = (input: ReductionsInput): string[] =>
-  losingTrials(input).flatMap(({ off }) => (off.length === 1 ? off : []));
+/** Returns the reductions that lose a behaviour by themselves, or else those that change a verdict. */
+function culpritsOf(input: ReductionsInput): string[] {
+  const losing = losingTrials(input);
+  const trials = losing.length > 0 ? losing : input.trials.filter(differs);
+  return trials.flatMap(({ off }) => (off.length === 1 ? off : []));
+}
 
 function inWords(names: readonly string[]): string {
   return `the shortcut${names.length === 1 ? "" : "s"} ${listed(names.map((name) => `"${name}"`))}`;
@@ -86,10 +94,10 @@ function lossLines(
 }
 
 function rowsOf({ result, trials }: ReductionsInput): string[][] {
-  const rowOf = ({ off, states, isComplete, losses }: Trial): string[] => [
-    off.length === 1 ? off[0] : "all",
-    `${isComplete ? "" : "over "}${grouped(states)}`,
-    losses.length > 0 ? `LOST: ${lossesInWords(losses)}` : `nothing lost${isComplete ? "" : " in a sample"}`,
+  const rowOf = (trial: Trial): string[] => [
+    trial.off.length === 1 ? trial.off[0] : "all",
+    `${trial.isComplete ? "" : "over "}${grouped(trial.states)}`,
+    resultInWords(trial),
   ];
   const [all, ...single] = trials;
   return [
@@ -97,6 +105,17 @@ function rowsOf({ result, trials }: ReductionsInput): string[][] {
     ["none", grouped(result.states.distinct), VERDICTS[result.verdict]],
     ...[...single, all].map(rowOf),
   ];
+}
+
+function resultInWords({ losses, changedVerdicts = [], isComplete }: Trial): string {
+  const changes = changedVerdicts.map(
+    ({ name, withShortcuts, withoutShortcuts }) => `${name} from ${withShortcuts} to ${withoutShortcuts}`,
+  );
+  const differences = [
+    ...(losses.length > 0 ? [`LOST: ${lossesInWords(losses)}`] : []),
+    ...(changes.length > 0 ? [`CHANGED: ${changes.join(", ")}`] : []),
+  ];
+  return differences.join("; ") || `nothing lost${isComplete ? "" : " in a sample"}`;
 }
 
 function lossesInWords([{ preserved, violation }, ...others]: readonly Loss[]): string {
@@ -111,7 +130,12 @@ function verdictOf(input: ReductionsInput, { same }: ReductionsReport): string {
     return `UNDECIDED: no loss was found, but the model without shortcuts was only sampled. For a complete comparison, lower the bounds, or raise --max-states ${grouped(input.statesMax)}.`;
   const culprits = culpritsOf(input);
   const subject = culprits.length === 0 ? `${all} together` : inWords(culprits);
-  const hidesViolation = losingTrials(input)[0].losses[0].preserved === null;
+  const [losing] = losingTrials(input);
+  if (losing === undefined) {
+    const names = input.trials.flatMap(({ changedVerdicts = [] }) => changedVerdicts.map(({ name }) => name));
+    return `DIFFERENT: the verdict of ${listed([...new Set(names)])} depends on ${subject}.`;
+  }
+  const hidesViolation = losing.losses[0].preserved === null;
   const effect = hidesViolation
     ? "A violation is hidden"
     : "No hidden violation was found, but a larger model may have one";

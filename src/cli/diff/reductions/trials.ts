@@ -4,13 +4,20 @@
  */
 import { EXIT, UserError } from "../../../check/errors.ts";
 import { invariantNameOf, PreservedValues } from "../../../diff/reductions/preserved-values.ts";
-import { compareLosses, type Loss, type Trial } from "../../../diff/reductions/reductions-report.ts";
+import {
+  type ChangedVerdict,
+  compareLosses,
+  type Loss,
+  type Trial,
+} from "../../../diff/reductions/reductions-report.ts";
 import { STOP } from "../../../engine/stop.ts";
+import { type Searched, searchHere } from "../../../search/here/search-here.ts";
 import { LEVELS } from "../../../search/kind/search-kind.ts";
+import type { PropertyResult } from "../../../search/result.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Violation } from "../../../step/trace.ts";
-import { type Searched, searchHere } from "./search-here.ts";
+import { firstByKey } from "../../../util/maps.ts";
 
 /**
  * A sample expands `statesMax` divided by this number of states in each level. Raft has about 40 levels and 5 new
@@ -27,6 +34,8 @@ export interface TrialSettings {
   readonly deadlock: boolean;
   /** The violations of the complete check with all reductions. */
   readonly known: readonly Pick<Violation, "kind" | "property">[];
+  /** The verdicts of that check. */
+  readonly verdicts: readonly PropertyResult[];
 }
 
 /** Declares the model with these reductions off. */
@@ -60,10 +69,16 @@ export class Trials {
       properties: safety.map(({ name }) => name),
       statesMax: statesMax * SAMPLE_STATES_FACTOR,
     });
-    const deeper = this.#trialOf(off, model, sampled).losses.filter(
+    const second = this.#trialOf(off, model, sampled);
+    const deeper = second.losses.filter(
       ({ violation }) => !first.losses.some((loss) => isSame(loss.violation, violation)),
     );
-    return { ...first, losses: [...first.losses, ...deeper].sort(compareLosses) };
+    const changed = [first, second].flatMap(({ changedVerdicts = [] }) => changedVerdicts);
+    return {
+      ...first,
+      losses: [...first.losses, ...deeper].sort(compareLosses),
+      ...(changed.length > 0 && { changedVerdicts: firstByKey(changed, ({ name }) => name) }),
+    };
   }
 
   #collectValues(): void {
@@ -99,7 +114,24 @@ export class Trials {
       .map((violation) => lossOf(model, violation, searched))
       .sort(compareLosses);
     const isComplete = searched.stop === STOP.none || searched.stop === STOP.bounds;
-    return { off, states: searched.distinct, isComplete, losses };
+    const changedVerdicts = this.#changedVerdicts(searched, isComplete);
+    return {
+      off,
+      states: searched.distinct,
+      isComplete,
+      losses,
+      ...(changedVerdicts.length > 0 && { changedVerdicts }),
+    };
+  }
+
+  #changedVerdicts({ properties }: Searched, isComplete: boolean): ChangedVerdict[] {
+    return properties.flatMap(({ name, verdict }) => {
+      const before = this.#settings.verdicts.find((one) => one.name === name)?.verdict;
+      // A part of the states can reach a goal, but proves nothing else. A new violation is reported as a loss.
+      const isComparable = isComplete ? verdict !== "violated" : verdict === "reached";
+      if (before === undefined || before === verdict || !isComparable) return [];
+      return { name, withShortcuts: before, withoutShortcuts: verdict };
+    });
   }
 }
 

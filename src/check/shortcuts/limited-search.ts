@@ -1,0 +1,108 @@
+/** The searches that test a shortcut. Only states limit them, so their results do not depend on the machine. */
+import { off } from "../../engine/ignore/ignore-off.ts";
+import { STOP } from "../../engine/stop.ts";
+import { type Chosen, type Searched, searchHere } from "../../search/here/search-here.ts";
+import { LEVELS } from "../../search/kind/search-kind.ts";
+import type { SearchOptions } from "../../search/result.ts";
+import { FalseIgnoreError } from "../../spec/errors.ts";
+import { isTemporal } from "../../spec/model/definitions.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { Violation } from "../../step/trace.ts";
+
+/** Raft with three servers has about 30 levels. A sample of this width reaches the last one with 15,000 states. */
+const SAMPLE = { name: "sample", width: 400, seed: 1 } as const;
+const SAMPLE_STATES_MAX = 25_000;
+
+const MEMORY_BYTES_MAX = 2 ** 29;
+
+/** The settings and the results of the check whose shortcuts are tested. */
+export interface Claim
+  extends Pick<SearchOptions, "properties" | "deadlock" | "symmetry" | "memoryBytesMax"> {
+  readonly checksTemporal: boolean;
+  /** The violations that the check has found with `--continue`. */
+  readonly violations: readonly Pick<Violation, "kind" | "property">[];
+  /** The goals that the check calls unreachable. */
+  readonly unreached: readonly string[];
+}
+
+/** A violation or a reached goal that contradicts the claim. */
+export interface Contradiction {
+  readonly text: string;
+  readonly steps: number;
+}
+
+export interface LimitedResult {
+  readonly states: number;
+  readonly isComplete: boolean;
+  readonly contradiction: Contradiction | null;
+  /** The temporal properties that the bounds of a complete search leave undecided. */
+  readonly undecided: readonly string[];
+}
+
+/** Searches the first levels. `declare` returns a new model. Throws if the spec breaks a rule. */
+export function searchLevels(declare: () => Model, claim: Claim, statesMax: number): LimitedResult {
+  return search(declare, claim, { kind: LEVELS, statesMax });
+}
+
+/** Searches a sample of each level. It seldom contains a loop, and a temporal property would switch `m.ignore` off. */
+export function searchSample(declare: () => Model, claim: Claim): LimitedResult {
+  return search(declare, { ...claim, checksTemporal: false }, { kind: SAMPLE, statesMax: SAMPLE_STATES_MAX });
+}
+
+function search(
+  declare: () => Model,
+  claim: Claim,
+  limits: Pick<Chosen, "kind" | "statesMax">,
+): LimitedResult {
+  const model = declare();
+  const checked = model.checkedProperties(claim.properties).filter(({ name, kind }) => {
+    if (kind === "reachable") return claim.unreached.includes(name);
+    return claim.checksTemporal || !isTemporal(kind);
+  });
+  const chosen: Chosen = {
+    ...limits,
+    properties: checked.map(({ name }) => name),
+    deadlock: claim.deadlock,
+    symmetry: claim.symmetry,
+    memoryBytesMax: Math.min(claim.memoryBytesMax, MEMORY_BYTES_MAX),
+    keepGoing: claim.violations.length > 0,
+    // Without a shortcut, the model has messages on which the check has not tested `m.ignore`.
+    auditsIgnore: true,
+  };
+  try {
+    return resultOf(searchHere(model, chosen), claim);
+  } catch (error) {
+    if (!(error instanceof FalseIgnoreError)) throw error;
+    const networks = model.variables.filter(({ name }) => name === error.network);
+    const kept = [...model.ignoreOff, ...off(networks, "its test is false")];
+    return search(() => declare().switchIgnoreOff(kept), claim, limits);
+  }
+}
+
+function resultOf(
+  { violations, reached, properties, distinct, stop }: Searched,
+  claim: Claim,
+): LimitedResult {
+  const isNew = ({ kind, property }: Violation): boolean =>
+    !claim.violations.some((known) => known.kind === kind && known.property === property);
+  const [contradiction = null] = [
+    ...violations.filter(isNew).map((one) => ({ text: inWords(one), steps: one.trace.length - 1 })),
+    ...reached.flatMap(({ property, steps }) =>
+      steps === null ? [] : { text: `the goal ${property}`, steps },
+    ),
+  ];
+  const undecided = stop === STOP.bounds ? properties.filter(({ verdict }) => verdict === "undecided") : [];
+  return {
+    states: distinct,
+    isComplete: stop === STOP.none || stop === STOP.bounds,
+    contradiction,
+    undecided: undecided.map(({ name }) => name),
+  };
+}
+
+function inWords({ kind, property }: Violation): string {
+  if (kind === "deadlock") return "a deadlock";
+  if (kind === "assertion") return `a failed assertion in ${property}`;
+  if (kind === "action-error" || kind === "property-error") return `an error in ${property}`;
+  return `a violation of ${property}`;
+}

@@ -1,0 +1,67 @@
+/** The options of a check that is repeated without a shortcut. */
+import type { RunInfo } from "../../report/run-info.ts";
+import type { SwitchedOffShortcut } from "../../report/shortcuts/shortcuts.ts";
+import type { ParameterValues } from "../../search/walks/round.ts";
+import { SHORTCUTS_OFF, withShortcutsOff } from "../../spec/shortcuts/switch.ts";
+import { wordsFor } from "../options/check-words.ts";
+import type { GivenParameter } from "../options/option-table.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { shellCommand } from "../system/shell.ts";
+import type { Hidden } from "./test-shortcuts.ts";
+
+function withValues(given: readonly GivenParameter[], values: ParameterValues): GivenParameter[] {
+  const added = Object.keys(values).filter((name) => !given.some((one) => one.name === name));
+  return [
+    ...given.map((one) => ({ ...one, value: values[one.name] ?? one.value })),
+    ...added.map((name) => ({ name, value: values[name], by: "set" as const })),
+  ];
+}
+
+function without(given: readonly GivenParameter[], shortcut: string): GivenParameter[] {
+  const earlier = given.find(({ name }) => name === SHORTCUTS_OFF)?.value ?? "";
+  return withValues(given, withShortcutsOff({ [SHORTCUTS_OFF]: earlier }, [shortcut]));
+}
+
+export function describeHidden(
+  { file, parameters: all, atDefault = [] }: RunInfo,
+  options: CheckedOptions,
+  { shortcut, text, parameters: changes }: Hidden,
+): SwitchedOffShortcut {
+  // The command has no --simulate, so it must name the values that a simulation has by default.
+  const values = Object.fromEntries(Object.entries(all).filter(([name]) => !atDefault.includes(name)));
+  const { properties, skipProperties, only, refines, map } = options.given;
+  const given = { properties, skipProperties, only, refines, map, deadlock: options.search.deadlock };
+  const parameters = without(withValues(options.parameters, { ...values, ...changes }), shortcut);
+  const command = shellCommand([file, ...wordsFor({ ...options, given, parameters }, false)]);
+  return { shortcut, hides: text, command };
+}
+
+export function switchOff(options: CheckedOptions, one: SwitchedOffShortcut): CheckedOptions {
+  const { shortcuts = [], askedParameters = options.parameters } = options.switchedOff ?? {};
+  return {
+    ...options,
+    parameters: without(options.parameters, one.shortcut),
+    switchedOff: { shortcuts: [...shortcuts, one], askedParameters },
+  };
+}
+
+/** Switches off the shortcuts that were off in the checkpoint which a check resumes. */
+export async function asInCheckpoint(options: CheckedOptions): Promise<CheckedOptions> {
+  const { checkpoint } = options.search;
+  if (checkpoint?.resume !== true) return options;
+  const { checkpointIn } = await import("../checkpoints/checkpoints.ts");
+  const { switchedOff = [] } = checkpointIn(checkpoint.directory).about;
+  return switchedOff.reduce(switchOff, options);
+}
+
+/** Returns the options for a new search, after one that has taken `seconds`. A simulation gets its whole time again. */
+export function fromTheStart(options: CheckedOptions, seconds: number): CheckedOptions {
+  const { checkpoint, secondsMax, secondsGiven = secondsMax } = options.search;
+  const sharesTime = secondsMax !== null && options.seed === null;
+  const search = {
+    ...options.search,
+    ...(sharesTime && { secondsMax: Math.max(1, secondsMax - seconds), secondsGiven }),
+    ...(checkpoint && { checkpoint: { ...checkpoint, resume: false } }),
+  };
+  return { ...options, search };
+}

@@ -1,0 +1,69 @@
+/** The evidence for the shortcuts of a check, as data and in words. */
+import { listed } from "../layout.ts";
+
+type ParameterValues = Readonly<Record<string, number | boolean | string>>;
+
+/** A search without one shortcut, which found no failure. */
+export interface ShortcutTest {
+  readonly shortcut: string;
+  /** The parameters that differ from those of the check. */
+  readonly parameters: ParameterValues;
+  readonly states: number;
+  /** False if only the first levels and a sample of the others were searched. */
+  readonly isComplete: boolean;
+}
+
+/** A shortcut whose test gave no answer. */
+export interface UntestedShortcut {
+  readonly shortcut: string;
+  readonly because: string;
+}
+
+/** A shortcut that dscheck has switched off for the check. */
+export interface SwitchedOffShortcut {
+  readonly shortcut: string;
+  /** The finding of the test, such as "a violation of ElectionSafety". */
+  readonly hides: string;
+  /** The command that checks the model of the test. */
+  readonly command: string;
+}
+
+export interface Shortcuts {
+  /** The names of `m.reduces` that were on. */
+  readonly on: readonly string[];
+  /** The names of `m.simplifies`. */
+  readonly simplifications: readonly string[];
+  /** Whether the sources are those of a packaged spec. Their shortcuts are not tested again. */
+  readonly isRecorded: boolean;
+  readonly tests: readonly ShortcutTest[];
+  readonly untested: readonly UntestedShortcut[];
+  readonly switchedOff: readonly SwitchedOffShortcut[];
+}
+
+function hideNothing(noun: string, names: readonly string[]): string {
+  const subject = names.length === 1 ? `${noun} ${names[0]} hides` : `${noun}s ${listed(names)} hide`;
+  return `the ${subject} no violation`;
+}
+
+/** Returns the assumptions of a pass. */
+export function assumedOfShortcuts({ isRecorded, simplifications, tests, untested }: Shortcuts): string[] {
+  if (isRecorded) return [];
+  const searched = [...new Set(tests.map(({ shortcut }) => shortcut))];
+  const tested = searched.filter((name) => !untested.some(({ shortcut }) => shortcut === name));
+  return [
+    ...(tested.length === 0 ? [] : [`${hideNothing("shortcut", tested)} (tested on a small model)`]),
+    ...untested.map(
+      ({ shortcut, because }) => `${hideNothing("shortcut", [shortcut])} (NOT TESTED: ${because})`,
+    ),
+    ...(simplifications.length === 0 ? [] : [hideNothing("simplification", simplifications)]),
+  ];
+}
+
+/** Returns the list for a packaged spec. The verdict of any other spec names its shortcuts as assumptions. */
+export function recordedInWords(shortcuts: Shortcuts | undefined): string[] {
+  return shortcuts?.isRecorded ? [[...shortcuts.on, ...shortcuts.simplifications].join(", ")] : [];
+}
+
+export function switchedOffInWords({ shortcut, hides }: SwitchedOffShortcut): string {
+  return `The shortcut "${shortcut}" was switched off, because it hides ${hides} in a small model.`;
+}
