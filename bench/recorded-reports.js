@@ -11,6 +11,18 @@ import { comparable } from "./report-differences.js";
  * @param {string} only
  */
 export async function commandsOf(tree, only) {
+  const checks = (await recordedChecksOf(tree)).filter(
+    ({ spec, small = true }) => small && spec.includes(only),
+  );
+  // Runs of several bugs can be the same.
+  return [...new Map(checks.map(({ words }) => [words.join(" "), words])).values()];
+}
+
+/**
+ * The recorded checks of the manifest and of the published bugs, each with the words of its command.
+ * @param {string} tree
+ */
+export async function recordedChecksOf(tree) {
   // By their addresses and with the types of src, so that the types can be checked where nothing is built.
   const built = (/** @type {string} */ file) => import(pathToFileURL(join(tree, "dist/cli", file)).href);
   const { readManifest } = /** @type {typeof import("../src/cli/suite/suite.ts")} */ (
@@ -23,11 +35,10 @@ export async function commandsOf(tree, only) {
     await built("recorded-check.js")
   );
   const published = (await readBugs()).flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run)));
-  const commands = [...(await readManifest()), ...published]
-    .filter(({ spec, small = true }) => small && spec.includes(only))
-    .map((check) => wordsOf(`specs/${check.spec}`, check, { workers: "1" }));
-  // Runs of several bugs can be the same.
-  return [...new Map(commands.map((words) => [words.join(" "), words])).values()];
+  return [...(await readManifest()), ...published].map((check) => ({
+    ...check,
+    words: wordsOf(`specs/${check.spec}`, check, { workers: "1" }),
+  }));
 }
 
 /**

@@ -32,9 +32,20 @@ export async function checksOf({ released, present }) {
   const commands = [...(await commandsOf(released, "")), ...FURTHER]
     .filter(([spec]) => spec.endsWith(".ts") && existsSync(join(present, spec)))
     .filter((words) => !words.some((word) => UNSTORED.includes(word)));
+  const specs = commands.map(([spec]) => spec.slice("specs/".length));
+  const importsOfSpec = await importsOfSpecs(present, specs);
+  return commands.map((words, at) => ({ words, imports: importsOfSpec(specs[at]) }));
+}
+
+/**
+ * Returns a function that lists the files of one of these specs. All paths are relative to `specs`.
+ * @param {string} tree
+ * @param {readonly string[]} specs
+ */
+export async function importsOfSpecs(tree, specs) {
   const { metafile } = await build({
-    entryPoints: [...new Set(commands.map(([spec]) => join(present, spec)))],
-    absWorkingDir: join(present, "specs"),
+    entryPoints: [...new Set(specs.map((spec) => join(tree, "specs", spec)))],
+    absWorkingDir: join(tree, "specs"),
     bundle: true,
     external: ["dscheck", "immutable"],
     platform: "node",
@@ -43,7 +54,7 @@ export async function checksOf({ released, present }) {
     outdir: "unwritten",
     write: false,
   });
-  return commands.map((words) => ({ words, imports: importsOf(words[0].slice("specs/".length), metafile) }));
+  return (/** @type {string} */ spec) => importsOf(spec, metafile);
 }
 
 /**

@@ -50,6 +50,9 @@
  * are about the paper's rules, so the verdict names every reduction that stays on with a replaced rule as an assumption.
  * test/nightly/raft-variants.test.ts tests that assumption on generated variants.
  *
+ * None of these conditions notices an edit of the paper's rules themselves. dscheck does: unless all files are as in
+ * ../tested-sources.json, it tests each reduction on a small model before a check passes.
+ *
  * A feature that does more than replace rules must list in `keeps` the reductions that stay sound; see feature.ts. All
  * other reductions are off. The verdict reports that list as an assumption. `dscheck diff --reductions` tests it on a
  * small model, with the values of cluster/preserved.ts.

@@ -3,7 +3,7 @@ import { afterAll, expect, test } from "vitest";
 import { withAdvice } from "../../src/check/run/advising.ts";
 import type { ReductionsReport } from "../../src/diff/reductions/reductions-report.ts";
 import { progressLine } from "../../src/report/progress/progress.ts";
-import { dscheck, Scratch } from "./binary.ts";
+import { dscheck, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -117,4 +117,22 @@ test("a search prints the advice on shortcuts once, when it has become large", (
   });
   expect(counts).toEqual([0, 1, 1]);
   expect(written[0]).toContain('The shortcut "pairs" is off, which adds states. To switch it on, ask.');
+});
+
+test.each([
+  [
+    'm.fair("weak", ["Finish", "Retry"]); m.eventually("Done", (s) => s.get(at) === "done");',
+    "Done from holds to undecided",
+  ],
+  ['m.reachable("Lost", (s) => s.get(at) === "lost");', "Lost from unreached to reached"],
+])("a changed verdict is a difference: %s", (property, change) => {
+  const model = `const at = m.cell("at", "start");
+    const retries = m.budget("retries", 2);
+    m.action("Finish", (s) => s.get(at) === "start" && s.set(at, "done"));
+    if (!m.reduces("no detour", true)) m.action("Detour", (s) => s.get(at) === "start" && s.set(at, "lost"));
+    m.action("Retry", (s) => s.get(at) === "lost" && s.spend(retries));
+    ${property}`;
+  const { code, text } = run("diff", scratch.write("detour.ts", specText({ model })), "--reductions");
+  expect(text).toContain(`CHANGED: ${change}`);
+  expect(code).toBe(1);
 });

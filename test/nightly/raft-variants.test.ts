@@ -1,6 +1,6 @@
 /**
- * Generated variants of Raft have the same verdicts with the reductions as with `unreduced=all`, apart from those in
- * AGAINST_ASSUMPTION.
+ * Generated variants of Raft have the same verdicts with the reductions as with `unreduced=all`. If one does not,
+ * dscheck's test of the shortcuts must find its failure.
  *
  * A run takes a share of the variants, for 15 to 30 minutes. The share depends on the date, so that nine nights cover all
  * variants. DSCHECK_SHARE=N selects the share, and DSCHECK_SHARE=all takes all variants, for about an hour.
@@ -10,8 +10,8 @@ import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { DocumentProject } from "../document-project.ts";
 import { rulesOf, type Variant, variantsOf } from "../support/raft-variants/generate.ts";
-import { compare } from "../support/raft-variants/search.ts";
-import { AGAINST_ASSUMPTION, SETTINGS } from "../support/raft-variants/settings.ts";
+import { compare, hidingShortcuts } from "../support/raft-variants/search.ts";
+import { SETTINGS } from "../support/raft-variants/settings.ts";
 
 const DAY_MS = 86_400_000;
 const share = process.env.DSCHECK_SHARE ?? String(Math.floor(Date.now() / DAY_MS));
@@ -42,8 +42,9 @@ for (const { name, values, variants, step } of generated)
       test(variant.name, () => {
         const compared = compare(variant.replace, values);
         outcomes[compared.outcome]++;
-        const isAssumedAway = AGAINST_ASSUMPTION.includes(variant.name);
-        expect(compared.outcome === "differs", JSON.stringify(compared)).toBe(isAssumedAway);
+        expect(compared.outcome === "differs" ? compared.invented : []).toEqual([]);
+        if (compared.outcome === "differs")
+          expect(hidingShortcuts(variant.replace, values), JSON.stringify(compared)).not.toEqual([]);
       });
   });
 

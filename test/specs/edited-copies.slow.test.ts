@@ -1,71 +1,111 @@
-/** A shortcut can hide a violation from a property that a user adds to a copy of a packaged spec. The verdict says so. */
+/** No shortcut hides a mistake that a user makes in a packaged spec, in a copy of it, or in a variant. */
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { afterAll, describe, expect, test } from "vitest";
-import { dscheck, ROOT, Scratch, specText } from "../cli/binary.ts";
+import { afterAll, expect, test } from "vitest";
+import { inSpecs } from "../../src/check/packaged.ts";
+import { type CheckReport, check } from "../../src/index.ts";
+import { Scratch } from "../cli/binary.ts";
+import { checkEdited } from "../support/mutants/edited-spec.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-const ASSUMED = [
-  expect.stringMatching(/^the imported shortcuts? .* with the spec's own actions and properties/),
-];
+const textOf = (file: string): string => readFileSync(inSpecs(file), "utf8");
 
-function check(text: string, ...words: string[]) {
-  const { code, stdout } = dscheck(
-    [scratch.write("copy.ts", text), ...words, "--format", "json"],
-    scratch.directory,
-  );
-  return { code, assumed: JSON.parse(stdout).assumed ?? [] };
+function edit(file: string, before: string, after: string) {
+  expect(textOf(file)).toContain(before);
+  return { name: after, file, text: textOf(file).replace(before, after) };
 }
 
-describe.each([
+const switchedOff = ({ shortcuts }: CheckReport) =>
+  shortcuts?.switchedOff.map(({ shortcut }) => shortcut) ?? [];
+
+test.each(["raft.ts", "zab.ts", "plain/raft.ts"])("an unchanged copy of %s needs no test", async (file) => {
+  const report = await checkEdited(file, { name: "unchanged", file, text: textOf(file) }, { nodes: 2 });
+  expect(report).toMatchObject({ exitCode: 0, shortcuts: { isRecorded: true, tests: [] } });
+  expect(report.assumed?.join() ?? "").not.toMatch(/shortcut|simplification/);
+});
+
+test.each([
   {
     name: "raft",
     before: "declareRounds(m, cluster);",
-    holds: 's.get(server, i).role !== "candidate" || s.get(server, i).votesGranted.size < nodes.majority',
+    server: "server",
+    holds: 'me.role !== "candidate" || me.votesGranted.size < nodes.majority',
+    shortcut: "steps",
   },
   {
     name: "zab",
     before: "const awaited =",
-    holds: 's.get(ensemble.server, i).role !== "following" || s.get(ensemble.server, i).leader !== null',
+    server: "ensemble.server",
+    holds: 'me.role !== "following" || me.leader !== null',
+    shortcut: "joining",
   },
-])("a copy of specs/$name.ts", ({ name, before, holds }) => {
-  const copy = readFileSync(join(ROOT, `specs/${name}.ts`), "utf8").replaceAll(
-    'from "./',
-    'from "dscheck/specs/',
-  );
-  const edited = copy.replace(
-    before,
-    `m.invariant("Mine", { i: nodes }, (s, { i }) => ${holds});\n${before}`,
-  );
+])(
+  "a false invariant in a second file fails a copy of $name.ts",
+  async ({ name, before, server, holds, shortcut }) => {
+    scratch.write(
+      "mine.js",
+      `export const declareMine = (m, nodes, server) =>
+      m.invariant("Mine", { i: nodes }, (s, { i }) => { const me = s.get(server, i); return ${holds}; });`,
+    );
+    const { text } = edit(`${name}.ts`, before, `declareMine(m, nodes, ${server});\n${before}`);
+    const copy = `import { declareMine } from "./mine.js";\n${text.replaceAll('from "./', 'from "dscheck/specs/')}`;
+    const report = await check(scratch.write("copy.ts", copy), { nodes: 2 });
+    expect(report.violations).toMatchObject([{ property: "Mine" }]);
+    expect(switchedOff(report)).toEqual([shortcut]);
+  },
+);
 
-  test("assumes nothing while it is unchanged", () => {
-    expect(check(copy, "--nodes", "2", "--set", "restart=1", "--faults", "pause=1")).toEqual({
-      code: 0,
-      assumed: [],
-    });
-  });
-
-  test("assumes that the shortcuts hide nothing from an added invariant", () => {
-    expect(check(edited, "--nodes", "2")).toEqual({ code: 0, assumed: ASSUMED });
-  });
-
-  test("violates that invariant without the shortcuts", () => {
-    expect(check(edited, "--nodes", "2", "--set", "unreduced=all")).toEqual({ code: 12, assumed: [] });
-  });
+test.each([
+  ["counts a refused vote", "!answer.granted || !concerns", "!concerns", { requests: 0 }, ["vote refusals"]],
+  [
+    "advances matchIndex when it sends",
+    "(all) => all.add(to))",
+    '(all) => all.add(to)).setIn(["matchIndex", to], me.log.size)',
+    { nodes: 2 },
+    [],
+  ],
+  [
+    "announces its whole log as committed",
+    "Math.min(me.commitIndex, index)",
+    "Math.min(me.log.size, index)",
+    { nodes: 2, unreduced: "all" },
+    [],
+  ],
+  [
+    "records a vote that it refuses",
+    'granted ? me.set("votedFor", from) : me',
+    'me.set("votedFor", from)',
+    { nodes: 2, requests: 0 },
+    [],
+  ],
+])("a Raft that %s fails", async (_, before, after, set, shortcuts) => {
+  const report = await checkEdited("raft.ts", edit("raft/protocol.ts", before, after), { set });
+  expect(report.verdict).toBe("violated");
+  expect(switchedOff(report)).toEqual(shortcuts);
 });
 
 test.each([
-  ["merges(m, true);", ASSUMED],
-  ["merges(m, false);", []],
-  ['m.reduces("merged", true);', []],
-  ['merges(m, true); m.assume("the shortcut is sound");', ["the shortcut is sound"]],
-  ['merges(m, true); m.assume("clocks agree");', ["clocks agree", ...ASSUMED]],
-])("the assumptions of a spec with an action and %s", (model, assumed) => {
-  scratch.write("merges.js", 'export const merges = (m, isSound) => m.reduces("merged", isSound);');
-  expect(check(specText({ before: 'import { merges } from "./merges.js";', model }))).toEqual({
-    code: 0,
-    assumed,
-  });
+  'recognizing: (me) => (me.preVotes.size > 1 ? old.recognizing(me).set("votedFor", null) : old.recognizing(me))',
+  "wouldStand: (me, ...others) => me.preVotes.size <= 1 && old.wouldStand(me, ...others)",
+])("a variant that goes wrong after the deciding pre-vote fails: %s", async (rule) => {
+  const variant = `import { defineRaft } from "dscheck/specs/raft/define.ts";
+    const defaults = { nodes: 2, requests: 0, preVote: true };
+    export default defineRaft({ name: "mine", defaults, change: { rules: (old) => ({ ${rule} }) } });`;
+  const report = await check(scratch.write("variant.ts", variant));
+  expect(report.verdict).toBe("violated");
+  expect(switchedOff(report)).toEqual(["pre-votes"]);
 });
+
+test.each(["raft", "zab", "zab-star", "paxos"])(
+  "an edited plain/%s.ts names its simplifications",
+  async (name) => {
+    const text = textOf(`plain/${name}.ts`);
+    const marked = new Set([...text.matchAll(/\/\/ \[([a-z -]+)\]/g)].map(([, mark]) => mark));
+    const { assumed = [] } = await check(scratch.write("plain.ts", `${text}\nexport const mine = 1;`), {
+      nodes: 2,
+    });
+    const [, names] = /the simplifications? (.*) hides? no violation/.exec(assumed.at(-1)!)!;
+    expect(new Set(names.split(/, | and /))).toEqual(marked);
+  },
+);

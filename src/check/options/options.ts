@@ -54,8 +54,8 @@ export interface CheckedOptions {
   readonly requiresProgress?: true;
   /** The names of the findings of a library that do not fail a simulation. */
   readonly known?: readonly string[];
-  /** By default, shortcuts are tested unless the spec's sources are in the record (check/shortcuts). */
-  readonly testsShortcuts?: "always" | "never";
+  /** Set by a caller that tests the shortcuts itself. The check then neither tests them nor switches them off. */
+  readonly keepsShortcuts?: true;
   /** Set if dscheck has switched shortcuts off. `parameters` then differs from the parameters that the user gave. */
   readonly switchedOff?: {
     readonly shortcuts: readonly SwitchedOffShortcut[];

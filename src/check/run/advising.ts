@@ -12,7 +12,10 @@ function isLarge({ distinct, countsSets, seconds }: Progress): boolean {
   return distinct >= (countsSets ? LARGE.sets : LARGE.states) || seconds >= LARGE.seconds;
 }
 
-export function withAdvice(hooks: SearchHooks, { switchedOff }: CheckedOptions): SearchHooks {
+export function withAdvice(
+  hooks: SearchHooks,
+  { switchedOff }: Pick<CheckedOptions, "switchedOff"> = {},
+): SearchHooks {
   const last = switchedOff?.shortcuts.at(-1);
   let advice = last && `${switchedOffInWords(last)} To see that now, run: ${last.command}`;
   return {

@@ -19,6 +19,8 @@ const MEMORY_BYTES_MAX = 2 ** 29;
 export interface Claim
   extends Pick<SearchOptions, "properties" | "deadlock" | "symmetry" | "memoryBytesMax"> {
   readonly checksTemporal: boolean;
+  /** Set if only a contradiction within this many steps matters. */
+  readonly depthMax?: number | undefined;
   /** The violations that the check has found with `--continue`. */
   readonly violations: readonly Pick<Violation, "kind" | "property">[];
   /** The goals that the check calls unreachable. */
@@ -33,6 +35,7 @@ export interface Contradiction {
 
 export interface LimitedResult {
   readonly states: number;
+  /** Whether all states were searched, up to `depthMax`. */
   readonly isComplete: boolean;
   readonly contradiction: Contradiction | null;
   /** The temporal properties that the bounds of a complete search leave undecided. */
@@ -63,6 +66,7 @@ function search(
     ...limits,
     properties: checked.map(({ name }) => name),
     deadlock: claim.deadlock,
+    depthMax: claim.depthMax ?? null,
     symmetry: claim.symmetry,
     memoryBytesMax: Math.min(claim.memoryBytesMax, MEMORY_BYTES_MAX),
     keepGoing: claim.violations.length > 0,
@@ -94,7 +98,7 @@ function resultOf(
   const undecided = stop === STOP.bounds ? properties.filter(({ verdict }) => verdict === "undecided") : [];
   return {
     states: distinct,
-    isComplete: stop === STOP.none || stop === STOP.bounds,
+    isComplete: stop === STOP.none || stop === STOP.bounds || stop === STOP.depth,
     contradiction,
     undecided: undecided.map(({ name }) => name),
   };

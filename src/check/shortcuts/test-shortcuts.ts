@@ -4,7 +4,11 @@
  * millions of states. It runs in the thread that has loaded the spec.
  */
 import { listed } from "../../report/layout.ts";
-import type { ShortcutTest, UntestedShortcut } from "../../report/shortcuts/shortcuts.ts";
+import {
+  NEEDED_TO_START,
+  type ShortcutTest,
+  type UntestedShortcut,
+} from "../../report/shortcuts/shortcuts.ts";
 import type { ParameterValues } from "../../search/walks/round.ts";
 import { canStart, type Variant } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
@@ -27,7 +31,7 @@ import { smallModels } from "./small-models.ts";
  * Raft's default model has 3,449 states, and at most 48,858 without one shortcut. Larger models get only a sample.
  */
 const SMALL_STATES = 5000;
-const LEVELS_STATES = 50_000;
+const LEVELS_STATES = 60_000;
 
 export interface TestRequest {
   readonly parameters: ParameterValues;
@@ -107,7 +111,6 @@ class ModelTest {
       const because = this.#attempt(shortcut);
       if (because !== null) this.#result.untested.push({ shortcut, because });
     }
-    this.#result.hidden.sort((a, b) => a.steps - b.steps);
     return this.#result;
   }
 
@@ -124,14 +127,14 @@ class ModelTest {
   /** Adds to the result. Returns why the test gave no answer, or null. */
   #test(shortcut: string): string | null {
     const parameters = withShortcutsOff(this.#variant.parameters, [shortcut]);
-    if (!canStart({ parameters, model: this.#spec.instantiate(parameters) }))
-      return "the initial states or the steps of startAfter need it";
+    if (!canStart({ parameters, model: this.#spec.instantiate(parameters) })) return NEEDED_TO_START;
     const { states, isComplete, contradiction, undecided } = this.#search(parameters);
     const subject = { shortcut, parameters: this.#changes };
     if (contradiction !== null) {
       const anyway = this.#baseline().contradiction;
       if (anyway !== null) return `the test finds ${anyway.text} even with all shortcuts`;
       this.#result.hidden.push({ ...subject, ...contradiction });
+      this.#result.hidden.sort((a, b) => a.steps - b.steps);
       return null;
     }
     this.#result.tests.push({ ...subject, states, isComplete });
@@ -152,10 +155,11 @@ class ModelTest {
 
   #search(parameters: ParameterValues): LimitedResult {
     const declare = (): Model => this.#spec.instantiate(parameters);
-    if (!this.#claim.checksTemporal && !this.#isSmall()) return searchSample(declare, this.#claim);
-    const levels = searchLevels(declare, this.#claim, LEVELS_STATES);
+    const claim = { ...this.#claim, depthMax: this.#result.hidden[0]?.steps };
+    if (!claim.checksTemporal && !this.#isSmall()) return searchSample(declare, claim);
+    const levels = searchLevels(declare, claim, LEVELS_STATES);
     if (levels.isComplete || levels.contradiction !== null) return levels;
-    const sample = searchSample(declare, this.#claim);
+    const sample = searchSample(declare, claim);
     return { ...levels, states: levels.states + sample.states, contradiction: sample.contradiction };
   }
 }

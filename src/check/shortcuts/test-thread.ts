@@ -7,7 +7,7 @@ import { type TestRequest, type TestResult, testShortcuts } from "./test-shortcu
 export async function test(file: string, bundle: BundleFile, request: TestRequest): Promise<TestResult> {
   mute(true);
   const loaded = await openSpec(file, openBundle(bundle));
-  const result = testShortcuts(loaded.spec, request);
+  const result = testShortcuts(loaded.spec, { ...request, parameters: loaded.resolve(request.parameters) });
   const untested = result.untested.map((one) => ({ ...one, because: loaded.bundle.rewrite(one.because) }));
   return { ...result, untested };
 }

@@ -35,7 +35,7 @@ export async function testingShortcuts<Last extends Searched>(
 ): Promise<Last & { readonly options: CheckedOptions }> {
   // Read the sources now, because the user may edit them during the search. Unreadable ones count as unknown.
   const recording = bundling.then(
-    ({ inputs }) => asked.testsShortcuts !== "always" && orElse(() => areRecorded(inputs), false),
+    ({ inputs }) => orElse(() => areRecorded(inputs), false),
     () => false,
   );
   let options = await asInCheckpoint(asked);
@@ -47,7 +47,7 @@ export async function testingShortcuts<Last extends Searched>(
     if (run === null || !(isPass || options.switchedOff)) return last;
 
     const isRecorded = await recording;
-    const needsTest = isPass && !isRecorded && run.reductionsOn && options.testsShortcuts !== "never";
+    const needsTest = isPass && !isRecorded && run.reductionsOn && !options.keepsShortcuts;
     const began = performance.now();
     const tested = needsTest
       ? await testInThread(run.file, await bundling, requestOf(run, found, options), signal)
@@ -109,7 +109,11 @@ function asInterrupted(found: SearchResult): SearchResult {
   return {
     ...found,
     verdict: found.violations.length > 0 ? found.verdict : "stopped",
-    stopped: { by: "interrupt", message: "interrupted while the shortcuts were being tested; no verdict", growing: "" },
+    stopped: {
+      by: "interrupt",
+      message: "interrupted while the shortcuts were being tested; no verdict",
+      growing: "",
+    },
     properties: found.properties.map((one) =>
       ["holds", "vacuous", "unreached"].includes(one.verdict) ? { ...one, verdict: "undecided" } : one,
     ),

@@ -19,6 +19,8 @@ export interface UntestedShortcut {
   readonly because: string;
 }
 
+export const NEEDED_TO_START = "the initial states or the steps of startAfter need it";
+
 /** A shortcut that dscheck has switched off for the check. */
 export interface SwitchedOffShortcut {
   readonly shortcut: string;

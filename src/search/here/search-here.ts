@@ -11,7 +11,7 @@ export type Chosen = Pick<
   SearchOptions,
   "kind" | "properties" | "deadlock" | "statesMax" | "memoryBytesMax"
 > &
-  Partial<Pick<SearchOptions, "symmetry" | "keepGoing" | "auditsIgnore">>;
+  Partial<Pick<SearchOptions, "symmetry" | "depthMax" | "keepGoing" | "auditsIgnore">>;
 
 export interface Searched extends Outcomes {
   readonly violations: readonly Violation[];

@@ -1,8 +1,10 @@
 /** Searches a variant of Raft in this thread, with and without the reductions, and compares the verdicts. */
 import { defineRaft } from "../../../specs/raft/define.ts";
 import type { Feature } from "../../../specs/raft/feature.ts";
+import { testShortcuts } from "../../../src/check/shortcuts/test-shortcuts.ts";
 import { STOP } from "../../../src/engine/stop.ts";
 import type { SearchOptions } from "../../../src/search/result.ts";
+import type { Spec } from "../../../src/spec/define-spec.ts";
 import { SpecError } from "../../../src/spec/errors.ts";
 import { explore, memoryFor } from "../engine.ts";
 import type { Values } from "./settings.ts";
@@ -24,13 +26,30 @@ export interface Verdicts {
 /** The other keys of the variant's `change`. */
 type Claims = Pick<Feature, "keeps">;
 
+const specOf = (replace: Replace, claims: Claims = {}) =>
+  defineRaft({ name: "generated", change: { ...claims, rules: (old) => replace({ ...old }) } });
+
+/** Returns the shortcuts that a check would switch off after a pass. */
+export function hidingShortcuts(replace: Replace, values: Values): string[] {
+  const spec = specOf(replace) as unknown as Spec;
+  const settings = { properties: null, deadlock: false, symmetry: true, memoryBytesMax: BYTES_MAX };
+  const claim = { ...settings, checksTemporal: false, violations: [], unreached: [] };
+  const { hidden } = testShortcuts(spec, {
+    parameters: spec.resolve(values),
+    claim,
+    states: null,
+    isAudited: true,
+  });
+  return hidden.map(({ shortcut }) => shortcut);
+}
+
 export function verdictsOf(
   replace: Replace,
   values: Values,
   options: Partial<SearchOptions>,
   claims: Claims = {},
 ): Verdicts {
-  const spec = defineRaft({ name: "generated", change: { ...claims, rules: (old) => replace({ ...old }) } });
+  const spec = specOf(replace, claims);
   const model = spec.instantiate(spec.resolve(values));
   const all = { audit: false, secondOpinion: false, deadlock: false, keepGoing: true, ...options };
   const { properties, stop } = explore(model, { statesMax: STATES_MAX, ...all }, memoryFor(model, BYTES_MAX));

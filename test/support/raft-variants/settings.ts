@@ -54,12 +54,3 @@ export const SETTINGS: readonly Setting[] = [
   ...CORE,
   ...Object.entries(MODULES).map(([name, values]) => ({ name, values, isCore: false, step: 9 })),
 ];
-
-/**
- * The variants of the setting `preVote` that break an assumption in the verdict. They make their mistake only between the
- * deciding pre-vote and the election, and the reduction `pre-votes` skips that state.
- */
-export const AGAINST_ASSUMPTION: readonly string[] = [
-  "recognizing gives without votedFor if preVotes > 1",
-  "wouldStand gives false if preVotes > 1",
-];

@@ -69,7 +69,7 @@ async function compare(given: Arguments, thread: VersionThread, statesMax: numbe
       maxStates: statesMax,
       deadlock,
     },
-    { adjust: (options) => ({ ...options, testsShortcuts: "never" }) },
+    { adjust: (options) => ({ ...options, keepsShortcuts: true }) },
   );
   if (result.stopped !== null && result.stopped.by !== "bounds")
     throw new UserError(

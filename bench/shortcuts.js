@@ -1,0 +1,69 @@
+// @ts-check
+/**
+ * `npm run shortcuts` tests the shortcuts of the packaged specs whose code has changed, and writes
+ * specs/tested-sources.json. A spec stays out of that record if its test finds a failure. The exit code is then 1.
+ */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { specsWithShortcuts } from "./shortcuts/sources.js";
+
+const ROOT = fileURLToPath(new URL("..", import.meta.url));
+
+// The imports are by URL, so that the types can be checked where nothing is built.
+const built = (/** @type {string} */ file) => new URL(`../dist/${file}`, import.meta.url);
+/** @type {typeof import("../src/check/shortcuts/record.ts")} */
+const { RECORD_FILE, readRecord, sourcesHash } = await import(built("check/shortcuts/record.js").href);
+/** @type {typeof import("../src/check/load/compile.ts")} */
+const { bareCode } = await import(built("check/load/compile.js").href);
+/** @type {typeof import("../src/check/load/bundle.ts")} */
+const { bundle, bundleData } = await import(built("check/load/bundle.js").href);
+/** @type {typeof import("../src/check/load/spec-thread.ts")} */
+const { SpecThread } = await import(built("check/load/spec-thread.js").href);
+/** @type {typeof import("../src/report/shortcuts/shortcuts.ts")} */
+const { NEEDED_TO_START } = await import(built("report/shortcuts/shortcuts.js").href);
+
+/**
+ * Runs the test that follows a pass of this check, and returns a line for each objection.
+ * @param {import("../src/index.ts").RecordedCheck} check
+ */
+async function objectionsTo({ spec, nodes, faults, parameters, properties, deadlock = true }) {
+  const bundled = await bundle(join(ROOT, "specs", spec));
+  /** @type {InstanceType<typeof SpecThread<typeof import("../src/check/shortcuts/test-thread.ts")>>} */
+  const thread = new SpecThread(built("check/shortcuts/test-thread.js"));
+  const { hidden, untested } = await thread.callOnce("test", spec, bundleData(bundled), {
+    parameters: { ...parameters, ...faults, ...(nodes !== undefined && { nodes }) },
+    claim: {
+      properties: properties ?? null,
+      deadlock,
+      symmetry: true,
+      memoryBytesMax: Infinity,
+      checksTemporal: false,
+      violations: [],
+      unreached: [],
+    },
+    states: null,
+    isAudited: true,
+  });
+  bundled.dispose();
+  // A variant with startAfter names its shortcuts as an assumption in any case.
+  const open = untested.filter(({ because }) => because !== NEEDED_TO_START);
+  return [
+    ...hidden.map(({ shortcut, text }) => `${shortcut} hides ${text}`),
+    ...open.map(({ shortcut, because }) => `${shortcut} is not tested: ${because}`),
+  ];
+}
+
+const earlier = readRecord();
+const rows = [];
+for (const { spec, files, check } of await specsWithShortcuts(ROOT)) {
+  const hashes = { text: sourcesHash(files), code: sourcesHash(files, bareCode) };
+  const isTested = earlier[spec]?.code === hashes.code;
+  if (!isTested) console.log(`testing ${check.words.join(" ")}`);
+  const objections = isTested ? [] : await objectionsTo(check);
+  for (const objection of objections) console.log(`  NOT RECORDED, because ${objection}`);
+  if (objections.length === 0) rows.push([spec, hashes]);
+  else process.exitCode = 1;
+}
+writeFileSync(RECORD_FILE, `${JSON.stringify(Object.fromEntries(rows), null, 2)}\n`);
+console.log(`specs/tested-sources.json has ${rows.length} specs`);

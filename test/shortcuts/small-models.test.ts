@@ -1,0 +1,117 @@
+/** The searches that test shortcuts, on tiny specs in this thread. */
+import { expect, test } from "vitest";
+import { smallModels } from "../../src/check/shortcuts/small-models.ts";
+import { testShortcuts } from "../../src/check/shortcuts/test-shortcuts.ts";
+import { defineSpec, faultBudget, integer, type Model } from "../../src/index.ts";
+import type { Spec } from "../../src/spec/define-spec.ts";
+
+type Values = Record<string, number | string>;
+type Declare = (m: Model, p: { nodes: number; requests: number; resets: number }) => void;
+
+const specOf = (declare: Declare, nodesMin = 1) =>
+  defineSpec({
+    name: "tiny",
+    parameters: {
+      nodes: integer({ default: 5, meaning: "nodes" }),
+      requests: integer({ default: 2, meaning: "requests" }),
+      resets: faultBudget({ default: 0, meaning: "resets" }),
+    },
+    assumptions: [{ holds: (p) => p.nodes >= nodesMin, meaning: "enough nodes" }],
+    model(m, p) {
+      m.faultBudget("resets", p.resets);
+      declare(m, p);
+    },
+  }) as unknown as Spec;
+
+/** Counts to 10. The shortcut skips the odd values. */
+function counter(m: Model, holds: (count: number) => boolean): void {
+  const count = m.cell("count", 0);
+  const step = m.reduces("pairs", true) ? 2 : 1;
+  m.action("Add", (s) => s.set(count, (s.get(count) + step) % 10));
+  m.invariant("Good", (s) => holds(s.get(count)));
+}
+
+function tested(declare: Declare, values: Values = {}) {
+  const spec = specOf(declare);
+  const settings = { properties: null, deadlock: false, symmetry: true, memoryBytesMax: 2 ** 26 };
+  const claim = { ...settings, checksTemporal: true, violations: [], unreached: [] };
+  return testShortcuts(spec, { parameters: spec.resolve(values), claim, states: null, isAudited: true });
+}
+
+test.each<[Values, number, number[][]]>([
+  [{ nodes: 2, requests: 1 }, 1, [[2, 1, 0]]],
+  [
+    { requests: 4, resets: "any" },
+    1,
+    [
+      [3, 2, 0],
+      [3, 4, 1],
+    ],
+  ],
+  [
+    { requests: 4 },
+    5,
+    [
+      [5, 2, 0],
+      [5, 4, 0],
+    ],
+  ],
+])("the small models of %j, with at least %d nodes", (values, nodesMin, expected) => {
+  const spec = specOf((m) => counter(m, () => true), nodesMin);
+  const parameters = spec.resolve(values);
+  const models = smallModels(spec, { parameters, model: spec.instantiate(parameters) });
+  expect(models.map((one) => Object.values(one.parameters))).toEqual(expected);
+});
+
+test("a failure that needs the check's own budget is found", () => {
+  const { hidden } = tested((m, p) => counter(m, (count) => p.requests < 3 || count !== 3), { requests: 3 });
+  expect(hidden).toEqual([
+    { shortcut: "pairs", parameters: { nodes: 3 }, text: "a violation of Good", steps: 3 },
+  ]);
+});
+
+test("a small model that fails in any case is replaced by the check's model", () => {
+  expect(tested((m, p) => counter(m, () => p.nodes > 3))).toEqual({
+    tests: [{ shortcut: "pairs", parameters: {}, states: 10, isComplete: true }],
+    untested: [],
+    hidden: [],
+  });
+});
+
+test("a spec that cannot do without its shortcut is not tested", () => {
+  const { tests, untested } = tested((m) => {
+    counter(m, () => true);
+    if (!m.reduces("needed", true)) throw new Error("not modelled");
+  });
+  expect(tests.map(({ shortcut }) => shortcut)).toEqual(["pairs"]);
+  expect(untested).toEqual([{ shortcut: "needed", because: expect.stringContaining("not modelled") }]);
+});
+
+test("m.ignore cannot hide a message that only the test sends", () => {
+  const { hidden } = tested((m) => {
+    const nodes = m.scalarset("node", 1);
+    const isBroken = m.perNode("isBroken", nodes, false);
+    const net = m.network("net", nodes, { kind: "set" });
+    const omits = m.reduces("refusals", true);
+    m.action("Refuse", { i: nodes }, (s, { i }) => !omits && s.send(net, { to: i }));
+    m.receive("Handle", net, (s) => nodes.reduce((next, i) => next.set(isBroken, i, true), s));
+    m.ignore(net, isBroken, () => true);
+    m.invariant("Whole", { i: nodes }, (s, { i }) => !s.get(isBroken, i));
+  });
+  expect(hidden).toMatchObject([{ shortcut: "refusals", text: "a violation of Whole", steps: 2 }]);
+});
+
+test("a temporal property that only the shortcut decides is named", () => {
+  const { untested } = tested((m) => {
+    const at = m.cell<string>("at", "start");
+    const retries = m.budget("retries", 2);
+    m.action("Finish", (s) => s.get(at) === "start" && s.set(at, "done"));
+    if (!m.reduces("no detour", true)) m.action("Detour", (s) => s.get(at) === "start" && s.set(at, "lost"));
+    m.action("Retry", (s) => s.get(at) === "lost" && s.spend(retries));
+    m.fair("weak", ["Finish", "Retry"]);
+    m.eventually("Done", (s) => s.get(at) === "done");
+  });
+  expect(untested).toEqual([
+    { shortcut: "no detour", because: "without it, the bounds leave Done undecided" },
+  ]);
+});

@@ -1,0 +1,54 @@
+/** Decides whether a shortcut lets a mutant pass. The spec's own parameters switch the shortcuts off, not dscheck's test. */
+import { STOP } from "../../../src/engine/stop.ts";
+import type { SearchOptions } from "../../../src/search/result.ts";
+import type { Spec } from "../../../src/spec/define-spec.ts";
+import { explore, memoryFor } from "../engine.ts";
+import { checkEdited, type EditedFile, loadEdited } from "./edited-spec.ts";
+import type { Subject, Values } from "./subjects.ts";
+
+const STATES_MAX = 150_000;
+const BYTES_MAX = 2 ** 28;
+
+/** The width and the seed differ from those of dscheck's own test. */
+const SAMPLE = { name: "sample", width: 600, seed: 7 } as const;
+
+/**
+ * "fails": the mutant fails with all shortcuts. "endless": it has too many states even with them. "survives": no search
+ * fails. "revealed": it fails only without a shortcut, and the default check fails too. "hidden": that check passes.
+ */
+export type Outcome = "fails" | "endless" | "survives" | "revealed" | "hidden";
+
+interface Searched {
+  readonly failure: string | null;
+  readonly isComplete: boolean;
+}
+
+function search(spec: Spec, values: Values, options: Partial<SearchOptions> = {}): Searched {
+  const all = { audit: false, secondOpinion: false, keepGoing: false, statesMax: STATES_MAX, ...options };
+  try {
+    const model = spec.instantiate(spec.resolve(values));
+    const { violations, properties, stop } = explore(model, all, memoryFor(model, BYTES_MAX));
+    const unreached = properties.find(({ verdict }) => verdict === "unreached");
+    return { failure: violations[0]?.property ?? unreached?.name ?? null, isComplete: stop === STOP.none };
+  } catch (error) {
+    return { failure: String(error), isComplete: false };
+  }
+}
+
+export async function judge(
+  subject: Subject,
+  mutant: EditedFile,
+): Promise<{ outcome: Outcome; why?: string }> {
+  const { values, searched, sampled } = subject;
+  const spec = await loadEdited(subject.spec, mutant);
+  const reduced = search(spec, values);
+  if (reduced.failure !== null) return { outcome: "fails", why: reduced.failure };
+  if (!reduced.isComplete) return { outcome: "endless" };
+  for (const off of [...searched, ...sampled]) {
+    const { failure } = search(spec, { ...values, ...off }, sampled.includes(off) ? { kind: SAMPLE } : {});
+    if (failure === null) continue;
+    const { exitCode } = await checkEdited(subject.spec, mutant, { set: values });
+    return { outcome: exitCode === 0 ? "hidden" : "revealed", why: `${failure} with ${JSON.stringify(off)}` };
+  }
+  return { outcome: "survives" };
+}

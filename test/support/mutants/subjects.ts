@@ -1,0 +1,35 @@
+/** The packaged specs whose rules are mutated, with the settings that switch their shortcuts off. */
+import { type EditedFile, mutantsOf } from "./edited-spec.ts";
+
+export type Values = Readonly<Record<string, number | boolean | string>>;
+
+export interface Subject {
+  readonly spec: string;
+  readonly mutants: () => EditedFile[];
+  /** The parameters of the default check. */
+  readonly values: Values;
+  /** Changes of these parameters. The models of `sampled` are too large for a whole search. */
+  readonly searched: readonly Values[];
+  readonly sampled: readonly Values[];
+}
+
+const unreduced = (...names: string[]): Values[] => names.map((name) => ({ unreduced: name }));
+
+export const RAFT: Subject = {
+  spec: "raft.ts",
+  mutants: () => ["protocol", "server", "sending"].flatMap((name) => mutantsOf(`raft/${name}.ts`)),
+  values: {},
+  searched: [
+    ...unreduced("heartbeats", "steps", "sending", "entries", "refusals"),
+    { "shortcuts-off": "vote-refusals" },
+  ],
+  sampled: unreduced("ignored", "all"),
+};
+
+export const ZAB: Subject = {
+  spec: "zab.ts",
+  mutants: () => ["protocol", "server"].flatMap((name) => mutantsOf(`zab/${name}.ts`)),
+  values: {},
+  searched: unreduced("all"),
+  sampled: [],
+};
