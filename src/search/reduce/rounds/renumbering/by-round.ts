@@ -3,10 +3,12 @@
  * equal entries merge. That changes no result, because the tests give the spec a stand-in for the Map. It allows only the
  * calls that cannot see the difference, and a look-up of one closed round, for which each possible result is tried.
  */
+
 import { type Map as ImmutableMap, isMap, isOrdered, List } from "immutable";
 import { TESTED_ROUNDS } from "../../../../spec/rounds.ts";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
 import { RoundsOffWanted } from "../../reduce-off.ts";
+import { WIDEST_GAP } from "./test-numbers.ts";
 
 type Entries = ImmutableMap<unknown, unknown>;
 
@@ -14,7 +16,7 @@ type Entries = ImmutableMap<unknown, unknown>;
  * A merged entry stands for any number of rounds. So `every` and `some` visit each entry once with each of these keys. That
  * changes the answer of a property that counts its visits, or takes the key as an optional parameter.
  */
-const SUPPOSED_KEYS = Array.from({ length: TESTED_ROUNDS }, (_, at) => at + 1);
+const SUPPOSED_KEYS = [...Array.from({ length: TESTED_ROUNDS }, (_, at) => at + 1), WIDEST_GAP];
 
 export function entriesOf({ name }: StateVariable, history: unknown): Entries {
   if (isMap(history) && !isOrdered(history as unknown)) return history;

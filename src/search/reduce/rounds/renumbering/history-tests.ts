@@ -1,5 +1,5 @@
 /**
- * Tests the appends to histories. Each must give the corresponding result with small numbers in the same order, and the
+ * Tests the appends to histories. Each must give the corresponding result with other numbers in the same order, and the
  * events of different rounds must commute. events.ts explains that condition. Here, the search has met the two batches
  * of events under different numberings, so they are tried in all interleavings.
  */
@@ -21,7 +21,7 @@ export class HistoryTests {
   }
 
   test(append: Append): void {
-    const { occurrences, small, definition } = this.#frame;
+    const { occurrences, numbers, definition } = this.#frame;
     const variable = this.#variableOf(append);
     const { whole, content } = occurrences.history(variable);
     const result = this.#appended(append, append.history);
@@ -34,7 +34,7 @@ export class HistoryTests {
       return this.#appended(other, other.history) === whole.renumbered(result, numbering);
     };
     const isComputed = content.roundsIn(result).some((round) => !rounds.includes(round));
-    if (isComputed || !small.numberings(rounds).every(corresponds))
+    if (isComputed || !numbers.numberings(rounds).every(corresponds))
       throw new RoundsOffWanted(
         `the history ${variable.name} depends on the numbers of rounds; ${ONLY_ORDER}, and \`renumber.byRound\` each Map with rounds as keys`,
       );
@@ -42,7 +42,7 @@ export class HistoryTests {
 
   /** `appends`: all that the search has made, under all renamings. Returns false if `mustEnd` has ended the test. */
   testOrder(appends: readonly Append[], mustEnd: () => boolean): boolean {
-    const { small, definition } = this.#frame;
+    const { numbers, definition } = this.#frame;
     const tested = appends.filter((append) => !definition.byRound.includes(this.#variableOf(append)));
     const known = new Map(tested.map((append) => [this.#patternOf(append), append]));
     const batches = new Map(tested.map((batch) => [this.#patternOfBatch(batch), batch]));
@@ -50,7 +50,7 @@ export class HistoryTests {
       for (const earlier of batches.values()) {
         if (mustEnd()) return false;
         if (earlier.slot !== later.slot) continue;
-        for (const [first, second] of small.interleavings(
+        for (const [first, second] of numbers.interleavings(
           this.#roundsInBatch(earlier),
           this.#roundsIn(later),
         ))
@@ -99,11 +99,11 @@ export class HistoryTests {
   }
 
   #roundsInBatch(batch: Batch): number[] {
-    const { occurrences, small } = this.#frame;
+    const { occurrences, numbers } = this.#frame;
     const inEvents = batch.operations.flatMap((code) =>
       occurrences.inOperation(code, this.#variableOf(batch)),
     );
-    return ascending([batch.round, ...inEvents]).filter((round) => round > small.initial);
+    return ascending([batch.round, ...inEvents]).filter((round) => round > numbers.initial);
   }
 
   #roundsIn(append: Append): number[] {
@@ -132,10 +132,12 @@ export class HistoryTests {
 
   /** Returns the same text for all appends that differ only in their numbering. */
   #patternOf(append: Append): string {
-    return JSON.stringify(this.#renumbered(append, this.#frame.small.dense(this.#roundsIn(append))));
+    return JSON.stringify(this.#renumbered(append, this.#frame.numbers.dense(this.#roundsIn(append))));
   }
 
   #patternOfBatch(batch: Batch): string {
-    return JSON.stringify(this.#renumberedBatch(batch, this.#frame.small.dense(this.#roundsInBatch(batch))));
+    return JSON.stringify(
+      this.#renumberedBatch(batch, this.#frame.numbers.dense(this.#roundsInBatch(batch))),
+    );
   }
 }

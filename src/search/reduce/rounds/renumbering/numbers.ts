@@ -1,9 +1,7 @@
 /**
- * The numbers that stand for rounds in a search for any number of rounds, and the small numbers with which the tests
- * repeat its evaluations. The initial round and all lower numbers are constants, and are never renumbered.
+ * The numbers that stand for rounds in a search for any number of rounds. The initial round and all lower numbers are
+ * constants, and are never renumbered.
  */
-import { TESTED_ROUNDS } from "../../../../spec/rounds.ts";
-import { cached } from "../../../../util/maps.ts";
 import { RoundsOffWanted } from "../../reduce-off.ts";
 
 /** The open round. */
@@ -14,7 +12,7 @@ export const LAGGING = OPEN - 1;
 
 /**
  * The number of a closed round is a multiple of one of these. No two are adjacent, so `round + 1` is never mistaken for
- * another round. All exceed the numbers of the tests.
+ * another round. All exceed the small numbers of the tests.
  */
 const SPACING = { data: 60, history: 10, own: 2 } as const;
 
@@ -53,72 +51,6 @@ export function closedNumbering(
     numbering.set(round, last);
   }
   return numbering;
-}
-
-type Choice = readonly number[];
-
-/** Chooses small numbers for the tests. All lists of rounds must be ascending. */
-export class SmallNumbers {
-  readonly initial: number;
-  readonly #choices = new Map<string, readonly Choice[]>();
-  readonly #pairs = new Map<string, readonly (readonly [Choice, Choice])[]>();
-
-  constructor(initial: number) {
-    this.initial = initial;
-  }
-
-  /** Returns the numbering without gaps. */
-  dense(rounds: readonly number[]): Numbering {
-    return new Map(rounds.map((round, at) => [round, this.initial + 1 + at]));
-  }
-
-  /** Returns the numberings that keep the order. Each possible gap occurs in one of them. */
-  numberings(rounds: readonly number[]): Numbering[] {
-    const limit = Math.max(TESTED_ROUNDS, rounds.length + 1);
-    return this.#choose(rounds.length, limit).map((choice) => this.#numbering(rounds, choice));
-  }
-
-  /** Adds to a numbering each round that a lagging node may have. `stored`: rounds in its record, which are no later. */
-  withLagging(numbering: Numbering, stored: readonly number[]): Numbering[] {
-    const lowest = Math.max(this.initial, ...stored.map((round) => numbering.get(round) ?? this.initial));
-    const length = numbering.get(OPEN)! - lowest;
-    return Array.from({ length }, (_, at) => new Map(numbering).set(LAGGING, lowest + at));
-  }
-
-  /** Numbers the rounds of two values that the search has met at different times, in all orders in which `later` ends last. */
-  interleavings(earlier: readonly number[], later: readonly number[]): [Numbering, Numbering][] {
-    return this.#choosePairs(earlier.length, later.length).map(([first, second]) => [
-      this.#numbering(earlier, first),
-      this.#numbering(later, second),
-    ]);
-  }
-
-  #numbering(rounds: readonly number[], choice: Choice): Numbering {
-    return new Map(rounds.map((round, at) => [round, this.initial + choice[at]]));
-  }
-
-  #choosePairs(firstCount: number, secondCount: number): readonly (readonly [Choice, Choice])[] {
-    return cached(this.#pairs, `${firstCount} ${secondCount}`, () => {
-      const pairs: [Choice, Choice][] = [];
-      for (const second of this.#choose(secondCount, Math.max(TESTED_ROUNDS, firstCount + secondCount))) {
-        const last = second.at(-1) ?? 0;
-        for (const first of this.#choose(firstCount, last - 1))
-          if (last <= TESTED_ROUNDS || new Set([...first, ...second]).size === last)
-            pairs.push([first, second]);
-      }
-      return pairs;
-    });
-  }
-
-  /** Returns all ascending lists of `count` numbers from 1 to `limit`. */
-  #choose(count: number, limit: number): readonly Choice[] {
-    if (count > limit) return [];
-    if (count === 0) return [[]];
-    return cached(this.#choices, `${count} ${limit}`, () => [
-      ...this.#choose(count, limit - 1),
-      ...this.#choose(count - 1, limit - 1).map((choice) => [...choice, limit]),
-    ]);
-  }
 }
 
 /** Ends the sentence of a failed test. */
