@@ -3,7 +3,8 @@
 import { Codec } from "../../engine/parts/codec.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import { messageOf, SpecError, ValueError } from "../../spec/errors.ts";
+import { messageOf, ParameterError, SpecError, ValueError } from "../../spec/errors.ts";
+import { UNLIMITED } from "../../spec/faults/amounts.ts";
 import { checkOptions } from "../../spec/model/declared.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
@@ -48,10 +49,10 @@ export function mappingOf(map: Refinement, concrete: Model, values: Values, abst
   if (typeof state !== "function" || typeof parameters !== "function")
     throw wrong("must have the form { parameters: (p) => ({ ... }), state: (s, variables) => ({ ... }) }");
   const p = byName("parameter", Object.entries(values));
-  const given = parameters(p);
+  const { given, unlimited } = abstractParameters(parameters, p);
   if (!isFields(given) || Object.values(given).includes(undefined))
     throw wrong(`must return the values of parameters by name, got ${show(given)}`);
-  const resolved = abstract.resolve(given as Values);
+  const resolved = resolvedFor(abstract, given as Values, unlimited);
   const model = abstract.instantiate(resolved);
 
   expectKnown(ids, "id set", model.idSets);
@@ -132,4 +133,33 @@ export function mappingOf(map: Refinement, concrete: Model, values: Values, abst
       return parts;
     },
   };
+}
+
+/** Calls the map's function `parameters`. `unlimited` names the parameters that it has read, and that are "any". */
+function abstractParameters(
+  parameters: (p: Values) => unknown,
+  values: Values,
+): { given: unknown; unlimited: string[] } {
+  const unlimited = new Set<string>();
+  const watched = new Proxy(values, {
+    get: (all, name) => {
+      const value: unknown = Reflect.get(all, name);
+      if (value === UNLIMITED) unlimited.add(String(name));
+      return value;
+    },
+  });
+  const given = parameters(watched);
+  return { given, unlimited: [...unlimited] };
+}
+
+function resolvedFor(abstract: Spec, given: Values, unlimited: readonly string[]): Values {
+  try {
+    return abstract.resolve(given);
+  } catch (error) {
+    if (!(error instanceof ParameterError) || unlimited.length === 0) throw error;
+    const names = unlimited.join(" and ");
+    throw new ParameterError(
+      `--refines: the map computes the parameters of ${abstract.name} from ${names}, and fails for "any" (${error.message}); give ${names} a number`,
+    );
+  }
 }

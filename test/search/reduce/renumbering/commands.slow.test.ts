@@ -2,14 +2,16 @@
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { EXIT } from "../../../../src/check/errors.ts";
-import { dscheck, Scratch } from "../../../cli/binary.ts";
+import { dscheck, Scratch, specText } from "../../../cli/binary.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-function check(spec: string, words: string) {
-  const path = fileURLToPath(new URL(`../../../../specs/${spec}`, import.meta.url));
-  const { code, stdout, stderr } = dscheck([path, ...words.split(" ")], scratch.directory);
+const packaged = (spec: string): string =>
+  fileURLToPath(new URL(`../../../../specs/${spec}`, import.meta.url));
+
+function check(spec: string, words: string, more: readonly string[] = []) {
+  const { code, stdout, stderr } = dscheck([packaged(spec), ...words.split(" "), ...more], scratch.directory);
   return { code, text: (stdout + stderr).replaceAll(/\s+/g, " ") };
 }
 
@@ -42,4 +44,33 @@ test("the ordinary search is refused", () => {
   const { code, text } = check("plain/paxos.ts", "--set ballots=any");
   expect(code).toBe(EXIT.option);
   expect(text).toContain("add --reduce or --simulate, or give a number");
+});
+
+test("a refinement whose abstract spec needs the number of rounds is refused before the search", () => {
+  const { code, text } = check("raft.ts", "--set maxElections=any --reduce", [
+    "--refines",
+    packaged("replicated-log.ts"),
+    "--map",
+    packaged("replicated-log/raft.ts"),
+  ]);
+  expect(code).toBe(EXIT.option);
+  expect(text).toMatch(/--refines: the map computes .* give maxElections a number/);
+});
+
+test("a refinement map that reads several nodes is refused with a bounded command", () => {
+  scratch.write("abstract.ts", specText());
+  scratch.write(
+    "map.ts",
+    `import { defineRefinement } from "dscheck";
+export default defineRefinement({
+  state: (s, { server }, { node }) => ({ on: node.some((i) => s.get(server, i).log.size > 0) }),
+});`,
+  );
+  const { code, text } = check(
+    "plain/raft.ts",
+    "--nodes 2 --set maxElections=any --reduce --refines abstract.ts --map map.ts",
+  );
+  expect(code).toBe(EXIT.rule);
+  expect(text).toMatch(/Refines reads more than .* Check a bounded model: .* --set maxElections=3/);
+  expect(text).not.toContain("--skip-property");
 });
