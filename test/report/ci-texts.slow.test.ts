@@ -1,4 +1,5 @@
 /** The reports for CI of results made by hand: texts that are hard to write, long traces, expectations, places. */
+
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { githubReport } from "../../src/report/formats/github.ts";
@@ -8,6 +9,7 @@ import { DIAGRAM_MAX, mermaidDiagram } from "../../src/report/formats/mermaid.ts
 import { SUMMARY_BYTES_MAX } from "../../src/report/formats/page-size.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import { sarifReport } from "../../src/report/formats/sarif.ts";
+import { printable } from "../../src/report/printable.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
 import { repositoryPath } from "../../src/report/source-root.ts";
 import type { SearchResult } from "../../src/search/result.ts";
@@ -73,11 +75,24 @@ describe("any text", () => {
       ],
     });
 
-  test("leaves JUnit well-formed", () =>
+  const xmlPiece = fc.oneof(
+    anyText,
+    fc.constantFrom("&", "&entry;", "&amp;", "&#0;", "&#x1;", "<", "]]>", "<!--", '"', "'", "\uffff"),
+    // Control characters and lone surrogates.
+    fc.oneof(fc.nat(0x1f), fc.integer({ min: 0xd800, max: 0xdfff })).map((code) => String.fromCharCode(code)),
+  );
+
+  test("leaves JUnit well-formed, and is read back from it", () =>
     fc.assert(
-      fc.asyncProperty(anyText, async (text) => {
-        junitSuite(await junitReport(given(text)));
+      fc.asyncProperty(fc.string({ unit: xmlPiece }), async (text) => {
+        const about = run({ spec: text, file: `${text}.ts`, command: text, parameters: { text } });
+        const suite = junitSuite(await junitReport({ ...given(text), run: about }));
+        // A parser turns a carriage return into a line feed.
+        const name = printable(`${text} (text=${text})`).replaceAll(/\r\n?/g, "\n");
+        expect(suite).toMatchObject({ "@name": name });
+        junitSuite(await junitDocument([], [{ name: text, message: text }]));
       }),
+      { seed: 1 },
     ));
 
   test("leaves SARIF valid", () =>

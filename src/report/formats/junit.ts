@@ -71,7 +71,7 @@ export async function junitDocument(
     writeSuite(root, input, cases, before);
   }
   for (const [name, one] of skipped) {
-    const suite = root.ele("testsuite", { name: printable(name), ...totalsOf([one], 0) });
+    const suite = root.ele("testsuite", { name: xmlText(name), ...totalsOf([one], 0) });
     writeCase(suite, one, { name: one.name, classname: "dscheck.ci", time: "0" });
   }
   return `${root.end({ prettyPrint: true })}\n`;
@@ -113,34 +113,39 @@ function className(run: RunInfo, before: number): string {
 function writeSuite(root: XMLBuilder, input: ReportInput, cases: readonly Case[], before: number): void {
   const { run, result, report } = input;
   const suite = root.ele("testsuite", {
-    name: printable(run.spec + parametersText(run)),
+    name: xmlText(run.spec + parametersText(run)),
     ...totalsOf(cases, result.seconds),
-    file: printable(repositoryPath(run.file, input.sourceRoot)),
+    file: xmlText(repositoryPath(run.file, input.sourceRoot)),
   });
   const properties = suite.ele("properties");
   const { distinct, depth } = result.states;
   const counts = result.reduce?.sets ? { sets: result.reduce.sets.stored } : { distinct, depth };
   const outcome = { verdict: result.verdict, exitCode: report.exitCode, ...counts };
   for (const [name, value] of Object.entries({ dscheck: run.version, command: run.command, ...outcome }))
-    properties.ele("property", { name, value: printable(String(value)) });
+    properties.ele("property", { name, value: xmlText(String(value)) });
   for (const one of cases)
     writeCase(suite, one, {
-      name: printable(one.name),
-      classname: printable(className(run, before)),
+      name: xmlText(one.name),
+      classname: xmlText(className(run, before)),
       time: "0",
-      file: printable(repositoryPath(one.place?.file ?? run.file, input.sourceRoot)),
+      file: xmlText(repositoryPath(one.place?.file ?? run.file, input.sourceRoot)),
       ...(one.place && { line: String(one.place.line) }),
     });
-  suite.ele("system-out").txt(printable(textReport(run, result, input.expected, { ...PLAIN, quiet: true })));
+  suite.ele("system-out").txt(xmlText(textReport(run, result, input.expected, { ...PLAIN, quiet: true })));
 }
 
 function writeCase(suite: XMLBuilder, one: Case, attributes: Record<string, string>): void {
   const element = suite.ele("testcase", attributes);
   const { outcome, message, type, text } = one;
   if (outcome === "passed") {
-    if (text !== "") element.ele("system-out").txt(printable(text));
-  } else if (outcome === "skipped") element.ele("skipped", { message: printable(message) });
-  else element.ele(outcome, { message: printable(message), type: printable(type) }).txt(printable(text));
+    if (text !== "") element.ele("system-out").txt(xmlText(text));
+  } else if (outcome === "skipped") element.ele("skipped", { message: xmlText(message) });
+  else element.ele(outcome, { message: xmlText(message), type: xmlText(type) }).txt(xmlText(text));
+}
+
+/** xmlbuilder2 escapes the other special characters, but leaves each `&` that looks like the start of an entity. */
+function xmlText(text: string): string {
+  return printable(text).replaceAll("&", "&amp;");
 }
 
 const PLAIN = { paint: paintFor(false), width: 100, fullStates: false };
@@ -183,7 +188,8 @@ function findingCase({ name, status, violation }: Finding, input: ReportInput): 
 /** A note that does not fail the check is a skipped case, which fails no build. */
 function noteCase(note: ReportedNote, policy: NotePolicy | undefined): Case {
   const outcome = policy?.isStrict === true ? "failure" : "skipped";
-  const text = notesInWords({ notes: [note] }, policy).join("\n");
+  // The entries of `allowNotes` concern other notes.
+  const text = notesInWords({ notes: [note] }, policy && { ...policy, allowed: [] }).join("\n");
   return { ...runCase(`note ${note.id}`, "note", outcome, note.message, text), place: note.location };
 }
 
