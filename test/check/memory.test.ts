@@ -82,3 +82,12 @@ test("amounts", () => {
   ]);
   expect(["", "lots", "4GB", "-1", "101%", "4Gi", "0x10"].map(of)).toEqual(Array(7).fill(null));
 });
+
+test.each([
+  [`${GiB}`, "max", GiB],
+  [`${4 * GiB}`, `${2 * GiB}`, 2 * GiB],
+  ["max", `${2 * GiB}`, 2 * GiB],
+])("the lower of memory.high %s and memory.max %s counts", (high, max, bytes) => {
+  const limits = { "sys/fs/cgroup/memory.high": `${high}\n`, "sys/fs/cgroup/memory.max": `${max}\n` };
+  expect(limitWith({ "proc/self/cgroup": "0::/\n", ...limits })).toBe(bytes);
+});

@@ -19,12 +19,12 @@ export function commitsAtOnce(platform = process.platform): boolean {
 /** Returns the lowest memory limit of the machine and the control groups. `root` is for tests. */
 export function memoryLimitBytes(machineBytes = totalmem(), root = "/"): number {
   const limits = controlGroups("memory", root).flatMap(({ version, read }) => {
-    const text = read(version === 2 ? "memory.max" : "memory.limit_in_bytes");
-    // "max" (version 2) and a number near 2^63 (version 1) both mean no limit.
-    const bytes = Number(text?.trim());
-    return text !== null && Number.isFinite(bytes) && bytes > 0 ? [bytes] : [];
+    // Above memory.high, the kernel does not kill a process, but slows it almost to a halt.
+    const files = version === 2 ? ["memory.max", "memory.high"] : ["memory.limit_in_bytes"];
+    return files.map((file) => Number(read(file)?.trim()));
   });
-  return Math.min(machineBytes, ...limits);
+  // "max" (version 2) and a number near 2^63 (version 1) both mean no limit.
+  return Math.min(machineBytes, ...limits.filter((bytes) => Number.isFinite(bytes) && bytes > 0));
 }
 
 const UNITS: Readonly<Record<string, number>> = {
