@@ -1,6 +1,5 @@
 /** `dscheck ci`: runs the checks of a configuration as a gate for changes. */
 
-import { join } from "node:path";
 import { setTimeout as timeout } from "node:timers/promises";
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
@@ -18,6 +17,7 @@ import { repositoryRoot } from "../git.ts";
 import { rawOptions, resources } from "../raw-options.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { documentText, paint, print, printOn, warn, width } from "../terminal.ts";
+import { cacheDirectory } from "./cache-directory.ts";
 import { type LookedUp, lookUp, runChecks } from "./ci.ts";
 import { type Base, baseOfEnvironment, readBase } from "./ci-base.ts";
 import { CiCheckpoints } from "./ci-checkpoints.ts";
@@ -53,9 +53,12 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const sourceRoot = rootOf(config.directory);
   interruptible();
   if (!json) await printOn(`${plural(config.checks.length, "check")} in ${displayPath(config.file)}\n`);
-  const cacheRoot = cacheDirectory(given, config);
+  const cacheRoot = cacheDirectory(given, config.directory);
   const cache = cacheRoot === null ? null : resultCache(cacheRoot, warn);
-  const checkpoints = cacheRoot === null ? null : new CiCheckpoints(cacheRoot, config, base, warn);
+  const checkpoints =
+    cacheRoot === null || cacheRoot.isReadOnly
+      ? null
+      : new CiCheckpoints(cacheRoot.directory, config, base, warn);
   const sources = { cache, base, changedOnly: flags.has("changed-only") };
   const typesOf = ciTypes({ flag: types, config: config.types }, interrupted);
   const checks = await lookUp(
@@ -152,13 +155,6 @@ function isWrongConfig(input: CiRow["input"]): boolean {
   const code = input?.report.error?.code;
   // A false POSTCONDITION shares its exit code with a false assumption, but is not a mistake in the configuration.
   return code === EXIT.option || (code === EXIT.assumption && input?.result.failure?.kind !== "condition");
-}
-
-function cacheDirectory({ values, flags }: Arguments, { directory }: LoadedConfig): string | null {
-  const named = values.get("cache")?.[0];
-  if (!flags.has("no-cache")) return named ?? join(directory, "node_modules", ".cache", "dscheck");
-  if (named !== undefined) throw wrongOption("--cache has no effect with --no-cache; remove one");
-  return null;
 }
 
 async function baseFor({ values, flags }: Arguments, config: LoadedConfig): Promise<Base | null> {

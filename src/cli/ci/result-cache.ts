@@ -37,6 +37,7 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import { removeFile, replaceFile } from "../../search/system/files.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { decisiveOptions } from "../recorded-check.ts";
+import type { CacheDirectory } from "./cache-directory.ts";
 
 export interface Key {
   readonly hash: string;
@@ -104,7 +105,7 @@ interface Entry {
 
 export type ResultCache = ReturnType<typeof resultCache>;
 
-export function resultCache(directory: string, warn: (message: string) => void) {
+export function resultCache({ directory, isReadOnly }: CacheDirectory, warn: (message: string) => void) {
   const fileOf = (key: string): string => join(directory, `${key}.json`);
   return { read, write };
 
@@ -135,6 +136,7 @@ export function resultCache(directory: string, warn: (message: string) => void) 
 
   /** Stores a result by an atomic rename, because other processes may use the cache at the same time. */
   function write(key: string, data: ReportInput): void {
+    if (isReadOnly) return;
     const file = fileOf(key);
     const partial = `${file}.${randomUUID()}`;
     try {

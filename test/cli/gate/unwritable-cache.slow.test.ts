@@ -1,0 +1,34 @@
+/** `dscheck ci` with a cache that it cannot write. A file takes the directory's place, because root ignores permissions. */
+import { afterAll, expect, test } from "vitest";
+import { EXIT } from "../../../src/check/errors.ts";
+import { dscheck, Scratch, specText } from "../binary.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+scratch.write("node_modules/.cache", "");
+scratch.write("spec.ts", specText());
+scratch.write(
+  "dscheck.config.ts",
+  `import { defineConfig } from "dscheck";
+export default defineConfig({ checks: [{ spec: "spec.ts" }] });`,
+);
+
+const OUTSIDE_GITHUB = {
+  GITHUB_ACTIONS: "",
+  GITHUB_STEP_SUMMARY: "",
+  GITHUB_OUTPUT: "",
+  GITHUB_BASE_REF: "",
+};
+const ci = (...words: string[]) =>
+  dscheck(["ci", "--workers", "1", ...words], scratch.directory, OUTSIDE_GITHUB);
+
+test("the default cache gives a warning, and the checks run", () => {
+  const { code, stdout, stderr } = ci("--format", "json");
+  expect(stderr).toMatch(/cannot write to the cache .* with --cache, or use --no-cache/);
+  expect([code, JSON.parse(stdout).checks[0].verdict]).toEqual([EXIT.ok, "holds"]);
+});
+
+test("a cache that the user has named is an error", () => {
+  expect(ci("--cache", "node_modules/.cache/own").code).toBe(EXIT.system);
+});
