@@ -5,6 +5,7 @@
  * and npm would ask users who install a packed copy to approve the script.
  * This file is JavaScript because it runs on the oldest supported Node.js, before anything is compiled.
  */
+
 import { spawnSync } from "node:child_process";
 import { copyFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -12,6 +13,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { isBuilt, recordBuild, sourcesHash } from "./build-record.js";
 import { writeImmutableTypes } from "./immutable-types.js";
+import { writeNativeEntry } from "./native-entry.js";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 
@@ -32,6 +34,7 @@ if (isBuilt(root)) {
     copyFileSync(join(root, "src/check/spark", name), join(root, "dist/check/spark", name));
   writeImmutableTypes(root);
   await import("./pack.js");
+  writeNativeEntry(root);
   await import("../viewer/build.js");
   recordBuild(root, sources);
 }
