@@ -8,6 +8,7 @@ import { wrongOption } from "../check/errors.ts";
 import { CHECK_FLAGS, COMMANDS, type Command, type Flag } from "../check/options/option-table.ts";
 import { listed } from "../report/layout.ts";
 import { didYouMean, nearestName } from "../spec/did-you-mean.ts";
+import { commaList } from "../util/comma-list.ts";
 import { packagedSpec } from "./packaged-spec.ts";
 
 /** The flags that a check does not take. Those of a check are in option-table.ts, so that each has its cells in the table. */
@@ -181,10 +182,9 @@ function withoutLists(words: readonly string[]): { plain: string[]; lists: Map<s
   const plain = words.map((word) => {
     const [, flag = "", text = ""] = /^--([\w-]+)=(?!(?:true|false)$)(.*)$/s.exec(word) ?? [];
     if (OPTIONS[flag]?.takesNames !== true) return word;
-    const names = text.split(",").map((name) => name.trim());
-    if (names.includes(""))
+    if (/^[\s,]*$/.test(text))
       throw wrongOption(`${word} lacks a name; write --${flag}=NAME,NAME or only --${flag}`);
-    lists.set(flag, [...(lists.get(flag) ?? []), ...names]);
+    lists.set(flag, [...(lists.get(flag) ?? []), ...commaList(text)]);
     return `--${flag}`;
   });
   return { plain, lists };

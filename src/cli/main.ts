@@ -66,7 +66,9 @@ async function run(words: readonly string[]): Promise<number> {
   if (given.command === "tlc")
     throw wrongOption("tlc must be the first argument: dscheck tlc [options] Spec");
   const runCommand = await COMMANDS[given.command]();
-  return runCommand({ ...given, specs, spec: given.spec === null ? null : specs[0] }, json);
+  const { withSingleProperties } = await import("./check/property-lists.ts");
+  const located = { ...given, specs, spec: given.spec === null ? null : specs[0] };
+  return runCommand(await withSingleProperties(located), json);
 }
 
 type RunCommand = (given: Arguments, json: boolean) => Promise<number>;

@@ -1,5 +1,7 @@
 /** The notes of a report (src/spec/notes.ts), and their wording. They are no warnings, so `--expect` ignores them. */
+
 import type { Note } from "../search/result.ts";
+import { commaList } from "../util/comma-list.ts";
 import { addTo } from "../util/maps.ts";
 import { listed, plural } from "./layout.ts";
 import type { NotePolicy, RunInfo } from "./run-info.ts";
@@ -33,19 +35,28 @@ export function idOfNote({ kind, name, within }: Note): string {
   return within === undefined ? `${kind}:${name}` : `${kind}:${name}@${within}`;
 }
 
-/** Returns the narrowest entry of `allowNotes` that accepts a note; null if none does. */
-export function allowanceFor(note: Note, policy: NotePolicy | undefined): string | null {
-  const entries = [idOfNote(note), `${note.kind}:${note.name}`, note.kind];
-  return entries.find((entry) => policy?.allowed.includes(entry)) ?? null;
+/** Returns the entries of `allowNotes` that would accept a note, from the narrowest. */
+function entriesFor(note: Note): string[] {
+  return [idOfNote(note), `${note.kind}:${note.name}`, note.kind];
+}
+
+/** Splits the lists in `allowNotes`, and removes the brackets in which reports print an id. A known id may have commas. */
+function allowedEntries(policy: NotePolicy | undefined, isKnown: (entry: string) => boolean): string[] {
+  const bare = (entry: string): string => entry.replace(/^\[(.*)\]$/s, "$1");
+  return (policy?.allowed ?? []).flatMap((text) =>
+    commaList(text, (entry) => isKnown(bare(entry))).map(bare),
+  );
 }
 
 /** Divides notes into shown and hidden ones. Each id counts once, and the order does not depend on the workers. */
 export function noteFields(all: readonly Note[] | undefined, policy: NotePolicy | undefined): NoteFields {
   const notes: ReportedNote[] = [];
   const hidden = new Map<string, Note[]>();
+  const known = new Set(all?.flatMap(entriesFor));
+  const allowed = allowedEntries(policy, (entry) => known.has(entry));
   for (const note of distinctNotes(all ?? [])) {
-    const allowance = allowanceFor(note, policy);
-    if (allowance === null) notes.push({ id: idOfNote(note), ...note });
+    const allowance = entriesFor(note).find((entry) => allowed.includes(entry));
+    if (allowance === undefined) notes.push({ id: idOfNote(note), ...note });
     else addTo(hidden, allowance, note);
   }
   const hiddenNotes = [...hidden].map(([by, accepted]) => ({
@@ -96,13 +107,27 @@ export function hiddenInWords({ hiddenNotes = [] }: NoteFields): string[] {
   return [`${[summary, ...broad].join("; ")}.`];
 }
 
-/** Returns a paragraph for each note, one for the hidden notes, and one that says why the notes fail the check. */
+/** Names the entries of `allowNotes` that match nothing, if a note remains for which they may have been meant. */
+export function unmatchedInWords(
+  { notes = [], hiddenNotes = [] }: NoteFields,
+  policy: NotePolicy | undefined,
+): string[] {
+  const matches = (entry: string): boolean =>
+    hiddenNotes.some(({ by }) => by === entry || by.startsWith(`${entry}:`) || by.startsWith(`${entry}@`));
+  const unmatched = allowedEntries(policy, matches).filter((entry) => !matches(entry));
+  if (notes.length === 0 || unmatched.length === 0) return [];
+  const entries = listed(unmatched.map((entry) => JSON.stringify(entry)));
+  return [`No note matches the allowed ${entries}; copy the id from the end of a note.`];
+}
+
+/** Returns a paragraph for each note, then the effect of `allowNotes`, and why the notes fail the check. */
 export function notesInWords(fields: NoteFields, policy: NotePolicy | undefined): string[] {
   const { notes = [] } = fields;
   const failure = noteFailure(notes, policy);
   return [
     ...notes.map(noteText),
     ...hiddenInWords(fields),
+    ...unmatchedInWords(fields, policy),
     ...(failure === null ? [] : [`FAILED: ${failure}.`]),
   ];
 }

@@ -139,7 +139,7 @@ export function readParameter(name: string, parameter: Parameter, given: Paramet
       const number = typeof given === "string" ? (wholeNumber(given) ?? given) : given;
       if (typeof number !== "number" || !Number.isSafeInteger(number))
         throw new ParameterError(
-          `parameter ${name}: ${JSON.stringify(asAmount(given))} is not a whole number`,
+          `parameter ${name}: ${JSON.stringify(asAmount(given))} is not a whole number${parameter.allowsAny ? ' or "any"' : ""}`,
         );
       if (number < parameter.min || number > parameter.max)
         throw new ParameterError(

@@ -1,12 +1,15 @@
 /** The overview is short, and the help of the commands is complete. */
+
 import { expect, test } from "vitest";
 import { EXIT } from "../../src/check/errors.ts";
 import { COMMANDS } from "../../src/check/options/option-table.ts";
 import { OPTIONS, parseArguments } from "../../src/cli/arguments.ts";
+import { FORMATS } from "../../src/cli/conform/conform-formats.ts";
 import { EXAMPLES, FIRST_EXAMPLES } from "../../src/cli/help/examples.ts";
 import { exitCodesOf } from "../../src/cli/help/exit-codes.ts";
 import { COMMAND_GROUPS, OPTION_GROUPS } from "../../src/cli/help/groups.ts";
 import { helpText } from "../../src/cli/help/help.ts";
+import { REPORT_KINDS } from "../../src/report/formats/kinds.ts";
 import { dscheck } from "./binary.ts";
 
 test("the overview has at most 45 lines", () => {
@@ -48,4 +51,12 @@ test.each([
   ["specs/raft.ts --help", "check"],
 ] as const)("dscheck %s", (words, command) => {
   expect(dscheck(words.split(" "))).toMatchObject({ code: 0, stdout: helpText(command) });
+});
+
+test.each([
+  ["diff", ["text", "json", "markdown"]],
+  ["conform", Object.keys(FORMATS)],
+  ["replay", ["html", ...Object.keys(REPORT_KINDS).filter((kind) => REPORT_KINDS[kind].of === "trace")]],
+] as const)("the help of %s offers the reports that it can write", (command, kinds) => {
+  expect(helpText(command).replaceAll(/\s+/g, " ")).toContain(`KIND is one of ${kinds.join(", ")} (`);
 });

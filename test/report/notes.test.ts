@@ -1,6 +1,6 @@
 /** Which notes an entry of `allowNotes` hides. */
 import { expect, test } from "vitest";
-import { type Note, noteFields } from "../../src/report/notes.ts";
+import { type Note, noteFields, unmatchedInWords } from "../../src/report/notes.ts";
 
 const NOTE: Note = { kind: "absent", name: "first", message: "It is absent", location: null };
 const allowing = (...allowed: string[]) => ({ isStrict: true, allowed });
@@ -19,4 +19,25 @@ test("the id of one action does not hide a stored note whose action is unknown",
   const notes = [NOTE, { ...NOTE, within: "A" }];
   expect(noteFields(notes, allowing("absent:first@A")).notes).toMatchObject([{ id: "absent:first" }]);
   expect(noteFields(notes, allowing("absent:first")).notes).toBeUndefined();
+});
+
+test.each([
+  ["absent:a, absent:b,", ["a,b"]],
+  ["[absent:a]", ["a,b", "b"]],
+  ["absent:a,b", ["a", "b"]],
+  ["[absent:a,b],[absent:b]", ["a"]],
+])("the entry %j leaves the notes %j", (entry, left) => {
+  const notes = ["a", "a,b", "b"].map((name) => ({ ...NOTE, name }));
+  const fields = noteFields(notes, allowing(entry));
+  expect(fields.notes?.map(({ name }) => name)).toEqual(left);
+  expect(unmatchedInWords(fields, allowing(entry))).toEqual([]);
+});
+
+test("an entry that matches nothing is named beside a remaining note", () => {
+  const policy = allowing("absent,absent:first,spec:frist");
+  const fields = noteFields([NOTE, { ...NOTE, kind: "spec" }], policy);
+  expect(unmatchedInWords(fields, policy)).toEqual([
+    'No note matches the allowed "spec:frist"; copy the id from the end of a note.',
+  ]);
+  expect(unmatchedInWords(noteFields([NOTE], policy), policy)).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /** Receives the notes of the commands that take a spec's steps without a search, such as `replay`. */
-import { allowanceFor, type Note, type NotePolicy, noteText } from "../../report/notes.ts";
+import { type Note, type NotePolicy, noteFields, noteText } from "../../report/notes.ts";
 import { oneLine } from "../errors.ts";
 
 /**
@@ -16,7 +16,7 @@ export class NoteLog {
 
   readonly add = (note: Note): void => {
     this.notes.push(note);
-    if (allowanceFor(note, this.#policy) === null) printNote(note);
+    if (noteFields([note], this.#policy).notes !== undefined) printNote(note);
   };
 }
 

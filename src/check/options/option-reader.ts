@@ -8,6 +8,7 @@ import { faultOfMessageFields } from "../../spec/front-end/guesses.ts";
 import { positiveNumber, wholeNumber } from "../../spec/numbers.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { isFields } from "../../step/pattern.ts";
+import { commaList } from "../../util/comma-list.ts";
 import { orElse, wrongOption } from "../errors.ts";
 import { type Expectation, OUTCOMES } from "../exit-code.ts";
 import { FILE_FIELDS, mapFiles } from "../load/tla-files.ts";
@@ -182,7 +183,7 @@ export class OptionReader {
       return Object.entries(given);
     }
     const texts = given as readonly string[];
-    const pairs = key === "faults" ? texts.flatMap((text) => text.split(",")) : texts;
+    const pairs = key === "faults" ? texts.flatMap((text) => commaList(text)) : texts;
     return pairs.map((pair) => {
       const at = pair.indexOf("=");
       const name = pair.slice(0, Math.max(0, at)).trim();

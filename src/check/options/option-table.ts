@@ -158,7 +158,7 @@ export const OPTION_TABLE = {
     of: ["check", "mutate", "spark", "conform"],
     value: "NAME",
     repeatable: true,
-    help: "check only this property (repeatable)",
+    help: "check only this property (repeatable, or a list: A,B)",
     off: {
       of: ["check", "spark", "conform"],
       help: "check no properties; only count states and check for deadlocks",
@@ -170,7 +170,7 @@ export const OPTION_TABLE = {
     of: ["check", "mutate", "spark"],
     value: "NAME",
     repeatable: true,
-    help: "do not check this property (repeatable)",
+    help: "do not check this property (repeatable, or a list: A,B)",
   },
   only: {
     of: ["check", "mutate", "spark"],
@@ -302,7 +302,7 @@ export const OPTION_TABLE = {
     of: ["check", "resume", "ci", "spark", ...UNTYPED_GATES],
     value: "ID",
     repeatable: true,
-    help: "accept and hide the note with this id, or all notes of this kind (repeatable)",
+    help: "accept and hide the note with this id, or all notes of this kind (repeatable, or a list: A,B)",
     decides: "nothing",
   },
   workers: {
@@ -344,6 +344,13 @@ export const OPTION_TABLE = {
 
 export type OptionName = keyof typeof OPTION_TABLE;
 
+/** The kinds of `--report`, for the commands that cannot write all. A replay has traces, but no counts or verdicts. */
+export const LIMITED_REPORTS = {
+  conform: ["json", "sarif", "github", "html"],
+  diff: ["text", "json", "markdown"],
+  replay: ["html", "itf", "tlc", "shiviz", "mermaid", "scenario", "vitest", "script"],
+} as const;
+
 /** The options that only the command line has. They choose how the command runs its checks, and what it prints. */
 const COMMAND_OPTIONS = {
   minimalFaults: {
@@ -366,7 +373,12 @@ const COMMAND_OPTIONS = {
     repeatable: true,
     value: "KIND=FILE",
     help: "also write a report to FILE; KIND is junit, sarif, markdown, ... (repeatable; see docs/commands/REPORTS.md)",
-    helpOf: { conform: "also write a report to FILE; KIND is json, sarif, github or html (repeatable)" },
+    helpOf: Object.fromEntries(
+      Object.entries(LIMITED_REPORTS).map(([command, kinds]) => [
+        command,
+        `also write a report to FILE; KIND is one of ${kinds.join(", ")} (repeatable)`,
+      ]),
+    ),
   },
   verbose: {
     of: ["check", "resume", "spark", "reproduce", "bugs"],

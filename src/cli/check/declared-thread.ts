@@ -1,4 +1,4 @@
-/** The thread program that lists the model's properties for each fault combination of `--minimal-faults`. */
+/** The thread program that lists a model's properties, for `--minimal-faults` and for lists such as `--property A,B`. */
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";

@@ -42,13 +42,11 @@ import {
 } from "./minimal-faults.ts";
 import { writeAnalysis } from "./minimal-faults-reports.ts";
 import { type MinimalFaultsReport, minimalFaultsText } from "./minimal-faults-text.ts";
+import { LOADING_MS } from "./property-lists.ts";
 import { reportTargets } from "./report-files.ts";
 
 /** The number of combinations is limited because each needs its own search. */
 const COMBINATIONS_MAX = 1_000;
-
-/** The minimum time limit for loading the spec and declaring its models, even if --max-seconds is shorter. */
-const LOADING_MS = 10_000;
 
 interface Outcome {
   readonly report: MinimalFaultsReport;

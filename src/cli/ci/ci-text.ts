@@ -4,7 +4,7 @@ import { assumptionsText } from "../../report/assumptions.ts";
 import { storedInWords } from "../../report/counts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang } from "../../report/layout.ts";
-import { hiddenInWords, noteText } from "../../report/notes.ts";
+import { hiddenInWords, noteText, unmatchedInWords } from "../../report/notes.ts";
 import { causesInWords, hasOnlyKnown } from "../../report/text/findings.ts";
 import {
   neighboursInWords,
@@ -100,6 +100,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
   for (const warning of specWarnings) say(`warning: ${warningText(warning)}`);
   for (const note of input?.report.notes ?? []) say(`note: ${noteText(note)}`);
   for (const text of hiddenInWords(input?.report ?? {})) say(text);
+  for (const text of unmatchedInWords(input?.report ?? {}, input?.run.notePolicy)) say(text);
   for (const text of findingsInWords(input?.run.types, true)) say(`types: ${text}`);
   for (const text of unusedAllowances) say(`${place}: ${text}`);
   if (good === false && input !== null && !isUnfinished(row)) lines.push(`${indent}  ${input.run.command}`);

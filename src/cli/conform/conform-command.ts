@@ -9,6 +9,7 @@ import { statOf } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
+import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { displayPath } from "../../check/paths.ts";
 import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { shellCommand } from "../../check/system/shell.ts";
@@ -97,7 +98,7 @@ async function targetsOf(given: Arguments, map: string): Promise<Target[]> {
     ...given,
     specs: [...given.specs.map((file) => (file === STANDARD_INPUT ? "/dev/stdin" : file)), map],
   });
-  expectKinds(targets, Object.keys(FORMATS), "conform");
+  expectKinds(targets, LIMITED_REPORTS.conform, "conform");
   // Empty the old reports now. If this run fails, they could be mistaken for its result.
   for (const { kind, file } of targets)
     if (file !== "-" && statOf(file)?.isFile()) writeReport(kind, { file, text: "" });

@@ -5,6 +5,7 @@ import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
+import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { displayPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
@@ -48,7 +49,7 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
     );
   }
   const targets = await reportTargets(given);
-  expectKinds(targets, ["text", "json", "markdown"], "diff");
+  expectKinds(targets, LIMITED_REPORTS.diff, "diff");
   const observation = parseObservation(given.values.get("observe") ?? []);
   const limits = {
     states: limitOf(given, "max-states", STATES_MAX),

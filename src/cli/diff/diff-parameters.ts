@@ -11,6 +11,7 @@ import type { ParameterChange } from "../../diff/behaviour-diff.ts";
 import { changedPairs } from "../../diff/paired.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import type { Parameter } from "../../spec/parameters.ts";
+import { commaList } from "../../util/comma-list.ts";
 import type { Arguments } from "../arguments.ts";
 import type { CheckedVersion, Side } from "./diff-version.ts";
 import type { GivenParameters } from "./diff-worker.ts";
@@ -78,7 +79,7 @@ export function givenTexts({ values }: Arguments): { text: string; by: Given["by
     ...(values.get("nodes") ?? []).map((value) => ({ text: `nodes=${value}`, by: "nodes" as const })),
     ...(values.get("set") ?? []).map((text) => ({ text, by: "set" as const })),
     ...(values.get("faults") ?? [])
-      .flatMap((list) => list.split(","))
+      .flatMap((list) => commaList(list))
       .map((text) => ({ text, by: "faults" as const })),
   ];
 }

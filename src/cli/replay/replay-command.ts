@@ -3,8 +3,8 @@
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
+import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import { REPORT_KINDS } from "../../report/formats/kinds.ts";
 import { notesText } from "../../report/text/notes-text.ts";
 import type { Arguments } from "../arguments.ts";
 import { expectKinds, reportTargets, writeReports } from "../check/report-files.ts";
@@ -12,14 +12,9 @@ import { notePolicyIn } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { replayText } from "./replay-text.ts";
 
-/** The --report formats that show only traces. The others need state counts and verdicts, which a replay lacks. */
-const REPLAY_KINDS = Object.keys(REPORT_KINDS).filter(
-  (kind) => REPORT_KINDS[kind].of === "trace" || kind === "html",
-);
-
 export async function replayCommand(given: Arguments, json: boolean): Promise<number> {
   const targets = await reportTargets(given);
-  expectKinds(targets, REPLAY_KINDS, "replay");
+  expectKinds(targets, LIMITED_REPORTS.replay, "replay");
   const notePolicy = notePolicyIn(given);
   const log = new NoteLog(notePolicy);
   interruptible();

@@ -19,6 +19,7 @@ import { SEED } from "../../spec/model/front-end.ts";
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
 import { type Arguments, parseArguments, wantsJson } from "../arguments.ts";
 import { checkAndReport, type RunningLog } from "../check/check-command.ts";
+import { withSingleProperties } from "../check/property-lists.ts";
 import { writeReport } from "../check/report-files.ts";
 import { attempt } from "../files.ts";
 import { commandFeatures, formatOf } from "../raw-options.ts";
@@ -35,7 +36,7 @@ export async function tlcCommand(words: readonly string[]): Promise<number> {
   let output = new TlcOutput(style, []);
   try {
     const run = translate(line);
-    const given = checkOf(run);
+    const given = await withSingleProperties(checkOf(run));
     if (style.isTool) output = new TlcOutput(style, await modulesOf(given));
     const writeTraces = traceWriter(run);
     const checked = await check(line, run, given, output);

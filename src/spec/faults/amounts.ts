@@ -23,7 +23,7 @@ export function asAmount<Other>(limit: Other): Other | "any" {
 
 /** Whether a value from the user means "any". A configuration may have Infinity, which its commands then print. */
 export function isAny(given: unknown): boolean {
-  return [ANY, String(UNLIMITED)].includes(String(given).trim());
+  return [ANY, "infinity"].includes(String(given).trim().toLowerCase());
 }
 
 /** Refuses an unlimited budget for a fault that can always reach a new state. `growth` says how. */
