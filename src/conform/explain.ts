@@ -52,7 +52,7 @@ export function explainerOf(stepper: Stepper, steps: Steps, source: Source) {
   }
 
   function violation(broken: NonNullable<Behaviour["broken"]>): BrokenProperty {
-    const { property, instance, reads, start, last } = broken;
+    const { property, instance, explanation, reads, start, last } = broken;
     const valuesOf = (side: 0 | 1, path: Path, suffix: string): SpecValue[] =>
       valuesAt(
         path,
@@ -63,6 +63,7 @@ export function explainerOf(stepper: Stepper, steps: Steps, source: Source) {
       property: property.name,
       instance,
       meaning: property.meaning,
+      ...(explanation && { explanation }),
       location: source.place(property.location),
       step: last && stepAt(last),
       reads:

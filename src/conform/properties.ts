@@ -9,6 +9,7 @@ import { EvaluationError } from "../spec/errors.ts";
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import { withStep } from "../spec/model/sees.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";
+import { explanationIn } from "../step/explanation.ts";
 import { boundText } from "../step/step-text.ts";
 import type { Parts } from "../step/stepper.ts";
 import { isSame } from "./equality.ts";
@@ -19,6 +20,7 @@ export interface Failure {
   /** The values of the parameters, such as `(n1, n2)`; empty if there are none. */
   readonly instance: string;
   readonly reads: readonly Read[];
+  readonly explanation?: string;
 }
 
 interface Question {
@@ -70,7 +72,13 @@ function evaluate(question: Question, before: PartAt, after: PartAt): Failure | 
       `${property.name}${boundText(bound)} threw: ${answer.message}`,
       answer,
     );
-  if (!answer) return { property, instance: boundText(bound), reads: recorder.reads };
+  if (!answer)
+    return {
+      property,
+      instance: boundText(bound),
+      reads: recorder.reads,
+      ...explanationIn(property, bound, after),
+    };
   question.held = recorder.reads.map((read) => ({
     read,
     part: (read.side === 0 ? before : after)(read.slot),

@@ -64,6 +64,8 @@ export interface BrokenProperty {
   readonly property: string;
   readonly instance: string;
   readonly meaning: string;
+  /** The text from the option `explain` of the invariant. */
+  readonly explanation?: string;
   readonly location: Place | null;
   /** The step that led to the violation; null if an initial state violates the property. */
   readonly step: StepAt | null;

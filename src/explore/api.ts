@@ -50,7 +50,10 @@ export interface FoundTrace extends Pick<Violation, "kind" | "property" | "insta
   readonly path: Path;
 }
 
-export type FailureNow = Pick<Violation, "kind" | "property" | "instance" | "message" | "reads" | "location">;
+export type FailureNow = Pick<
+  Violation,
+  "kind" | "property" | "instance" | "message" | "explanation" | "reads" | "location"
+>;
 
 /** An option that the user can pick: a successor, or one of several initial states. */
 export interface Offer

@@ -114,11 +114,12 @@ export class Session {
     const actions = made.map(({ instance }) => instance.action.name);
     const label = made.length === 0 ? null : this.#stepper.labelOf(made.at(-1)!);
     const failures = findingsAt(this.#stepper, { states, actions, label }).map(
-      ({ kind, name, instance, message, reads, location }): FailureNow => ({
+      ({ kind, name, instance, message, explanation, reads, location }): FailureNow => ({
         kind,
         property: name,
         instance,
         message: this.#options.rewrite(message),
+        ...(explanation && { explanation }),
         reads,
         location: this.#options.placeOf(location),
       }),

@@ -100,7 +100,7 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
         ...(kind === "invariant" && answer === false && falseConjunctIn(stepper, name, path.states.at(-1)!)),
         ...(question.kind === "invariant" &&
           answer === false &&
-          explanationIn(stepper, question.of, bound, path.states.at(-1)!)),
+          explanationIn(question.of, bound, readerOf(path.states.at(-1)!))),
         message: answer instanceof Error ? answer.message : "",
         ...(question.kind === "step" && answer === false && warningAt(stepper, question.of, path)),
         reads: readValues(stepper, path.states, reads, kind === "step" ? "step" : "state"),

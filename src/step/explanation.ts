@@ -1,18 +1,19 @@
 /** Calls the option `explain` of a violated invariant. */
+
+import { look } from "../engine/evaluation/evaluate-spec.ts";
+import type { PartAt } from "../engine/evaluation/observe.ts";
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
-import type { Parts, Stepper } from "./stepper.ts";
 import type { Violation } from "./trace.ts";
 
 /** A mistake in `explain` must not hide the violation, so its error becomes the explanation. */
 export function explanationIn(
-  stepper: Stepper,
   { name, explanation }: PropertyDefinition,
   bound: Record<string, unknown>,
-  state: Parts,
+  state: PartAt,
 ): Pick<Violation, "explanation"> {
   if (explanation === undefined) return {};
   try {
-    const text: unknown = stepper.look(state, (s) => explanation(s, bound));
+    const text: unknown = look(state, (s) => explanation(s, bound));
     if (typeof text === "string") return text === "" ? {} : { explanation: text };
     return { explanation: `The option explain of ${name} must return a string, got ${typeof text}` };
   } catch (error) {

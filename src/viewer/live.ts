@@ -269,6 +269,8 @@ export class LiveSource {
   #snapshotNow(): Snapshot {
     useNotation(this.#run.declared);
     const { search } = this.#status;
+    const first = this.#here.failures.at(0);
+    const failure = first === undefined ? null : { ...first, message: first.explanation ?? first.message };
     return {
       subject: {
         ...this.#run,
@@ -277,7 +279,7 @@ export class LiveSource {
         facts: search.state === "done" ? [{ label: "search", value: search.summary }] : [],
         bounds: [],
       },
-      traces: [{ title: this.#here.title, steps: this.#steps, failure: this.#here.failures[0] ?? null }],
+      traces: [{ title: this.#here.title, steps: this.#steps, failure }],
     };
   }
 }

@@ -427,3 +427,17 @@ test.each([
   expect(ran).toEqual({ code, stdout: "", stderr: expect.stringMatching(/^dscheck: .*\n$/) });
   expect(ran.stderr).toContain(message);
 });
+
+test("a violated invariant from a list of properties has its explanation", () => {
+  const model = `m.invariant("Set", (s) => s.get(on) !== null);
+    m.invariant("Off", (s) => !s.get(on), { explain: (s) => "on is " + s.get(on) });`;
+  scratch.write("explained.ts", specText({ model }));
+  scratch.write(
+    "explained-map.ts",
+    'export default { kind: (e) => e[0], events: { flip: { action: "Switch" } } };',
+  );
+  scratch.write("explained.jsonl", '["flip"]\n');
+  const words = "conform explained.jsonl explained.ts --map explained-map.ts --property Set,Off";
+  const { stdout, stderr } = dscheck(words.split(" "), scratch.directory);
+  expect(stdout + stderr).toMatch(/because +on is true/);
+});

@@ -239,13 +239,14 @@ function assembled(
   const marked = claimed === null ? replayed.trace : withRelevance(replayed.trace, claimed.reads);
   const trace = stepsInSource(marked, loaded.bundle);
   const findings = replayed.findings.map(
-    ({ step, kind, name, question, instance, message, location, reads }): ReplayFinding => ({
+    ({ step, kind, name, question, instance, message, explanation, location, reads }): ReplayFinding => ({
       step,
       kind,
       property: name,
       ...(question === undefined ? {} : { question }),
       instance,
       message: loaded.bundle.rewrite(message),
+      ...(explanation && { explanation }),
       location: sourcePlace(location, loaded.bundle),
       reads,
     }),

@@ -89,7 +89,7 @@ function mismatchFinding({ mismatches, lines, frontier }: LogResult): Finding {
 }
 
 function violationFinding(violation: BrokenProperty, { files }: LogResult): Finding {
-  const { kind, property, instance, meaning, location, step, reads } = violation;
+  const { kind, property, instance, meaning, explanation, location, step, reads } = violation;
   const at = step ?? { file: files[0], line: 1 };
   const by =
     step === null
@@ -100,7 +100,11 @@ function violationFinding(violation: BrokenProperty, { files }: LogResult): Find
     level: "error",
     at,
     title: `${kind === "step" ? "step property" : kind} ${property}${instance} is violated ${by}`,
-    rows: [["property", (meaning || property) + placeText(location)], ...readRows(reads, at)],
+    rows: [
+      ["property", (meaning || property) + placeText(location)],
+      ...readRows(reads, at),
+      ...(explanation === undefined ? [] : [["because", explanation] as const]),
+    ],
     location,
   };
 }

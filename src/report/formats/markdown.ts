@@ -157,7 +157,7 @@ function runAgain({ run }: ReportInput): string {
 
 function violationBlock(violation: Violation, input: ReportInput, room: number): string {
   const { run, sourceRoot } = input;
-  const { trace, location, ending } = violation;
+  const { trace, location, ending, explanation } = violation;
   const last = trace.length - 1;
   const story = [...storyOf(violation, run), ...resizedInWords(run, input.result)];
   const meaning = meaningOf(violation, run.meanings);
@@ -166,6 +166,7 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
     "",
     ...(meaning === "" ? [] : [escaped(meaning), ""]),
     ...(violation.message === "" ? [] : [escaped(cutLine(violation.message)), ""]),
+    ...(explanation === undefined ? [] : [escaped(cutLine(explanation)), ""]),
     ...(location === null ? [] : [placeCode(location, sourceRoot), ""]),
     ...(story.length === 0 ? [] : [escaped(story.join(" ")), ""]),
   ];

@@ -142,6 +142,7 @@ function failureTexts({ ending, ...violation }: Violation, run: RunInfo): string
     shortTitle(violation, run),
     ...(ending === undefined ? [] : [loopText(ending, violation.trace.length - 1)]),
     ...(violation.message === "" ? [] : [violation.message]),
+    ...(violation.explanation === undefined ? [] : [violation.explanation]),
     ...readSummaries(violation, run).map(
       ({ what, value, writtenAt }) =>
         `${what}: ${value} (${writtenAt === 0 ? "initial value" : `step ${writtenAt}`})`,

@@ -185,6 +185,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
     `${shortTitle(violation, run)}.`,
     kind === "deadlock" ? "" : sentence(meaning),
     sentence(violation.message),
+    sentence(violation.explanation ?? ""),
     ending !== undefined
       ? endingText(ending, trace)
       : last === undefined || last.action === null

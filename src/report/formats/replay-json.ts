@@ -27,7 +27,7 @@ export interface ReplayedStep extends ReportedStep {
 }
 
 /** A failure at any step of the replay. */
-export interface ReplayFinding extends Pick<Violation, FailureFields> {
+export interface ReplayFinding extends Pick<Violation, "explanation" | FailureFields> {
   readonly step: number;
   readonly kind: Exclude<ViolationKind, "scenario" | "no-progress">;
 }

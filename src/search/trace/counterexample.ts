@@ -28,7 +28,7 @@ import { type ReadBy, readValues } from "../../step/evaluate.ts";
 import { explanationIn } from "../../step/explanation.ts";
 import { givenBefore } from "../../step/given-steps.ts";
 import { attemptedStep, boundText, callText } from "../../step/step-text.ts";
-import { type Parts, Stepper, type Successor } from "../../step/stepper.ts";
+import { type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
 import { falseConjunctIn } from "../../step/subformulas.ts";
 import type { TraceStep, Violation } from "../../step/trace.ts";
 import { traceStep, withRelevance } from "../../step/trace-step.ts";
@@ -325,7 +325,7 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Pat
     ...(finding.kind === "invariant" &&
       failure !== null &&
       "bound" in failure &&
-      explanationIn(stepper, finding.check!.property!, failure.bound, after)),
+      explanationIn(finding.check!.property!, failure.bound, readerOf(after))),
     trace: withRelevance(trace, reads),
     reads,
     ...(failure !== null &&
