@@ -42,6 +42,18 @@ function printedBy(program: string, cwd: string): unknown {
   return JSON.parse(stdout);
 }
 
+test("the entry for test runners gives a context the exports that Node.js has loaded", () => {
+  const program = `
+    import { readFileSync } from "node:fs";
+    import { resolve } from "node:path";
+    import { runInNewContext } from "node:vm";
+    const context = { exports: {}, require: process.getBuiltinModule, __filename: resolve("dist/native.cjs") };
+    runInNewContext(readFileSync(context.__filename, "utf8"), context);
+    const own = await import("./dist/index.js");
+    console.log(JSON.stringify(Object.keys(own).filter((name) => context.exports[name] !== own[name])));`;
+  expect(printedBy(program, ROOT)).toEqual([]);
+});
+
 test("a program shares the installed Immutable.js with dscheck, and can pass values of its CommonJS build", () => {
   const program = `
     import common from "immutable";
@@ -56,18 +68,6 @@ test("a program shares the installed Immutable.js with dscheck, and can pass val
     const isPatched = Set.prototype.first !== first;
     console.log(JSON.stringify([isPatched, [1, 2].map((item) => same(common.List([1]), List([item])))]));`;
   expect(printedBy(program, ROOT)).toEqual([true, [true, false]]);
-});
-
-test("the entry for test runners gives a context the exports that Node.js has loaded", () => {
-  const program = `
-    import { readFileSync } from "node:fs";
-    import { resolve } from "node:path";
-    import { runInNewContext } from "node:vm";
-    const context = { exports: {}, require: process.getBuiltinModule, __filename: resolve("dist/native.cjs") };
-    runInNewContext(readFileSync(context.__filename, "utf8"), context);
-    const own = await import("./dist/index.js");
-    console.log(JSON.stringify(Object.keys(own).filter((name) => context.exports[name] !== own[name])));`;
-  expect(printedBy(program, ROOT)).toEqual([]);
 });
 
 const COUNTER = "var count = 0; function add() { count++; } export { add, count };";
