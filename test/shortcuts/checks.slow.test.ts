@@ -1,7 +1,7 @@
 /** Every kind of search tests a spec's shortcuts before it passes. */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { type CheckOptions, check } from "../../src/index.ts";
+import { type CheckOptions, check } from "../../dist/index.js";
 import { dscheck, Scratch } from "../cli/binary.ts";
 
 const scratch = new Scratch();

@@ -1,8 +1,8 @@
 /** No shortcut hides a mistake that a user makes in a packaged spec, in a copy of it, or in a variant. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
+import { type CheckReport, check } from "../../dist/index.js";
 import { inSpecs } from "../../src/check/packaged.ts";
-import { type CheckReport, check } from "../../src/index.ts";
 import { Scratch } from "../cli/binary.ts";
 import { checkEdited } from "../support/mutants/edited-spec.ts";
 
@@ -41,7 +41,7 @@ test.each([
     shortcut: "joining",
   },
 ])(
-  "a false invariant in a second file fails a copy of $name.ts",
+  "a false invariant in a second file fails a copy of $name",
   async ({ name, before, server, holds, shortcut }) => {
     scratch.write(
       "mine.js",

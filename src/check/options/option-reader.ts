@@ -12,7 +12,7 @@ import { commaList } from "../../util/comma-list.ts";
 import { orElse, wrongOption } from "../errors.ts";
 import { type Expectation, OUTCOMES } from "../exit-code.ts";
 import { FILE_FIELDS, mapFiles } from "../load/tla-files.ts";
-import { defaultShare, memoryLimitBytes, parseMemory } from "../system/memory.ts";
+import { defaultShare, hardMemoryLimitBytes, memoryLimitBytes, parseMemory } from "../system/memory.ts";
 import type { CheckOptions } from "./check-options.ts";
 import { type Caller, type GivenParameter, labelOf } from "./option-table.ts";
 
@@ -122,10 +122,11 @@ export class OptionReader {
         `${show(given)} is not a valid memory size; use a value such as 4GiB, 512MiB, 75% or a number of bytes`,
       );
     if (bytes === 0) throw this.wrong(key, `must be at least 1 byte, got ${show(given)}`);
-    if (bytes > limitBytes)
+    const bytesMax = hardMemoryLimitBytes();
+    if (bytes > bytesMax)
       throw this.wrong(
         key,
-        `${show(given)} is more than the ${Math.floor(limitBytes / 2 ** 20)} MiB that this process may use`,
+        `${show(given)} is more than the ${Math.floor(bytesMax / 2 ** 20)} MiB that this process may use`,
       );
     return bytes;
   }

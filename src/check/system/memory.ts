@@ -18,9 +18,18 @@ export function commitsAtOnce(platform = process.platform): boolean {
 
 /** Returns the lowest memory limit of the machine and the control groups. `root` is for tests. */
 export function memoryLimitBytes(machineBytes = totalmem(), root = "/"): number {
+  // Above memory.high, the kernel does not kill a process, but slows it almost to a halt.
+  return lowestLimit(["memory.max", "memory.high"], machineBytes, root);
+}
+
+/** Returns the limit above which the process would be killed. A user may ask for this much memory. */
+export function hardMemoryLimitBytes(machineBytes = totalmem(), root = "/"): number {
+  return lowestLimit(["memory.max"], machineBytes, root);
+}
+
+function lowestLimit(filesOfVersion2: readonly string[], machineBytes: number, root: string): number {
   const limits = controlGroups("memory", root).flatMap(({ version, read }) => {
-    // Above memory.high, the kernel does not kill a process, but slows it almost to a halt.
-    const files = version === 2 ? ["memory.max", "memory.high"] : ["memory.limit_in_bytes"];
+    const files = version === 2 ? filesOfVersion2 : ["memory.limit_in_bytes"];
     return files.map((file) => Number(read(file)?.trim()));
   });
   // "max" (version 2) and a number near 2^63 (version 1) both mean no limit.

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { build } from "esbuild";
 import * as immutable from "immutable";
+import { type CheckOptions, check } from "../../../dist/index.js";
 import { inSpecs } from "../../../src/check/packaged.ts";
 import * as dscheck from "../../../src/index.ts";
 import { mutantsIn } from "../../../src/mutate/mutants.ts";
@@ -61,12 +62,12 @@ export async function loadEdited(spec: string, { file, text }: EditedFile): Prom
 }
 
 /** Checks an edited copy of `specs`, as a user does. */
-export async function checkEdited(spec: string, { file, text }: EditedFile, options: dscheck.CheckOptions) {
+export async function checkEdited(spec: string, { file, text }: EditedFile, options: CheckOptions) {
   const copy = mkdtempSync(join(tmpdir(), "dscheck-mutant-"));
   try {
     cpSync(inSpecs("."), copy, { recursive: true });
     writeFileSync(join(copy, file), text);
-    return await dscheck.check(join(copy, spec), { workers: 1, types: "off", ...options });
+    return await check(join(copy, spec), { workers: 1, types: "off", ...options });
   } finally {
     rmSync(copy, { recursive: true });
   }

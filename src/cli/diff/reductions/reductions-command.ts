@@ -1,6 +1,7 @@
 /** `dscheck diff SPEC --reductions`: tests on a small model whether the reductions of `m.reduces` lose a behaviour. */
 import { EXIT, UserError, wrongOption } from "../../../check/errors.ts";
 import { withNotes } from "../../../check/notes/note-policy.ts";
+import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
 import { checkOptions } from "../../../check/options/options.ts";
 import { interruptible, stopHandlingInterrupts } from "../../../check/system/interrupt.ts";
 import {
@@ -32,7 +33,7 @@ export async function reductionsCommand(
   statesMax: number,
 ): Promise<number> {
   const targets = await reportTargets(given);
-  expectKinds(targets, ["text", "json", "markdown"], "diff");
+  expectKinds(targets, LIMITED_REPORTS.diff, "diff");
   const notePolicy = notePolicyIn(given);
   interruptible();
   const thread = versionThread(source, notePolicy, source.name);
