@@ -25,7 +25,7 @@ import { specFilesOf, writeTable } from "./revisions/table.js";
 /** @typedef {import("./revisions/decide.js").Check} Check */
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const LAST_RELEASE = "0b0824da";
+const LAST_RELEASE = "2254af55";
 
 /** @param {string} directory */
 function builtRelease(directory) {

@@ -2,9 +2,9 @@
  * Programs that were written against earlier releases: their packaged specs, and the examples of their documents. They compile
  * with today's types, and have the verdicts and counts that their release gave. Each difference is in corrections.ts, with its reason.
  *
- * The folders r1 (8f02618), r2 (990d50c), r3 (1ed564e), r4 (dd74878), r5 (fbedefea), r6 (c6424319) and r7 (0b0824da) have the
- * files as these releases made them. A folder has only the specs whose code changed in its release, and their imports.
- * r7 also has die-hard.ts, for test/report/ci-runs.slow.test.ts.
+ * The folders r1 (8f02618), r2 (990d50c), r3 (1ed564e), r4 (dd74878), r5 (fbedefea), r6 (c6424319), r7 (0b0824da) and
+ * r8 (2254af55) have the files as these releases made them. A folder has only the specs whose code changed in its release, and
+ * their imports. r7 also has die-hard.ts, for test/report/ci-runs.slow.test.ts.
  * `git diff 8f02618:specs HEAD:test/compat/r1/specs` shows that nothing was edited.
  */
 import { cpSync, readFileSync } from "node:fs";

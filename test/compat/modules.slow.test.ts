@@ -9,7 +9,7 @@ import { ROOT, Scratch } from "../cli/binary.ts";
 import { CORRECTIONS_OF_MODULES } from "./corrections.ts";
 import { COMPILING_MS, compile, HERE, outcomeOf, recorded } from "./programs.ts";
 
-const RELEASES = ["r1", "r2", "r3", "r4", "r5", "r6", "r7"];
+const RELEASES = ["r1", "r2", "r3", "r4", "r5", "r6", "r7", "r8"];
 const MODULES = ["raft", "zab", "zookeeper", "systems", "variant", "library"];
 
 const textOf = (program: string): string => readFileSync(join(HERE, program), "utf8");

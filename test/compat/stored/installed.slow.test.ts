@@ -13,7 +13,7 @@ import { INSTALLED_SEARCHES } from "./installed-searches.mjs";
 
 const HERE = join(ROOT, "test/compat/stored");
 
-const RELEASES = ["fbedefea", "c6424319", "0b0824da"];
+const RELEASES = ["fbedefea", "c6424319", "0b0824da", "2254af55"];
 
 describe.each(RELEASES)("%s", (release) => {
   const stored = join(HERE, release, "installed");

@@ -1,0 +1,37 @@
+/** Raft: what a leader sends to a follower (Ongaro, Ousterhout 2014, figure 2, "Rules for servers"). */
+import { appendEntries, type Rules } from "./protocol.ts";
+import { type AppendEntries, type Heartbeat, type Node, type ServerRecord, termAt } from "./server.ts";
+
+/** Returns leader i's next message to server j and its state after the send, or null if it has nothing new for j. */
+export function nextMessage(
+  me: ServerRecord,
+  i: Node,
+  j: Node,
+  entriesMax: number,
+  rules: Rules,
+): { readonly me: ServerRecord; readonly message: AppendEntries | Heartbeat } | null {
+  const next = me.nextIndex.get(j)!;
+  const isUnsure = me.matchIndex.get(j)! < next - 1;
+  if (rules.maySend(me, j) && (next <= me.log.size || isUnsure)) {
+    const message = appendEntries(me, i, j, entriesMax, rules);
+    return { me: rules.sent(me, message).setIn(["commitSent", j], message.leaderCommit), message };
+  }
+  const message = heartbeat(me, i, j, rules);
+  return message.leaderCommit > me.commitSent.get(j)!
+    ? { me: me.setIn(["commitSent", j], message.leaderCommit), message }
+    : null;
+}
+
+/** Returns an empty AppendEntries that refers only to entries which server j is known to have. */
+export function heartbeat<Me extends ServerRecord>(
+  me: Me,
+  i: Node,
+  j: Node,
+  rules: Pick<Rules<Me>, "commitFor">,
+): Heartbeat {
+  const match = me.matchIndex.get(j)!;
+  const leaderCommit = rules.commitFor(me, match);
+  const prevIndex = Math.min(match, leaderCommit);
+  const prevTerm = termAt(me.log, prevIndex)!;
+  return { type: "Heartbeat", from: i, to: j, term: me.currentTerm, prevIndex, prevTerm, leaderCommit };
+}
