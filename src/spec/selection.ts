@@ -31,9 +31,14 @@ export function namesIn(selection: PropertySelection): readonly string[] {
   return isNameList(selection) ? selection : (selection?.skipped ?? []);
 }
 
+/** Whether each selected property was named, by the user or by the spec's `m.guarantees`. */
+export function isByName(selection: PropertySelection): boolean {
+  return isNameList(selection) || selection?.only === "guarantees";
+}
+
 /** Whether a selection asks for certain properties, and does not merely leave some out. */
 export function isTargeted(selection: PropertySelection): boolean {
-  return isNameList(selection) || selection?.only === "temporal";
+  return isByName(selection) || filterOf(selection)?.only === "temporal";
 }
 
 type Selectable = Pick<PropertyDefinition, "name" | "kind" | "role" | "isGuarantee">;

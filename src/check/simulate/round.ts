@@ -4,7 +4,7 @@ import { changesOf } from "../../report/text/simulation-text.ts";
 import type { LevelsKind } from "../../search/kind/search-kind.ts";
 import { EXIT_BOUND, type SearchHooks, type SearchOptions, type SearchResult } from "../../search/result.ts";
 import { TLA_DECLARATION } from "../../search/spec-calls.ts";
-import { isNameList } from "../../spec/selection.ts";
+import { isByName } from "../../spec/selection.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { Key } from "../options/repeat-keys.ts";
 import { CauseBook } from "./cause-book.ts";
@@ -65,7 +65,7 @@ function causeBookFor({ search, known = [] }: CheckedOptions, { loadedInfo }: Se
     routine,
     direct,
     rules,
-    hasSelection: isNameList(search.properties),
+    hasSelection: isByName(search.properties),
   });
 }
 

@@ -101,7 +101,8 @@ async function analyse(given: Arguments, json: boolean): Promise<Outcome> {
     request && checkTypes(request, interrupted),
     declaredProperties(path, raw, limits),
   ]);
-  const others = raw.deadlock !== false && !given.values.has("property") ? [DEADLOCK] : [];
+  const namesProperties = given.values.has("property") || raw.only === "guarantees";
+  const others = raw.deadlock !== false && !namesProperties ? [DEADLOCK] : [];
   const analysis = await minimalFaults(limits, { propertiesOf, check: runner.check }, others);
   const { notePolicy } = options;
   const types = compiled?.types;

@@ -2,13 +2,13 @@
 
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { isNameList, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
+import { isByName, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import type { Violation, ViolationKind } from "../../step/trace.ts";
 import { nameOfText } from "./causes/error-texts.ts";
 
 /** Returns the rules that walks report without failing. There are none if the user has selected properties. */
 export function warningsOf({ properties }: Model, selected: PropertySelection): PropertyDefinition[] {
-  return isNameList(selected) ? [] : selectedAmong(properties, selected).filter(({ isWarning }) => isWarning);
+  return isByName(selected) ? [] : selectedAmong(properties, selected).filter(({ isWarning }) => isWarning);
 }
 
 export const NO_CRASH = "NoCrash";

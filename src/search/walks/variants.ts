@@ -4,7 +4,7 @@
  */
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { isNameList, type PropertySelection } from "../../spec/selection.ts";
+import { isByName, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import { Stepper } from "../../step/stepper.ts";
 import { firstByKey } from "../../util/maps.ts";
 import type { ParameterValues, VariedChoice } from "./round.ts";
@@ -45,14 +45,16 @@ export class Variants {
   /** Whether the user has named the parameters. */
   readonly #areNamed: boolean;
 
-  /** Every variant must declare the properties that `selected` lists. It may lack a skipped one. */
+  /** Every variant must declare the properties that `selected` names. It may lack a skipped one. */
   constructor(spec: Spec, given: Variant, selected: PropertySelection, options: VariantOptions = {}) {
     const { choice = "nodes", isForLiveness = false } = options;
     this.#spec = spec;
     this.#isForLiveness = isForLiveness;
     this.#areNamed = typeof choice !== "string";
     this.given = given;
-    this.#selected = isNameList(selected) ? selected : [];
+    this.#selected = isByName(selected)
+      ? selectedAmong(given.model.properties, selected).map(({ name }) => name)
+      : [];
     this.hasNodes = spec.parameters.nodes?.type === "integer";
     this.sizes = new Sizes(spec, given.parameters, given.model);
     const allowed = Object.keys(given.parameters).filter(

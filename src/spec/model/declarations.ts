@@ -9,7 +9,7 @@ import { kindOf } from "../faults/kinds.ts";
 import type { Outages } from "../faults/outages.ts";
 import type { Note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
-import { isNameList, type PropertySelection, selectedAmong } from "../selection.ts";
+import { isByName, type PropertySelection, selectedAmong } from "../selection.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { Outcome, State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
@@ -171,7 +171,7 @@ export class Declarations {
   checkedProperties(selected: PropertySelection): readonly PropertyDefinition[] {
     if (selected === null) return this.properties.filter(({ isWarning }) => !isWarning);
     const asked = selectedAmong(this.properties, selected).filter(
-      ({ isWarning }) => !isWarning || isNameList(selected),
+      ({ isWarning }) => !isWarning || isByName(selected),
     );
     const needed = [...asked.map(({ name }) => name), ...this.reductions.flatMap(({ restsOn }) => restsOn)];
     return this.properties.filter(({ name, isRequired }) => isRequired || needed.includes(name));

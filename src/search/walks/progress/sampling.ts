@@ -3,7 +3,7 @@
  * and takes no random number from it.
  */
 import type { Model } from "../../../spec/model/model.ts";
-import { isNameList, selectedAmong } from "../../../spec/selection.ts";
+import { isByName, selectedAmong } from "../../../spec/selection.ts";
 import type { SearchOptions } from "../../result.ts";
 import { stallName } from "../failure-names.ts";
 import type { Ids } from "../model-steps.ts";
@@ -42,7 +42,7 @@ export class ProgressSampling {
   constructor(model: Model, options: SearchOptions, round: WalkRound, mustStop: () => boolean) {
     const tested = testedProperties(model, options);
     const sought = selectedAmong(model.checkedProperties(options.properties), options.properties).filter(
-      ({ kind }) => kind !== "reachable" || isNameList(options.properties),
+      ({ kind }) => kind !== "reachable" || isByName(options.properties),
     );
     this.#round = round;
     this.isExclusive = sought.every(({ name }) => tested.includes(name));
