@@ -1,6 +1,8 @@
 /** The packed and linked modules: they behave like ES modules, and keep what only speed depends on. */
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { link } from "../src/build/link.js";
 import { cleanEnvironment, ROOT, Scratch } from "./cli/binary.ts";
@@ -56,6 +58,23 @@ test("a program shares the installed Immutable.js with dscheck, and can pass val
     const isPatched = Set.prototype.first !== first;
     console.log(JSON.stringify([isPatched, [1, 2].map((item) => same(common.List([1]), List([item])))]));`;
   expect(printedBy(program, ROOT)).toEqual([true, [true, false]]);
+});
+
+test("a chunk can resolve a package after the loader was converted to CommonJS, as tsx does", () => {
+  const loaderUrl = JSON.stringify(pathToFileURL(join(ROOT, "dist/chunks/load-chunk.js")).href);
+  const chunk = scratch.write("resolving.js", 'return $meta.resolve("immutable/dist/immutable.es.js");');
+  const program = `
+    import { readFileSync } from "node:fs";
+    import { relative } from "node:path";
+import { pathToFileURL } from "node:url";
+    import { transformSync } from "esbuild";
+    const define = { "import.meta": JSON.stringify({ url: ${loaderUrl} }) };
+    const { code } = transformSync(readFileSync(new URL(${loaderUrl})), { format: "cjs", define });
+    const module = {};
+    new Function("module", code)(module);
+    const found = module.exports.load(relative("dist/chunks", ${JSON.stringify(chunk)}));
+    console.log(found === import.meta.resolve("immutable/dist/immutable.es.js"));`;
+  expect(printedBy(program, ROOT)).toBe(true);
 });
 
 const COUNTER = "var count = 0; function add() { count++; } export { add, count };";
