@@ -143,6 +143,11 @@ export function foundNothing({ verdict, stopped, unconfirmed }: SearchResult): b
   return verdict === "stopped" && (stopped?.by === "sample" || stopped?.by === "depth");
 }
 
+/** A fair loop or a dead end proves the stall that "no progress" only suspects, and replaces it in the report. */
+function showsStall({ kind, isSafety, isInitial }: Violation): boolean {
+  return kind === "no-progress" || (kind === "temporal" && isSafety !== true && isInitial !== true);
+}
+
 /** Returns whether the result meets the expectation. `warningCount` is the number of warnings in the report. */
 export function isMet(expectation: Expectation, result: SearchResult, warningCount = 0): boolean {
   const { outcome, name } = expectation;
@@ -165,7 +170,7 @@ export function isMet(expectation: Expectation, result: SearchResult, warningCou
       );
     case "no-progress":
       return [...result.violations, ...(result.noProgress ?? []).map(({ violation }) => violation)].some(
-        ({ kind, property }) => kind === "no-progress" && (name === null || property === name),
+        (violation) => showsStall(violation) && (name === null || violation.property === name),
       );
     case "unreached":
       return (
