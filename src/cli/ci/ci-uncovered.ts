@@ -62,7 +62,8 @@ function mayCover(row: CiRow, property: Property): boolean {
   const { properties, only = null, skipProperties: skipped = [] } = row;
   const selection = properties ?? { only, skipped };
   if (row.reduce && isTemporal(property.kind) && !isTargeted(selection)) return false;
-  return selectedAmong([property], selection).length > 0;
+  // Only its own model shows which properties are guarantees.
+  return selectedAmong([{ ...property, isGuarantee: true }], selection).length > 0;
 }
 
 /** Walks cannot refute a goal, and test no temporal property of a TLA+ spec or a library. */
