@@ -2,6 +2,7 @@
 import type { Model, PerNode } from "dscheck";
 import { Record, type RecordOf } from "immutable";
 import type { Variation } from "../zab.ts";
+import { withCountingRules } from "./counting-rules.ts";
 import type { DeclaredEnsemble } from "./ensemble.ts";
 import type { Rules } from "./protocol.ts";
 import { type Message, type Node, Server, type ServerFields, type Zxid } from "./server.ts";
@@ -105,7 +106,7 @@ function changedRules(name: string, change: Change, rules: Rules): Partial<Rules
     );
   expectKnown(`${name} replaces the rule`, Object.keys(replaced), Object.keys(rules));
   checkRuleValues(name, replaced, rules);
-  return replaced;
+  return change.orderedIds === true ? replaced : withCountingRules(replaced, rules);
 }
 
 /** Refuses values that the protocol would misread. For example, it would take a function for `true`. */
