@@ -18,7 +18,7 @@ import { API, ObjectFlags, SignatureKind, SymbolFlags, TypeFlags } from "typescr
 const DEPTH_MAX = 3;
 
 /** Types whose values come from dscheck or a packaged module, so that a new member concerns no caller. */
-const PROVIDED = [
+export const PROVIDED = [
   "Cluster",
   "Membership",
   "Progress",
@@ -33,6 +33,11 @@ const PROVIDED = [
 
 /** Returns a Map from `file export` to a Set of paths. */
 export function publicTypesOf(root) {
+  return mapExports(root, pathsOf);
+}
+
+/** Returns a Map from `file export` to the result of `describe(checker, symbol)`. */
+export function mapExports(root, describe) {
   const specs = readdirSync(join(root, "specs"), { recursive: true })
     .filter((name) => name.endsWith(".ts"))
     .map((name) => `specs/${name.replaceAll("\\", "/")}`)
@@ -57,7 +62,10 @@ export function publicTypesOf(root) {
       for (const symbol of checker.getExportsOfModule(
         checker.getSymbolAtLocation(program.getSourceFile(join(root, file))),
       ))
-        found.set(`${file === files[0] ? "dscheck" : file} ${symbol.name}`, pathsOf(checker, symbol));
+        found.set(
+          `${file === files[0] ? "dscheck" : file} ${symbol.name}`,
+          describe(checker, symbol.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol),
+        );
     return found;
   } finally {
     api.close();
@@ -65,11 +73,10 @@ export function publicTypesOf(root) {
   }
 }
 
-const isForeign = ({ declarations }) =>
+export const isForeign = ({ declarations }) =>
   declarations.length > 0 && declarations.every(({ path }) => path.includes("/node_modules/"));
 
-function pathsOf(checker, exported) {
-  const symbol = exported.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
+function pathsOf(checker, symbol) {
   const paths = new Set();
 
   /** `isInput`: the caller makes a value of this type. */
@@ -130,7 +137,7 @@ function pathsOf(checker, exported) {
   return paths;
 }
 
-function isRequired(parameter) {
+export function isRequired(parameter) {
   const node = parameter.valueDeclaration?.resolve();
   if (node?.kind !== SyntaxKind.Parameter) return false;
   return (

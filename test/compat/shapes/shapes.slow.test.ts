@@ -1,0 +1,36 @@
+/** Today's public types against those of the last release, for code that reads them and for code that passes them. */
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
+import { expect, test } from "vitest";
+import { ROOT } from "../../cli/binary.ts";
+import { COMPILING_MS } from "../programs.ts";
+import { breaksBetween, type Shapes } from "./compare.ts";
+import { shapesOf } from "./record.mjs";
+
+const LAST_RELEASE = "2254af55";
+
+function recorded(release: string): Shapes {
+  return JSON.parse(gunzipSync(readFileSync(new URL(`${release}.json.gz`, import.meta.url))).toString());
+}
+
+test("no type of the last release has changed in a way that breaks its users", {
+  timeout: COMPILING_MS,
+}, () => {
+  expect(breaksBetween(recorded(LAST_RELEASE), shapesOf(ROOT))).toEqual([]);
+});
+
+test("the comparison finds the breaks between 0.5.0 and 0.6.0", () => {
+  const breaks = breaksBetween(recorded("0b0824da"), recorded("2254af55")).join("\n");
+  expect(breaks).toContain('CheckOptions.faults[] may now be "any"');
+  expect(breaks).toContain("CheckConfig.vary may now be ReadonlyArray");
+  expect(breaks).toContain(".fair has another last overload");
+  expect(breaks).toContain(".isQuorum is no longer a callback");
+  expect(breaks).toContain("CheckReport.notes[].id is required");
+});
+
+test("a return to the types of 0.5.0 would break the users of 0.6.0", () => {
+  const breaks = breaksBetween(recorded("2254af55"), recorded("0b0824da")).join("\n");
+  expect(breaks).toContain('CheckOptions.faults[] no longer takes "any"');
+  expect(breaks).toContain("CheckConfig.vary no longer takes ReadonlyArray");
+  expect(breaks).toContain("CheckReport.notes[].id is gone");
+});
