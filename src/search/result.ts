@@ -10,6 +10,7 @@ import type { PropertySelection } from "../spec/selection.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
+import type { ExplainedFailure } from "./walks/dependencies/dependencies.ts";
 import type { RepairSearch } from "./walks/lowering/needed.ts";
 import type { ProgressObstacle } from "./walks/progress/answers.ts";
 import type { FixedSizes, WalkReport } from "./walks/round.ts";
@@ -315,6 +316,8 @@ export interface SearchResult {
     readonly exhaustive?: { readonly [Field in keyof RepairSearch]: RepairSearch[Field] };
     /** With `--vary`: the exhaustive searches with one parameter raised by one. */
     readonly neighbours?: readonly SearchedNeighbour[];
+    /** With `--vary`: the failures that are only warnings; absent if none. */
+    readonly explained?: readonly ExplainedFailure[];
     /** Set if a trace keeps the messages that `m.ignore` drops. */
     readonly keepsIgnored?: true;
     /** Set if `--repeat` was given, but led to no violation. */

@@ -137,7 +137,7 @@ test("a trace of --vary with other nodes warns of a fixed quorum", () => {
     run(["counter.ts", "--simulate", "--max-states", "200", ...words]).stdout.replaceAll(/\s+/g, " ");
   const kinds = ["markdown", "sarif", "html"];
   const reports = kinds.flatMap((kind) => ["--report", `${kind}=report.${kind}`]);
-  expect(text("--vary", ...reports)).toMatch(
+  expect(text("--vary=nodes,steps", ...reports)).toMatch(
     /Resized The trace has nodes=4 instead of 3\. .*quorum, use --vary=steps /,
   );
   const [markdown, sarif, html] = kinds.map((kind) =>

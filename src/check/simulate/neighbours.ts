@@ -4,6 +4,7 @@
  * fewer faults, which could hide a deadlock.
  */
 import type { SearchedNeighbour, SearchResult } from "../../search/result.ts";
+import { dispensable } from "../../search/walks/dependencies/dependencies.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";
 import { type DepthKey, keysText } from "../options/repeat-keys.ts";
@@ -26,10 +27,27 @@ function weightOf({ others }: Neighbour): number {
   return others === undefined ? 1 : FEWER_FAULTS_WEIGHT;
 }
 
+const NOT_BEGUN = { states: 0, depth: 0, outcome: "seconds", secondsHad: 0 } as const;
+
 /** Lists the neighbours. The first search has loaded the spec, and so knows them. */
 export function findNeighbours(state: SimulationState): void {
   for (const neighbour of state.widest?.loadedInfo?.neighbours ?? [])
-    state.neighbours.push({ ...neighbour, states: 0, depth: 0, outcome: "seconds", secondsHad: 0 });
+    state.neighbours.push({ ...neighbour, ...NOT_BEGUN });
+}
+
+/** After a failure was explained: gives the neighbours the retries that they need, and drops those that are of no more use. */
+export function reviseNeighbours(state: SimulationState): void {
+  state.neighbours = state.neighbours.flatMap((neighbour) => {
+    const changes = Object.entries({ [neighbour.parameter]: neighbour.value, ...neighbour.others });
+    const off = changes.filter(([, value]) => value === 0).map(([name]) => name);
+    const stillOff = dispensable(off, state.dependencies.retries);
+    if (stillOff.length === off.length) return neighbour.outcome === "failed" ? [] : [neighbour];
+    if (stillOff.length === 0) return [];
+    const [[parameter, value], ...others] = changes.filter(
+      ([name]) => !off.includes(name) || stillOff.includes(name),
+    );
+    return [{ ...neighbour, parameter, value, others: Object.fromEntries(others), ...NOT_BEGUN }];
+  });
 }
 
 /** Returns the neighbours for which more time would cover more. */

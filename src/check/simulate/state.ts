@@ -7,6 +7,11 @@ import type {
   SearchOptions,
   SearchResult,
 } from "../../search/result.ts";
+import {
+  type Dependencies,
+  type ExplainedFailure,
+  NO_DEPENDENCIES,
+} from "../../search/walks/dependencies/dependencies.ts";
 import { isStallName } from "../../search/walks/failure-names.ts";
 import { type Holding, holdingWith } from "../../search/walks/round.ts";
 import { isTargeted } from "../../spec/selection.ts";
@@ -69,7 +74,7 @@ export class SimulationState {
   full: SearchResult | null = null;
   /** The width of the next search of levels; null if there will be none. */
   width: number | null = WIDTH_MIN;
-  readonly neighbours: Neighbour[] = [];
+  neighbours: Neighbour[] = [];
   /** The neighbour that is being searched. */
   neighbour: Neighbour | null = null;
   nextWalk = 0;
@@ -77,6 +82,9 @@ export class SimulationState {
   readonly holding: Holding[] = [];
   readonly refuted = new Set<string>();
   patience = 1;
+  dependencies: Dependencies = NO_DEPENDENCIES;
+  /** The failures from which `dependencies` were learned. */
+  readonly explained: ExplainedFailure[] = [];
   /** Set if a search has switched `m.ignore` off. Later walks then keep all messages. */
   ignoreOff: SearchResult["ignoreOff"];
   peakBytes = 0;

@@ -1,6 +1,7 @@
 /** The rounds of random walks of a simulation. A round ends at a limit or, unless it is a continuing round, at its first failure. */
 import { randomUUID } from "node:crypto";
 import type { WalksKind } from "../../search/kind/search-kind.ts";
+import type { Dependencies, VariedFailure } from "../../search/walks/dependencies/dependencies.ts";
 import { ROUND_STATES_MAX, type WalkReport, type WalkRound } from "../../search/walks/round.ts";
 import { type CheckedOptions, dropsFaults } from "../options/options.ts";
 import type { WalkKey } from "../options/repeat-keys.ts";
@@ -128,6 +129,26 @@ export async function walkForOtherCauses(state: SimulationState, { by, searched 
   return walkUntil(state, { until: state.secondsMax, untilStates: totals.stateCount + COVERED_STATES });
 }
 
+/** Asks a worker for the dependencies that explain a failure. After an error or a limit it has none, so the failure stands. */
+export async function explanationOf(
+  state: SimulationState,
+  explains: VariedFailure,
+): Promise<Dependencies | null> {
+  const { latest, findings, ignoreOff } = state;
+  const round = { ...roundOf(state, onlyWalk(0)), explains };
+  const kind: WalksKind = {
+    name: "walks",
+    round,
+    keepsIgnored: findings.keepsIgnored || ignoreOff !== undefined,
+  };
+  const reports: WalkReport[] = [];
+  await searchWith(state, { kind, workers: 1 }, state.confirmUntil, {
+    onWalks: (report) => reports.push(report),
+  });
+  state.latest = latest;
+  return reports.at(0)?.explanation ?? null;
+}
+
 /** Takes walks, and confirms their failures. */
 async function takeRound(
   state: SimulationState,
@@ -146,6 +167,7 @@ function roundOf(state: SimulationState, walks: Walks): WalkRound {
   return {
     choice: options.varied ?? "cluster",
     dropsFaults: dropsFaults(options),
+    dependencies: state.dependencies,
     ...walks,
     seed: state.seed,
     shrinkSecondsMax: options.search.secondsMax === null ? null : SHRINK_SECONDS_MAX,

@@ -79,7 +79,8 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
     for (const text of neighboursInWords(result)) say(`nearby bounds ${text}`);
   }
   for (const text of input === null ? [] : toleratedInWords(input.result)) say(text);
-  for (const { command } of [...(input?.result.noProgress ?? []), ...(input?.result.ruleWarnings ?? [])])
+  const { noProgress = [], ruleWarnings = [], simulation } = input?.result ?? {};
+  for (const { command } of [...noProgress, ...ruleWarnings, ...(simulation?.explained ?? [])])
     lines.push(`${indent}  ${command}`);
   for (const { name, status } of input?.result.findings ?? [])
     if (status === "new") say(`new finding: "${name}"`);

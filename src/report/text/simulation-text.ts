@@ -89,6 +89,7 @@ export function toleratedInWords(result: SearchResult): string[] {
   return [
     ...toleratedStallsInWords(result),
     ...ruleWarningsInWords(result),
+    ...explainedInWords(result),
     ...unfinishedRunsInWords(result),
   ];
 }
@@ -121,6 +122,18 @@ function ruleWarningsInWords({ ruleWarnings }: SearchResult): string[] {
   return [
     `Also seen, WARNING: the library breaks ${listed(rules)}. A warning fails the check only with --property.`,
   ];
+}
+
+function explainedInWords({ simulation }: SearchResult): string[] {
+  return (simulation?.explained ?? []).map(({ failure, parameters, cause, needs }) => {
+    const values = Object.entries(parameters)
+      .map((entry) => entry.join("="))
+      .join(", ");
+    const names = listed(needs);
+    return cause === "fixed-quorum"
+      ? `Also seen, WARNING: a failure (${failure}) with ${values}, but only while ${names} stayed fixed. Later walks scaled ${names} with the cluster.`
+      : `Also seen, WARNING: a deadlock with ${values}, from which the spec recovers by ${names}. Later walks kept ${names} on.`;
+  });
 }
 
 function toleratedStallsInWords({ noProgress }: SearchResult): string[] {

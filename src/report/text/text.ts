@@ -48,6 +48,10 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
       options.paint.unsure("Warning, which does not fail the check:"),
       ...toleratedLines(warning, run, options),
     ]),
+    ...(result.simulation?.explained ?? []).map(({ failure, command }) => [
+      options.paint.unsure(`Warning, which does not fail the check: ${failure}. To repeat it as a failure:`),
+      command,
+    ]),
     ...findingBlocks(run, result, options),
     ...(hasTable ? [propertyLines(run, result, options)] : []),
     ...(options.coverage === true ? [actionLines(result, options)] : []),

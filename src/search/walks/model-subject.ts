@@ -75,13 +75,15 @@ export class ModelSubject implements Subject<Ids> {
     this.#last = { variant: given, keepsIgnored: false };
     const isStopped = (): boolean => setup.memory.control[CONTROL.interrupt] !== STOP.none;
     this.#progress = new ProgressSampling(given.model, options, round, isStopped);
-    const { choice } = round;
-    this.#variants = round.varies ? new Variants(spec, given, options.properties, { choice }) : null;
+    const { choice, dependencies } = round;
+    this.#variants = round.varies
+      ? new Variants(spec, given, options.properties, { choice, dependencies })
+      : null;
     // Generous budgets may outlast a walk, which then misses a bug that needs a spent budget.
     this.#untested = [...new Set([given, ...(this.#variants?.generous() ?? [])])];
     const testsVariants = round.varies && testedProperties(given.model, options).length > 0;
     this.#liveVariants = testsVariants
-      ? new Variants(spec, given, options.properties, { choice, isForLiveness: true })
+      ? new Variants(spec, given, options.properties, { choice, dependencies, isForLiveness: true })
       : null;
     const tolerable = this.#liveVariants?.generous().map((one) => sameIn(this.#untested, one) ?? one);
     this.#tested = tolerable === undefined ? this.#untested : [...new Set([given, ...tolerable])];

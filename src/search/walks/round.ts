@@ -1,6 +1,7 @@
 /** The plain data that the main thread and the workers exchange for one round of walks. */
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { Caused, KnownCauses } from "./causes/traced.ts";
+import type { Dependencies, VariedFailure } from "./dependencies/dependencies.ts";
 import type { Answers } from "./progress/answers.ts";
 
 export type ParameterValues = Readonly<Record<string, ParameterValue>>;
@@ -43,6 +44,9 @@ export interface WalkRound {
   readonly choice?: VariedChoice;
   /** Whether some of the varied walks have fewer faults; see fewer-faults.ts. */
   readonly dropsFaults?: boolean;
+  readonly dependencies?: Dependencies;
+  /** If set, the round takes no walks, but looks for a further dependency that explains this failure. */
+  readonly explains?: VariedFailure;
   /** The progress test takes this many times its usual steps, on as many times fewer walks. */
   readonly patience: number;
   /** The names of the failures that are already reported. */
@@ -128,6 +132,8 @@ export interface WalkReport {
   candidate?: Candidate;
   /** The number of a walk that has ended the round because its progress test needs more patience. */
   impatientWalk?: number;
+  /** The answer to `WalkRound.explains`; null if the failure stands. */
+  explanation?: Dependencies | null;
 }
 
 /** The failure of a walk, which a search has yet to confirm. */

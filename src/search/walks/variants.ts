@@ -7,6 +7,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { isByName, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import { Stepper } from "../../step/stepper.ts";
 import { firstByKey } from "../../util/maps.ts";
+import { type Dependencies, NO_DEPENDENCIES, scaledQuorums } from "./dependencies/dependencies.ts";
 import type { ParameterValues, VariedChoice } from "./round.ts";
 import { Sizes } from "./sizes.ts";
 
@@ -27,6 +28,7 @@ export interface VariantOptions {
   readonly choice?: VariedChoice | undefined;
   /** If set, there are only the variants that `isTolerable` accepts. */
   readonly isForLiveness?: boolean;
+  readonly dependencies?: Dependencies | undefined;
 }
 
 export class Variants {
@@ -39,6 +41,7 @@ export class Variants {
   readonly faults: readonly string[];
   readonly hasNodes: boolean;
   readonly sizes: Sizes;
+  readonly dependencies: Dependencies;
   readonly #spec: Spec;
   readonly #selected: readonly string[];
   readonly #isForLiveness: boolean;
@@ -47,7 +50,8 @@ export class Variants {
 
   /** Every variant must declare the properties that `selected` names. It may lack a skipped one. */
   constructor(spec: Spec, given: Variant, selected: PropertySelection, options: VariantOptions = {}) {
-    const { choice = "nodes", isForLiveness = false } = options;
+    const { choice = "nodes", isForLiveness = false, dependencies = NO_DEPENDENCIES } = options;
+    this.dependencies = dependencies;
     this.#spec = spec;
     this.#isForLiveness = isForLiveness;
     this.#areNamed = typeof choice !== "string";
@@ -153,11 +157,15 @@ export class Variants {
     return Object.fromEntries(this.sizing.map((name) => [name, Number(this.given.parameters[name])]));
   }
 
+  /** The integer parameters that are on, but set neither a varied size nor a varied limit. */
+  get unvaried(): string[] {
+    const varied = [...this.sizing, ...this.limiting];
+    return this.sizes.candidates.filter((name) => !varied.includes(name));
+  }
+
   /** Whether a size is varied, while a parameter that could be the size of a quorum stays fixed. */
   mayBreakQuorum(): boolean {
-    const varied = [...this.sizing, ...this.limiting];
-    const fixed = this.sizes.candidates.filter((name) => !varied.includes(name));
-    return this.sizing.length > 0 && fixed.some((name) => this.sizes.mayBeQuorum(name));
+    return this.sizing.length > 0 && this.unvaried.some((name) => this.sizes.mayBeQuorum(name));
   }
 
   /** Whether the spec accepts another number of nodes. Unlike `generous`, this stops at the first such variant. */
@@ -174,7 +182,9 @@ export class Variants {
   /** Like `with`, for several parameters at once. */
   withValues({ parameters: old }: Variant, values: ParameterValues): Variant | null {
     try {
-      const parameters = this.#spec.resolve({ ...old, ...values });
+      const changed = { ...old, ...values };
+      const quorums = scaledQuorums(this.dependencies.quorums, this.given.parameters, changed);
+      const parameters = this.#spec.resolve({ ...changed, ...quorums });
       const model = this.#spec.instantiate(parameters);
       const variant = { parameters, model };
       const isWanted = this.#isComparable(model) && (!this.#isForLiveness || this.isTolerable(variant));

@@ -11,19 +11,22 @@ import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS, statsOf } from "../../engine/store/memory.ts";
 import { CauseChannel } from "./causes/cause-channel.ts";
 import { Coverage } from "./coverage.ts";
+import { explain } from "./dependencies/explain.ts";
 import { warningsOf } from "./failure-names.ts";
 import { LiveSubject } from "./live/live-subject.ts";
 import { ModelSubject } from "./model-subject.ts";
 import { PlainSubject } from "./plain/plain-subject.ts";
 import { testedProperties } from "./progress/sampling.ts";
 import { Random } from "./random.ts";
-import type { Route, WalkRound, WalkScope } from "./round.ts";
+import { emptyReport, type Route, type WalkRound, type WalkScope } from "./round.ts";
 import { depthOfWalks, type Examined, type Subject, type WalkerSetup } from "./subject.ts";
 import type { Path, WalkedSystem } from "./system.ts";
 import { type Schedule, walk } from "./walk.ts";
 import { WalkNumbers } from "./walk-numbers.ts";
 
 export function walkRound(setup: WalkerSetup, round: WalkRound): void {
+  if (round.explains !== undefined)
+    return setup.post({ ...emptyReport(), explanation: explain(setup, round, round.explains) });
   const { driverHooks, frontEnd } = setup.given.model;
   if (driverHooks !== null) new Walker(setup, round, new LiveSubject(setup, round)).run();
   else if (frontEnd === null) new Walker(setup, round, new ModelSubject(setup, round)).run();

@@ -43,8 +43,8 @@ export function lowestFor(
   return lowestLimits({ variant: from }, variants, (variant) => (fits(variant) ? { variant } : null)).variant;
 }
 
-/** Returns whether the model can take steps with the texts of the trace, and then fails in the same way. */
-function failsAlong(stepper: Stepper, violation: Violation): boolean {
+/** Takes steps with the texts of the trace. Returns the states to which they lead, and the last steps. */
+export function endOfTrace(stepper: Stepper, violation: Violation): { states: Parts[]; last: Successor[] } {
   let states = stepper.initialStates();
   let last: Successor[] = [];
   for (const step of violation.trace.slice(1)) {
@@ -54,6 +54,12 @@ function failsAlong(stepper: Stepper, violation: Violation): boolean {
       (parts) => stepper.keyOf(parts),
     );
   }
+  return { states, last };
+}
+
+/** Returns whether the model can take steps with the texts of the trace, and then fails in the same way. */
+function failsAlong(stepper: Stepper, violation: Violation): boolean {
+  const { states, last } = endOfTrace(stepper, violation);
   const isViolated = ({ property }: { readonly property: { readonly name: string } }): boolean =>
     property.name === violation.property;
   return (
