@@ -1,6 +1,7 @@
 /**
  * Finds the places where a user's spec computes with the amount of a fault, as in `p.crash + 1`. With "any", the amount is
- * Infinity, and the result may fit no number of faults. A spec may pass the amount to a budget, and test whether it is 0.
+ * Infinity, and the result may fit no number of faults. A spec may pass the amount to a budget, and test whether it is 0
+ * or Infinity.
  *
  * Any field with the name of a fault counts as its amount. The places become notes only if that fault is "any".
  */
@@ -12,6 +13,9 @@ import type { Node, NodeOf } from "./syntax.ts";
 
 /** The comparisons that give one answer for all positive amounts, with the amount on the left. */
 const TESTS_FOR_ZERO = ["> 0", "<= 0", "=== 0", "!== 0", "== 0", "!= 0", ">= 1", "< 1"];
+
+/** A spec with such a test handles "any" on purpose. */
+const TESTS_FOR_ANY = ["=== Infinity", "!== Infinity"];
 
 /** An expression that reads a field. */
 interface Read {
@@ -49,13 +53,16 @@ export const faultAmounts: Rule = (module) => {
   };
 };
 
-/** Whether the code around `node`, which is the amount of `fault`, treats all positive amounts alike. */
+/** Whether the code around `node`, which is the amount of `fault`, treats all positive numbers alike. */
 function isHarmless(module: ParsedModule, node: Node, fault: string): boolean {
   const parent = module.parentOf(node)!;
   switch (parent.type) {
     case "BinaryExpression":
       if (parent.operator === "+") return isHarmless(module, parent, fault);
-      return TESTS_FOR_ZERO.includes(`${parent.operator} ${module.textOf(parent.right)}`);
+      if ([parent.left, parent.right].some((side) => readsWhatIsLeft(module, side, fault))) return true;
+      return [...TESTS_FOR_ZERO, ...TESTS_FOR_ANY].includes(
+        `${parent.operator} ${module.textOf(parent.right)}`,
+      );
     case "LogicalExpression":
       return (parent.operator === "&&" && parent.left === node) || isHarmless(module, parent, fault);
     case "ConditionalExpression":
@@ -77,6 +84,12 @@ function isHarmless(module: ParsedModule, node: Node, fault: string): boolean {
     default:
       return parent.type === "IfStatement" || parent.type === "TemplateLiteral";
   }
+}
+
+/** Matches `s.left(budget)`. That call is refused for an unlimited budget, so no verdict depends on the code around it. */
+function readsWhatIsLeft(module: ParsedModule, node: Node, fault: string): boolean {
+  if (node.type !== "CallExpression" || calleeName(node) !== "left") return false;
+  return node.arguments.some((budget) => budgetNameOf(module, budget) === fault);
 }
 
 /** Returns the identifiers that read the variable which `target` declares. */
