@@ -195,9 +195,10 @@ export function declareGrounds(m: Model, reductions: Reductions): void {
 
 /** Returns the state of a server that starts to look for a leader again. */
 export function lookingAgain(me: ServerRecord, reductions: Reductions | Unreduced): ServerRecord {
-  return isOn(reductions, "forgetting")
-    ? looking(me)
-    : me.merge({ role: "looking", phase: "election", leader: null, written: 0 });
+  if (isOn(reductions, "forgetting")) return looking(me);
+  // This calls `looking` too, so that switching the reduction off cannot hide a mistake in that function.
+  const { followers, counted, heard, best, acked, proposed } = me;
+  return looking(me).merge({ followers, counted, heard, best, acked, proposed });
 }
 
 /**
