@@ -90,7 +90,7 @@ const ZAB = {
   "epoch-only": replacing(IN_SAME_EPOCH, ""),
   "longest-history": replacing(MORE_RECENT, "one.history.size > other.history.size"),
   "repeated-promise": perhapsHarmless(replacing("if (!isNewPromise) return s.set(server, i, me);", "")),
-  "accepts-old-epoch": perhapsHarmless(replacing("if (epoch < me.acceptedEpoch) return leave(s, i, j);", "")),
+  "accepts-old-epoch": replacing("if (epoch < me.acceptedEpoch) return leave(s, i, j);", ""),
   "promise-not-saved": replacing(AFTER_RESTART, `${AFTER_RESTART}, acceptedEpoch: me.currentEpoch`),
   "epoch-not-saved": replacing(AFTER_RESTART, `${AFTER_RESTART}, currentEpoch: 0`),
   "no-truncation": replacing(

@@ -154,6 +154,7 @@ export default defineSpec({
     });
 
     m.invariant("Agreement", (s) => s.get(chosen).size <= 1, { meaning: "at most one value is chosen" });
+    m.guarantees(["Agreement"]);
 
     m.reachable("Chosen", (s) => s.get(chosen).size > 0, {
       meaning: "a value is chosen, so Agreement is not vacuous",

@@ -365,6 +365,14 @@ export default defineSpec({
       { meaning: "at each index, every server applies the entry that was first committed there" },
     );
 
+    m.guarantees([
+      "ElectionSafety",
+      "LeaderAppendOnly",
+      "LogMatching",
+      "LeaderCompleteness",
+      "StateMachineSafety",
+    ]);
+
     // Index and term identify a command only while these two hold, so every run checks them.
     m.restsOn("entries", ["ElectionSafety", "LeaderAppendOnly"]);
 

@@ -13,6 +13,7 @@
  */
 import {
   assert,
+  choice,
   defineSpec,
   faultBudget,
   flag,
@@ -137,9 +138,19 @@ export default defineSpec({
     requests: integer({ default: 1, max: COUNTERS - 1, meaning: "client requests, one transaction each" }),
     disconnect: faultBudget({ default: 1, meaning: "lost connections between a leader and a follower" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
+    election: choice(["oracle", "free"], {
+      default: "oracle",
+      meaning: "oracle: servers join only the latest leader; free: they may also join an earlier one",
+    }),
     lemmas: flag({ default: false, meaning: "adds invariants that show a mistake before it does harm" }),
     progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
+  assumptions: [
+    {
+      holds: (p) => !p.progress || p.election === "oracle",
+      meaning: "progress=true needs election=oracle, because rival leaders may otherwise compete forever",
+    },
+  ],
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
     const server = m.perNode("server", nodes, Server());
@@ -185,13 +196,16 @@ export default defineSpec({
     // --- leader election ---
 
     // [oracle] The oracle may name any looking server as the prospective leader. Servers join only the one named last.
-    // Unsound if a bug needs two prospective leaders that gain followers in turns. Try election=free in specs/zab.ts.
+    // Unsound if a bug needs two prospective leaders that gain followers in turns, as a broken promise does.
+    const hasOracle = p.election === "oracle";
+    if (hasOracle) m.assume("the election has an oracle (try election=free)");
+
     m.action("Lead", { i: nodes }, (s, { i }) => {
       if (keepsLeader(s)) return;
       const me = s.get(server, i);
       if (me.role !== "looking") return;
       const leader = me.merge({ role: "leading", phase: "discovery", highestEpoch: me.acceptedEpoch });
-      return proposeEpoch(s.set(server, i, leader).set(oracle, i), i);
+      return proposeEpoch(s.set(server, i, leader).set(oracle, hasOracle ? i : null), i);
     });
 
     // --- phase 1: discovery ---
@@ -200,7 +214,8 @@ export default defineSpec({
     // [joining] Choosing a leader and connecting are one step. Unsound if a server does more than wait in between.
     function join(s: State, { i, j }: { i: Node; j: Node }) {
       const [leader, me] = [s.get(server, i), s.get(server, j)];
-      if (s.get(oracle) !== i || leader.role !== "leading" || me.role !== "looking") return;
+      if (hasOracle && s.get(oracle) !== i) return;
+      if (leader.role !== "leading" || me.role !== "looking") return;
       return s
         .set(server, i, withProgress(leader, j, "nothing"))
         .set(server, j, me.merge({ role: "following", phase: "discovery", leader: i }))
@@ -393,7 +408,7 @@ export default defineSpec({
       return followers.reduce((next, j) => lookAgain(next, j).disconnect(net, i, j), lookAgain(s, i));
     }
 
-    // A prospective leader without a quorum times out, once the oracle has named another server.
+    // A prospective leader without a quorum times out, unless the oracle still names it.
     function giveUp(s: State, { i }: { i: Node }) {
       const { role, followers } = s.get(server, i);
       return role === "leading" && !isQuorum(followers.size) && s.get(oracle) !== i && resign(s, i);
@@ -466,6 +481,26 @@ export default defineSpec({
       meaning: "at most one server ever leads an epoch beyond its discovery",
     });
     m.restsOn("payload", ["OneLeaderPerEpoch"]);
+
+    m.guarantees([
+      "Integrity",
+      "TotalOrderAndAgreement",
+      "LocalPrimaryOrder",
+      "GlobalPrimaryOrder",
+      "PrimaryIntegrity",
+      "OneLeaderPerEpoch",
+    ]);
+
+    // Without the oracle, only its promise keeps a server from a deposed leader. [connections] would hide the harm.
+    if (!hasOracle) {
+      m.stepProperty(
+        "AcceptedEpochNeverFalls",
+        { j: nodes },
+        (before, after, { j }) => after.get(server, j).acceptedEpoch >= before.get(server, j).acceptedEpoch,
+        { meaning: "a server keeps its promise: its accepted epoch never falls, even in a restart" },
+      );
+      m.restsOn("connections", ["AcceptedEpochNeverFalls"]);
+    }
 
     // Stored searches of this file need this declaration. The gate omits it, and has the progress properties instead.
     if (!p.lemmas && !p.progress)

@@ -31,6 +31,7 @@ const free: Election = {
 };
 
 function oracle(m: Model): Election {
+  m.assume("the election has an oracle (try election=free)");
   const named = m.cell<Node | null>("oracle", null);
   return {
     ...free,

@@ -105,6 +105,10 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     { meaning: "transactions are delivered in the order of their epochs" },
   );
 
+  m.guarantees(["Leadership", "PrefixConsistency", "LocalPrimaryOrder", "GlobalPrimaryOrder"]);
+
+  // --- stalls and unexpected messages --------------------------------------------------------------------
+
   m.invariant(
     "NothingStuck",
     one,
@@ -363,6 +367,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
         meaning: "once a transaction is delivered, every later epoch starts with a log that contains it",
       },
     );
+
+    m.guarantees(["LeadershipEver", "CommittedStable", "PrimaryIntegrity"]);
   }
 
   // Reachability goals guard against a vacuous pass. `expected` says whether the bounds suffice, as found by trial.

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { check } from "../../dist/index.js";
 import type { CheckReport } from "../../src/report/formats/json.ts";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { seedCount } from "../support/full.ts";
@@ -22,6 +23,7 @@ test.each([
   ["raft", "--set maxElections=3"],
   ["raft", "--nodes 2 --faults crash=1,restart=1,duplication=1"],
   ["raft", "--set requests=1 --faults loss=1,partition=1"],
+  ["zab", "--set election=free"],
   ["zab", "--nodes 4"],
   ["zab", "--set requests=2"],
   ["zab", "--faults disconnect=2"],
@@ -34,6 +36,17 @@ test.each([
   expect(plain.levels).toEqual(full.levels);
   expect(plain.states.generated).toBe(full.states.generated);
   expect(plain.warnings).toEqual(full.warnings.filter(({ kind }) => kind === "stuck"));
+});
+
+test.for([
+  ["raft", { requests: 1, maxElections: "any", restart: "any" }],
+  ["paxos", { ballots: "any" }],
+  ["zab", { restart: 1 }],
+  ["zab-star", { election: "free" }],
+] as const)("a copy of plain %s passes a strict check with %o", async ([protocol, values]) => {
+  const copy = scratch.write("copy.ts", textOf(protocol));
+  const report = await check(copy, { set: { nodes: 2, ...values }, reduce: true, strict: true });
+  expect([report.exitCode, report.notes ?? []]).toEqual([0, []]);
 });
 
 test.each(["raft", "zab"])("plain %s imports only dscheck and immutable", (protocol) => {

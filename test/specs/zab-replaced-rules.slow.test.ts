@@ -113,15 +113,18 @@ describe("a leader that takes over the epoch of another leader", () => {
 });
 
 describe("the reductions", () => {
+  const oracle = "the election has an oracle (try election=free)";
   const remedy = " (set unreduced=all to drop this assumption)";
   const restarting: Change = { rules: (old) => ({ restarted: (me) => old.restarted(me) }) };
 
   test("are named in the verdict if the change can observe them", () => {
     expect(modelWith({ declare: () => {} }).assumed).toEqual([
       `the reductions forgetting, joining stay sound with the spec's own actions and properties${remedy}`,
+      oracle,
     ]);
     expect(modelWith(restarting, { requests: 2 }).assumed).toEqual([
       `the reductions forgetting, joining, payload stay sound with the replaced rule restarted${remedy}`,
+      oracle,
     ]);
     expect(modelWith({ rules: () => ({ commitsAll: false }) }, { election: "fast" }).assumed).toEqual([
       "the reduction notifications stays sound with the replaced rule commitsAll",
@@ -129,9 +132,9 @@ describe("the reductions", () => {
   });
 
   test("are not named if they are off, or if no replaced rule gets a server", () => {
-    expect(modelWith(restarting, { requests: 2, unreduced: "all" }).assumed).toEqual([]);
-    expect(modelWith(restarting, { changed: false }).assumed).toEqual([]);
-    expect(modelWith({ rules: () => ({ commitsAll: false }), fields: {} }).assumed).toEqual([]);
+    expect(modelWith(restarting, { requests: 2, unreduced: "all" }).assumed).toEqual([oracle]);
+    expect(modelWith(restarting, { changed: false }).assumed).toEqual([oracle]);
+    expect(modelWith({ rules: () => ({ commitsAll: false }), fields: {} }).assumed).toEqual([oracle]);
   });
 
   test("are named for a spec that calls declareEnsemble", () => {
@@ -144,6 +147,7 @@ describe("the reductions", () => {
     });
     expect(model.assumed).toEqual([
       "the reductions forgetting, joining, payload stay sound with the spec's own actions and properties",
+      oracle,
     ]);
   });
 });

@@ -8,6 +8,7 @@ import { sweepOf } from "../support/full.ts";
 import {
   type Edit,
   expectSameAsPlain,
+  firstFailuresOfStar,
   reachedByFull,
   reachedByPlain,
   reachedByStar,
@@ -54,6 +55,18 @@ test.for([
   ["FreshZxid", ['.set(centre, now.set("history", history))', ""]],
 ] as const)("%s fails if a leader's own step leads to a reused zxid", ([property, edit]) => {
   expect(reachedByStar({ nodes: 2, maxEpoch: 1, requests: 1 }, [edit]).violated).toContain(property);
+});
+
+describe("a free election reports a change that its ordering does not cover", () => {
+  test.for<[failure: string, change: string, ...Edit]>([
+    ["AcceptedEpochNeverFalls", "no promise", "if (epoch < me.acceptedEpoch) return leave(s, me);", ""],
+    ["AcceptedEpochNeverFalls", "a forgotten promise", 'me.set("role", role)', '$&.set("acceptedEpoch", 0)'],
+    ["ObeysOnlyAcceptedEpoch", "a promise that is not stored", "rules.promised(me, epoch)", "me"],
+    ["NEWEPOCH", "a promise with more data", "rules.promised(me, epoch)", '$&.set("currentEpoch", epoch)'],
+  ])("%s fails with %s", ([failure, , ...edit]) => {
+    const values = { ...DISCOVERY, maxEpoch: 2, election: "free" };
+    expect(firstFailuresOfStar(values, edit)).toEqual([failure]);
+  });
 });
 
 describe("the seeded bugs", () => {

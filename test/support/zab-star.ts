@@ -71,10 +71,10 @@ function collect(
 }
 
 const OBSERVING: Edit = [
-  "m.restsOn(",
+  "m.guarantees(",
   `m.invariant("Observed", (s) =>
     observe([...nodes].map((j) => s.get(server, j)), [s.get(leaders), s.get(established), s.get(committed)]));
-  m.restsOn(`,
+  m.guarantees(`,
 ];
 
 function editedSpec(file: string, edits: readonly Edit[], observe: Observer): dscheck.Spec {
@@ -90,6 +90,14 @@ function editedSpec(file: string, edits: readonly Edit[], observe: Observer): ds
 
 export function reachedByStar(values: Size & Values, edits: readonly Edit[] = []): Reached {
   return collect((observe) => editedSpec("zab-star.ts", edits, observe), values, searched);
+}
+
+/** Selects only one guarantee, so any other failure comes from a check that cannot be left out. */
+export function firstFailuresOfStar(values: Size & Values, edit: Edit): string[] {
+  const spec = editedSpec("zab-star.ts", [edit], () => true);
+  const model = spec.instantiate(spec.resolve(values));
+  const options = { ...OPTIONS, keepGoing: false, properties: ["Integrity"] };
+  return searched(model, options, memoryFor(model, MEMORY_BYTES)).violations.map(({ property }) => property);
 }
 
 /** plain/zab.ts has no bound on epochs, so an edit disables the steps that exceed it. */

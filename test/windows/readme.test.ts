@@ -23,7 +23,7 @@ test("reproduce finds the trace of the README's picture", () => {
 });
 
 test.each([
-  ["specs/plain/zab-star.ts", "45,673"],
+  ["specs/plain/zab-star.ts", "106,854"],
   ["specs/plain/raft.ts", "1,009,067"],
 ])("the strongest check of %s holds with %s sets", (spec, sets) => {
   // On Windows, the default limit is too low for Raft on most machines.

@@ -85,6 +85,18 @@ const RAFT_ELECTIONS: GateCheck = {
   maxStates: 20_000,
 };
 
+/** A server meets a leader of an earlier epoch only after two disconnects. */
+const ZAB_PROMISES: GateCheck = {
+  comment: [
+    "Servers may join an earlier leader. Only this check tests that they keep their promises.",
+    "A leader may wait here for a timeout, which only the checks of progress have. That is no deadlock.",
+  ],
+  parameters: { lemmas: true, election: "free" },
+  faults: { disconnect: 2 },
+  only: "safety",
+  deadlock: false,
+};
+
 export const PROTOCOLS: readonly Protocol[] = [
   {
     id: "raft",
@@ -119,6 +131,7 @@ export const PROTOCOLS: readonly Protocol[] = [
       progressWalks({ parameters: { requests: 4 }, faults: { disconnect: 2, restart: 1 } }),
       crashWalks({ parameters: { requests: 2 } }),
       safetyWalks({ parameters: { requests: 8 }, faults: { disconnect: 4, restart: 2 } }),
+      ZAB_PROMISES,
     ],
   },
 ];

@@ -1,0 +1,42 @@
+/** The guarantees and assumptions that Zab and the plain specs declare. */
+import { expect, test } from "vitest";
+import { modelOfRow } from "../search/reduce/rows.ts";
+
+const PRIMARY_ORDER = ["LocalPrimaryOrder", "GlobalPrimaryOrder"];
+const PLAIN_ZAB = [
+  "Integrity",
+  "TotalOrderAndAgreement",
+  ...PRIMARY_ORDER,
+  "PrimaryIntegrity",
+  "OneLeaderPerEpoch",
+];
+const ZAB = ["Leadership", "PrefixConsistency", ...PRIMARY_ORDER];
+const RAFT = [
+  "ElectionSafety",
+  "LeaderAppendOnly",
+  "LogMatching",
+  "LeaderCompleteness",
+  "StateMachineSafety",
+];
+
+test.for([
+  ["plain/paxos.ts", {}, ["Agreement"]],
+  ["plain/raft.ts", { lemmas: true }, RAFT],
+  ["plain/zab.ts", { lemmas: true }, PLAIN_ZAB],
+  ["plain/zab-star.ts", { election: "free" }, PLAIN_ZAB],
+  ["zab.ts", { ghosts: false }, ZAB],
+  ["zab.ts", {}, [...ZAB, "LeadershipEver", "CommittedStable", "PrimaryIntegrity"]],
+] as const)("%s with %o marks its guarantees, and no lemma", async ([spec, parameters, guarantees]) => {
+  const { properties } = await modelOfRow({ spec, parameters });
+  expect(properties.filter((one) => one.isGuarantee).map(({ name }) => name)).toEqual(guarantees);
+});
+
+test.for(["zab.ts", "zab/reports/zk-2307.ts", "plain/zab.ts", "plain/zab-star.ts"])(
+  "%s names the oracle only while it is on",
+  async (spec) => {
+    const assumedWith = async (election: string) =>
+      (await modelOfRow({ spec, parameters: { election } })).assumed;
+    expect(await assumedWith("oracle")).toContain("the election has an oracle (try election=free)");
+    expect((await assumedWith("free")).join()).not.toContain("oracle");
+  },
+);
