@@ -58,6 +58,9 @@ export default defineSpec({
     bug: choice(["none", "votes-ignored", "promise-broken"], { default: "none", meaning: "a seeded bug" }),
   },
   model(m, p) {
+    // [refusals] An acceptor does not answer a request that it refuses. Unsound if a proposer reacts to a refusal.
+    // [disk] A node stores its promise and its vote in the step that sends them. Unsound if a node can lose them.
+    m.simplifies(["refusals", "disk"]);
     const nodes = m.scalarset("node", p.nodes);
     const server = m.perNode("server", nodes, Server());
     const net = m.network<Message>("network", nodes, { kind: "bag" });

@@ -118,6 +118,8 @@ export default defineSpec({
     progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
+    m.simplifies(["entries", "disk", "applying", "refusals", "steps"]);
+    m.simplifies(["sending", "one entry", "heartbeats", "cap", "ignored"]);
     const nodes = m.scalarset("node", p.nodes);
     const server = m.perNode("server", nodes, Server());
     const net = m.network<Message>("network", nodes, { kind: "bag" });

@@ -152,6 +152,8 @@ export default defineSpec({
     },
   ],
   model(m, p) {
+    m.simplifies(["payload", "disk", "replies", "forgetting", "own vote"]);
+    m.simplifies(["joining", "steps", "proposing", "connections"]);
     const nodes = m.scalarset("node", p.nodes);
     const server = m.perNode("server", nodes, Server());
     const net = m.network<Message>("network", nodes, { kind: "fifo" });

@@ -123,8 +123,9 @@ function reductionsOf(
   const { rules, ghosts, unreduced = "nothing", reductions } = options;
   // Check the type: specs pass all their parameters as options, and a parameter might be named `reductions`.
   if (typeof reductions === "object") {
-    // Elections and `calm` need the reduction `joining`, so `dscheck diff --reductions` must not switch it off.
+    // Elections and `calm` need the reduction `joining`, so dscheck must not switch it off.
     const needsJoining = options.calm != null || ["coarse", "fast"].includes(options.election);
+    if (needsJoining && reductions.has("joining")) m.simplifies(["joining"]);
     const isAsked = (name: (typeof REDUCTIONS)[number]): boolean =>
       name === "joining" && needsJoining
         ? reductions.has(name)

@@ -1,6 +1,6 @@
 /** The memory and the processors that a process may use, from files as Linux shows them. */
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { memoryLimitBytes, parseMemory } from "../../src/check/system/memory.ts";
+import { hardMemoryLimitBytes, memoryLimitBytes, parseMemory } from "../../src/check/system/memory.ts";
 import { processorCount } from "../../src/check/system/processors.ts";
 import { Scratch } from "../cli/binary.ts";
 
@@ -90,4 +90,5 @@ test.each([
 ])("the lower of memory.high %s and memory.max %s counts", (high, max, bytes) => {
   const limits = { "sys/fs/cgroup/memory.high": `${high}\n`, "sys/fs/cgroup/memory.max": `${max}\n` };
   expect(limitWith({ "proc/self/cgroup": "0::/\n", ...limits })).toBe(bytes);
+  expect(hardMemoryLimitBytes(32 * GiB, scratch.directory)).toBe(max === "max" ? 32 * GiB : Number(max));
 });

@@ -102,6 +102,8 @@ test.each(["raft", "zab", "zab-star", "paxos"])(
   async (name) => {
     const text = textOf(`plain/${name}.ts`);
     const marked = new Set([...text.matchAll(/\/\/ \[([a-z -]+)\]/g)].map(([, mark]) => mark));
+    // These have assumptions of their own.
+    for (const mark of ["oracle", "free election", "ordering by leader"]) marked.delete(mark);
     const { assumed = [] } = await check(scratch.write("plain.ts", `${text}\nexport const mine = 1;`), {
       nodes: 2,
     });

@@ -72,9 +72,8 @@ export class Variants {
   #isFaultOn(name: string): boolean {
     const { parameters, model } = this.given;
     if (parameters[name] === 0 || this.sizing.includes(name)) return false;
-    const declared = this.#spec.parameters[name];
-    // A standard fault from --faults is no declared parameter.
-    if (declared === undefined || (declared.type === "integer" && declared.fault)) return true;
+    const declared = this.#spec.parameterNamed(name);
+    if (declared?.type === "integer" && declared.fault) return true;
     return this.limiting.includes(name) && model.variables.some((one) => one.fault && one.name === name);
   }
 
