@@ -239,6 +239,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/search/ordered/dump-file.ts",
   "src/search/ordered/walk-team.ts",
   "src/search/walks/causes/cause-channel.ts",
+  "src/search/walks/dependencies/missing-retries.ts",
   "src/search/walks/lowering/along-trace.ts",
   "src/search/walks/lowering/similar-paths.ts",
   "src/search/system/",

@@ -140,9 +140,9 @@ export function signaturesOf(called: string): string[] {
         ].map(([, text]) => text!.replaceAll(/\s+/g, " "))
       : OWNERS[owner as Owner].flatMap(membersOf).filter((member) => nameOf(member) === name);
   if (found.length === 0) throw new Error(`the package has no ${called}`);
-  // Overloads that only give an error, or narrow a type, say nothing new.
+  // Overloads that only give an error, narrow a type, or unite the others say nothing new.
   return found
-    .filter((text) => !/\): never$| is S\b/.test(text))
+    .filter((text) => !/\): never$| is S\b|\(\.\.\.given: \[/.test(text))
     .map((text) => `${owner === null ? "" : `${owner}.`}${shortened(text, TYPED.includes(called))}`);
 }
 
