@@ -126,10 +126,13 @@ function reductionsOf(
     // Elections and `calm` need the reduction `joining`, so dscheck must not switch it off.
     const needsJoining = options.calm != null || ["coarse", "fast"].includes(options.election);
     if (needsJoining && reductions.has("joining")) m.simplifies(["joining"]);
-    const isAsked = (name: (typeof REDUCTIONS)[number]): boolean =>
-      name === "joining" && needsJoining
+    const isAsked = (name: (typeof REDUCTIONS)[number]): boolean => {
+      const isFixed =
+        name === "joining" ? needsJoining : name === "notifications" && options.election !== "fast";
+      return isFixed
         ? reductions.has(name)
         : m.reduces(name, reductions.has(name), undefined, `set unreduced=${name}`);
+    };
     const asked = new globalThis.Set(REDUCTIONS.filter(isAsked));
     return { asked, allowed: supportedIn(m, asked) };
   }

@@ -189,3 +189,17 @@ test.each([
     subjects,
   );
 });
+
+test.each([
+  ["specs/zab/change.ts", "use({ isQuorum: (count, size = 3) => count > size / 2 });", [], 1],
+  ["specs/zab/change.ts", "use({ isQuorum: (count) => count > 1 });", [], 0],
+  ["specs/plain/zab-star.ts", "", ["--set", "election=free"], 1],
+  ["specs/plain/zab-star.ts", "", [], 0],
+])("a search of engine 16 with %s, %s and %j has %d corrections", (path, code, words, count) => {
+  const files = [path, "own.ts"].map((name) => ({ name, path: name, isOwn: name !== path }));
+  const module = new ParsedModule(`\n// ${path}\nrun();\n\n// own.ts\n${code}`, files);
+  const model = { sets: [], variables: [], actions: [], instances: 0, checks: [], limits: [], kinds: [] };
+  expect(correctionsSince(16, { search: { model, tables: {} }, words, tla: null, module })).toHaveLength(
+    count,
+  );
+});

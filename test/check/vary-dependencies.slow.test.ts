@@ -114,4 +114,8 @@ describe("a deadlock without the retry", () => {
   ])("fails if %s", async (_, parts) => {
     expect((await simulated(request(parts))).verdict).toBe("deadlock");
   });
+
+  test("fails if only a fault helps whose name says that it is a crash", async () => {
+    expect((await simulated(request().replaceAll("retry", "crashes"))).verdict).toBe("deadlock");
+  });
 });

@@ -1,4 +1,5 @@
 /** Every kind of search tests a spec's shortcuts before it passes. */
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { type CheckOptions, check } from "../../dist/index.js";
@@ -105,4 +106,19 @@ test("an unknown name in shortcuts-off is refused", async () => {
   await expect(check(counters(NOT_THREE), { set: { "shortcuts-off": "odd" } })).rejects.toThrow(
     "counters has no shortcut odd that can be switched off; choose among odd-values",
   );
+});
+
+test("the graph has the states of a revealed violation", () => {
+  const graph = join(scratch.directory, "graph.dot");
+  expect(dscheck([counters(NOT_THREE), "--nodes", "1", "--dump-graph", graph]).code).toBe(12);
+  expect(readFileSync(graph, "utf8")).toContain("shortcuts-off=odd-values");
+});
+
+test("diff compares both versions without a shortcut that hides a violation in one", () => {
+  const old = counters(NOT_THREE);
+  const repaired = readFileSync(old, "utf8").replace("(s.get(count, i) + step)", "(s.get(count, i) + 2)");
+  const { code, stdout } = dscheck(["diff", old, scratch.write("repaired.ts", repaired)]);
+  expect(code).toBe(1);
+  expect(stdout).toContain("shortcuts-off=odd-values");
+  expect(stdout).not.toContain("the same behaviours");
 });

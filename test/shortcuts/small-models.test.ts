@@ -70,6 +70,11 @@ test("a failure that needs the check's own budget is found", () => {
   ]);
 });
 
+test("after cheap tests, a failure that needs the check's own cluster is found", () => {
+  const { hidden } = tested((m, p) => counter(m, (count) => p.nodes < 5 || count !== 3));
+  expect(hidden).toEqual([{ shortcut: "pairs", parameters: {}, text: "a violation of Good", steps: 3 }]);
+});
+
 test("a small model that fails in any case is replaced by the check's model", () => {
   expect(tested((m, p) => counter(m, () => p.nodes > 3))).toEqual({
     tests: [{ shortcut: "pairs", parameters: {}, states: 10, isComplete: true }],
@@ -83,7 +88,7 @@ test("a spec that cannot do without its shortcut is not tested", () => {
     counter(m, () => true);
     if (!m.reduces("needed", true)) throw new Error("not modelled");
   });
-  expect(tests.map(({ shortcut }) => shortcut)).toEqual(["pairs"]);
+  expect(tests.map(({ shortcut }) => shortcut)).toEqual(["pairs", "pairs"]);
   expect(untested).toEqual([{ shortcut: "needed", because: expect.stringContaining("not modelled") }]);
 });
 

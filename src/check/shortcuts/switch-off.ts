@@ -17,7 +17,10 @@ function withValues(given: readonly GivenParameter[], values: ParameterValues): 
   ];
 }
 
-function without(given: readonly GivenParameter[], shortcut: string): GivenParameter[] {
+export function withoutShortcut(
+  given: readonly GivenParameter[],
+  shortcut: string,
+): readonly GivenParameter[] {
   const earlier = given.find(({ name }) => name === SHORTCUTS_OFF)?.value ?? "";
   return withValues(given, withShortcutsOff({ [SHORTCUTS_OFF]: earlier }, [shortcut]));
 }
@@ -31,7 +34,7 @@ export function describeHidden(
   const values = Object.fromEntries(Object.entries(all).filter(([name]) => !atDefault.includes(name)));
   const { properties, skipProperties, only, refines, map } = options.given;
   const given = { properties, skipProperties, only, refines, map, deadlock: options.search.deadlock };
-  const parameters = without(withValues(options.parameters, { ...values, ...changes }), shortcut);
+  const parameters = withoutShortcut(withValues(options.parameters, { ...values, ...changes }), shortcut);
   const command = shellCommand([file, ...wordsFor({ ...options, given, parameters }, false)]);
   return { shortcut, hides: text, command };
 }
@@ -40,7 +43,7 @@ export function switchOff(options: CheckedOptions, one: SwitchedOffShortcut): Ch
   const { shortcuts = [], askedParameters = options.parameters } = options.switchedOff ?? {};
   return {
     ...options,
-    parameters: without(options.parameters, one.shortcut),
+    parameters: withoutShortcut(options.parameters, one.shortcut),
     switchedOff: { shortcuts: [...shortcuts, one], askedParameters },
   };
 }

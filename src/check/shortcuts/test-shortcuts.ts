@@ -10,7 +10,7 @@ import {
   type UntestedShortcut,
 } from "../../report/shortcuts/shortcuts.ts";
 import type { ParameterValues } from "../../search/walks/round.ts";
-import { canStart, type Variant } from "../../search/walks/variants.ts";
+import { canStart, type Variant, Variants } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -28,10 +28,14 @@ import { smallModels } from "./small-models.ts";
 
 /**
  * A model is small if it has at most SMALL_STATES with its shortcuts. Its searches without one then get LEVELS_STATES.
- * Raft's default model has 3,449 states, and at most 48,858 without one shortcut. Larger models get only a sample.
+ * Raft's default model has 3,449 states, and at most 48,858 without one shortcut. Larger models get fewer.
  */
 const SMALL_STATES = 5000;
 const LEVELS_STATES = 60_000;
+const LEVELS_STATES_IF_LARGE = 15_000;
+
+/** If the tests on the small models have fewer states in all, there is time to test the check's own model too. */
+const CHEAP_STATES = 10_000;
 
 export interface TestRequest {
   readonly parameters: ParameterValues;
@@ -60,10 +64,8 @@ export function testShortcuts(spec: Spec, request: TestRequest): TestResult {
     results.push(new ModelTest(spec, variant, request).run(names));
     if (results.at(-1)!.hidden.length > 0) return results.at(-1)!;
   }
-  // A smaller model may lack a shortcut, or fail in any case, for example because its quorum is fixed.
-  const open = names.filter((name) => !results.at(-1)!.tests.some(({ shortcut }) => shortcut === name));
-  if (open.length > 0 && !variants.includes(given))
-    results.push(new ModelTest(spec, given, request).run(open));
+  const open = variants.includes(given) ? [] : namesForFullSize(spec, given, names, results);
+  if (open.length > 0) results.push(new ModelTest(spec, given, request).run(open));
   const tests = results.flatMap((result) => result.tests);
   const untested = results.flatMap((result, at) =>
     result.untested.filter(
@@ -75,6 +77,21 @@ export function testShortcuts(spec: Spec, request: TestRequest): TestResult {
     untested: firstByKey(untested, ({ shortcut }) => shortcut),
     hidden: results.at(-1)!.hidden,
   };
+}
+
+/** Returns the shortcuts for which the small models are too little evidence. */
+function namesForFullSize(
+  spec: Spec,
+  given: Variant,
+  names: readonly string[],
+  results: readonly TestResult[],
+): readonly string[] {
+  const states = results.flatMap(({ tests }) => tests).reduce((sum, test) => sum + test.states, 0);
+  // With three nodes, a fixed quorum of three hides many mistakes.
+  if (states < CHEAP_STATES || new Variants(spec, given, null, { choice: "cluster" }).mayBreakQuorum())
+    return names;
+  // A smaller model may lack a shortcut, or fail in any case.
+  return names.filter((name) => !results.at(-1)!.tests.some(({ shortcut }) => shortcut === name));
 }
 
 /** The audit of the check itself tests a shortcut that is an `m.ignore`, and it does so at the full size. */
@@ -156,8 +173,9 @@ class ModelTest {
   #search(parameters: ParameterValues): LimitedResult {
     const declare = (): Model => this.#spec.instantiate(parameters);
     const claim = { ...this.#claim, depthMax: this.#result.hidden[0]?.steps };
+    // A sample has the first levels too, but finds no loops.
     if (!claim.checksTemporal && !this.#isSmall()) return searchSample(declare, claim);
-    const levels = searchLevels(declare, claim, LEVELS_STATES);
+    const levels = searchLevels(declare, claim, this.#isSmall() ? LEVELS_STATES : LEVELS_STATES_IF_LARGE);
     if (levels.isComplete || levels.contradiction !== null) return levels;
     const sample = searchSample(declare, claim);
     return { ...levels, states: levels.states + sample.states, contradiction: sample.contradiction };

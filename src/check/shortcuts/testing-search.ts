@@ -133,7 +133,7 @@ function withShortcuts(
     ({ shortcut, hides, command }): Note => ({
       kind: "shortcut",
       name: switchNameOf(shortcut),
-      message: `this search found nothing, but a small model has ${hides}; run: ${command}`,
+      message: `this search found nothing, but a small model has ${hides}; run ${command} to see it`,
       location: null,
     }),
   );

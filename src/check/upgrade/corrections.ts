@@ -12,7 +12,7 @@
 
 import { ENGINE } from "../../formats.ts";
 import { OF_ENGINE_14 } from "./engine-14.ts";
-import { imports, OF_ENGINE_15, OF_SEEN_STUTTERING } from "./engine-15.ts";
+import { hasDefault, imports, names, OF_ENGINE_15, OF_SEEN_STUTTERING } from "./engine-15.ts";
 import type { Correction, Evidence } from "./evidence.ts";
 
 const always = (): boolean => true;
@@ -77,6 +77,20 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
       subject: "Raft's won and refused pre-votes",
       affects: ({ module, search }) =>
         imports(module, "specs/raft/modules/pre-vote.ts") && search.model.actions.includes("StartElection"),
+    },
+  ],
+  17: [
+    {
+      subject: "the default arguments of Zab's quorum rules",
+      affects: ({ module }) =>
+        imports(module, "specs/zab/change.ts") &&
+        names(module, ["isQuorum", "mayCommit"]) &&
+        hasDefault(module),
+    },
+    {
+      subject: "the promises of zab-star.ts in a free election",
+      affects: ({ module, words }) =>
+        imports(module, "specs/plain/zab-star.ts") && words.some((word) => /^election=\s*free\b/.test(word)),
     },
   ],
 };

@@ -43,7 +43,7 @@ function variantNodes(module: ParsedModule): Node[] {
   return module.nodes.filter((node) => module.isOwn(node) || module.fileOf(node)?.name.includes("/reports/"));
 }
 
-function names(module: ParsedModule, wanted: readonly string[]): boolean {
+export function names(module: ParsedModule, wanted: readonly string[]): boolean {
   return variantNodes(module).some((node) => wanted.includes(keyName(node, false) ?? ""));
 }
 
@@ -52,7 +52,7 @@ export function imports({ files }: ParsedModule, path: string): boolean {
 }
 
 /** Returns whether a function that may serve as a callback has a default for a parameter other than its first. */
-function hasDefault(module: ParsedModule): boolean {
+export function hasDefault(module: ParsedModule): boolean {
   return variantNodes(module).some(
     (node) =>
       isFunction(node) &&

@@ -47,8 +47,8 @@ export async function checkAndReport(
   const targets = await reportTargets(given);
   // --max-depth ends the search at a known depth, so an estimate of the remaining levels would be wrong.
   const estimate = !given.values.has("max-depth");
+  const [graphFile] = given.values.get("dump-graph") ?? [];
   const checked = await runAndReport(given, { json, targets, estimate, log }, async (hooks) => {
-    const [graphFile] = given.values.get("dump-graph") ?? [];
     if (graphFile !== undefined) await (await import("./dump-graph.ts")).dumpGraph(given, graphFile);
     const raw = { ...rawOptions(given), ...hooks };
     return runCheck(given.spec!, raw, "command", started, {
@@ -56,6 +56,8 @@ export async function checkAndReport(
       onEnding: stopHandlingInterrupts,
     });
   });
+  if (graphFile !== undefined)
+    await (await import("./dump-graph.ts")).updateGraph(given, graphFile, checked.run);
   const [directory] = given.values.get("checkpoint") ?? given.values.get("disk") ?? [];
   if (directory !== undefined) await finishCheckpoint(directory, checked, given.flags.has("continue"));
   // Wait for the child process to exit. Tools such as `time` count a child's time and memory only after it exits.

@@ -2,16 +2,33 @@
 import { lstatSync } from "node:fs";
 import { setTimeout as timeout } from "node:timers/promises";
 import { refuseInMode } from "../../check/combinations/refuse.ts";
+import { UserError } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { switchOff } from "../../check/shortcuts/switch-off.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
+import type { RunInfo } from "../../report/run-info.ts";
 import { removeFile } from "../../search/system/files.ts";
 import type { Arguments } from "../arguments.ts";
 import { attempt } from "../files.ts";
 import { commandFeatures, commandOptions } from "../raw-options.ts";
 import { checkOutput } from "./report-files.ts";
 
-export async function dumpGraph(given: Arguments, file: string): Promise<void> {
-  const options = commandOptions(given);
+/** Writes the graph anew if the check has switched shortcuts off. That graph may be too large, which must not hide the verdict. */
+export async function updateGraph(given: Arguments, file: string, { shortcuts }: RunInfo): Promise<void> {
+  if (shortcuts === undefined || shortcuts.switchedOff.length === 0) return;
+  try {
+    await dumpGraph(given, file, shortcuts.switchedOff.reduce(switchOff, commandOptions(given)));
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    process.stderr.write(`dscheck: ${error.message}\n`);
+  }
+}
+
+export async function dumpGraph(
+  given: Arguments,
+  file: string,
+  options = commandOptions(given),
+): Promise<void> {
   refuseInMode("dumpGraph", commandFeatures(given));
   const { refines, map, config } = options.files;
   const inputs = [given.spec!, refines, map, config].filter((input) => input !== undefined);

@@ -21,12 +21,14 @@ import { type Inclusion, inclusionInParts } from "../../diff/inclusion.ts";
 import type { Observation } from "../../diff/observation.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
+import { SHORTCUTS_OFF } from "../../spec/shortcuts/switch.ts";
 import type { Arguments } from "../arguments.ts";
 import { expectKinds, reportTargets, writeTexts } from "../check/report-files.ts";
 import { fileAtRevision } from "../git.ts";
 import { notePolicyIn, resources } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { behaviourDiffMarkdown, behaviourDiffText } from "./behaviour-diff-text.ts";
+import { checkVersions } from "./diff-checks.ts";
 import { type DeclaringSide, givenTexts, parameterChanges, sidesParameters } from "./diff-parameters.ts";
 import { type VersionSource, type VersionThread, versionThread } from "./diff-version.ts";
 import { checkObservation, checkSeen, parseObservation } from "./observe-option.ts";
@@ -122,9 +124,10 @@ async function compare(
       maxStates: limits.states,
       deadlock: !given.flags.has("no-deadlock"),
     };
-    // The checks run one after the other, as each uses all workers and may use all memory.
-    const oldCheck = await older.check(parameters.old, options);
-    const newCheck = await newer.check(parameters.new, options);
+    const [oldCheck, newCheck] = await checkVersions(threads, [parameters.old, parameters.new], options);
+    const off = newCheck.run.parameters[SHORTCUTS_OFF] ?? oldCheck.run.parameters[SHORTCUTS_OFF];
+    const settings = new Set(givenTexts(given).map(({ text }) => text));
+    if (off !== undefined) settings.add(`${SHORTCUTS_OFF}=${off}`);
     const sides = [
       { ...oldSide, ...oldCheck },
       { ...newSide, ...newCheck },
@@ -140,7 +143,7 @@ async function compare(
       old: { name: older.source.name, ...oldCheck, behaviours: sizeOf(oldSystem) },
       new: { name: newer.source.name, ...newCheck, behaviours: sizeOf(newSystem) },
       observe: observation.items,
-      given: givenTexts(given).map(({ text }) => text),
+      given: [...settings],
       limits,
       parameters: parameterChanges(sides),
       code: codeChanges(oldCheck.code, newCheck.code),

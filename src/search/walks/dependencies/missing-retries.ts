@@ -12,17 +12,9 @@ import { keepMessages } from "../model-system.ts";
 import type { Variant, Variants } from "../variants.ts";
 import type { Retry } from "./dependencies.ts";
 
-/** A protocol that continues only after one of these faults is really stuck. */
-const HARMFUL_KINDS: readonly string[] = [
-  "crash",
-  "restart",
-  "amnesia",
-  "partition",
-  "loss",
-  "write-error",
-  "pause",
-  "corruption",
-];
+/** A protocol that continues only after such a fault is really stuck. A spec's own fault may have only its name. */
+const HARMFUL =
+  /crash|restart|reboot|reset|kill|amnesia|partition|disconnect|loss|lose|drop|error|pause|corrupt/i;
 
 /** The states after a retry in which to look for its effect. */
 const STATES_MAX = 2000;
@@ -45,9 +37,7 @@ export function missingRetries(
     if (isKnown || after.includes(parameter)) return false;
     const variant = restored([parameter]);
     if (variant === null) return false;
-    return [parameter, ...kindsOfFault(parameter, variant, failing)].every(
-      (kind) => !HARMFUL_KINDS.includes(kind),
-    );
+    return [parameter, ...kindsOfFault(parameter, variant, failing)].every((kind) => !HARMFUL.test(kind));
   });
   const endsDeadlock = (names: readonly string[]): boolean => {
     const variant = restored(names);

@@ -9,8 +9,8 @@ import { ascending, LAGGING, type Numbering, OPEN } from "./numbers.ts";
 /** This gap is also tried beside adjacent rounds. */
 const MIXED_GAP = 1300;
 
-/** Only one numbering has this gap, because a spec may loop over all earlier rounds. */
-export const WIDEST_GAP = 2_000_000;
+/** Only one numbering has this gap, because a spec may loop over all earlier rounds. A short counter wraps to 0 in it. */
+export const WIDEST_GAP = 2 ** 21;
 
 /** The lesser gaps find a rule for a range of distances, such as 10 to 100. No round gets the number LAGGING or OPEN. */
 const WIDE_GAPS = [13, 130, MIXED_GAP, WIDEST_GAP];
