@@ -120,6 +120,7 @@ test("the tarball holds the command, the specs, the documents and package.json, 
   );
   expect(packed.filter((file) => file.startsWith("bin/")).sort()).toEqual(["bin/dscheck.js", "bin/java"]);
   expect(packed.filter((file) => file.startsWith("specs/") && !file.endsWith(".ts")).sort()).toEqual([
+    "specs/GUARDS.md",
     "specs/README.md",
     "specs/first/stale-write.yaml",
     "specs/raft/README.md",
