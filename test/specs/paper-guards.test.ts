@@ -24,7 +24,7 @@ test("every check is a passing search of dscheck.config.ts or of the manifest", 
     reduce,
     deadlock,
   });
-  const passing = [...config.checks, ...manifest]
+  const passing = [...config.definition.checks, ...manifest]
     .filter((one) => !["expect", "simulate", "properties", "only"].some((option) => option in one))
     .map(settingsOf);
   for (const [name, { check }] of REMOVALS) expect(passing, name).toContainEqual(settingsOf(check));

@@ -10,8 +10,8 @@ const spec = "zab.ts";
 const DEFAULT: Check = { spec };
 const TWO_REQUESTS: Check = { spec, parameters: { requests: 2 } };
 const RESTART: Check = { spec, faults: { restart: 1 } };
-/** Among three servers, the leader's first reply already completes a quorum. */
-const FOUR_SERVERS: Check = { spec, parameters: { nodes: 4 } };
+/** Among three servers, the first reply already completes a quorum. Without that guard, a new epoch needs no fault. */
+const FIVE_SERVERS: Check = { spec, parameters: { nodes: 5, maxEpoch: 2 } };
 const FREE: Check = {
   spec,
   parameters: { election: "free", lazy: true },
@@ -93,7 +93,7 @@ export const ZAB_GUARDS: readonly Guard[] = [
     removals: [
       {
         edits: [withoutQuorum("me.merge({ counted, heard })")],
-        check: FOUR_SERVERS,
+        check: FIVE_SERVERS,
         redundant: "An epoch that is too low gets no quorum of new promises. The guard only helps progress.",
       },
       {
@@ -177,7 +177,7 @@ export const ZAB_GUARDS: readonly Guard[] = [
     place: "l.1.2",
     guard: "a leader waits for the promises of a quorum",
     removals: [
-      { edits: [withoutQuorum("me.merge({ counted, best })")], check: FOUR_SERVERS, fails: "LeadershipEver" },
+      { edits: [withoutQuorum("me.merge({ counted, best })")], check: FIVE_SERVERS, fails: "LeadershipEver" },
       {
         edits: [inStar("const size = awaited", 'const size = awaited === "ACKEPOCH" ? 1 : awaited')],
         check: STAR,
@@ -315,7 +315,7 @@ export const ZAB_GUARDS: readonly Guard[] = [
     removals: [
       {
         edits: [withoutQuorum('me.set("counted", counted)')],
-        check: FOUR_SERVERS,
+        check: FIVE_SERVERS,
         fails: "CommittedOnQuorum",
       },
       {
