@@ -6,10 +6,10 @@ import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { inSpecs } from "../../src/check/packaged.ts";
 import { judge } from "../support/mutants/judge.ts";
-import { RAFT, ZAB } from "../support/mutants/subjects.ts";
+import { RAFT, STAR, ZAB } from "../support/mutants/subjects.ts";
 
-describe.each([RAFT, ZAB])("$spec", (subject) => {
-  const counts = { fails: 0, endless: 0, survives: 0, revealed: 0, hidden: 0 };
+describe.each([RAFT, ZAB, STAR])("$spec", (subject) => {
+  const counts = { fails: 0, endless: 0, survives: 0, revealed: 0, hidden: 0, named: 0 };
   afterAll(() => console.log(subject.spec, counts));
 
   // Otherwise a broken setting would count as the failure of every mutant.

@@ -58,10 +58,9 @@ function search(
   limits: Pick<Chosen, "kind" | "statesMax">,
 ): LimitedResult {
   const model = declare();
-  const checked = model.checkedProperties(claim.properties).filter(({ name, kind }) => {
-    if (kind === "reachable") return claim.unreached.includes(name);
-    return claim.checksTemporal || !isTemporal(kind);
-  });
+  const checked = model
+    .checkedProperties(claim.properties)
+    .filter(({ kind }) => claim.checksTemporal || !isTemporal(kind));
   const chosen: Chosen = {
     ...limits,
     properties: checked.map(({ name }) => name),
@@ -92,7 +91,7 @@ function resultOf(
   const [contradiction = null] = [
     ...violations.filter(isNew).map((one) => ({ text: inWords(one), steps: one.trace.length - 1 })),
     ...reached.flatMap(({ property, steps }) =>
-      steps === null ? [] : { text: `the goal ${property}`, steps },
+      steps === null || !claim.unreached.includes(property) ? [] : { text: `the goal ${property}`, steps },
     ),
   ];
   const undecided = stop === STOP.bounds ? properties.filter(({ verdict }) => verdict === "undecided") : [];

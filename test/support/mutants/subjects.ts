@@ -8,6 +8,8 @@ export interface Subject {
   readonly mutants: () => EditedFile[];
   /** The parameters of the default check. */
   readonly values: Values;
+  /** Whether that check has `--reduce`. The other searches never have it. */
+  readonly reduce?: true;
   /** Changes of these parameters. The models of `sampled` are too large for a whole search. */
   readonly searched: readonly Values[];
   readonly sampled: readonly Values[];
@@ -17,7 +19,8 @@ const unreduced = (...names: string[]): Values[] => names.map((name) => ({ unred
 
 export const RAFT: Subject = {
   spec: "raft.ts",
-  mutants: () => ["protocol", "server", "sending"].flatMap((name) => mutantsOf(`raft/${name}.ts`)),
+  mutants: () =>
+    ["protocol", "server", "sending", "handlers"].flatMap((name) => mutantsOf(`raft/${name}.ts`)),
   values: {},
   searched: [
     ...unreduced("heartbeats", "steps", "sending", "entries", "refusals"),
@@ -29,7 +32,18 @@ export const RAFT: Subject = {
 export const ZAB: Subject = {
   spec: "zab.ts",
   mutants: () => ["protocol", "server"].flatMap((name) => mutantsOf(`zab/${name}.ts`)),
-  values: {},
+  // The correct spec stays below this bound, but some mutants would not end without it.
+  values: { maxEpoch: 3 },
   searched: unreduced("all"),
   sampled: [],
+};
+
+/** Only the election and `--reduce` can be switched. GUARDS.md compares the star's ordering with zab.ts, guard by guard. */
+export const STAR: Subject = {
+  spec: "plain/zab-star.ts",
+  mutants: () => mutantsOf("plain/zab-star.ts", "// --- the guarantees ---"),
+  values: { election: "free" },
+  reduce: true,
+  searched: [],
+  sampled: [{ election: "free" }, { election: "oracle" }],
 };
