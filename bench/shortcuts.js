@@ -27,12 +27,12 @@ const { NEEDED_TO_START } = await import(built("report/shortcuts/shortcuts.js").
  * Runs the test that follows a pass of this check, and returns a line for each objection.
  * @param {import("../src/index.ts").RecordedCheck} check
  */
-async function objectionsTo({ spec, nodes, faults, parameters, properties, deadlock = true }) {
+async function objectionsTo({ spec, faults, parameters, properties, deadlock = true }) {
   const bundled = await bundle(join(ROOT, "specs", spec));
   /** @type {InstanceType<typeof SpecThread<typeof import("../src/check/shortcuts/test-thread.ts")>>} */
   const thread = new SpecThread(built("check/shortcuts/test-thread.js"));
   const { hidden, untested } = await thread.callOnce("test", spec, bundleData(bundled), {
-    parameters: { ...parameters, ...faults, ...(nodes !== undefined && { nodes }) },
+    parameters: { ...parameters, ...faults },
     claim: {
       properties: properties ?? null,
       deadlock,

@@ -23,6 +23,7 @@ const OTHER_VERDICTS = [...Object.values(DRIVE), "REFINES WITHIN BOUNDS", "ok", 
 const NOT_VERDICTS = [
   "FOUND",
   "LOST",
+  "CHANGED",
   "NEVER ENABLED",
   "NOT ALL VALUES",
   "NOT CHECKED",

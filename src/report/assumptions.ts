@@ -1,12 +1,31 @@
 /** The unchecked assumptions of a verdict. Every report takes them from here, so a new source needs no change there. */
 import type { SearchResult } from "../search/result.ts";
+import { listed } from "./layout.ts";
 import { assumedInWords, isComplete, type RunInfo } from "./run-info.ts";
-import { assumedOfShortcuts } from "./shortcuts/shortcuts.ts";
+import type { Shortcuts } from "./shortcuts/shortcuts.ts";
 
 /** Returns the assumptions that were known before the search, and then those that the search met. */
 export function assumptionsOf(run: RunInfo, result: SearchResult): string[] {
   const ofShortcuts = run.shortcuts === undefined ? [] : assumedOfShortcuts(run.shortcuts);
   return [...new Set([...(run.assumed ?? []), ...(result.assumed ?? []), ...ofShortcuts])];
+}
+
+function hideNothing(noun: string, names: readonly string[]): string {
+  const subject = names.length === 1 ? `${noun} ${names[0]} hides` : `${noun}s ${listed(names)} hide`;
+  return `the ${subject} no violation`;
+}
+
+function assumedOfShortcuts({ isRecorded, simplifications, tests, untested }: Shortcuts): string[] {
+  if (isRecorded) return [];
+  const searched = [...new Set(tests.map(({ shortcut }) => shortcut))];
+  const tested = searched.filter((name) => !untested.some(({ shortcut }) => shortcut === name));
+  return [
+    ...(tested.length === 0 ? [] : [`${hideNothing("shortcut", tested)} (tested on a small model)`]),
+    ...untested.map(
+      ({ shortcut, because }) => `${hideNothing("shortcut", [shortcut])} (NOT TESTED: ${because})`,
+    ),
+    ...(simplifications.length === 0 ? [] : [hideNothing("simplification", simplifications)]),
+  ];
 }
 
 /** Whether the verdict says that some violation does not exist. */

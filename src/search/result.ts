@@ -9,6 +9,7 @@ import type { Note, Observation } from "../spec/notes.ts";
 import type { PropertySelection } from "../spec/selection.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
+import type { CheckpointOptions } from "./checkpoint/options.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
 import type { ExplainedFailure } from "./walks/dependencies/dependencies.ts";
 import type { RepairSearch } from "./walks/lowering/needed.ts";
@@ -73,27 +74,6 @@ export interface SearchOptions {
   readonly splitFrom?: number;
   /** Absent if no checkpoint is written. */
   readonly checkpoint?: CheckpointOptions;
-}
-
-export interface CheckpointOptions {
-  readonly directory: string;
-  /** The minimum time between two checkpoints. */
-  readonly everySeconds: number;
-  readonly resume: boolean;
-  /** State files up to this number (default 0) belong to an older search. They stay until a new checkpoint exists. */
-  readonly filesBefore?: number;
-  /** Set if splitting variables has failed. Checkpoints record it, so that a resumed search does not try again. */
-  readonly staysWhole?: true;
-  /** Why SYMMETRY is not applied. The checkpoints record it. */
-  readonly symmetryOff?: Remark;
-  /** Why idle steps are not skipped. The checkpoints record it. */
-  readonly idleOff?: string;
-  /** Set if the user has not asked for checkpoints. The search then runs even if it cannot write them. */
-  readonly isOptional?: true;
-  /** Whether states that do not fit in memory go to the directory. */
-  readonly isDisk: boolean;
-  /** With `isDisk`: the maximum number of states in memory, even if more would fit. */
-  readonly statesInMemory?: number;
 }
 
 export type Verdict =

@@ -1,7 +1,8 @@
 /** Reads and validates single options of a check. options.ts combines them. */
 
 import type { TlaFiles } from "../../report/run-info.ts";
-import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
+import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
+import type { SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import { faultOfMessageFields } from "../../spec/front-end/guesses.ts";

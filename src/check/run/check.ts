@@ -3,7 +3,7 @@
  * `check()` uses a child process only if that enables huge pages. Otherwise it searches in this process.
  */
 
-import type { CheckpointOptions } from "../../search/result.ts";
+import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
 import { specPath } from "../load/spec-path.ts";
 import { withNotePolicy } from "../notes/note-policy.ts";
 import type { CheckOptions } from "../options/check-options.ts";

@@ -1,5 +1,4 @@
 /** The evidence for the shortcuts of a check, as data and in words. */
-import { listed } from "../layout.ts";
 
 type ParameterValues = Readonly<Record<string, number | boolean | string>>;
 
@@ -40,25 +39,6 @@ export interface Shortcuts {
   readonly tests: readonly ShortcutTest[];
   readonly untested: readonly UntestedShortcut[];
   readonly switchedOff: readonly SwitchedOffShortcut[];
-}
-
-function hideNothing(noun: string, names: readonly string[]): string {
-  const subject = names.length === 1 ? `${noun} ${names[0]} hides` : `${noun}s ${listed(names)} hide`;
-  return `the ${subject} no violation`;
-}
-
-/** Returns the assumptions of a pass. */
-export function assumedOfShortcuts({ isRecorded, simplifications, tests, untested }: Shortcuts): string[] {
-  if (isRecorded) return [];
-  const searched = [...new Set(tests.map(({ shortcut }) => shortcut))];
-  const tested = searched.filter((name) => !untested.some(({ shortcut }) => shortcut === name));
-  return [
-    ...(tested.length === 0 ? [] : [`${hideNothing("shortcut", tested)} (tested on a small model)`]),
-    ...untested.map(
-      ({ shortcut, because }) => `${hideNothing("shortcut", [shortcut])} (NOT TESTED: ${because})`,
-    ),
-    ...(simplifications.length === 0 ? [] : [hideNothing("simplification", simplifications)]),
-  ];
 }
 
 /** Returns the list for a packaged spec. The verdict of any other spec names its shortcuts as assumptions. */

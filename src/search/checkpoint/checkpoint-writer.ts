@@ -9,7 +9,6 @@ import { Savepoint } from "../../engine/store/savepoint.ts";
 import { ENGINE, FORMATS } from "../../formats.ts";
 import { type DirectoryWatch, directoryWatch } from "../disk/directory-watch.ts";
 import { numberInName, StateFiles } from "../disk/state-files.ts";
-import type { CheckpointOptions } from "../result.ts";
 import { replaceFile } from "../system/files.ts";
 import { type CheckpointSchema, storedSearch, storedWords } from "./checkpoint.ts";
 import {
@@ -21,6 +20,7 @@ import {
   type StoredFile,
 } from "./checkpoint-file.ts";
 import { CHECKPOINT } from "./control.ts";
+import type { CheckpointOptions } from "./options.ts";
 
 /** How long the writer waits for a new in-memory savepoint. After that, it writes the existing savepoint. */
 const MEETING_MS = 5000;

@@ -1,7 +1,8 @@
 /** Runs the searches of `dscheck diff --reductions` in this thread. */
-import { searchHere } from "../../../src/cli/diff/reductions/search-here.ts";
+
 import { Trials } from "../../../src/cli/diff/reductions/trials.ts";
 import type { Trial } from "../../../src/diff/reductions/reductions-report.ts";
+import { searchHere } from "../../../src/search/here/search-here.ts";
 import { LEVELS } from "../../../src/search/kind/search-kind.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import type { ParameterValue } from "../../../src/spec/parameters.ts";
@@ -20,8 +21,12 @@ export function trialOf(
   const declare = (names: readonly string[]) => spec.instantiate(spec.resolve(values), names);
   const settings = { statesMax, memoryBytesMax: 2 ** 28, deadlock: false };
   const model = declare([]);
-  const { violations: known } = searchHere(model, { ...settings, kind: LEVELS, properties: null });
-  return new Trials(declare, { ...settings, known }).without(off ?? [...model.reductionsOn.keys()]);
+  const { violations: known, properties: verdicts } = searchHere(model, {
+    ...settings,
+    kind: LEVELS,
+    properties: null,
+  });
+  return new Trials(declare, { ...settings, known, verdicts }).without(off ?? [...model.reductionsOn.keys()]);
 }
 
 /** Returns the names of the failed properties, and the lost values. */
