@@ -120,5 +120,6 @@ test("diff compares both versions without a shortcut that hides a violation in o
   const { code, stdout } = dscheck(["diff", old, scratch.write("repaired.ts", repaired)]);
   expect(code).toBe(1);
   expect(stdout).toContain("shortcuts-off=odd-values");
-  expect(stdout).not.toContain("the same behaviours");
+  // With the shortcut, two counters would have only 9 states.
+  expect(stdout).toContain("old 36 states");
 });

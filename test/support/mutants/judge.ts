@@ -56,7 +56,9 @@ export async function judge(
     const why = `${failure} with ${JSON.stringify(off)}`;
     const { exitCode, shortcuts } = await checkEdited(subject.spec, mutant, { set: values, reduce });
     if (exitCode !== 0) return { outcome: "revealed", why };
-    const isNamed = shortcuts?.untested.some(({ shortcut }) => shortcut === off.unreduced);
+    const isNamed = shortcuts?.untested.some(({ shortcut }) =>
+      [shortcut, "all"].includes(String(off.unreduced)),
+    );
     return { outcome: isNamed && failure.startsWith("RuleError") ? "named" : "hidden", why };
   }
   return { outcome: "survives" };

@@ -38,12 +38,15 @@ export const ZAB: Subject = {
   sampled: [],
 };
 
-/** Only the election and `--reduce` can be switched. GUARDS.md compares the star's ordering with zab.ts, guard by guard. */
+/**
+ * The README's check already has the oracle off, so only `--reduce` remains to be switched. The ordering by leader has no
+ * switch; GUARDS.md compares it with zab.ts, guard by guard.
+ */
 export const STAR: Subject = {
   spec: "plain/zab-star.ts",
   mutants: () => mutantsOf("plain/zab-star.ts", "// --- the guarantees ---"),
   values: { election: "free" },
   reduce: true,
   searched: [],
-  sampled: [{ election: "free" }, { election: "oracle" }],
+  sampled: [{ election: "free" }],
 };
