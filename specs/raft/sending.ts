@@ -10,16 +10,24 @@ export function nextMessage(
   entriesMax: number,
   rules: Rules,
 ): { readonly me: ServerRecord; readonly message: AppendEntries | Heartbeat } | null {
+  const message = messageFor(me, i, j, entriesMax, rules);
+  return message && { me: afterSending(me, message, rules), message };
+}
+
+/** Returns only the message of `nextMessage`. */
+export function messageFor(
+  me: ServerRecord,
+  i: Node,
+  j: Node,
+  entriesMax: number,
+  rules: Rules,
+): AppendEntries | Heartbeat | null {
   const next = me.nextIndex.get(j)!;
   const isUnsure = me.matchIndex.get(j)! < next - 1;
-  if (rules.maySend(me, j) && (next <= me.log.size || isUnsure)) {
-    const message = appendEntries(me, i, j, entriesMax, rules);
-    return { me: afterSending(me, message, rules), message };
-  }
+  if (rules.maySend(me, j) && (next <= me.log.size || isUnsure))
+    return appendEntries(me, i, j, entriesMax, rules);
   const message = heartbeat(me, i, j, rules);
-  return message.leaderCommit > me.commitSent.get(j)!
-    ? { me: afterSending(me, message, rules), message }
-    : null;
+  return message.leaderCommit > me.commitSent.get(j)! ? message : null;
 }
 
 /** Returns the leader's state after it has sent a message. */

@@ -62,7 +62,7 @@ test.each([
     "advances matchIndex when it sends",
     "(all) => all.add(to))",
     '(all) => all.add(to)).setIn(["matchIndex", to], me.log.size)',
-    { nodes: 2 },
+    { nodes: 4 },
     [],
   ],
   [

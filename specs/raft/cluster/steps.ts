@@ -1,8 +1,15 @@
 /** Raft: the parts of steps that several actions share. cluster-interface.ts describes those that features use. */
 import { type State, value } from "dscheck";
 import { candidate, committable, isElected, leader, refusal, requestVotes } from "../protocol.ts";
-import { afterSending, nextMessage } from "../sending.ts";
-import { type Message, type Node, type ServerRecord, withTerm } from "../server.ts";
+import { afterSending, messageFor } from "../sending.ts";
+import {
+  type AppendEntries,
+  type Heartbeat,
+  type Message,
+  type Node,
+  type ServerRecord,
+  withTerm,
+} from "../server.ts";
 import type { Context } from "./context.ts";
 
 /** Stores server i's new state, with the consequences that belong to the same step. */
@@ -85,16 +92,18 @@ export function fromLeader(
 
 function nextFor({ options, rules }: Context, me: ServerRecord, i: Node, j: Node) {
   const { entriesMax = 1, heartbeats = true } = options;
-  const next = nextMessage(me, i, j, entriesMax, rules);
-  return next?.message.type === "Heartbeat" && !heartbeats ? null : next;
+  const message = messageFor(me, i, j, entriesMax, rules);
+  return message?.type === "Heartbeat" && !heartbeats ? null : message;
 }
 
 /** Sends leader i's next message to server j. Returns null if there is none. */
 export function sendNext(c: Context, s: State, i: Node, j: Node): State | null {
-  const { server, net, marked } = c;
-  const next = nextFor(c, s.get(server, i), i, j);
-  if (next === null) return null;
-  return s.set(server, i, next.me).sync(server, i).send(net, marked(next.me, next.message));
+  const { server, net, rules, marked } = c;
+  const me = s.get(server, i);
+  const message = nextFor(c, me, i, j);
+  if (message === null) return null;
+  const after = afterSending(me, message, rules);
+  return s.set(server, i, after).sync(server, i).send(net, marked(after, message));
 }
 
 /** Sends each follower its next message. One step suffices, since the messages do not depend on each other. */
@@ -103,12 +112,28 @@ function sendToAll(c: Context, s: State, i: Node): State {
   const me = s.get(server, i);
   if (me.role !== "leader") return s;
   const others = rules.others(me, i);
-  const all = others.toMap((j) => nextFor(c, me, i, j)?.message);
-  const messages = others.filter((j) => all.get(j) !== undefined).map((j) => all.get(j)!);
-  if (messages.size === 0) return s;
-  const after = messages.reduce((sender, message) => afterSending(sender, message, rules), me);
+  const all = others.toMap((j) => nextFor(c, me, i, j));
+  const receivers = others.filter((j) => all.get(j) !== null);
+  if (receivers.size === 0) return s;
+  // The audit repeats a loop over servers in every order. So a large cluster avoids the loop if the result is the same.
+  const after =
+    others.size > 2 && receivers.every((j) => onlyNotesSend(c, me, all.get(j)!))
+      ? me.merge({
+          awaiting: me.awaiting.union(receivers.filter((j) => all.get(j)!.type === "AppendEntries").toSet()),
+          commitSent: me.commitSent.map((before, j) => all.get(j)?.leaderCommit ?? before),
+        })
+      : receivers.reduce((sender, j) => afterSending(sender, all.get(j)!, rules), me);
   return s.set(server, i, after).send(
     net,
-    messages.map((message) => marked(after, message)),
+    receivers.map((j) => marked(after, all.get(j)!)),
   );
+}
+
+/** Returns whether a send changes only the receiver's entries in `awaiting` and `commitSent`, as the paper's rules do. */
+function onlyNotesSend({ rules }: Context, me: ServerRecord, message: AppendEntries | Heartbeat): boolean {
+  const noted = me.merge({
+    awaiting: message.type === "AppendEntries" ? me.awaiting.add(message.to) : me.awaiting,
+    commitSent: me.commitSent.set(message.to, message.leaderCommit),
+  });
+  return afterSending(me, message, rules).equals(noted);
 }
