@@ -123,3 +123,18 @@ test("diff compares both versions without a shortcut that hides a violation in o
   // With the shortcut, two counters would have only 9 states.
   expect(stdout).toContain("old 36 states");
 });
+
+test("a hidden violation ends a search that is far too large", async () => {
+  const report = await check(counters(NOT_THREE), { nodes: 6, set: { size: 1000 } });
+  expect(report).toMatchObject({ exitCode: 12, parameters: { nodes: 6, "shortcuts-off": "odd-values" } });
+});
+
+test("a large search that passes has its shortcuts tested", async () => {
+  const report = await check(
+    counters('m.invariant("Small", { i: nodes }, (s, { i }) => s.get(count, i) >= 0);'),
+    { nodes: 3, set: { size: 250 } },
+  );
+  // Three interchangeable counters have 127 * 126 * 125 / 6 combinations of 125 values.
+  expect(report).toMatchObject({ exitCode: 0, states: { distinct: 333_375 } });
+  expect(report.assumed!.at(-1)).toContain("tested on a small model");
+});

@@ -87,8 +87,8 @@ export async function checkHere(
   const progress = new FailureProgress(hooks);
   try {
     const { options, loadedInfo, found, repeating, tolerated, causes, notebook, watched } =
-      await testingShortcuts({ bundling, options: asked, signal: hooks.signal }, (now) =>
-        searchOrSimulate({ file, bundling, options: now }, { path, hooks, progress, searchWith }),
+      await testingShortcuts({ bundling, options: asked, signal: hooks.signal }, (now, watch) =>
+        searchOrSimulate({ file, bundling, options: now }, { path, hooks, progress, searchWith, watch }),
       );
     const bundled = await bundling;
     const info =
@@ -143,12 +143,13 @@ interface Surroundings {
   readonly hooks: CheckHooks;
   readonly progress: FailureProgress;
   readonly searchWith: SearchWith;
+  readonly watch: (hooks: SearchHooks) => SearchHooks;
 }
 
 /** Runs the search or the simulation that the options ask for, with its checkpoints and restarts. */
 async function searchOrSimulate(
   { file, bundling, options }: SpecToCheck,
-  { path, hooks, progress, searchWith }: Surroundings,
+  { path, hooks, progress, searchWith, watch }: Surroundings,
 ) {
   const notebook = new Notebook(path);
   let checkpointing = { options, hooks: {} };
@@ -174,7 +175,7 @@ async function searchOrSimulate(
   const outcome =
     options.seed === null
       ? {
-          ...(await search(checkpointing.options, withAdvice(watched, options))),
+          ...(await search(checkpointing.options, watch(withAdvice(watched, options)))),
           repeating: options,
           tolerated: [],
           causes: null,

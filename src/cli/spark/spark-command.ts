@@ -36,6 +36,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
     const options: CheckedOptions = {
       ...checked,
       search: { ...checked.search, memoryBytesMax, audit: false },
+      isOnCluster: true,
       printsText: hasText(json, targets),
     };
     const path = specPath(given.spec!);
