@@ -13,6 +13,7 @@ import { COMPILER } from "./support/compiler.ts";
 const INSTALL_MS = 180_000;
 /** Made by src/viewer/build.js and src/build/immutable-types.js, not by the compiler. */
 const BUNDLED = [
+  "dist/native.cjs",
   ...["explore.js", "viewer.css", "viewer.js"].map((name) => `dist/viewer/${name}`),
   "dist/check/types/immutable.d.cts",
 ];
@@ -124,6 +125,7 @@ test("the tarball holds the command, the specs, the documents and package.json, 
     "specs/README.md",
     "specs/first/stale-write.yaml",
     "specs/raft/README.md",
+    "specs/tested-sources.json",
     "specs/zab/README.md",
   ]);
 });

@@ -50,7 +50,7 @@ export async function prepareCheckpointing(
   };
   if (!checkpoint.resume && switchedOff === undefined) expectNoCheckpoint(directory, about);
   if (!checkpoint.resume && switchedOff !== undefined) {
-    // This search replaces the finished search that had the shortcut on.
+    // This search replaces the search that had the shortcut on.
     removeCheckpoint(own);
     prepareCheckpoint(own);
   }

@@ -69,10 +69,12 @@ export class EarlyTest {
   /** Waits for the test. Returns its result if that has a hidden failure, or answers `request`; else null. */
   async resultFor(found: SearchResult, request: TestRequest | null): Promise<TestResult | null> {
     const sets = found.reduce?.sets?.stored;
-    // A search that a limit or an error has ended gives no verdict, and must not take longer.
-    if (found.failure !== null || found.stopped !== null) this.#abort();
+    // A limit on states or depth must give the same result on every machine. After any other, the check ends at once.
+    const isRepeatable = found.stopped === null || ["states", "depth", "bounds"].includes(found.stopped.by);
+    if (found.failure !== null || !isRepeatable) this.#abort();
     else this.#startIfLarge(sets ?? found.states.distinct, sets !== undefined);
-    const result = await Promise.resolve(this.#result).finally(this.#abort);
+    const result = await this.#result;
+    this.#abort();
     if (result == null || this.#interrupt?.aborted) return null;
     const { claim } = requestForPass(this.#run!, this.#options);
     return result.hidden.length > 0 || isDeepStrictEqual(claim, request?.claim) ? result : null;
@@ -87,8 +89,13 @@ export class EarlyTest {
     const run = this.#run;
     if (run === undefined || this.#result !== undefined || count < (countsSets ? LARGE.sets : LARGE.states))
       return;
-    this.#result = this.#test(run, requestForPass(run, this.#options), this.#end.signal);
-    // After an error of the test, `resultFor` throws it.
-    this.#result.then((result) => result?.hidden.length && this.#abort(), this.#abort);
+    this.#result = this.#test(run, requestForPass(run, this.#options), this.#end.signal).then(
+      (result) => {
+        if (result !== null && result.hidden.length > 0) this.#abort();
+        return result;
+      },
+      // An error of the test must not replace a violation. A pass repeats the test, and then reports the error.
+      () => null,
+    );
   }
 }
