@@ -30,7 +30,7 @@ interface Call {
   readonly result: number;
 }
 
-/** What the user's code does with a value. */
+/** The way in which the user's code uses a value. */
 type Use = "read" | "passed";
 
 /** Returns a line for each break. A break that several exports reach has only its first path. */
