@@ -31,9 +31,9 @@ function counter(m: Model, holds: (count: number) => boolean): void {
   m.invariant("Good", (s) => holds(s.get(count)));
 }
 
-function tested(declare: Declare, values: Values = {}) {
+function tested(declare: Declare, values: Values = {}, memoryBytesMax = 2 ** 26) {
   const spec = specOf(declare);
-  const settings = { properties: null, deadlock: false, symmetry: true, memoryBytesMax: 2 ** 26 };
+  const settings = { properties: null, deadlock: false, symmetry: true, memoryBytesMax };
   const claim = { ...settings, checksTemporal: true, violations: [], unreached: [] };
   return testShortcuts(spec, { parameters: spec.resolve(values), claim, states: null, isAudited: true });
 }
@@ -119,4 +119,19 @@ test("a temporal property that only the shortcut decides is named", () => {
   expect(untested).toEqual([
     { shortcut: "no detour", because: "without it, the bounds leave Done undecided" },
   ]);
+});
+
+test("a search that runs out of memory is no test", () => {
+  const { tests, untested } = tested(
+    (m) => {
+      const text = m.cell<string>("text", "");
+      const isShort = m.reduces("short", true);
+      m.action("Grow", (s) => !isShort && s.set(text, s.get(text) + "x".repeat(1000)));
+      m.invariant("Plain", (s) => !s.get(text).startsWith("y"));
+    },
+    { nodes: 3 },
+    2 ** 24,
+  );
+  expect(tests).toEqual([]);
+  expect(untested).toEqual([{ shortcut: "short", because: "the test ran out of memory" }]);
 });

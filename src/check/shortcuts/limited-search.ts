@@ -37,6 +37,8 @@ export interface LimitedResult {
   readonly states: number;
   /** Whether all states were searched, up to `depthMax`. */
   readonly isComplete: boolean;
+  /** Set if the search stopped before its limit on states. */
+  readonly lacksMemory?: true;
   readonly contradiction: Contradiction | null;
   /** The temporal properties that the bounds of a complete search leave undecided. */
   readonly undecided: readonly string[];
@@ -98,6 +100,7 @@ function resultOf(
   return {
     states: distinct,
     isComplete: stop === STOP.none || stop === STOP.bounds || stop === STOP.depth,
+    ...((stop === STOP.memory || stop === STOP.capacity) && { lacksMemory: true }),
     contradiction,
     undecided: undecided.map(({ name }) => name),
   };

@@ -145,7 +145,7 @@ class ModelTest {
   #test(shortcut: string): string | null {
     const parameters = withShortcutsOff(this.#variant.parameters, [shortcut]);
     if (!canStart({ parameters, model: this.#spec.instantiate(parameters) })) return NEEDED_TO_START;
-    const { states, isComplete, contradiction, undecided } = this.#search(parameters);
+    const { states, isComplete, lacksMemory, contradiction, undecided } = this.#search(parameters);
     const subject = { shortcut, parameters: this.#changes };
     if (contradiction !== null) {
       const anyway = this.#baseline().contradiction;
@@ -154,6 +154,7 @@ class ModelTest {
       this.#result.hidden.sort((a, b) => a.steps - b.steps);
       return null;
     }
+    if (lacksMemory) return "the test ran out of memory";
     this.#result.tests.push({ ...subject, states, isComplete });
     const open = undecided.filter((name) => !this.#baseline().undecided.includes(name));
     return open.length === 0 ? null : `without it, the bounds leave ${listed(open)} undecided`;
@@ -178,6 +179,6 @@ class ModelTest {
     const levels = searchLevels(declare, claim, this.#isSmall() ? LEVELS_STATES : LEVELS_STATES_IF_LARGE);
     if (levels.isComplete || levels.contradiction !== null) return levels;
     const sample = searchSample(declare, claim);
-    return { ...levels, states: levels.states + sample.states, contradiction: sample.contradiction };
+    return { ...levels, ...sample, states: levels.states + sample.states, isComplete: false };
   }
 }
