@@ -245,8 +245,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/search/system/",
   "src/guard/patches/",
   "src/search/search.ts",
-  "src/search/worker-thread.ts",
-  "src/search/worker-threads-pool.d.ts",
+  "src/search/threads/",
 ];
 
 const mayImportBuiltIns = (file: string): boolean =>
@@ -440,7 +439,7 @@ describe("layers", () => {
       "log-update": ["src/report/progress/progress.ts"],
       xmlbuilder2: ["src/report/formats/junit.ts"],
       yargs: ["src/cli/arguments.ts"],
-      "worker-threads-pool": ["src/search/search.ts"],
+      "worker-threads-pool": ["src/search/threads/pool.ts"],
       esbuild: ["src/check/load/compile.ts"],
       yaml: ["src/cli/yaml.ts"],
       acorn: ["src/check/load/typescript-syntax.ts", "src/guard/lint/syntax.ts", "src/spec/syntax-tree.ts"],

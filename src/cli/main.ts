@@ -15,6 +15,7 @@ import { jsonText, print, warn } from "./terminal.ts";
 export async function main(words: readonly string[]): Promise<void> {
   watchProcess(words);
   const code = await exitCodeOf(words);
+  await (await import("../check/run/runner.ts")).endRunners();
   // If standard error is a full pipe, `exit` would drop the text that is still buffered.
   if (process.stderr.writableLength > 0) await new Promise((done) => process.stderr.write("", done));
   process.exit(code);

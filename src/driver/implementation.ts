@@ -25,6 +25,7 @@ import { State } from "../spec/state/state.ts";
 import { type Id, type IdSet, membersOf } from "../spec/values/ids.ts";
 import { HIDDEN, value } from "../spec/values/value.ts";
 import { cached } from "../util/maps.ts";
+import { specScope } from "../util/spec-scope.ts";
 import { Confinement } from "./confinement.ts";
 import { declareNoCrash } from "./crashes.ts";
 import { auditDigests, expectSameLibrary, expectSteps } from "./digest-audit.ts";
@@ -51,6 +52,8 @@ function connect(
   nodes: number,
   file: string,
 ): Connection {
+  // A library has processes, threads and open files.
+  specScope.retireThread();
   if (typeof driver === "function") return connectInProcess(driver, nodes);
   if (factsAt({ file }) === null)
     throw new SpecError("a driver process needs a spec that dscheck has loaded itself");

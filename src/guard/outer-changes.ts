@@ -5,8 +5,9 @@
  * An object is "outer" if it was created outside all evaluations. Other objects need no watching: they can outlive
  * their evaluation only by being stored in an outer object, and that store is recorded.
  */
-import type { SourceLocation } from "../spec/call-site.ts";
-import { bundlePath, factsAt } from "../spec/source-facts.ts";
+import { bundlePath, type SourceLocation } from "../spec/call-site.ts";
+import { factsAt } from "../spec/source-facts.ts";
+import { specScope } from "../util/spec-scope.ts";
 
 export const OUTER_CHANGES = "dscheck: outer changes";
 
@@ -21,16 +22,16 @@ export interface OuterChange {
  * The objects and scopes that were created outside evaluations. The scope of a package's function maps to the place
  * where the spec called the package. All other keys map to null.
  */
-const outer = new WeakMap<object, SourceLocation | null>();
-const changes = new Map<string, OuterChange>();
-let depth = 0;
+const outer = specScope.object(() => ({ places: new WeakMap<object, SourceLocation | null>() }));
+const changes = specScope.collection(new Map<string, OuterChange>());
+const depth = specScope.variable(0);
 
 export function evaluationBegins(): void {
-  depth++;
+  depth.value++;
 }
 
 export function evaluationEnds(): void {
-  depth--;
+  depth.value--;
 }
 
 /** Returns a warning for each variable that an evaluation in this thread has changed. */
@@ -52,12 +53,12 @@ export function watchOuterChanges(): void {
 }
 
 function created(object: object): void {
-  if (depth === 0) outer.set(object, null);
+  if (depth.value === 0) outer.places.set(object, null);
 }
 
 /** Watches the local variables of a package's function, if the spec's own code led to the call while loading. */
 function entered(scope: object, url: string): void {
-  if (depth > 0) return;
+  if (depth.value > 0) return;
   const file = bundlePath(url);
   const files = factsAt({ file })?.files ?? [];
   const trace: { stack?: string } = {};
@@ -70,7 +71,7 @@ function entered(scope: object, url: string): void {
       .slice(-2)
       .map((digits) => Number.parseInt(digits, 10)) as [number, number];
     const isOwn = files.findLast(([first]) => first <= line)?.[1] ?? null;
-    if (isOwn === true) outer.set(scope, { file, line, column });
+    if (isOwn === true) outer.places.set(scope, { file, line, column });
     if (isOwn !== false) return;
   }
 }
@@ -80,11 +81,11 @@ function entered(scope: object, url: string): void {
  * that holds the target, or true for a module. `isCall` is true if the change is a method call on the target.
  */
 function changed(url: string, target: object, index: number, owner: object | true, isCall: boolean): void {
-  if (depth === 0 || !(owner === true || outer.has(owner) || outer.has(target))) return;
+  if (depth.value === 0 || !(owner === true || outer.places.has(owner) || outer.places.has(target))) return;
   if (isCall && !changesInPlace(target)) return;
   const file = bundlePath(url);
   const [name, kind, [line, column]] = factsAt({ file })!.watched[index];
-  const location = (owner === true ? null : outer.get(owner)) ?? { file, line, column };
+  const location = (owner === true ? null : outer.places.get(owner)) ?? { file, line, column };
   const message = `${name} ${WHAT[kind]}. This data is not part of the state, so dscheck does not check behaviour that depends on the data; declare the data as a state variable, or recompute it in each call`;
   changes.set(`${location.line}:${location.column}`, { kind: "outside", name, message, location });
 }

@@ -11,14 +11,15 @@ import { CapacityError } from "../engine/parts/capacity-error.ts";
 import { STOP } from "../engine/stop.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
 import { StepsHash } from "../search/bfs/steps-hash.ts";
+import { type Attempt, searchHere } from "../search/here/search-here.ts";
 import { reserve } from "../search/reserve.ts";
-import { FOR_MESSAGES, isRestart, queuesToKeep, withRestarts } from "../search/restart/in-thread.ts";
-import { adjusted } from "../search/restart/restart.ts";
 import type { SearchOptions, StateCounts } from "../search/result.ts";
 import { callBegins, callEnds } from "../search/spec-calls.ts";
-import { memoryNeeds, type Outcomes, WorkerProgram, wipeMemory } from "../search/worker.ts";
+import { memoryNeeds, type Outcomes, wipeMemory } from "../search/worker.ts";
 import { EvaluationError, messageOf, RuleError, SpecError } from "../spec/errors.ts";
+import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
+import { specScope } from "../util/spec-scope.ts";
 import { SWITCH } from "./switched-source.ts";
 
 export interface MutantSpec {
@@ -50,6 +51,9 @@ export const EXECUTED = { byRules: 1, elsewhere: 2 } as const;
 
 /** The maximum memory for a search. The same memory is wiped and reused for each mutant. */
 const MEMORY_BYTES = 2 ** 30;
+
+// The switch of the mutants is a global.
+specScope.retireThread();
 
 let spec: LoadedFile;
 let setup: MutantSpec;
@@ -100,64 +104,54 @@ export function placesRun(): Uint8Array {
 /** Searches with a mutant, or with the original spec if `mutant` is null. */
 export function search(mutant: number | null, audit: boolean): Searched {
   current = mutant ?? -1;
-  return withRestarts(FOR_MESSAGES, (adjustments) =>
-    searchOnce(adjusted({ ...setup.options, audit }, adjustments)),
-  );
+  let steps = new StepsHash();
+  const attempt = (): Attempt => {
+    const model = spec.instantiate(setup.parameters);
+    running.length = 0;
+    steps = new StepsHash();
+    return {
+      model,
+      memory: emptyMemory(model),
+      onSteps: (space, parts) => steps.add(space, parts),
+    };
+  };
+  try {
+    const searched = searchHere(attempt, { ...setup.options, audit });
+    const { generated, distinct, depth, levels, actions, properties, reached } = searched;
+    return {
+      states: { generated, distinct, depth },
+      levels,
+      actions,
+      properties,
+      reached,
+      steps: steps.toString(),
+      violated: searched.violations[0]?.property ?? null,
+      error: null,
+      isComplete: searched.stop === STOP.none,
+    };
+  } catch (error) {
+    if (error instanceof CapacityError) return CUT_SHORT;
+    if (![RuleError, EvaluationError, SpecError].some((type) => error instanceof type)) throw error;
+    return { ...CUT_SHORT, error: messageOf(error) };
+  }
 }
 
-function searchOnce(options: SearchOptions): Searched {
-  const model = spec.instantiate(setup.parameters);
+const CUT_SHORT: Searched = {
+  states: { generated: 0, distinct: 0, depth: 0 },
+  levels: [],
+  actions: {},
+  properties: [],
+  reached: [],
+  steps: "",
+  violated: null,
+  error: null,
+  isComplete: false,
+};
+
+function emptyMemory(model: Model): SharedMemory {
   if (memory === undefined) {
-    const bytesMax = Math.min(MEMORY_BYTES, options.memoryBytesMax);
+    const bytesMax = Math.min(MEMORY_BYTES, setup.options.memoryBytesMax);
     memory = { ...reserve(bytesMax, 1, memoryNeeds(model)), control };
   } else wipeMemory(memory);
-  model.switchIgnoreOff(options.ignoreOff);
-  running.length = 0;
-  const steps = new StepsHash();
-  let outcomes: Partial<Outcomes> = {};
-  let violated: string | null = null;
-  let error: unknown = null;
-  try {
-    new WorkerProgram(
-      model,
-      {
-        memory,
-        worker: 0,
-        options,
-        onSteps: (space, parts) => steps.add(space, parts),
-      },
-      {
-        growing: () => {},
-        causes: () => {},
-        outcomes: (reported) => {
-          outcomes = reported;
-        },
-        violation: (_, found) => {
-          violated ??= found.property;
-        },
-        refusal: (refusal) => {
-          error = refusal.error;
-        },
-      },
-    ).run();
-  } catch (thrown) {
-    error = thrown;
-  }
-  if (isRestart(error, FOR_MESSAGES)) throw error;
-  const keeping = queuesToKeep(error, model);
-  if (keeping !== null) throw keeping;
-  const isSpecs = [RuleError, EvaluationError, SpecError].some((type) => error instanceof type);
-  if (error !== null && !isSpecs && !(error instanceof CapacityError)) throw error;
-  const { generated = 0, distinct = 0, depth = 0 } = outcomes;
-  return {
-    states: { generated, distinct, depth },
-    levels: outcomes.levels ?? [],
-    actions: outcomes.actions ?? {},
-    properties: outcomes.properties ?? [],
-    reached: outcomes.reached ?? [],
-    steps: steps.toString(),
-    violated,
-    error: isSpecs ? messageOf(error) : null,
-    isComplete: outcomes.stop === STOP.none,
-  };
+  return memory;
 }

@@ -1,5 +1,6 @@
 /** Selects TypeScript or TLA+ notation for printing values. The setting is global, since most report code needs it. */
 import type { TraceStep } from "../step/trace.ts";
+import { specScope } from "../util/spec-scope.ts";
 
 /** TLA+ notation. A string that names a model value is printed without quotes. */
 export interface Notation {
@@ -23,33 +24,36 @@ interface Printed {
   readonly library?: LibraryVariables;
 }
 
-let current: Notation | undefined;
-let currentLibrary: LibraryVariables | undefined;
+const current = specScope.variable<Notation | undefined>(undefined);
+const currentLibrary = specScope.variable<LibraryVariables | undefined>(undefined);
 
 /** Returns the variables of the spec's real library; undefined if it has none. */
 export function library(): LibraryVariables | undefined {
-  return currentLibrary;
+  return currentLibrary.value;
 }
 
 /** Returns the current TLA+ notation; undefined if values are printed in TypeScript notation. */
 export function notation(): Notation | undefined {
-  return current;
+  return current.value;
 }
 
 /** Whether a message is shown with the name of its network. `networks` are the declared ones. */
 export function namesNetworks(networks: readonly string[]): boolean {
-  return networks.length > 1 || current?.hasSeveralNetworks === true;
+  return networks.length > 1 || current.value?.hasSeveralNetworks === true;
 }
 
 /** Sets the notation for a thread or a page that shows only one spec. */
 export function useNotation(declared: Printed | undefined): void {
-  current = declared?.notation;
-  currentLibrary = declared?.library;
+  current.value = declared?.notation;
+  currentLibrary.value = declared?.library;
 }
 
 /** Calls `print` with the notation of `run`. Pass null for TypeScript notation, as needed for paths in JSON reports. */
 export function inNotation<T>(run: { readonly declared?: Printed } | null, print: () => T): T {
-  const outer = { ...(current && { notation: current }), ...(currentLibrary && { library: currentLibrary }) };
+  const outer = {
+    ...(current.value && { notation: current.value }),
+    ...(currentLibrary.value && { library: currentLibrary.value }),
+  };
   useNotation(run?.declared);
   try {
     return print();
@@ -60,12 +64,12 @@ export function inNotation<T>(run: { readonly declared?: Printed } | null, print
 
 /** Calls `compare` as if the spec had no library. Stored formats name the changes of a library like any others. */
 export function withoutLibrary<T>(compare: () => T): T {
-  return inNotation({ declared: { ...(current && { notation: current }) } }, compare);
+  return inNotation({ declared: { ...(current.value && { notation: current.value }) } }, compare);
 }
 
 /** Converts a list index to the spec's numbering: from 0 in TypeScript, from 1 in TLA+, or as a library counts. */
 export function position(index: number): number {
-  return index + (current === undefined ? (currentLibrary?.firstIndex ?? 0) : 1);
+  return index + (current.value === undefined ? (currentLibrary.value?.firstIndex ?? 0) : 1);
 }
 
 /** Names a step. Includes the alternative that it took inside its action, as in `Next > Timeout(n1)`. */

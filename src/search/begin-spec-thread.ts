@@ -6,9 +6,12 @@ import { refuseMisuse } from "../guard/patches/collections.ts";
 import { cached } from "../util/maps.ts";
 import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
 import "../guard/patches/index.ts";
-import { refuseExit, replaceConsole } from "../guard/patches/spec-console.ts";
+import { printImmutable, refuseExit, replaceConsole } from "../guard/patches/spec-console.ts";
+import { specScope } from "../util/spec-scope.ts";
 
-/** Call this before loading the spec. `calls` shows which spec function each thread runs; `thread` is our index. */
+let isPatched = false;
+
+/** Call this in each job, before loading the spec. `calls` shows which spec function each thread runs; `thread` is our index. */
 export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void {
   publishCalls(calls, thread);
   watchCalls({
@@ -21,13 +24,16 @@ export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void 
       callEnds();
     },
   });
+  replaceConsole();
+  if (isPatched) return;
+  isPatched = true;
   watchOuterChanges();
   refuseMisuse();
-  replaceConsole();
+  printImmutable();
   refuseExit();
 }
 
-const wordsByKind = new Map<FunctionKind, Map<string, string>>();
+const wordsByKind = specScope.collection(new Map<FunctionKind, Map<string, string>>());
 
 /** Caches `inWords`, because a new string would be hashed again on each call. */
 function knownWords(kind: FunctionKind, name: string): string {

@@ -29,3 +29,8 @@ export function threadOptions(): { execArgv: string[]; env?: NodeJS.ProcessEnv }
   const env = inheritedEnvironment(process.env);
   return env === process.env ? { execArgv: [] } : { execArgv: [], env };
 }
+
+/** Returns a text that is equal for equal environments. A thread or process serves only the one that it started with. */
+export function environmentKey(environment: NodeJS.ProcessEnv): string {
+  return JSON.stringify(environment);
+}

@@ -1,4 +1,5 @@
 import { type MemoryNeeds, reserveMemory, type SharedMemory } from "../engine/store/memory.ts";
+import { holding } from "./system/reserved.ts";
 
 export class AddressSpaceError extends Error {
   override readonly name = "AddressSpaceError";
@@ -10,7 +11,7 @@ export class AddressSpaceError extends Error {
  */
 export function reserve(bytesMax: number, workers: number, needs: MemoryNeeds): SharedMemory {
   try {
-    return reserveMemory(bytesMax, workers, needs);
+    return holding(reserveMemory(bytesMax, workers, needs));
   } catch (error) {
     // Node.js throws a RangeError if it cannot allocate a SharedArrayBuffer.
     if (!(error instanceof RangeError)) throw error;

@@ -5,18 +5,17 @@
 
 import { setTimeout as timeout } from "node:timers/promises";
 import { getHeapStatistics } from "node:v8";
-import type { Worker } from "node:worker_threads";
-import Pool from "worker-threads-pool";
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
 import type { CheckpointWriter } from "./checkpoint/checkpoint-writer.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
-import { threadOptions } from "./node-options.ts";
 import { walkBoard } from "./ordered/walk-team.ts";
 import { type Halt, outcomeOf, type SearchOutcome } from "./restart/restart.ts";
 import type { LoadedSpec, SearchHooks, SearchOptions, UnloadedSpec } from "./result.ts";
 import { callMemory } from "./spec-calls.ts";
 import { type Ended, resultOf } from "./summary.ts";
+import { holding } from "./system/reserved.ts";
+import { endIdleThreads, hasRoomForReuse, type Job, startJob } from "./threads/pool.ts";
 import { WALKS } from "./walks/control.ts";
 import { Watch, type Watched } from "./watch.ts";
 import { type Work, WorkerMemory } from "./worker-memory.ts";
@@ -34,6 +33,8 @@ const NO_HEAP =
 
 /** The exit code of a thread whose top-level `await` never settles. */
 const NEVER_LOADED = 13;
+
+const LAST_MESSAGES: readonly WorkerMessage["type"][] = ["finished", "refused", "failed"];
 
 /** The first worker could not load the spec. The `cause` is the reason that `prepare` returned. */
 export class RefusedSpec extends Error {
@@ -54,6 +55,7 @@ export async function search(
   options: SearchOptions,
   hooks: SearchHooks = {},
 ): Promise<SearchOutcome> {
+  if (!hasRoomForReuse(options.memoryBytesMax)) await endIdleThreads();
   const running = new RunningSearch(spec, options, hooks);
   return options.checkpoint === undefined ? running.searched() : running.searchedWith(options.checkpoint);
 }
@@ -70,15 +72,16 @@ class RunningSearch {
   readonly #watch: Watch;
   #checkpoints: CheckpointWriter | null = null;
 
-  readonly #pool: Pool;
-  readonly #workers: Worker[] = [];
+  readonly #workers: Job[] = [];
   #started = 0;
   #exited = 0;
   /** Null until the first worker has loaded the spec. */
   #workerMemory: WorkerMemory | null = null;
   /** The workers that have reported all their results except the causes of violations. */
   readonly #reported = new Set<number>();
-  readonly #finished = new Set<Worker>();
+  readonly #finished = new Set<Job>();
+  /** The workers that have sent their last message, which may be a failure. */
+  readonly #returned = new Set<Job>();
 
   #loaded: (FirstLoaded & { readonly memory: SharedMemory }) | null = null;
   readonly #reports = new WorkerReports();
@@ -97,13 +100,12 @@ class RunningSearch {
     this.#hooks = hooks;
     this.#calls = callMemory(options.workers);
     this.#board = walkBoard(options.workers);
-    this.#pool = new Pool({ max: options.workers });
     const watched: Watched = {
       control: this.#control,
       calls: this.#calls,
       giveUp: (unended) => this.#giveUp(unended),
       useWorkers: (count) => this.#startFitting("search", count),
-      onMemory: (residentBytes) => this.#dismissWalkers(residentBytes),
+      onMemory: (residentBytes) => this.#saveMemory(residentBytes),
       conclude: (atLimit) => this.#conclude(atLimit),
     };
     this.#watch = new Watch(watched, options, hooks);
@@ -139,7 +141,7 @@ class RunningSearch {
       return this.#outcome();
     } finally {
       this.#watch.end();
-      await this.#terminateWorkers();
+      await this.#endWorkers();
     }
   }
 
@@ -160,10 +162,12 @@ class RunningSearch {
     return outcomeOf(this.#reports.withUnconfirmed(result, this.#options), this.#failure);
   }
 
-  async #terminateWorkers(): Promise<void> {
+  async #endWorkers(): Promise<void> {
+    const hasRoom = hasRoomForReuse(this.#options.memoryBytesMax);
+    const isReused = (job: Job): boolean => hasRoom && this.#returned.has(job);
     // A thread that is blocked in a system call, as in execSync(), exits only when the call returns.
     await Promise.race([
-      Promise.all(this.#workers.map((worker) => worker.terminate())),
+      Promise.all(this.#workers.map((job) => (isReused(job) ? job.release() : job.terminate()))),
       timeout(this.#watch.isHurried ? END_MS / 10 : END_MS, null, { ref: false }),
     ]);
   }
@@ -171,7 +175,7 @@ class RunningSearch {
   #start(worker: number): void {
     this.#started++;
     const toLoad = this.#loaded?.spec ?? this.#spec;
-    const workerData: WorkerData = {
+    const data: WorkerData = {
       spec: "moduleUrl" in toLoad ? toLoad : { preparedBy: toLoad.preparedBy },
       options: this.#options,
       worker,
@@ -180,37 +184,35 @@ class RunningSearch {
       board: this.#board,
       buffers: this.#loaded?.buffers ?? null,
     };
-    this.#pool.acquire(
-      new URL("./worker-thread.js", import.meta.url),
-      { workerData, ...threadOptions(), resourceLimits: { maxOldGenerationSizeMb: this.#heapMiB() } },
-      (error, thread) => {
-        if (error !== null) return this.#fail(`a worker thread did not start: ${error.message}`);
-        this.#workers.push(thread);
-        if ("ask" in toLoad)
-          toLoad.ask.then(
-            (ask) => thread.postMessage(ask),
-            (thrown) => this.#end(thrown),
-          );
-        this.#listenTo(thread);
+    const job: Job = startJob<WorkerMessage>(
+      { program: new URL("./worker-thread.js", import.meta.url), data, heapMiB: this.#heapMiB() },
+      {
+        onMessage: (message) => this.#receive(message, job),
+        // The message may be a violation, so it must not be dropped.
+        onUnreadable: ({ message }) => this.#fail(`${UNREADABLE} (${message})`),
+        onError: (thrown) => this.#onError(thrown),
+        onExit: (code) => this.#onExit(code, job),
       },
     );
+    this.#workers.push(job);
+    if ("ask" in toLoad)
+      toLoad.ask.then(
+        (ask) => job.post(ask),
+        (thrown) => this.#end(thrown),
+      );
   }
 
-  #listenTo(thread: Worker): void {
-    thread.on("message", (message: WorkerMessage) => this.#receive(message, thread));
-    // Without this handler, Node.js drops a message that it cannot decode. The message may be a violation.
-    thread.on("messageerror", ({ message }) => this.#fail(`${UNREADABLE} (${message})`));
-    thread.on("error", (thrown: unknown) => {
-      if ((thrown as { code?: unknown } | null)?.code === "ERR_WORKER_OUT_OF_MEMORY") this.#fail(NO_HEAP);
-      else this.#end(thrown);
-    });
-    thread.on("exit", (code) => {
-      this.#exited++;
-      // A spec may end its own thread with any exit code. Fail, or the other workers would wait forever.
-      if (this.#finished.has(thread)) return;
-      if (code === NEVER_LOADED && this.#loaded === null) this.#end(new NeverLoaded());
-      else this.#fail(`a worker thread exited unexpectedly with code ${code}`);
-    });
+  #onError(thrown: unknown): void {
+    if ((thrown as { code?: unknown } | null)?.code === "ERR_WORKER_OUT_OF_MEMORY") this.#fail(NO_HEAP);
+    else this.#end(thrown);
+  }
+
+  #onExit(code: number, job: Job): void {
+    this.#exited++;
+    // A spec may end its own thread with any exit code. Fail, or the other workers would wait forever.
+    if (this.#finished.has(job)) return;
+    if (code === NEVER_LOADED && this.#loaded === null) this.#end(new NeverLoaded());
+    else this.#fail(`a worker thread exited unexpectedly with code ${code}`);
   }
 
   /**
@@ -231,9 +233,15 @@ class RunningSearch {
     this.#startUntil(Math.min(count, this.#workerMemory!.fitting(work, this.#watch.residentBytes)));
   }
 
-  /** Halves the number of workers that take walks, if memory is scarce and those dismissed earlier have exited. */
-  #dismissWalkers(residentBytes: number): void {
-    if (this.#options.kind.name !== "walks" || this.#workerMemory?.isScarce(residentBytes) !== true) return;
+  /** Ends the threads that the search can do without, if memory is scarce. */
+  #saveMemory(residentBytes: number): void {
+    if (this.#workerMemory?.isScarce(residentBytes) !== true) return;
+    void endIdleThreads();
+    if (this.#options.kind.name === "walks") this.#dismissWalkers();
+  }
+
+  /** Halves the number of workers that take walks, if those dismissed earlier have exited. */
+  #dismissWalkers(): void {
     const kept = this.#control[WALKS.workersKept] || this.#started;
     if (this.#started - this.#exited > kept) return;
     // Pairs with the load in walks/walker.ts.
@@ -248,7 +256,8 @@ class RunningSearch {
     return (others === "together" && kind.name !== "walks" ? workers : 1) + joined;
   }
 
-  #receive(message: WorkerMessage, from: Worker): void {
+  #receive(message: WorkerMessage, from: Job): void {
+    if (LAST_MESSAGES.includes(message.type)) this.#returned.add(from);
     switch (message.type) {
       case "loaded":
         return this.#begin(message.loaded);
@@ -273,7 +282,7 @@ class RunningSearch {
         return this.#hooks.onStuck?.(message.violation);
       case "walked":
         if (this.#reports.walkers.push(message.report) === this.#options.workers)
-          this.#workers[0].postMessage(this.#reports.walked);
+          this.#workers[0].post(this.#reports.walked);
         return;
       case "refused":
         return this.#end(new RefusedSpec("a worker thread could not load the spec", { cause: message.why }));
@@ -296,6 +305,9 @@ class RunningSearch {
         this.#control[CONTROL.interrupt] = STOP.capacity;
         return this.#end();
       case "finished":
+        // A dismissed worker must give its memory back.
+        if (this.#workers.indexOf(from) >= (this.#control[WALKS.workersKept] || this.#started))
+          void from.terminate();
         if (this.#finished.add(from).size < this.#taking()) return;
         this.#conclude();
     }
@@ -303,7 +315,7 @@ class RunningSearch {
 
   /** Starts everything that had to wait until the first worker loaded the spec. */
   #begin(loaded: FirstLoaded): void {
-    const memory = memoryOf(loaded.buffers);
+    const memory = holding(memoryOf(loaded.buffers));
     this.#loaded = { ...loaded, memory };
     this.#workerMemory = new WorkerMemory(this.#options.memoryBytesMax, loaded.threadBytes);
     if (this.#options.kind.name === "tlc-walks") this.#options = { ...this.#options, others: "together" };

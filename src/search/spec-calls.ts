@@ -7,6 +7,7 @@
  */
 import type { Spec } from "../spec/define-spec.ts";
 import { cached } from "../util/maps.ts";
+import { specScope } from "../util/spec-scope.ts";
 
 const SLOT_BYTES = 256;
 const SLOT_WORDS = SLOT_BYTES / 4;
@@ -20,42 +21,42 @@ export function callMemory(threads: number): SharedArrayBuffer {
 }
 
 /** This thread's slot; null if the thread does not publish its calls. */
-let slot: { readonly words: Int32Array; readonly name: Uint8Array } | null = null;
-const encodedNames = new Map<string, Uint8Array>();
+const slot = specScope.variable<{ readonly words: Int32Array; readonly name: Uint8Array } | null>(null);
+const encodedNames = specScope.collection(new Map<string, Uint8Array>());
 
 /** Makes this thread publish its calls in slot `thread` from now on. */
 export function publishCalls(memory: SharedArrayBuffer, thread: number): void {
-  slot = {
+  slot.value = {
     words: new Int32Array(memory, thread * SLOT_BYTES, SLOT_WORDS),
     name: new Uint8Array(memory, thread * SLOT_BYTES + NAME_BYTE, SLOT_BYTES - NAME_BYTE),
   };
 }
 
 export function callBegins(name: string): void {
-  if (slot === null) return;
+  if (slot.value === null) return;
   const encode = (): Uint8Array => new TextEncoder().encode(name).subarray(0, SLOT_BYTES - NAME_BYTE);
   const encoded = cached(encodedNames, name, encode);
-  slot.name.set(encoded);
-  slot.words[LENGTH] = encoded.length;
-  slot.words[WAITS] = 0;
+  slot.value.name.set(encoded);
+  slot.value.words[LENGTH] = encoded.length;
+  slot.value.words[WAITS] = 0;
   // Pairs with the load in `CallReader.look`, which reads the name when the count has changed.
-  Atomics.add(slot.words, COUNT, 1);
+  Atomics.add(slot.value.words, COUNT, 1);
 }
 
 export function callEnds(): void {
-  if (slot === null) return;
-  slot.words[LENGTH] = 0;
-  Atomics.add(slot.words, COUNT, 1);
+  if (slot.value === null) return;
+  slot.value.words[LENGTH] = 0;
+  Atomics.add(slot.value.words, COUNT, 1);
 }
 
 /** Publishes that the current call waits for another answer of a driver process. */
 export function driverWaitBegins(): void {
   // Pairs with the load in `lookAtWaits`, as does the store in `driverWaitEnds`.
-  if (slot !== null) Atomics.store(slot.words, WAITS, (slot.words[WAITS] + 1) | 1);
+  if (slot.value !== null) Atomics.store(slot.value.words, WAITS, (slot.value.words[WAITS] + 1) | 1);
 }
 
 export function driverWaitEnds(): void {
-  if (slot !== null) Atomics.store(slot.words, WAITS, (slot.words[WAITS] + 1) & ~1);
+  if (slot.value !== null) Atomics.store(slot.value.words, WAITS, (slot.value.words[WAITS] + 1) & ~1);
 }
 
 /** Calls `run` and publishes `name` until it returns or, if it returns a promise, until that settles. */

@@ -1,10 +1,8 @@
 /**
- * The entry point of a worker thread: loads the spec, runs the WorkerProgram and posts its results. The first worker
+ * The job of a worker: loads the spec, runs the WorkerProgram and posts its results. The first worker
  * also reserves the shared memory, because the sizes depend on the loaded model.
  */
 
-import { once } from "node:events";
-import { parentPort, workerData } from "node:worker_threads";
 import { CapacityError } from "../engine/parts/capacity-error.ts";
 import { splitModel } from "../engine/split/split-model.ts";
 import type { Full } from "../engine/stop.ts";
@@ -18,14 +16,15 @@ import {
 import { type OuterChange, outerChanges } from "../guard/outer-changes.ts";
 import { watchEnvironment } from "../guard/patches/environment-reads.ts";
 import { mute } from "../guard/patches/spec-console.ts";
-import { COPY } from "../spec/call-site.ts";
+import { bundlePath, COPY } from "../spec/call-site.ts";
 import type { Spec } from "../spec/define-spec.ts";
-import { refuseEqualDefaults } from "../spec/equal-defaults.ts";
+import { refuseAllEqualDefaults } from "../spec/equal-defaults.ts";
 import type { Model } from "../spec/model/model.ts";
+import type { Walked } from "../spec/model/ordered.ts";
 import { listenToNotes, type Observation } from "../spec/notes.ts";
-import { bundlePath } from "../spec/source-facts.ts";
 import { copyingTypes } from "../spec/values/record-types.ts";
 import type { Cause, Violation } from "../step/trace.ts";
+import { specScope } from "../util/spec-scope.ts";
 import { beginSpecThread } from "./begin-spec-thread.ts";
 import type { CheckpointSchema } from "./checkpoint/checkpoint.ts";
 import { openCheckpoint } from "./checkpoint/checkpoint-file.ts";
@@ -40,6 +39,9 @@ import type { Halt } from "./restart/restart.ts";
 import type { LoadedSpec, SearchOptions, UnloadedSpec } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { asSpecCall, declarationName } from "./spec-calls.ts";
+import { holding } from "./system/reserved.ts";
+import { importBundle } from "./threads/import-bundle.ts";
+import type { JobPort } from "./threads/protocol.ts";
 import type { WalkReport } from "./walks/round.ts";
 import { memoryNeeds, WorkerProgram } from "./worker.ts";
 
@@ -102,205 +104,232 @@ export type Prepared =
   | { readonly spec: LoadedSpec; readonly model: Model; readonly loadInfo: unknown }
   | { readonly refused: unknown };
 
-const setup = workerData as WorkerData;
-const post = (message: WorkerMessage): void => parentPort!.postMessage(message);
-
-/** Null until the spec is loaded. */
-let model: Model | null = null;
-/** A second instance of the model, from a copy of the module. Only the first worker has one. */
-let copy: Model | null = null;
-
-const reporter: Reporter = {
-  restart: (why) => post({ type: "restart", why }),
-  growing: (growing) => post({ type: "growing", growing }),
-  found: (names) => post({ type: "found", names }),
-  outcomes: (outcomes) => post({ type: "outcomes", outcomes }),
-  violation: (place, violation) => post({ type: "violation", place, violation }),
-  causes: (place, causes) => post({ type: "causes", place, causes }),
-  refusal: ({ place, error }) => post({ type: "refusal", place, failure: failureOf(error, model) }),
-};
-
-/** The first worker has shown that loading ends. A later worker that still loads at a limit is only slow, not stuck. */
-const asLoading: typeof asSpecCall = (name, run) => (setup.worker === 0 ? asSpecCall(name, run) : run());
-
-async function load(spec: LoadedSpec): Promise<Model> {
-  watchEnvironment(bundlePath(spec.moduleUrl));
-  const { default: loaded } = await asLoading(
-    "the top level of the spec",
-    () => import(spec.moduleUrl) as Promise<{ default: Spec }>,
-  );
-  return asLoading(declarationName(loaded), () => loaded.instantiate(spec.parameters)).switchIgnoreOff(
-    setup.options.ignoreOff,
-  );
-}
-
-/** Loads a second copy of the spec's module, so that the cross-check starts with unchanged module variables. */
-async function loadCopy(spec: LoadedSpec): Promise<Model> {
-  mute(true);
-  try {
-    return await copyingTypes(() => load({ ...spec, moduleUrl: spec.moduleUrl + COPY }));
-  } finally {
-    mute(false);
-  }
-}
-
-async function prepare(spec: WorkerData["spec"]): Promise<Prepared> {
-  if ("moduleUrl" in spec) return { spec, model: await load(spec), loadInfo: null };
-  const asked = once(parentPort!, "message");
-  const { prepare } = (await import(spec.preparedBy)) as {
-    readonly prepare: (ask: unknown) => Promise<Prepared>;
-  };
-  const [ask] = await asked;
-  const prepared = await prepare(ask);
-  if ("model" in prepared) prepared.model.switchIgnoreOff(setup.options.ignoreOff);
-  return prepared;
-}
-
 interface Begun {
   readonly spec: LoadedSpec;
   readonly memory: SharedMemory;
 }
 
-/** Connects a model's library to this search. The trace of a walk shows the warnings on its way, even if none is checked. */
-function beginLibrary(of: Model, isFirst: boolean): void {
-  const { checkpoint, kind, properties } = setup.options;
-  of.driverHooks?.beginSearch(checkpoint, isFirst);
-  const isOfWalks = kind.name === "walks" || kind.name === "guided";
-  if (!isOfWalks && !of.checkedProperties(properties).some(({ isWarning }) => isWarning))
-    of.driverHooks?.stopWatching();
+export function run(setup: WorkerData, port: JobPort<WorkerMessage>): Promise<void> {
+  beginSpecThread(setup.calls, setup.worker);
+  listenToNotes((observation) => port.post({ type: "observed", observation }));
+  if (setup.options.kind.name === "tlc-walks") prepareWalker(setup.options, setup.worker);
+  return new WorkerJob(setup, port).run();
 }
 
-/** Loads the model and gets the shared memory. Returns null if the spec is refused. */
-async function begin(): Promise<Begun | null> {
-  if (setup.buffers !== null) {
-    model = splitModel(await load(setup.spec as LoadedSpec), setup.options.plans);
-    beginLibrary(model, false);
-    return { spec: setup.spec as LoadedSpec, memory: memoryOf(setup.buffers) };
-  }
-  const prepared = await prepare(setup.spec);
-  if ("refused" in prepared) {
-    post({ type: "refused", why: prepared.refused });
-    return null;
-  }
-  model = splitModel(prepared.model, setup.options.plans);
-  const { actions } = model;
-  const { heapUsed, external } = process.memoryUsage();
-  const { memoryBytesMax, workers, checkpoint } = setup.options;
-  const needs = memoryNeeds(model, checkpoint?.isDisk === true ? workers : 0);
-  const reserved = reserve(memoryBytesMax, workers, needs);
-  const memory = { ...reserved, control: new Int32Array(setup.control) };
-  const { spec, loadInfo } = prepared;
-  const isOrdered = orderOf(model, setup.options.kind) !== null;
-  if (!isOrdered && traitsOf(setup.options.kind).loadsCopy) copy = await loadCopy(spec);
-  for (const one of [model, copy]) if (one) beginLibrary(one, one === model);
-  post({
-    type: "loaded",
-    loaded: {
-      spec,
-      buffers: buffersOf(memory),
-      actions: actions.map(({ name }) => name),
-      loadInfo,
-      isOrdered,
-      threadBytes: heapUsed + external,
-    },
-  });
-  return { spec, memory };
-}
+class WorkerJob {
+  readonly #setup: WorkerData;
+  readonly #port: JobPort<WorkerMessage>;
+  /** Null until the spec is loaded. */
+  #model: Model | null = null;
+  /** A second instance of the model, from a copy of the module. Only the first worker has one. */
+  #copy: Model | null = null;
 
-async function work(begun: Begun): Promise<void> {
-  const { kind } = setup.options;
-  switch (kind.name) {
-    case "levels":
-    case "sample":
-    case "ordered":
-      return runProgram(begun, (program) => program.run());
-    case "reduced":
-      return searchReduced(begun);
-    case "guided": {
-      const { followGuide } = await import("./walks/guide.ts");
-      const { hashes, violation } = followGuide(model!, kind, setup.options);
-      if (violation !== null) post({ type: "stuck", violation });
-      return runProgram(begun, (program) => program.run(), hashes);
-    }
-    case "tlc-walks":
-      return runProgram(begun, (program) => program.walk(kind.walks, walkLink()));
-    case "walks":
-      return takeWalks(begun, kind);
-    default:
-      return kind satisfies never;
-  }
-}
-
-/** Creates this worker's program, lets `run` run it, and reports its results. `guided`: see WorkerSetup. */
-async function runProgram(
-  { memory }: Begun,
-  run: (program: WorkerProgram) => void | Promise<void>,
-  guided: ReadonlySet<number> | null = null,
-): Promise<void> {
-  const { options, worker } = setup;
-  const { checkpoint } = options;
-  const storage = checkpoint?.isDisk === true ? new DirectoryStorage(checkpoint.directory) : null;
-  const open = checkpoint?.resume === true ? () => openCheckpoint(checkpoint.directory) : null;
-  const program = new WorkerProgram(
-    model!,
-    { memory, options, worker, storage, openCheckpoint: open, copy, guided },
-    reporter,
-  );
-  if (worker === 0 && checkpoint !== undefined) post({ type: "schema", schema: program.schema });
-  if (options.plans !== undefined) refuseEqualDefaults(() => true);
-  await run(program);
-  post({ type: "reported", worker, changes: outerChanges() });
-  model!.driverHooks?.confineTo(null);
-  program.reportCauses();
-}
-
-async function searchReduced({ memory }: Begun): Promise<void> {
-  const { options, worker } = setup;
-  const { ReducedProgram } = await import("./reduce/program.ts");
-  const program = new ReducedProgram(model!, { memory, options, worker }, reporter);
-  program.run();
-  post({ type: "reported", worker, changes: outerChanges() });
-  program.reportCauses();
-}
-
-function walkLink(): WalkLink {
-  return {
-    worker: setup.worker,
-    board: setup.board,
-    send: (report) => post({ type: "walked", report }),
-    receive: async () => (await once(parentPort!, "message"))[0],
+  readonly #reporter: Reporter = {
+    restart: (why) => this.#port.post({ type: "restart", why }),
+    growing: (growing) => this.#port.post({ type: "growing", growing }),
+    found: (names) => this.#port.post({ type: "found", names }),
+    outcomes: (outcomes) => this.#port.post({ type: "outcomes", outcomes }),
+    violation: (place, violation) => this.#port.post({ type: "violation", place, violation }),
+    causes: (place, causes) => this.#port.post({ type: "causes", place, causes }),
+    refusal: ({ place, error }) =>
+      this.#port.post({ type: "refusal", place, failure: this.#failureOf(error) }),
   };
-}
 
-async function takeWalks(
-  { memory, spec: { moduleUrl, parameters } }: Begun,
-  { round, keepsIgnored }: WalksKind,
-): Promise<void> {
-  const { options, worker } = setup;
-  const { walkRound } = await import("./walks/walker.ts");
-  const { default: spec } = (await import(moduleUrl)) as { default: Spec };
-  const given = { parameters, model: model! };
-  // Pairs with the load in search.ts. If the main thread has missed this, the round is closed, and no walk follows.
-  if (worker > 0) Atomics.add(memory.control, CONTROL.joined, 1);
-  walkRound(
-    { spec, given, memory, worker, options, keepsIgnored, post: (report) => post({ type: "walks", report }) },
-    round,
-  );
-}
-
-beginSpecThread(setup.calls, setup.worker);
-listenToNotes((observation) => post({ type: "observed", observation }));
-if (setup.options.kind.name === "tlc-walks") prepareWalker(setup.options, setup.worker);
-try {
-  const begun = await begin();
-  if (begun !== null) {
-    await work(begun);
-    // Yield to the event loop, so that an unhandled rejection or a due timer of the spec always fails the thread before
-    // it reports "finished".
-    await new Promise((resume) => setTimeout(resume));
-    post({ type: "finished" });
+  constructor(setup: WorkerData, port: JobPort<WorkerMessage>) {
+    this.#setup = setup;
+    this.#port = port;
   }
-} catch (error) {
-  if (error instanceof CapacityError) post({ type: "capacity", full: error.full });
-  else post({ type: "failed", failure: failureOf(error, model) });
+
+  async run(): Promise<void> {
+    try {
+      const begun = await this.#begin();
+      if (begun === null) return;
+      await this.#work(begun);
+      // Yield to the event loop, so that an unhandled rejection or a due timer of the spec always fails the thread
+      // before it reports "finished".
+      await new Promise((resume) => setTimeout(resume));
+      this.#port.post({ type: "finished" });
+    } catch (error) {
+      if (error instanceof CapacityError) this.#port.post({ type: "capacity", full: error.full });
+      else this.#port.post({ type: "failed", failure: this.#failureOf(error) });
+    }
+  }
+
+  #failureOf(error: unknown): Halt {
+    const failure = failureOf(error, this.#model);
+    if (failure.kind === "internal" || failure.kind === "system") specScope.retireThread();
+    return failure;
+  }
+
+  /** The first worker has shown that loading ends. A later worker that still loads at a limit is only slow, not stuck. */
+  #asLoading<Result>(name: string, call: () => Result): Result {
+    return this.#setup.worker === 0 ? asSpecCall(name, call) : call();
+  }
+
+  async #load(spec: LoadedSpec): Promise<Model> {
+    watchEnvironment(bundlePath(spec.moduleUrl));
+    const { default: loaded } = await this.#asLoading(
+      "the top level of the spec",
+      () => importBundle(spec.moduleUrl) as Promise<{ default: Spec }>,
+    );
+    return this.#asLoading(declarationName(loaded), () =>
+      loaded.instantiate(spec.parameters),
+    ).switchIgnoreOff(this.#setup.options.ignoreOff);
+  }
+
+  /** Loads a second copy of the spec's module, so that the cross-check starts with unchanged module variables. */
+  async #loadCopy(spec: LoadedSpec): Promise<Model> {
+    mute(true);
+    try {
+      return await copyingTypes(() => this.#load({ ...spec, moduleUrl: spec.moduleUrl + COPY }));
+    } finally {
+      mute(false);
+    }
+  }
+
+  async #prepare(spec: WorkerData["spec"]): Promise<Prepared> {
+    if ("moduleUrl" in spec) return { spec, model: await this.#load(spec), loadInfo: null };
+    const { prepare: prepareSpec } = (await import(spec.preparedBy)) as {
+      readonly prepare: (ask: unknown) => Promise<Prepared>;
+    };
+    const prepared = await prepareSpec(await this.#port.receive());
+    if ("model" in prepared) prepared.model.switchIgnoreOff(this.#setup.options.ignoreOff);
+    return prepared;
+  }
+
+  /** Connects a model's library to this search. The trace of a walk shows the warnings on its way, even if none is checked. */
+  #beginLibrary(of: Model, isFirst: boolean): void {
+    const { checkpoint, kind, properties } = this.#setup.options;
+    of.driverHooks?.beginSearch(checkpoint, isFirst);
+    const isOfWalks = kind.name === "walks" || kind.name === "guided";
+    if (!isOfWalks && !of.checkedProperties(properties).some(({ isWarning }) => isWarning))
+      of.driverHooks?.stopWatching();
+  }
+
+  /** Loads the model and gets the shared memory. Returns null if the spec is refused. */
+  async #begin(): Promise<Begun | null> {
+    if (this.#setup.buffers !== null) {
+      this.#model = splitModel(await this.#load(this.#setup.spec as LoadedSpec), this.#setup.options.plans);
+      this.#beginLibrary(this.#model, false);
+      return { spec: this.#setup.spec as LoadedSpec, memory: holding(memoryOf(this.#setup.buffers)) };
+    }
+    const prepared = await this.#prepare(this.#setup.spec);
+    if ("refused" in prepared) {
+      this.#port.post({ type: "refused", why: prepared.refused });
+      return null;
+    }
+    this.#model = splitModel(prepared.model, this.#setup.options.plans);
+    const { actions } = this.#model;
+    const { heapUsed, external } = process.memoryUsage();
+    const { memoryBytesMax, workers, checkpoint } = this.#setup.options;
+    const needs = memoryNeeds(this.#model, checkpoint?.isDisk === true ? workers : 0);
+    const reserved = reserve(memoryBytesMax, workers, needs);
+    const memory = { ...reserved, control: new Int32Array(this.#setup.control) };
+    const { spec, loadInfo } = prepared;
+    const isOrdered = orderOf(this.#model, this.#setup.options.kind) !== null;
+    if (!isOrdered && traitsOf(this.#setup.options.kind).loadsCopy) this.#copy = await this.#loadCopy(spec);
+    for (const one of [this.#model, this.#copy]) if (one) this.#beginLibrary(one, one === this.#model);
+    this.#port.post({
+      type: "loaded",
+      loaded: {
+        spec,
+        buffers: buffersOf(memory),
+        actions: actions.map(({ name }) => name),
+        loadInfo,
+        isOrdered,
+        threadBytes: heapUsed + external,
+      },
+    });
+    return { spec, memory };
+  }
+
+  async #work(begun: Begun): Promise<void> {
+    const { kind } = this.#setup.options;
+    switch (kind.name) {
+      case "levels":
+      case "sample":
+      case "ordered":
+        return this.#runProgram(begun, (program) => program.run());
+      case "reduced":
+        return this.#searchReduced(begun);
+      case "guided": {
+        const { followGuide } = await import("./walks/guide.ts");
+        const { hashes, violation } = followGuide(this.#model!, kind, this.#setup.options);
+        if (violation !== null) this.#port.post({ type: "stuck", violation });
+        return this.#runProgram(begun, (program) => program.run(), hashes);
+      }
+      case "tlc-walks":
+        return this.#runProgram(begun, (program) => program.walk(kind.walks, this.#walkLink()));
+      case "walks":
+        return this.#takeWalks(begun, kind);
+      default:
+        return kind satisfies never;
+    }
+  }
+
+  /** Creates this worker's program, lets `run` run it, and reports its results. `guided`: see WorkerSetup. */
+  async #runProgram(
+    { memory }: Begun,
+    run: (program: WorkerProgram) => void | Promise<void>,
+    guided: ReadonlySet<number> | null = null,
+  ): Promise<void> {
+    const { options, worker } = this.#setup;
+    const { checkpoint } = options;
+    const storage = checkpoint?.isDisk === true ? new DirectoryStorage(checkpoint.directory) : null;
+    specScope.defer(() => storage?.close());
+    const open = checkpoint?.resume === true ? () => openCheckpoint(checkpoint.directory) : null;
+    const program = new WorkerProgram(
+      this.#model!,
+      { memory, options, worker, storage, openCheckpoint: open, copy: this.#copy, guided },
+      this.#reporter,
+    );
+    if (worker === 0 && checkpoint !== undefined) this.#port.post({ type: "schema", schema: program.schema });
+    if (options.plans !== undefined) refuseAllEqualDefaults();
+    await run(program);
+    this.#port.post({ type: "reported", worker, changes: outerChanges() });
+    this.#model!.driverHooks?.confineTo(null);
+    program.reportCauses();
+  }
+
+  async #searchReduced({ memory }: Begun): Promise<void> {
+    const { options, worker } = this.#setup;
+    const { ReducedProgram } = await import("./reduce/program.ts");
+    const program = new ReducedProgram(this.#model!, { memory, options, worker }, this.#reporter);
+    program.run();
+    this.#port.post({ type: "reported", worker, changes: outerChanges() });
+    program.reportCauses();
+  }
+
+  #walkLink(): WalkLink {
+    return {
+      worker: this.#setup.worker,
+      board: this.#setup.board,
+      send: (report) => this.#port.post({ type: "walked", report }),
+      receive: () => this.#port.receive() as Promise<readonly Walked[]>,
+    };
+  }
+
+  async #takeWalks(
+    { memory, spec: { moduleUrl, parameters } }: Begun,
+    { round, keepsIgnored }: WalksKind,
+  ): Promise<void> {
+    const { options, worker } = this.#setup;
+    const { walkRound } = await import("./walks/walker.ts");
+    const { default: spec } = (await importBundle(moduleUrl)) as { default: Spec };
+    const given = { parameters, model: this.#model! };
+    // Pairs with the load in search.ts. If the main thread has missed this, the round is closed, and no walk follows.
+    if (worker > 0) Atomics.add(memory.control, CONTROL.joined, 1);
+    walkRound(
+      {
+        spec,
+        given,
+        memory,
+        worker,
+        options,
+        keepsIgnored,
+        post: (report) => this.#port.post({ type: "walks", report }),
+      },
+      round,
+    );
+  }
 }

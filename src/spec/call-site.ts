@@ -13,6 +13,20 @@ export interface SourceLocation {
 /** The suffix of the URL under which a spec's module is loaded a second time. */
 export const COPY = "?copy";
 
+/** Comes before a number at the end of the URL under which a later job of a thread loads a module again. */
+export const RELOAD = "#reload";
+
+/** Removes that ending from a URL, or from the URLs in a stack trace. */
+export function withoutReloads(text: string): string {
+  return text.replaceAll(/(?<=\.mjs|\?copy)#reload\d+/g, "");
+}
+
+/** Returns the path of a bundle, from any URL under which it is loaded. */
+export function bundlePath(url: string): string {
+  const first = withoutReloads(url);
+  return pathOf(first.endsWith(COPY) ? first.slice(0, -COPY.length) : first);
+}
+
 /** Frames in dscheck itself and in Immutable.js are skipped. */
 const OWN_DIRECTORY = pathOf(new URL("..", import.meta.url).href);
 const IMMUTABLE = /[\\/]node_modules[\\/]immutable[\\/]/;
@@ -40,8 +54,7 @@ export function callSite(error?: Error): SourceLocation | null {
   for (const line of (error ?? new Error()).stack?.split("\n").slice(1) ?? []) {
     const match = FRAME.exec(line.trim());
     if (match === null) continue;
-    const url = match[1];
-    const file = pathOf(url.endsWith(COPY) ? url.slice(0, -COPY.length) : url);
+    const file = bundlePath(match[1]);
     if (file.startsWith(OWN_DIRECTORY) || IMMUTABLE.test(file)) continue;
     return { file, line: Number(match[2]), column: Number(match[3]) };
   }

@@ -5,11 +5,14 @@
  * whenever it may be due to a proxy.
  */
 import { is, isCollection, isImmutable, isList } from "immutable";
+import { specScope } from "../util/spec-scope.ts";
 import { RuleError } from "./errors.ts";
 import { isValueObject } from "./values/value.ts";
 
 /** Each test gets the result of an `update` callback, and returns true if a proxy may have changed its identity. */
 const doubts: ((made: unknown) => boolean)[] = [];
+
+const doubtsAll = specScope.variable(false);
 
 let onEqualDefault = (): void => {};
 
@@ -21,6 +24,11 @@ export function watchEqualDefaults(listener: () => void): void {
 /** Makes this thread refuse an `update` result that equals the default value, if `isInDoubt(result)` is true. */
 export function refuseEqualDefaults(isInDoubt: (made: unknown) => boolean): void {
   doubts.push(isInDoubt);
+}
+
+/** Refuses every such result in the current spec. */
+export function refuseAllEqualDefaults(): void {
+  doubtsAll.value = true;
 }
 
 /** Wraps `update` or `updateIn`, as a method or a function. `at` is the position of the default in the arguments. */
@@ -38,7 +46,7 @@ export function watchingDefault<Update extends (...given: never[]) => unknown>(
         if (old !== otherwise || !is(otherwise, made)) return made;
         // Skip the empty Set and the empty Map: they are singletons, so proxies cannot affect their identity.
         if (made !== old || !isCollection(made) || isList(made) || !made.isEmpty()) onEqualDefault();
-        if (made !== old && doubts.some((doubt) => doubt(made)))
+        if (made !== old && (doubtsAll.value || doubts.some((doubt) => doubt(made))))
           throw new RuleError(
             `calls ${name}() with a default value, and the update function returns an equal value. Immutable.js then adds the key only if the two values are different objects; use set(key, change(get(key, defaultValue)))`,
           );

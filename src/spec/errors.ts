@@ -2,6 +2,8 @@
  * Errors that a spec's author can cause. Each message is one line: what happened, where, the value, and what to do. The
  * command maps the classes to exit codes.
  */
+
+import { specScope } from "../util/spec-scope.ts";
 import type { SourceLocation } from "./call-site.ts";
 
 /** An error in the spec itself, found while the spec is declared or evaluated. */
@@ -79,7 +81,7 @@ export class RuleError extends SpecError {
     super(message);
     this.culprit = culprit;
     this.place = place;
-    specError ??= this;
+    specError.value ??= this;
   }
 
   /** Returns an error that restates this one with more context, and has it as its `cause`. */
@@ -142,18 +144,18 @@ export function impure(name: string, impurity: string, culprit: string | null): 
   return new RuleError(`${name} gave different ${impurity}`, culprit);
 }
 
-let specError: RuleError | null = null;
+const specError = specScope.variable<RuleError | null>(null);
 
 /** Returns the first RuleError created since the last call, or null. */
 export function takeSpecError(): RuleError | null {
-  const taken = specError;
-  specError = null;
+  const taken = specError.value;
+  specError.value = null;
   return taken;
 }
 
 /** Forgets a RuleError that dscheck itself has provoked and handled. An earlier error stays saved. */
 export function withdrawSpecError(error: unknown): void {
-  if (specError === error) specError = null;
+  if (specError.value === error) specError.value = null;
 }
 
 /** A model value was ordered, used in arithmetic or turned into a string. */
@@ -192,16 +194,16 @@ export class FieldError extends ValueError {
 /** States a fact that must hold inside an action; a false one ends the run with exit code 14. */
 export function assert(condition: boolean, message: string): asserts condition {
   if (condition) return;
-  failedAssertion ??= new AssertionFailure(message);
-  throw failedAssertion;
+  failedAssertion.value ??= new AssertionFailure(message);
+  throw failedAssertion.value;
 }
 
-let failedAssertion: AssertionFailure | null = null;
+const failedAssertion = specScope.variable<AssertionFailure | null>(null);
 
 /** Returns the first assertion that failed since the last call, or null. */
 export function takeFailedAssertion(): AssertionFailure | null {
-  const taken = failedAssertion;
-  failedAssertion = null;
+  const taken = failedAssertion.value;
+  failedAssertion.value = null;
   return taken;
 }
 
@@ -218,6 +220,6 @@ export function orFailedAssertion<T>(run: () => T): T | AssertionFailure {
     if (error instanceof AssertionFailure) return error;
     throw error;
   } finally {
-    failedAssertion = outer;
+    failedAssertion.value = outer;
   }
 }

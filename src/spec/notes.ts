@@ -6,6 +6,8 @@
  * that is terminated loses none. src/check/notes collects the observations of all threads. Memoization hides no note,
  * because each action and property has its own cache, and its first evaluation makes every note that a repeated one would.
  */
+
+import { specScope } from "../util/spec-scope.ts";
 import { callSite, type SourceLocation } from "./call-site.ts";
 import { Scoped } from "./scoped.ts";
 
@@ -38,9 +40,9 @@ export type Observation =
 /** The name of the spec's function that is being evaluated. All remaining code, such as `model()`, shares one name. */
 export const runningFunction = new Scoped("other");
 
-const observations = new Map<string, Observation>();
+const observations = specScope.collection(new Map<string, Observation>());
 const watchedFunctions = new WeakMap<object, object>();
-let listener: ((observation: Observation) => void) | null = null;
+const listener = specScope.variable<((observation: Observation) => void) | null>(null);
 
 /**
  * Adds a note, unless this thread already has it. Without `location`, the note is about the running code: it gets the
@@ -64,7 +66,7 @@ export function recordingUse<Given extends readonly unknown[], Result>(
   let isUsed = false;
   function recording(this: unknown, ...given: Given): Result {
     if (!isUsed) observe(`used ${name}`, { type: "used", name });
-    isUsed ||= holder === null;
+    isUsed ||= holder.value === null;
     return Reflect.apply(watched, this, given);
   }
   watchedFunctions.set(recording, watched);
@@ -82,7 +84,7 @@ export function unwrapped<Run extends object>(run: Run): Run {
 
 /** Passes this thread's earlier and later observations to `next`, which replaces the previous listener. */
 export function listenToNotes(next: (observation: Observation) => void): void {
-  listener = next;
+  listener.value = next;
   for (const observation of observations.values()) next(observation);
 }
 
@@ -100,26 +102,26 @@ export interface Holder {
   readonly hold: (key: string, observation: Observation) => void;
 }
 
-let holder: Holder | null = null;
+const holder = specScope.variable<Holder | null>(null);
 
 /** Calls `run`, and gives its observations to `next` instead of this thread's list. */
 export function holdingObservations<Result>(next: Holder, run: () => Result): Result {
-  const outer = holder;
-  holder = next;
+  const outer = holder.value;
+  holder.value = next;
   try {
     return run();
   } finally {
-    holder = outer;
+    holder.value = outer;
   }
 }
 
 function isKnown(key: string): boolean {
-  return observations.has(key) || holder?.known.has(key) === true;
+  return observations.has(key) || holder.value?.known.has(key) === true;
 }
 
 export function observe(key: string, observation: Observation): void {
   if (isKnown(key)) return;
-  if (holder !== null) return holder.hold(key, observation);
+  if (holder.value !== null) return holder.value.hold(key, observation);
   observations.set(key, observation);
-  listener?.(observation);
+  listener.value?.(observation);
 }

@@ -2,8 +2,9 @@
  * Facts that the lint rules (guard/lint) found in the source of a spec. A bundle carries them as data, and registers
  * them in each thread or process that imports it. A module that was not bundled has no facts.
  */
-import { COPY, type SourceLocation } from "./call-site.ts";
-import { pathOf } from "./file-url.ts";
+
+import { specScope } from "../util/spec-scope.ts";
+import { bundlePath, type SourceLocation } from "./call-site.ts";
 
 /** The key of the global Map from the URL of a bundle to its facts. */
 export const FACTS = "dscheck: source facts";
@@ -39,24 +40,33 @@ export interface SourceFacts {
   readonly recordsCalls: "always" | "ifSplit" | "never";
   /** The variables that the bundle watches for changes. It identifies them by index (guard/outer-changes.ts). */
   readonly watched: readonly (readonly [name: string, kind: "module" | "closure" | "package", at: Point])[];
+  /** Whether the thread may run other specs after this one (guard/lint/self-contained.ts). */
+  readonly isSelfContained: boolean;
   /** The first line of each source file in the bundle. `isOwn` is null for a module that the loader generated. */
   readonly files: readonly (readonly [line: number, isOwn: boolean | null])[];
 }
 
-function registered(): ReadonlyMap<string, SourceFacts> {
-  return (globalThis as Record<symbol, Map<string, SourceFacts> | undefined>)[Symbol.for(FACTS)] ?? NONE;
+/** Tests may load this module twice, from src and from dist. Both must use the one Map in which bundles register. */
+function globalFacts(): Map<string, SourceFacts> {
+  const globals = globalThis as Record<symbol, Map<string, SourceFacts> | undefined>;
+  globals[Symbol.for(FACTS)] ??= new Map();
+  return globals[Symbol.for(FACTS)]!;
 }
 
-const NONE: ReadonlyMap<string, SourceFacts> = new Map();
+const registered = specScope.collection(globalFacts());
 
-/** Returns the path of a bundle, or of its second copy. */
-export function bundlePath(url: string): string {
-  return pathOf(url.endsWith(COPY) ? url.slice(0, -COPY.length) : url);
+/** Whether a TypeScript or JavaScript bundle has begun to load. */
+export function hasBundle(): boolean {
+  return registered.size > 0;
+}
+
+export function areSelfContained(): boolean {
+  return [...registered.values()].every(({ isSelfContained }) => isSelfContained);
 }
 
 /** Returns the facts of the bundle that contains a location, or null. */
 export function factsAt(place: Pick<SourceLocation, "file"> | null): SourceFacts | null {
-  for (const [url, facts] of registered()) if (bundlePath(url) === place?.file) return facts;
+  for (const [url, facts] of registered) if (bundlePath(url) === place?.file) return facts;
   return null;
 }
 
@@ -70,7 +80,7 @@ export function uneditWith(undo: typeof unedit): void {
 /** Returns the text of a function without the calls that the lint rules put into it. */
 export function textOfFunction(run: unknown): string {
   const text = String(run);
-  for (const url of text.includes("__") ? registered().keys() : []) {
+  for (const url of text.includes("__") ? registered.keys() : []) {
     const original = unedit(bundlePath(url), text);
     if (original !== null) return original;
   }
@@ -78,12 +88,12 @@ export function textOfFunction(run: unknown): string {
 }
 
 export function isOptional(name: string): boolean {
-  for (const { optionalNames } of registered().values()) if (optionalNames.includes(name)) return true;
+  for (const { optionalNames } of registered.values()) if (optionalNames.includes(name)) return true;
   return false;
 }
 
 export function isOptionalParameter(name: string): boolean {
-  return [...registered().values()].some(({ optionalParameters }) => optionalParameters.includes(name));
+  return [...registered.values()].some(({ optionalParameters }) => optionalParameters.includes(name));
 }
 
 /** Returns whether the call at this location has a literal `undefined` among its arguments. */

@@ -4,6 +4,7 @@
  */
 import { type AnyNode, type Options, Parser } from "acorn";
 import { cached } from "../util/maps.ts";
+import { specScope } from "../util/spec-scope.ts";
 import { unwrapped } from "./notes.ts";
 
 /** A node of the syntax tree. The `type` of a TypeScript node begins with "TS". */
@@ -39,7 +40,7 @@ export function sourceOfFunction(run: object): string {
  * function. Answers are cached by text, because every evaluation makes new closures.
  */
 export function askingTree<Answer>(ask: (tree: FunctionNode | null) => Answer): (run: object) => Answer {
-  const answers = new Map<string, { readonly answer: Answer }>();
+  const answers = specScope.collection(new Map<string, { readonly answer: Answer }>());
   return (run) => {
     const text = sourceOfFunction(run);
     return cached(answers, text, () => ({ answer: ask(parseFunction(text)) })).answer;

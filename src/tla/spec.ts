@@ -7,6 +7,7 @@ import { NO_MESSAGE_FIELDS } from "../spec/front-end/guesses.ts";
 import { SEED } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
+import { specScope } from "../util/spec-scope.ts";
 import { BeyondLimits, FalseAssumption, isStackOverflow, TlaError, UndefinedName } from "./errors.ts";
 import { subformulasOf } from "./explain/subformulas.ts";
 import { carriersOf } from "./guess/carriers.ts";
@@ -57,18 +58,18 @@ export function specOfTla(sources: TlaSources, { split = true } = {}): Spec {
 }
 
 /** Caches the last program, because a thread declares its model a second time for the cross-check. */
-let last: { readonly key: string; readonly program: Program } | null = null;
+const last = specScope.variable<{ readonly key: string; readonly program: Program } | null>(null);
 
 function programOf(sources: TlaSources, constants: Readonly<Record<string, string>>): Program {
   const key = JSON.stringify([sources, [...(sources.environment ?? [])], constants]);
-  if (last?.key === key) return last.program;
+  if (last.value?.key === key) return last.value.program;
   const program = loaded(sources, constants);
   const stray = Object.keys(constants).find((name) => !isDeclared(program, name));
   if (stray !== undefined)
     throw new ParameterError(`the value for ${stray} has no effect: no module declares that name`);
   program.checkAssumptions();
   expectMessages(program);
-  last = { key, program };
+  last.value = { key, program };
   return program;
 }
 

@@ -31,6 +31,7 @@ const now = vi.hoisted(() => ({}) as { check: Check; ran: Ran; interrupt: AbortC
 
 vi.mock("../../src/check/run/process.ts", () => ({
   CheckProcess: class {
+    idleBytes = null;
     check = now.check;
     async end(): Promise<void> {}
   },

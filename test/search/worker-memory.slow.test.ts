@@ -56,7 +56,7 @@ test("a stop at the memory limit names --workers only if several workers ran", a
 
 test("a later worker that is still loading at a limit is not reported as stuck", async () => {
   const top = `import { workerData } from "node:worker_threads";
-    if (workerData.worker > 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);`;
+    if (workerData.job.worker > 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);`;
   const spec = await bundledText(counters({ top }));
   const interrupt = new AbortController();
   const { stopped } = await spec.search(

@@ -15,15 +15,14 @@ import type { Checkpoint } from "../../src/search/checkpoint/checkpoint.ts";
 import { PARTITIONS } from "../../src/search/disk/state-bytes.ts";
 import { StateFiles } from "../../src/search/disk/state-files.ts";
 import type { Storage } from "../../src/search/disk/storage.ts";
-import { FOR_MESSAGES, withRestarts } from "../../src/search/restart/in-thread.ts";
-import { adjusted, type SearchOutcome } from "../../src/search/restart/restart.ts";
+import { type Attempt, type Searched, searchHere } from "../../src/search/here/search-here.ts";
+import type { SearchOutcome } from "../../src/search/restart/restart.ts";
 import type { SearchHooks, SearchOptions, SearchResult } from "../../src/search/result.ts";
-import { memoryNeeds, type Outcomes, WorkerProgram, wipeMemory } from "../../src/search/worker.ts";
+import { memoryNeeds, wipeMemory } from "../../src/search/worker.ts";
 import { defineSpec } from "../../src/spec/define-spec.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { ParameterValue } from "../../src/spec/parameters.ts";
-import type { Violation } from "../../src/step/trace.ts";
 
 const MIB = 2 ** 20;
 
@@ -100,59 +99,18 @@ export function explore(
   kept: (() => Checkpoint) | null = null,
 ): Explored {
   let isFirst = true;
-  return withRestarts(FOR_MESSAGES, (adjustments) => {
+  const attempt = (): Attempt => {
     if (!isFirst) wipeMemory(memory);
-    const resumed = isFirst ? kept : null;
+    const openCheckpoint = isFirst ? kept : null;
     isFirst = false;
-    const now = adjusted({ ...DEFAULTS, ...options, workers: 1 }, adjustments);
-    // For a split model, this call returns the unsplit model, so its result must not be searched.
-    model.switchIgnoreOff(adjustments.ignoreOff);
-    return exploreOnce(model, now, memory, storage, resumed);
-  });
-}
-
-function exploreOnce(
-  model: Model,
-  options: SearchOptions,
-  memory: SharedMemory,
-  storage: Storage | null,
-  kept: (() => Checkpoint) | null,
-): Explored {
-  let outcomes: Outcomes | null = null;
-  const violations: Violation[] = [];
-  takeSpecError();
-  new WorkerProgram(
-    model,
-    {
-      memory,
-      worker: 0,
-      options,
-      storage,
-      openCheckpoint: kept,
-      copy: splittingOf(model).declared,
-    },
-    {
-      growing: () => {},
-      causes: () => {},
-      outcomes: (told) => {
-        outcomes = told;
-      },
-      violation: (place, violation) => {
-        violations[place] = violation;
-      },
-      refusal: ({ error }) => {
-        throw error;
-      },
-    },
-  ).run();
-  if (outcomes === null) throw new Error("the search told nothing");
-  return { ...(outcomes as Outcomes), violations };
+    takeSpecError();
+    return { model, memory, storage, openCheckpoint, copy: splittingOf(model).declared };
+  };
+  return searchHere(attempt, { ...DEFAULTS, secondOpinion: true, ...options });
 }
 
 /** What a search in this thread found. */
-export interface Explored extends Outcomes {
-  readonly violations: readonly Violation[];
-}
+export type Explored = Searched;
 
 // The built package, past the test runner's own module loader: its threads import it as users do.
 const require = createRequire(import.meta.url);

@@ -6,6 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Rule } from "../../guard/lint/rule.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
@@ -15,7 +16,7 @@ import { filesOf, type Link, linksOf, readersOf } from "./metafile.ts";
 import { type Locator, locator } from "./source-map.ts";
 
 /** The bundles that are not yet disposed, by directory. The value is null while the bundle is being built. */
-const bundles = new Map<string, Bundle | null>();
+const bundles = specScope.collection(new Map<string, Bundle | null>());
 
 /** The data that another thread needs to open a bundle. */
 export interface BundleFile {

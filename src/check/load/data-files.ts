@@ -15,6 +15,8 @@ import { decoded } from "../../report/decoded.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
 import type { Remark } from "../../spec/model/front-end.ts";
 import type { Content, DataFiles } from "../../tla/library/native.ts";
+import { cached } from "../../util/maps.ts";
+import { specScope } from "../../util/spec-scope.ts";
 
 /** A log entry. `name` is `file=PATH` (relative to the working directory) or `beside=PATH` (relative to the spec). */
 type Read = { readonly name: string; readonly hash: string; readonly copy: string };
@@ -30,11 +32,11 @@ const FLAGS: Readonly<Record<string, number>> = {
   TRUNCATE_EXISTING: constants.O_TRUNC,
 };
 
-let mayWrite = false;
+const mayWrite = specScope.variable(false);
 
 /** Lets this thread write to disk. Call it in the first worker of a check, before the spec is loaded. */
 export function allowWrites(): void {
-  mayWrite = true;
+  mayWrite.value = true;
 }
 
 const logOf = (bundleFile: string): string => `${bundleFile}.files`;
@@ -92,6 +94,13 @@ function contentOf(path: string): { readonly hash: string; readonly bytes: Uint8
   }
 }
 
+const opened = specScope.collection(new Map<string, FilesOfBundle>());
+
+/** Returns the same object for a spec's module and for its second copy. */
+export function filesOfBundle(bundleFile: string, spec: string): FilesOfBundle {
+  return cached(opened, bundleFile, () => new FilesOfBundle(bundleFile, spec));
+}
+
 /** One thread's access to the data files of a bundle. */
 export class FilesOfBundle implements DataFiles {
   readonly id: string;
@@ -127,7 +136,7 @@ export class FilesOfBundle implements DataFiles {
 
   write(file: string, text: string, options: readonly string[]): string | null {
     const path = resolve(file);
-    if (!mayWrite && !this.#isShared) {
+    if (!mayWrite.value && !this.#isShared) {
       const old = options.includes("APPEND") ? this.read(file, false) : "";
       this.#written.set(
         path,

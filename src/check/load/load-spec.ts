@@ -2,9 +2,11 @@
 import "../../guard/patches/index.ts";
 import { withoutNondeterminism, withoutNondeterminismNow } from "../../guard/patches/nondeterminism.ts";
 import { asSpecCall, declarationName } from "../../search/spec-calls.ts";
+import { importBundle } from "../../search/threads/import-bundle.ts";
 import { Spec } from "../../spec/define-spec.ts";
 import { ParameterError, SpecError } from "../../spec/errors.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { documentPath } from "../documents.ts";
 import { placedError } from "../error-data.ts";
 import { describeThrown, EXIT, UserError } from "../errors.ts";
@@ -91,11 +93,11 @@ async function importSpec(file: string, bundled: Bundle): Promise<Spec> {
   return module.default;
 }
 
-let importing: string | null = null;
+const importing = specScope.variable<string | null>(null);
 
 /** Returns the file being imported, or null. If a top-level await never settles, the error message names this file. */
 export function fileBeingImported(): string | null {
-  return importing;
+  return importing.value;
 }
 
 async function importModule(
@@ -103,15 +105,13 @@ async function importModule(
   bundled: Bundle,
   loading = (load: () => Promise<object>): Promise<object> => load(),
 ): Promise<object> {
-  importing = file;
+  importing.value = file;
   try {
-    return await asSpecCall("the top level of the spec", () =>
-      loading(() => import(bundled.url) as Promise<object>),
-    );
+    return await asSpecCall("the top level of the spec", () => loading(() => importBundle(bundled.url)));
   } catch (error) {
     throw failure(file, bundled, error, "the file threw an error while loading");
   } finally {
-    importing = null;
+    importing.value = null;
   }
 }
 

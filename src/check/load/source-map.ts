@@ -5,6 +5,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { beforeEdits, type Shifts } from "../../guard/lint/edits.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import type { Declared } from "../../report/run-info.ts";
+import { withoutReloads } from "../../spec/call-site.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";
 import type { Place, Subformula, TraceStep } from "../../step/trace.ts";
@@ -42,11 +43,11 @@ export function locator(file: string): Locator {
   const locateError = (thrown: unknown): SourceLocation | null => {
     if (thrown instanceof RuleError && thrown.place?.file === file) return locate(thrown.place);
     const stack = thrown instanceof Error && typeof thrown.stack === "string" ? thrown.stack : "";
-    const [match] = stack.matchAll(places);
+    const [match] = withoutReloads(stack).matchAll(places);
     return match === undefined ? null : locate({ file, line: Number(match[1]), column: Number(match[2]) });
   };
   const rewrite = (text: string): string =>
-    text.replaceAll(places, (_, line: string, column: string) => {
+    withoutReloads(text).replaceAll(places, (_, line: string, column: string) => {
       const at = locate({ file, line: Number(line), column: Number(column) });
       return `${displayPath(at.file)}:${at.line}:${at.column}`;
     });

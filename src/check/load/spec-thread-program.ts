@@ -1,52 +1,66 @@
-/** The thread that spec-thread.ts starts. It calls a module's functions in order, and answers each call once. */
+/** The job that spec-thread.ts starts. It calls a module's functions in order, and answers each call once. */
 
-import { parentPort, workerData } from "node:worker_threads";
 import { beginSpecThread } from "../../search/begin-spec-thread.ts";
+import type { JobPort } from "../../search/threads/protocol.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { errorData } from "../error-data.ts";
+import { EXIT } from "../errors.ts";
 import { useTemporaryRoot } from "../system/temporary-directory.ts";
 import { fileBeingImported } from "./load-spec.ts";
 import { sendNotes } from "./sent-notes.ts";
 import type { FromThread, SpecThreadData, ThreadAnswer, ThreadCall } from "./spec-thread.ts";
 import { neverLoaded, strayError } from "./stray-error.ts";
 
-const { module, scratch, calls, sendsNotes } = workerData as SpecThreadData;
-const functions = import(module) as Promise<Readonly<Record<string, (...given: unknown[]) => unknown>>>;
+type Functions = Readonly<Record<string, (...given: unknown[]) => unknown>>;
 
-/** Whether a call from the parent thread is waiting for its answer. */
-let isAsked = false;
+/** Fails the call that is waiting for its answer; null between calls. */
+const failCall = specScope.variable<((error: unknown) => void) | null>(null);
 
-function send(answer: ThreadAnswer): void {
-  if (!isAsked) return;
-  isAsked = false;
-  parentPort!.ref();
-  parentPort!.postMessage(answer satisfies FromThread);
+export async function run(data: SpecThreadData, port: JobPort<FromThread>): Promise<void> {
+  const functions = import(data.module) as Promise<Functions>;
+  beginSpecThread(data.calls, 0);
+  useTemporaryRoot(data.scratch);
+  if (data.sendsNotes) sendNotes((note) => port.post({ note }));
+  watchThread(port);
+  for (let call = await port.receive(); call !== null; call = await port.receive()) {
+    try {
+      port.post({ answer: await resultOf(call as ThreadCall, functions) });
+    } catch (error) {
+      port.post(failedAnswer(error));
+    }
+    failCall.value = null;
+  }
+  // The module must not load during the next job.
+  await functions;
 }
 
-function fail(error: unknown): void {
-  send({ failed: errorData(error) });
+function resultOf({ name, given }: ThreadCall, functions: Promise<Functions>): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    failCall.value = reject;
+    functions.then((all) => all[name](...given)).then(resolve, reject);
+  });
 }
 
-beginSpecThread(calls, 0);
-useTemporaryRoot(scratch);
-if (sendsNotes) sendNotes((note) => parentPort!.postMessage({ note } satisfies FromThread));
-parentPort!.on("message", ({ name, given }: ThreadCall) => {
-  isAsked = true;
-  // Unref the port, so that the event loop drains if the spec awaits forever. `beforeExit` then reports the error.
-  parentPort!.unref();
-  functions
-    .then((all) => all[name](...given))
-    .then((made) => send({ answer: made }))
-    .catch(fail);
-});
-function failStray(error: unknown): void {
-  const stray = strayError(error);
-  if (isAsked) fail(stray);
-  else parentPort!.postMessage({ stray: errorData(stray) } satisfies FromThread);
+function failedAnswer(error: unknown): ThreadAnswer {
+  const failed = errorData(error);
+  if (failed.code === EXIT.internal || failed.code === EXIT.system) specScope.retireThread();
+  return { failed };
 }
 
-process.on("uncaughtException", failStray);
-process.on("unhandledRejection", failStray);
-process.on("beforeExit", () => {
-  const file = fileBeingImported();
-  if (file !== null) fail(neverLoaded(file));
-});
+/** Reports errors of the spec's timers and promises, and a top-level `await` that never settles. */
+function watchThread(port: JobPort<FromThread>): void {
+  const fail = (error: unknown): void => {
+    specScope.retireThread();
+    if (failCall.value === null) port.post({ stray: errorData(error) });
+    else failCall.value(error);
+  };
+  const onStray = (error: unknown): void => fail(strayError(error));
+  const onDrained = (): void => {
+    const file = fileBeingImported();
+    if (file !== null && failCall.value !== null) fail(neverLoaded(file));
+  };
+  process.on("uncaughtException", onStray).on("unhandledRejection", onStray).on("beforeExit", onDrained);
+  specScope.defer(() =>
+    process.off("uncaughtException", onStray).off("unhandledRejection", onStray).off("beforeExit", onDrained),
+  );
+}

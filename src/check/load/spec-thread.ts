@@ -3,9 +3,8 @@
  * spec function never returns, and an error that the spec throws asynchronously ends only that thread.
  */
 
-import { Worker } from "node:worker_threads";
-import { threadOptions } from "../../search/node-options.ts";
 import { CallReader, callMemory } from "../../search/spec-calls.ts";
+import { type Job, startJob } from "../../search/threads/pool.ts";
 import type { Note } from "../../spec/notes.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
@@ -22,6 +21,7 @@ export interface SpecThreadData {
   readonly sendsNotes: boolean;
 }
 
+/** Instead of a call, null ends the job. */
 export interface ThreadCall {
   readonly name: string;
   readonly given: readonly unknown[];
@@ -46,10 +46,10 @@ const STUCK_MS = 1000;
 export class SpecThread<Module> {
   /** Rejects when the thread fails, exits by itself or is interrupted, even if no call is pending. */
   readonly failure: Promise<never>;
-  #fail: (error: Error) => void = () => {};
+  #fail: (error: unknown) => void = () => {};
   #hasFailed = false;
   readonly #scratch = temporaryDirectory("dscheck");
-  readonly #worker: Worker;
+  readonly #job: Job;
   readonly #waiting: ((answer: ThreadAnswer) => void)[] = [];
   readonly #timer: NodeJS.Timeout;
   readonly #reader: CallReader;
@@ -61,25 +61,25 @@ export class SpecThread<Module> {
     });
     const calls = callMemory(1);
     const sendsNotes = onNote !== undefined;
-    const workerData: SpecThreadData = { module: module.href, scratch: this.#scratch, calls, sendsNotes };
-    this.#worker = new Worker(new URL("./spec-thread-program.js", import.meta.url), {
-      workerData,
-      ...threadOptions(),
-    });
+    const data: SpecThreadData = { module: module.href, scratch: this.#scratch, calls, sendsNotes };
+    this.#job = startJob<FromThread>(
+      { program: new URL("./spec-thread-program.js", import.meta.url), data },
+      {
+        onMessage: (message) => {
+          if ("stray" in message) this.#fail(thrownFrom(message.stray));
+          else if ("note" in message) onNote?.(message.note);
+          else this.#waiting.shift()?.(message);
+        },
+        onError: (error) => this.#fail(error),
+        onUnreadable: (error) => this.#fail(error),
+        onExit: (code) =>
+          this.#fail(new UserError(EXIT.system, `the spec's thread exited unexpectedly with code ${code}`)),
+      },
+    );
     // This handler also prevents an unhandled rejection if the thread fails while no call awaits `failure`.
     this.failure.catch(() => {
       this.#hasFailed = true;
     });
-    this.#worker.on("message", (message: FromThread) => {
-      if ("stray" in message) this.#fail(thrownFrom(message.stray));
-      else if ("note" in message) onNote?.(message.note);
-      else this.#waiting.shift()?.(message);
-    });
-    this.#worker.on("error", (error: Error) => this.#fail(error));
-    this.#worker.on("messageerror", (error) => this.#fail(error));
-    this.#worker.on("exit", (code) =>
-      this.#fail(new UserError(EXIT.system, `the spec's thread exited unexpectedly with code ${code}`)),
-    );
     this.#reader = new CallReader(calls);
     this.#timer = setInterval(() => this.#reader.look(performance.now()), POLL_MS).unref();
     interrupted.addEventListener("abort", this.interrupt);
@@ -95,7 +95,7 @@ export class SpecThread<Module> {
     ...given: Given<Module[Name]>
   ): Promise<Answer<Module[Name]>> {
     const answered = new Promise<ThreadAnswer>((resolve) => this.#waiting.push(resolve));
-    this.#worker.postMessage({ name, given } satisfies ThreadCall);
+    this.#job.post({ name, given } satisfies ThreadCall);
     const answer = await Promise.race([answered, this.failure]);
     if ("failed" in answer) throw thrownFrom(answer.failed);
     return answer.answer as Answer<Module[Name]>;
@@ -113,11 +113,16 @@ export class SpecThread<Module> {
     }
   }
 
-  /** Ends the thread. Pending calls get no answer. */
+  /** Gives the thread back to the pool, or terminates it if it is busy. Rejects all pending and later calls. */
   async end(): Promise<void> {
     clearInterval(this.#timer);
     interrupted.removeEventListener("abort", this.interrupt);
-    await this.#worker.terminate();
+    if (this.#hasFailed || this.#waiting.length > 0) await this.#job.terminate();
+    else {
+      this.#job.post(null);
+      await this.#job.release();
+    }
+    this.#fail(new UserError(EXIT.system, "the spec's thread has ended"));
     removeDirectory(this.#scratch);
   }
 

@@ -25,13 +25,14 @@ export function bundleTla(path: string, files: TlaFiles): Bundle {
   const paths = sources.map(({ file }) => file);
   const directory = temporaryDirectory("dscheck");
   const file = join(directory, "spec.mjs");
+  // A thread loads this module once for all its jobs, so it must hold no state.
   writeFileSync(
     join(directory, "places.mjs"),
-    `import { FilesOfBundle } from ${JSON.stringify(DATA_URL)};
+    `import { filesOfBundle } from ${JSON.stringify(DATA_URL)};
 import { specOfTla as specOf } from ${JSON.stringify(SPEC_URL)};
-export const specOfTla = (sources) => specOf({ ...sources, messageFields: ${JSON.stringify(files.messageFields)} });
+export const specOfTla = (sources) => specOf({ ...sources, files: sources.files(), messageFields: ${JSON.stringify(files.messageFields)} });
 export const files = ${JSON.stringify(sources.map(({ file, lines }) => ({ file, lines })))};
-export const data = new FilesOfBundle(${JSON.stringify(file)}, ${JSON.stringify(path)});\n`,
+export const data = () => filesOfBundle(${JSON.stringify(file)}, ${JSON.stringify(path)});\n`,
   );
   // Encode as Base64, or `environmentHashes` would take every word of the spec for an environment variable's name.
   const texts = sources.map(({ text }) => Buffer.from(text).toString("base64"));

@@ -12,20 +12,21 @@ import { withHugePages } from "../system/huge-pages.ts";
 import { searchWithTypes } from "../types/beside-search.ts";
 import { typeRequest } from "../types/type-request.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
-import { type CheckRunner, startRunner } from "./runner.ts";
+import { type CheckRunner, checkAndFree, checkApart, startRunner } from "./runner.ts";
 
 /** Node.js flags for debugging and profiling. A developer who sets them expects the search to run in this process. */
 const DEBUG_FLAGS = /--(inspect|cpu-prof|heap-prof)/;
 
+function isDebugged(): boolean {
+  return DEBUG_FLAGS.test([...process.execArgv, process.env.NODE_OPTIONS ?? ""].join(" "));
+}
+
 /**
- * Starts the child process for a check, before all options are known. Returns null if the check should run in this
- * process. Normally a child is started only if it would get huge pages. `isApart` asks for a child even if it would
- * not, so that this process stays free to handle signals.
+ * Starts the child process for the command's check, before all options are known. This process then stays free to
+ * handle signals. Returns null if the check should run in this process.
  */
-export function startCheck(isApart = false): CheckRunner | null {
-  const isDebugged = DEBUG_FLAGS.test([...process.execArgv, process.env.NODE_OPTIONS ?? ""].join(" "));
-  const environment = isDebugged ? null : (withHugePages(process.env) ?? (isApart ? process.env : null));
-  return environment === null ? null : startRunner(environment);
+export function startCheck(): CheckRunner | null {
+  return isDebugged() ? null : startRunner();
 }
 
 export interface CommandHooks extends Pick<CheckHooks, "onEnding"> {
@@ -53,13 +54,12 @@ export async function runCheck(
   const { checkpoint } = options.search;
   const release = checkpoint === undefined ? null : await holdCheckpoint(checkpoint);
   try {
-    const own = started ?? startCheck();
     const finished = await searchWithTypes(request, signal, async (compiled) => {
       // After `onEnding`, an interrupt may end this process without removing the compiler's files.
       const all = { ...hooks, ...(onEnding && { onEnding: () => void compiled.then(onEnding) }) };
-      if (own !== null) return own.check(path, options, all);
-      const { checkHere } = await import("./in-this-process.ts");
-      return checkHere(path, options, all);
+      if (started !== null) return started.check(path, options, all);
+      const gainsHugePages = !isDebugged() && withHugePages(process.env) !== null;
+      return (gainsHugePages ? checkApart : checkAndFree)(path, options, all);
     });
     return withNotePolicy(finished, options.notePolicy);
   } finally {

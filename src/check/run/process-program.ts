@@ -1,8 +1,12 @@
-/** The program of the process that process.ts starts: runs one check, and sends the result back. */
+/** The program of the process that process.ts starts: runs one check at a time, and sends the result back. */
 
 import { readFileSync } from "node:fs";
+import { parse } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import type { Progress } from "../../search/result.ts";
+import { freeReserved } from "../../search/system/reserved.ts";
+import { isPoolClean } from "../../search/threads/pool.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { errorData } from "../error-data.ts";
 import { orElse } from "../errors.ts";
 import { hideHugePages } from "../system/huge-pages.ts";
@@ -24,7 +28,10 @@ function tuneCompiler(): void {
   setFlagsFromString("--no-allocation-site-pretenuring");
 }
 
-const stopping = new AbortController();
+/** After a larger search, the exit is the quickest way to give all memory back. */
+const STAYING_BYTES_MAX = 2 ** 30;
+
+let stopping = new AbortController();
 
 /** The directory for temporary files. The parent removes it, unless the parent is killed. */
 let directory: string | null = null;
@@ -33,7 +40,10 @@ function send(message: FromProcess): Promise<void> {
   return new Promise((sent) => process.send!(message, undefined, {}, () => sent()));
 }
 
-async function answer({ path, options, scratch }: Extract<ToProcess, { type: "check" }>): Promise<void> {
+async function answer(request: Extract<ToProcess, { type: "check" }>): Promise<void> {
+  const { path, options, scratch } = request;
+  process.chdir(request.directory);
+  stopping = new AbortController();
   directory = scratch;
   useTemporaryRoot(scratch);
   const onProgress = (progress: Progress): void => void send({ type: "progress", progress });
@@ -47,8 +57,24 @@ async function answer({ path, options, scratch }: Extract<ToProcess, { type: "ch
     (checked): FromProcess => ({ type: "done", checked }),
     (error: unknown): FromProcess => ({ type: "error", error: errorData(error) }),
   );
+  if (request.mayStay && !isOwnFault(outcome) && (await cleanUp()))
+    await send({ type: "staying", residentBytes: process.memoryUsage.rss() });
   await send({ type: "ending" });
   await send(outcome);
+}
+
+function isOwnFault(outcome: FromProcess): boolean {
+  if (outcome.type === "error") return outcome.error.stack !== null;
+  return outcome.type === "done" && outcome.checked.internalError !== null;
+}
+
+/** Returns whether the process is ready for another check. */
+async function cleanUp(): Promise<boolean> {
+  if (!isPoolClean() || process.memoryUsage.rss() > STAYING_BYTES_MAX) return false;
+  specScope.dispose();
+  // Windows cannot remove the working directory of a process.
+  process.chdir(parse(process.execPath).root);
+  return freeReserved();
 }
 
 /** Returns the resident memory of another process; 0 if /proc does not provide it. */

@@ -1,6 +1,7 @@
 /**
  * Runs a check in a child process, for two reasons: huge pages can be enabled only when a process starts, and the
- * child's exit frees the search's memory. The child sends its progress and result, and exits whenever the parent does.
+ * child's exit frees the memory of a large search. The child sends its progress and result, and exits whenever the
+ * parent does. After a small check, it can stay for the next one (runner.ts).
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -22,6 +23,8 @@ export type ToProcess =
       readonly path: string;
       readonly options: CheckedOptions;
       readonly scratch: string;
+      readonly directory: string;
+      readonly mayStay: boolean;
     }
   | { readonly type: "stop" };
 
@@ -29,6 +32,8 @@ export type FromProcess =
   | { readonly type: "progress"; readonly progress: Progress }
   | { readonly type: "read"; readonly read: VariablesRead }
   | { readonly type: "ending" }
+  /** Comes before the result, if the process has cleaned up for another check. */
+  | { readonly type: "staying"; readonly residentBytes: number }
   | { readonly type: "done"; readonly checked: FinishedRun }
   | { readonly type: "error"; readonly error: ErrorData };
 
@@ -41,11 +46,14 @@ process.once("exit", () => {
 });
 
 export class CheckProcess {
+  /** The memory of the child while it waits for another check; null if it cannot take one. */
+  idleBytes: number | null = null;
   readonly #child: ChildProcess;
   readonly #exited: Promise<void>;
 
   /** Starts the process. It loads its modules while it waits for the check. */
-  constructor(environment = withHugePages(process.env) ?? process.env) {
+  constructor() {
+    const environment = withHugePages(process.env) ?? process.env;
     const child = fork(fileURLToPath(new URL("./process-main.js", import.meta.url)), [], {
       env: inheritedEnvironment(environment),
       execArgv: inheritedArguments(process.execArgv),
@@ -57,22 +65,27 @@ export class CheckProcess {
     this.#exited = new Promise((resolve) => {
       child.once("exit", () => {
         running.delete(child);
+        this.idleBytes = null;
         resolve();
       });
     });
   }
 
-  /** Runs a check. Call it once: the process ends after it. Rejects with a UserError for wrong inputs. */
+  /** Runs a check. Without `mayStay`, the process ends after it. Rejects with a UserError for wrong inputs. */
   async check(
     path: string,
     options: CheckedOptions,
     { onProgress, onRead, onEnding, signal }: CheckHooks,
+    mayStay = false,
   ): Promise<FinishedRun> {
     const child = this.#child;
     const scratch = temporaryDirectory("dscheck");
     let seen: Progress | null = null;
     let silence: NodeJS.Timeout | undefined;
     let giveUp = (): void => {};
+    let stopListening = (): void => {};
+    this.idleBytes = null;
+    this.#keepParentAlive(true);
     const stop = (): void => {
       this.#send({ type: "stop" });
       if (seen !== null && options.search.checkpoint === undefined) silence = setTimeout(giveUp, SILENT_MS);
@@ -81,43 +94,59 @@ export class CheckProcess {
       return await new Promise<FinishedRun>((resolve, reject) => {
         if (onEnding !== undefined)
           giveUp = () => reject(new UserError(EXIT.interrupted, `interrupted${foundText(seen)}`));
-        child.on("message", (message: FromProcess) => {
+        const onMessage = (message: FromProcess): void => {
           silence?.refresh();
           if (message.type === "done") resolve(message.checked);
           else if (message.type === "error") reject(thrownFrom(message.error));
           else if (message.type === "read") onRead?.(message.read);
           else if (message.type === "ending") onEnding?.();
+          else if (message.type === "staying")
+            this.idleBytes = running.has(child) ? message.residentBytes : null;
           else {
             seen = message.progress;
             onProgress?.(seen);
           }
-        });
-        child.once("error", (error) =>
-          reject(new UserError(EXIT.system, `the search could not be started: ${error.message}`)),
-        );
-        child.once("exit", (code, by) => {
+        };
+        const onError = (error: Error): void =>
+          reject(new UserError(EXIT.system, `the search could not be started: ${error.message}`));
+        const onExit = (code: number | null, by: NodeJS.Signals | null): void => {
           const fail = (): void => reject(noResult(code, by, seen));
           // Messages that the child sent before it exited may still be in transit.
           if (child.connected) child.once("disconnect", () => setImmediate(fail));
           else setImmediate(fail);
-        });
-        this.#send({ type: "check", path, options, scratch });
+        };
+        child.on("message", onMessage).once("error", onError).once("exit", onExit);
+        stopListening = () => child.off("message", onMessage).off("error", onError).off("exit", onExit);
+        this.#send({ type: "check", path, options, scratch, directory: process.cwd(), mayStay });
         signal?.addEventListener("abort", stop, { once: true });
         if (signal?.aborted === true) stop();
       });
     } finally {
       signal?.removeEventListener("abort", stop);
       clearTimeout(silence);
+      if (signal?.aborted === true) this.idleBytes = null;
       // Do not wait for the exit: freeing the memory of a large search takes a while.
-      child.kill("SIGKILL");
+      if (this.idleBytes === null) child.kill("SIGKILL");
+      else {
+        stopListening();
+        this.#keepParentAlive(false);
+      }
       removeDirectory(scratch);
     }
   }
 
   /** Kills the child, whether or not it has answered. Resolves when its memory has been freed. */
   async end(): Promise<void> {
+    this.#keepParentAlive(true);
     this.#child.kill("SIGKILL");
     await this.#exited;
+  }
+
+  #keepParentAlive(isKept: boolean): void {
+    for (const handle of [this.#child, this.#child.channel]) {
+      if (isKept) handle?.ref();
+      else handle?.unref();
+    }
   }
 
   #send(message: ToProcess): void {

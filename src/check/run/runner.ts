@@ -1,5 +1,4 @@
-/** Chooses where a command runs its checks: each in a child process, or all in this process. */
-import { setImmediate as immediate } from "node:timers/promises";
+/** Chooses where checks run: in child processes, or all in this process. */
 import { errorData, thrownFrom } from "../error-data.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
@@ -12,40 +11,52 @@ export interface CheckRunner {
   end(): Promise<void>;
 }
 
+/** Runs a check with threads of this process, and then frees its address space. */
+export const checkAndFree: CheckRunner["check"] = async (path, options, hooks) => {
+  const { checkHere } = await import("./in-this-process.ts");
+  const { freeReserved } = await import("../../search/system/reserved.ts");
+  try {
+    return await checkHere(path, options, hooks);
+  } finally {
+    await freeReserved();
+  }
+};
+
 /** Copies what a child process would receive and send, so that both runners accept and return the same data. */
 const THIS_PROCESS: CheckRunner = {
   async check(path, options, hooks) {
-    const { checkHere } = await import("./in-this-process.ts");
     try {
-      return structuredClone(await checkHere(path, structuredClone(options), hooks));
+      return structuredClone(await checkAndFree(path, structuredClone(options), hooks));
     } catch (error) {
       throw thrownFrom(errorData(error));
-    } finally {
-      await freeAddressSpace();
     }
   },
   end: async () => {},
 };
 
-/** Linux refuses to start a process while the address space of a search is still reserved. */
-async function freeAddressSpace(): Promise<void> {
-  // The search is garbage only after its callbacks have returned. The second collection waits until the first has freed it.
-  await immediate();
-  globalThis.gc?.();
-  globalThis.gc?.();
-}
-
 let staysInThisProcess = false;
 
-/**
- * Runs all later checks in this process, which needs `--expose-gc`. A small check then starts sooner, but a large one
- * gets no huge pages.
- */
+/** Null until a check needs it. */
+let warm: typeof import("./warm-processes.ts") | null = null;
+
+/** Runs all later checks in this process. A large check then gets no huge pages. */
 export function checkInThisProcess(): void {
   staysInThisProcess = true;
 }
 
-/** `environment` is that of the child process. */
-export function startRunner(environment?: NodeJS.ProcessEnv): CheckRunner {
-  return staysInThisProcess ? THIS_PROCESS : new CheckProcess(environment);
+/** Starts the runner of a command's only check. It loads its modules while the command reads its options. */
+export function startRunner(): CheckRunner {
+  return staysInThisProcess ? THIS_PROCESS : new CheckProcess();
+}
+
+/** Runs one of several checks in a child process, which may stay for the next. */
+export const checkApart: CheckRunner["check"] = async (path, options, hooks) => {
+  if (staysInThisProcess) return THIS_PROCESS.check(path, options, hooks);
+  warm ??= await import("./warm-processes.ts");
+  return warm.checkInWarmProcess(path, options, hooks);
+};
+
+/** Waits for the idle child processes to exit. Only then do tools such as `time` count their time and memory. */
+export async function endRunners(): Promise<void> {
+  await warm?.endIdleProcesses();
 }

@@ -4,6 +4,7 @@ import { basename } from "node:path";
 import type { SearchOptions } from "../../search/result.ts";
 import type { Remark } from "../../spec/model/front-end.ts";
 import type { Use } from "../../spec/model/ordered.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { type CheckRequest, prepare } from "../run/prepare.ts";
 import { type Coordinator, coordinatorOf } from "./coordinator.ts";
@@ -13,6 +14,9 @@ import { refuseOnCluster } from "./refusals.ts";
 import { beginSeeing } from "./seen.ts";
 
 export { seenSoFar } from "./seen.ts";
+
+// data-reads.ts patches the modules of Node.js.
+specScope.retireThread();
 
 let coordinator: Coordinator | null = null;
 

@@ -3,11 +3,12 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { removeTree } from "../../search/system/files.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { realPath } from "../paths.ts";
 
-const directories = new Set<string>();
-let root: string | null = null;
+const directories = specScope.collection(new Set<string>());
+const root = specScope.variable<string | null>(null);
 
 process.once("exit", () => {
   for (const directory of directories) removeDirectory(directory);
@@ -15,12 +16,12 @@ process.once("exit", () => {
 
 /** Puts later temporary directories inside `directory`, so that a parent can clean up if this thread is killed. */
 export function useTemporaryRoot(directory: string): void {
-  root = directory;
+  root.value = directory;
 }
 
 /** Makes a directory whose name begins with `name`. Throws a UserError if nothing can be written there. */
 export function temporaryDirectory(name: string): string {
-  const parent = root ?? tmpdir();
+  const parent = root.value ?? tmpdir();
   try {
     const directory = realPath(mkdtempSync(join(parent, `${name}-`)));
     directories.add(directory);

@@ -43,7 +43,7 @@ export async function checkAndReport(
   adjust?: CommandHooks["adjust"],
   log?: RunningLog,
 ): Promise<FinishedRun> {
-  const started = startCheck(true);
+  const started = startCheck();
   const targets = await reportTargets(given);
   // --max-depth ends the search at a known depth, so an estimate of the remaining levels would be wrong.
   const estimate = !given.values.has("max-depth");

@@ -3,9 +3,10 @@ import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { byName } from "../../check/run/model-info.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import type { DeclaredProperty } from "./minimal-faults.ts";
 
-let loaded: LoadedFile | null = null;
+const loaded = specScope.variable<LoadedFile | null>(null);
 
 export interface ModelProperties {
   /** The properties that a check evaluates. */
@@ -16,8 +17,8 @@ export interface ModelProperties {
 
 /** A selected or skipped property that the model lacks is ignored. */
 export async function propertiesOf(path: string, options: CheckedOptions): Promise<ModelProperties> {
-  loaded ??= await loadSpec(path, options.files);
-  const model = loaded.instantiate(loaded.resolve(givenParameters(loaded.spec, options)));
+  loaded.value ??= await loadSpec(path, options.files);
+  const model = loaded.value.instantiate(loaded.value.resolve(givenParameters(loaded.value.spec, options)));
   const checked = byName(model.checkedProperties(options.search.properties));
   return {
     checked: checked.map(({ name, kind }) => ({ name, kind })),

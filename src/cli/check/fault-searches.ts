@@ -7,7 +7,7 @@ import {
   withSelection,
 } from "../../check/options/options.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
-import { startRunner } from "../../check/run/runner.ts";
+import { checkApart } from "../../check/run/runner.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
 import { distinctNotes, idOfNote, type Note } from "../../report/notes.ts";
@@ -45,9 +45,9 @@ export class FaultSearches {
     const time = secondsLeft === null ? {} : { maxSeconds: secondsLeft };
     const asked = optionsWith(budgets, { ...withSelection(this.#raw, properties), ...time, continue: true });
     this.#showProgress(wordsOf(budgets).join(" "));
-    const finished = await startRunner()
-      .check(this.#path, asked, { signal: interrupted })
-      .finally(() => this.#showProgress(""));
+    const finished = await checkApart(this.#path, asked, { signal: interrupted }).finally(() =>
+      this.#showProgress(""),
+    );
     const { report } = finished;
     // An error gives no verdict for this combination or any larger one, so give up.
     if (report.error !== null && !interrupted.aborted) {

@@ -7,7 +7,7 @@ import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
-import { startRunner } from "../../check/run/runner.ts";
+import { checkApart } from "../../check/run/runner.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";
 import { failedInput } from "../../report/formats/failed-run.ts";
@@ -266,7 +266,7 @@ async function runCheck(
       checkpoint: { ...given.search.checkpoint, isOptional: true as const },
     };
     const options = { ...given, search: { ...given.search, ...optional } };
-    const checked = await startRunner().check(check.path, options, {
+    const checked = await checkApart(check.path, options, {
       signal,
       onProgress: (progress) => onProgress(check, progress),
     });

@@ -2,6 +2,7 @@
 
 import type { LogResult } from "../../conform/result.ts";
 import type { TraceStep } from "../../step/trace.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { LogJudge } from "./log-judge.ts";
 import { prefixTrace } from "./prefix-trace.ts";
 import { openSubject, type Setup, type Subject, type SubjectInfo } from "./subject.ts";
@@ -10,6 +11,9 @@ export interface Judged {
   readonly result: LogResult;
   readonly trace: readonly TraceStep[];
 }
+
+// conform/lift.ts patches the class State.
+specScope.retireThread();
 
 let subject: Subject;
 

@@ -20,6 +20,7 @@ import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import { Stepper } from "../../step/stepper.ts";
 import type { TraceStep } from "../../step/trace.ts";
 import { traceStep } from "../../step/trace-step.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import type { TrialSettings, Trials } from "./reductions/trials.ts";
 
 export type GivenParameters = CheckedOptions["parameters"];
@@ -30,26 +31,38 @@ export interface ExploredVersion {
   readonly unseen: readonly string[];
 }
 
-let loaded: LoadedFile;
-let values: Record<string, ParameterValue>;
-let model: Model;
-let stepper: Stepper;
-let system: TransitionSystem;
-let trials: Trials;
+/** What the calls so far have made. */
+interface Version {
+  loaded: LoadedFile | null;
+  values: Record<string, ParameterValue> | null;
+  model: Model | null;
+  stepper: Stepper | null;
+  system: TransitionSystem | null;
+  trials: Trials | null;
+}
+
+const version = specScope.object<Version>(() => ({
+  loaded: null,
+  values: null,
+  model: null,
+  stepper: null,
+  system: null,
+  trials: null,
+}));
 
 export async function load(file: string): Promise<Record<string, Parameter>> {
-  loaded = await loadSpec(file);
-  return { ...loaded.spec.parameters };
+  version.loaded = await loadSpec(file);
+  return { ...version.loaded!.spec.parameters };
 }
 
 export async function declare(
   given: GivenParameters,
 ): Promise<{ values: Record<string, ParameterValue>; code: SpecCode }> {
-  const { spec, bundle, resolve, instantiate } = loaded;
-  values = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
-  model = instantiate(values);
-  const texts = declaredTexts(bundle.file, readPrinted(bundle.file), model);
-  return { values, code: { hash: await codeHash(bundle), texts } };
+  const { spec, bundle, resolve, instantiate } = version.loaded!;
+  version.values = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
+  version.model = instantiate(version.values!);
+  const texts = declaredTexts(bundle.file, readPrinted(bundle.file), version.model!);
+  return { values: version.values!, code: { hash: await codeHash(bundle), texts } };
 }
 
 export function explore(
@@ -58,39 +71,39 @@ export function explore(
   statesMax: number,
 ): ExploredVersion {
   const observed = observation.variables.map(({ name }) => name);
-  model.switchIgnoreOff(offForObserved(model, observed));
+  version.model!.switchIgnoreOff(offForObserved(version.model!, observed));
   return withRestarts(FOR_MESSAGES, ({ ignoreOff }) => {
-    stepper = new Stepper(model.switchIgnoreOff(ignoreOff));
-    const observer = modelObserver(model, observation, namesNetworks);
-    system = behavioursOf(stepper, observer, statesMax);
-    return { system, unseen: observer.unseen() };
+    version.stepper = new Stepper(version.model!.switchIgnoreOff(ignoreOff));
+    const observer = modelObserver(version.model!, observation, namesNetworks);
+    version.system = behavioursOf(version.stepper!, observer, statesMax);
+    return { system: version.system!, unseen: observer.unseen() };
   });
 }
 
 /** Converts a path of step indexes into a trace, and marks the observed steps as relevant. */
 export function trace(path: readonly number[]): TraceStep[] {
-  const { initial, successors } = replay(stepper, system, path);
+  const { initial, successors } = replay(version.stepper!, version.system!, path);
   return [null, ...successors].map((made, at) => ({
-    ...traceStep(stepper, at, made, made?.parts ?? initial),
+    ...traceStep(version.stepper!, at, made, made?.parts ?? initial),
     // Omit the location: it points into the bundle, not into a source file.
     location: null,
-    relevant: system.label[path[at]] !== 0 && system.target[path[at]] !== ENDED,
+    relevant: version.system!.label[path[at]] !== 0 && version.system!.target[path[at]] !== ENDED,
   }));
 }
 
 export function reductions(): Reductions {
   return {
-    on: [...model.reductionsOn].map(([name, howToSwitchOff]) => ({ name, howToSwitchOff })),
-    preserved: model.preserved.map(({ name }) => name),
+    on: [...version.model!.reductionsOn].map(([name, howToSwitchOff]) => ({ name, howToSwitchOff })),
+    preserved: version.model!.preserved.map(({ name }) => name),
   };
 }
 
 export async function prepareTrials(settings: TrialSettings): Promise<void> {
   // A comparison of two versions does not need the search in this thread.
   const { Trials } = await import("./reductions/trials.ts");
-  trials = new Trials((off) => loaded.instantiate(values, off), settings);
+  version.trials = new Trials((off) => version.loaded!.instantiate(version.values!, off), settings);
 }
 
 export function trial(off: readonly string[]): Trial {
-  return trials.without(off);
+  return version.trials!.without(off);
 }

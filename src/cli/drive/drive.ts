@@ -11,10 +11,14 @@ import { shellWord } from "../../check/system/shell.ts";
 import { scriptFile } from "../../report/formats/script.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { isFields } from "../../step/pattern.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { readText, requestIn } from "../replay/replay-file.ts";
 import { type Answer, type RealCluster, realCluster } from "./cluster.ts";
 import type { DriveMap, ScriptStep } from "./map.ts";
 import { parseScript, type Script } from "./script.ts";
+
+// The driver runs until the thread ends.
+specScope.retireThread();
 
 export interface DriveRequest {
   readonly trace: string;

@@ -5,7 +5,11 @@ import type { CheckedOptions } from "../../check/options/options.ts";
 import { linkText } from "../../explore/api.ts";
 import { type LiveModel, serve } from "../../explore/server.ts";
 import { viewerPage } from "../../report/formats/html.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { linkedPath, loadLiveModel } from "./explore-model.ts";
+
+// The server runs until the thread ends.
+specScope.retireThread();
 
 /** Loads the spec and starts the server. `at` is the value of --at, or null. */
 export async function explore(

@@ -5,7 +5,7 @@ import { specPath } from "../../check/load/spec-path.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
-import { startRunner } from "../../check/run/runner.ts";
+import { checkApart } from "../../check/run/runner.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { mutate } from "../../mutate/mutate.ts";
 import { readMutants } from "../../mutate/read-mutants.ts";
@@ -23,7 +23,7 @@ export async function mutateCommand(given: Arguments, json: boolean): Promise<nu
   interruptible();
   const began = performance.now();
   const [checked, mutants] = await Promise.all([
-    startRunner().check(path, options, { signal: interrupted }),
+    checkApart(path, options, { signal: interrupted }),
     readMutants(path),
   ]);
   if (interrupted.aborted) return EXIT.interrupted;

@@ -15,6 +15,7 @@ import { asSpecCall } from "../../search/spec-calls.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import { Stepper } from "../../step/stepper.ts";
 import type { Itf } from "../../step/trace.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { type LoadedModel, linkedPath, loadLiveModel } from "../explore/explore-model.ts";
 import { requestIn } from "../replay/replay-file.ts";
 import { wrongLine } from "./commands.ts";
@@ -37,6 +38,9 @@ export interface Opened {
   /** The names that expressions can use. */
   readonly names: readonly string[];
 }
+
+// The user's expressions can change anything.
+specScope.retireThread();
 
 let model: LoadedModel | null = null;
 let options: CheckedOptions | null = null;

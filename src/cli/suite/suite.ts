@@ -11,7 +11,7 @@ import { type CheckedOptions, checkOptions } from "../../check/options/options.t
 import { inSpecs } from "../../check/packaged.ts";
 import { displayPath } from "../../check/paths.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
-import { startRunner } from "../../check/run/runner.ts";
+import { checkApart } from "../../check/run/runner.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";
 import { errorReport } from "../../report/formats/failed-run.ts";
@@ -100,7 +100,7 @@ export function runRecorded(
   holding: CheckedOptions["holding"] = null,
 ): Promise<FinishedRun> {
   const options = checkOptions({ ...optionsOf(check), ...resources }, "program");
-  return startRunner().check(inSpecs(check.spec), { ...options, holding }, { signal });
+  return checkApart(inSpecs(check.spec), { ...options, holding }, { signal });
 }
 
 /** Returns the command that runs a check of a packaged spec. */

@@ -9,6 +9,7 @@ import { runningFunction } from "../../spec/notes.ts";
 import { Disabled } from "../../spec/state/state-variable.ts";
 import { takeOrderRead, traversals } from "../../spec/values/order-reads.ts";
 import { show } from "../../spec/values/show.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { type Evaluation, refusalOf, unambiguous } from "../identity/comparisons.ts";
 import type { Copies } from "../identity/copies.ts";
 import { haveSameContent } from "../identity/same.ts";
@@ -31,28 +32,28 @@ export interface CallWatcher {
   readonly ends: () => void;
 }
 
-let watcher: CallWatcher | null = null;
+const watcher = specScope.variable<CallWatcher | null>(null);
 
 /** Sets the watcher for all further calls in this thread; null for none. */
 export function watchCalls(next: CallWatcher | null): void {
-  watcher = next;
+  watcher.value = next;
 }
 
-let hasReadOrder = false;
+const hasReadOrder = specScope.variable(false);
 
 /** Whether this thread's last evaluation depended on the order of an unordered collection; see order-reads.ts. */
 export function readsOrder(): boolean {
-  return hasReadOrder;
+  return hasReadOrder.value;
 }
 
-let callCount = 0;
-let traversingCallCount = 0;
+const callCount = specScope.variable(0);
+const traversingCallCount = specScope.variable(0);
 
 /** Calls `body`. `isFreeOfOrder` is true if it called spec functions and none of them iterated over a Set or Map. */
 export function watchingOrder<T>(body: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
-  const [calls, traversingCalls] = [callCount, traversingCallCount];
+  const [calls, traversingCalls] = [callCount.value, traversingCallCount.value];
   const made = body();
-  return { made, isFreeOfOrder: callCount !== calls && traversingCallCount === traversingCalls };
+  return { made, isFreeOfOrder: callCount.value !== calls && traversingCallCount.value === traversingCalls };
 }
 
 export class Thrown {
@@ -81,16 +82,16 @@ export function call<T>(
   takeFailedAssertion();
   let made: T | Thrown;
   const traversalsBefore = traversals();
-  watcher?.begins(kind, name);
+  watcher.value?.begins(kind, name);
   try {
     made = runningFunction.during(name, body);
   } catch (thrown) {
     made = new Thrown(thrown);
   }
-  hasReadOrder = takeOrderRead();
-  callCount++;
-  if (traversals() !== traversalsBefore) traversingCallCount++;
-  watcher?.ends();
+  hasReadOrder.value = takeOrderRead();
+  callCount.value++;
+  if (traversals() !== traversalsBefore) traversingCallCount.value++;
+  watcher.value?.ends();
   const failed = takeFailedAssertion();
   // A failed assertion counts even if a `try` in the spec caught it.
   if (failed !== null && !(made instanceof Thrown)) made = new Thrown(failed);
@@ -114,7 +115,7 @@ export function evaluate<T>(
     attempt(copies) {
       const one = attempt(copies);
       // If any attempt depended on iteration order, report it, even if that attempt's result is dropped.
-      readsOrder ||= hasReadOrder;
+      readsOrder ||= hasReadOrder.value;
       return one;
     },
     agree,
@@ -122,7 +123,7 @@ export function evaluate<T>(
     canCopy: states.every((parts) => typeof parts === "function" || parts.split === undefined),
     refusal: (message, stack) => refusalOf(nameOf(kind, name), name, message, stack),
   });
-  hasReadOrder = readsOrder;
+  hasReadOrder.value = readsOrder;
   return made;
 }
 

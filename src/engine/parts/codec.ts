@@ -22,6 +22,7 @@ import { type Id, type IdSet, indexOfId, isId, ModelValue } from "../../spec/val
 import { recordTypeOf } from "../../spec/values/record-types.ts";
 import { TAG } from "../../spec/values/tags.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { Cursor, Reader, STRING_LENGTH_MAX, STRINGS_MAX } from "./reader.ts";
 
 /** Returns the number that encodes a model value: its index, its index after renaming, or its symmetry colour. */
@@ -31,7 +32,7 @@ const utf8 = new TextEncoder();
 
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-const bytesOfString = new Map<string, Uint8Array>();
+const bytesOfString = specScope.collection(new Map<string, Uint8Array>());
 
 function encodeString(text: string): Uint8Array {
   let bytes = bytesOfString.get(text);

@@ -5,6 +5,7 @@ import { type IdSet, membersOf } from "../../spec/values/ids.ts";
 import { factoryOfCopy, findRecordType } from "../../spec/values/record-types.ts";
 import { TAG } from "../../spec/values/tags.ts";
 import { unfinishedValue } from "../../spec/values/value.ts";
+import { specScope } from "../../util/spec-scope.ts";
 
 /** A leading byte order mark is part of the string, so the decoder must keep it. */
 const fromUtf8 = new TextDecoder("utf-8", { ignoreBOM: true });
@@ -12,7 +13,9 @@ const fromUtf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 /** Limits of the caches of encoded and decoded strings. Field names and string constants recur often. */
 export const STRINGS_MAX = 10_000;
 export const STRING_LENGTH_MAX = 256;
-const stringsByHash = new Map<number, { readonly bytes: Uint8Array; readonly text: string }>();
+const stringsByHash = specScope.collection(
+  new Map<number, { readonly bytes: Uint8Array; readonly text: string }>(),
+);
 
 function decodeString(bytes: Uint8Array, from: number, length: number): string {
   if (length > STRING_LENGTH_MAX) return fromUtf8.decode(bytes.subarray(from, from + length));

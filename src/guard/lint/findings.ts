@@ -11,6 +11,7 @@ export class Findings {
   /** Paths of the spec's files that import by a computed name. */
   readonly computedImports = new Set<string>();
   recordsCalls: SourceFacts["recordsCalls"] = "never";
+  isSelfContained = true;
 
   /** Converts the findings to plain data. `pointOf` maps an original offset to a place in the edited text. */
   asFacts(pointOf: (offset: number) => Point, files: SourceFacts["files"]): SourceFacts {
@@ -27,6 +28,7 @@ export class Findings {
       words: [...this.words].map(([word, { start }]) => [word, pointOf(start)]),
       recordsCalls: this.recordsCalls,
       watched: this.watched.map(({ node, name, kind }) => [name, kind, pointOf(node.start)]),
+      isSelfContained: this.isSelfContained,
       files,
     };
   }

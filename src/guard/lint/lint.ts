@@ -16,6 +16,7 @@ import { names } from "./names.ts";
 import { ParsedModule, type SourceFile } from "./parsed-module.ts";
 import { printedClocks } from "./printed-clocks.ts";
 import { applyRules, type Rule } from "./rule.ts";
+import { selfContained } from "./self-contained.ts";
 import { sideEffects } from "./side-effects.ts";
 import { spreads } from "./spreads.ts";
 import { watchChanges } from "./watch-changes.ts";
@@ -35,6 +36,7 @@ const RULES: readonly Rule[] = [
   missingMembers,
   idTexts,
   faultAmounts,
+  selfContained,
 ];
 
 export interface Linted extends Edited {

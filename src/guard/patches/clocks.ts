@@ -14,23 +14,25 @@ import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { isCompound, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { Scoped } from "../../spec/scoped.ts";
+import { hasBundle } from "../../spec/source-facts.ts";
 import { State } from "../../spec/state/state.ts";
 import { StateVariable } from "../../spec/state/state-variable.ts";
 import { isId } from "../../spec/values/ids.ts";
+import { specScope } from "../../util/spec-scope.ts";
 
 type Method = (...given: never[]) => unknown;
 
 /** Returns whether a stack frame is in one of the spec's files. */
 type IsOwnFrame = (frame: string) => boolean;
 
-const loading: IsOwnFrame[] = [];
+const loading: IsOwnFrame[] = specScope.collection([]);
 const isPrinting = new Scoped(false);
 let isWatching = false;
 /** The state of the random source while a real library runs; otherwise null. */
 const seed = new Scoped<number | null>(null);
 
 export type FixedSource = "clock" | "random";
-const fixedReads = new Set<FixedSource>();
+const fixedReads = specScope.collection(new Set<FixedSource>());
 
 /** Marks that a spec is loading, until the returned function is called. */
 export function beginLoading(isOwnFrame: IsOwnFrame): () => void {
@@ -43,7 +45,7 @@ export function isLoading(): boolean {
 }
 
 /** How often this thread has read a clock for a print, or a variable that holds such a value. */
-export const prints = { count: 0 };
+export const prints = specScope.object(() => ({ count: 0 }));
 
 /** Calls `call` with the guard disabled, because its value is only printed. */
 export function printed<T>(call: () => T): T {
@@ -147,6 +149,8 @@ function watchedDate(): DateConstructor {
 function refuse(call: string, trap: Method): void {
   const isEvaluating = currentAttempt() !== null || seed.value !== null;
   if (isPrinting.value || (!isEvaluating && loading.length === 0)) return;
+  // The patches stay in a thread that later runs a TLA+ spec, whose evaluator may read the clock.
+  if (!hasBundle()) return;
   const trace: { stack?: string } = {};
   Error.captureStackTrace(trace, trap);
   // Skip the frames of built-in functions such as Array.from, which have no location.

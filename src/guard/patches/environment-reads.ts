@@ -6,18 +6,19 @@
  */
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
+import { specScope } from "../../util/spec-scope.ts";
 
 /** Logged when the spec lists all variables. No variable can have this name. */
 export const ALL_NAMES = "=";
 
 const logOf = (bundleFile: string): string => `${bundleFile}.environment`;
 
-let isWatching = false;
+const isWatching = specScope.variable(false);
 
 /** Starts recording. Call it in a worker thread, before the spec is loaded. */
 export function watchEnvironment(bundleFile: string): void {
-  if (isWatching) return;
-  isWatching = true;
+  if (isWatching.value) return;
+  isWatching.value = true;
   const seen = new Set<string>();
   const note = <Name extends string | symbol>(name: Name): Name => {
     if (typeof name === "string" && !seen.has(name)) {
@@ -26,7 +27,8 @@ export function watchEnvironment(bundleFile: string): void {
     }
     return name;
   };
-  const watched = new Proxy(process.env, {
+  const { env } = process;
+  const watched = new Proxy(env, {
     get: (target, name) => Reflect.get(target, note(name)),
     set: (target, name, value) => Reflect.set(target, name, value),
     has: (target, name) => Reflect.has(target, note(name)),
@@ -43,6 +45,11 @@ export function watchEnvironment(bundleFile: string): void {
     given[0] === watched ? { ...watched } : clone(...given)) as typeof clone;
   // Make `import { env } from "node:process"` see the proxy.
   syncBuiltinESMExports();
+  specScope.defer(() => {
+    process.env = env;
+    globalThis.structuredClone = clone;
+    syncBuiltinESMExports();
+  });
 }
 
 /** Returns the names that all threads have read so far. */

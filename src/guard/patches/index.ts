@@ -12,8 +12,10 @@
  *   clocks.ts               `Date`, `Math.random`, other clocks, `crypto`       guard/runtime/index.ts
  *   mistaken-keys.ts        look-ups in Map and List; `equals`                  guard/runtime/index.ts
  *   ../runtime/literals.ts  `equals`; `get` and `delete` of Map                 guard/runtime/index.ts
- *   order-reads.ts          the methods of Set and Map; `toJS`, `flatten`       the first `new Model()`
+ *   order-reads.ts          the methods of Set and Map; `toJS`, `flatten`       guard/runtime/index.ts, or `new Model()`
  *   updates.ts              `set`, `add`, `delete`, `withMutations`             the first evaluation on copies
+ *
+ * The patches of `console` and `process.env`, and the last row, belong to one spec. The others stay in the thread.
  *
  * Outside this folder, conform/lift.ts wraps dscheck's own `State.within`. Three files add globals for the code that is
  * inserted into a spec: guard/outer-changes.ts, guard/lint/findings.ts and mutate/search.ts.

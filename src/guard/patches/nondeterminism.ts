@@ -1,7 +1,7 @@
 /** Refuses clocks and random numbers in a spec's own files while the spec loads (see clocks.ts). */
 
 import { specErrorWhileLoading } from "../../engine/evaluation/evaluate-spec.ts";
-import type { SourceLocation } from "../../spec/call-site.ts";
+import { type SourceLocation, withoutReloads } from "../../spec/call-site.ts";
 import { beginLoading } from "./clocks.ts";
 
 interface Bundle {
@@ -40,7 +40,7 @@ function withoutSpecError<T>(loaded: T): T {
 function begin({ file, url, locateError }: Bundle): () => void {
   specErrorWhileLoading();
   return beginLoading((frame) => {
-    if (!frame.includes(`${url}:`) && !frame.includes(`${file}:`)) return false;
+    if (!withoutReloads(frame).includes(`${url}:`) && !frame.includes(`${file}:`)) return false;
     const place = locateError(Object.assign(new Error(), { stack: frame }));
     return place !== null && !/[\\/]node_modules[\\/]/.test(place.file);
   });

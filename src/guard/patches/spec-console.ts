@@ -3,31 +3,31 @@ import { Console } from "node:console";
 import { Collection, isKeyed, isList, isRecord, isSet, isStack, Record } from "immutable";
 import { SpecError } from "../../spec/errors.ts";
 import { INSPECT, isPrinting } from "../../spec/values/printing.ts";
+import { specScope } from "../../util/spec-scope.ts";
 
 type Inspect = (value: unknown, options: unknown) => string;
 
-let isMuted = false;
+const isMuted = specScope.variable(false);
 
 /** Silences the console while functions of a spec are evaluated again, so that their output is not repeated. */
 export function mute(on: boolean): void {
-  isMuted = on;
+  isMuted.value = on;
 }
 
 /** Sends the output of a spec to standard error, so that it cannot get between the lines of a report. */
 export function replaceConsole(): void {
-  printImmutable();
   globalThis.console = new Proxy(new Console(process.stderr), {
     get(target, name) {
       const member: unknown = Reflect.get(target, name, target);
       if (typeof member !== "function") return member;
       return (...given: readonly unknown[]) =>
-        isMuted ? undefined : isPrinting.during(true, () => Reflect.apply(member, target, given));
+        isMuted.value ? undefined : isPrinting.during(true, () => Reflect.apply(member, target, given));
     },
   });
 }
 
 /** Makes the collections and records of Immutable.js print their contents, not their internal structure. */
-function printImmutable(): void {
+export function printImmutable(): void {
   const asContents = function (this: unknown, _depth: number, options: unknown, inspect: Inspect): string {
     const [name, contents] = contentsOf(this);
     return `${name} ${inspect(contents, options)}`;

@@ -8,6 +8,7 @@ import { haveSameContent, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { State } from "../../spec/state/state.ts";
 import { isValueObject } from "../../spec/values/value.ts";
+import { specScope } from "../../util/spec-scope.ts";
 
 /** The operands of a call whose result is checked. */
 interface Box {
@@ -18,43 +19,43 @@ interface Box {
   readonly outer: Box | null;
 }
 
-let open: Box | null = null;
+const open = specScope.variable<Box | null>(null);
 
 /** Starts to collect the operands of a call whose result is unused. The hook that receives the result stops it. */
 export function box(site: number, ...operands: unknown[]): Box {
-  lastCopy = null;
-  open = { site, operands, outer: open };
-  return open;
+  lastCopy.value = null;
+  open.value = { site, operands, outer: open.value };
+  return open.value;
 }
 
 export function put<T>(site: number, operand: T): T {
   // Skip the boxes of inner calls that never finished, because they threw and the operand caught the exception.
-  while (open !== null && open.site !== site) open = open.outer;
-  open?.operands.push(operand);
+  while (open.value !== null && open.value.site !== site) open.value = open.value.outer;
+  open.value?.operands.push(operand);
   return operand;
 }
 
 function closing(check: (operands: readonly unknown[], result: unknown) => void) {
   return <T>({ operands, outer }: Box, result: T): T => {
-    open = outer;
+    open.value = outer;
     if (isObject(result)) check(operands, result);
     return result;
   };
 }
 
-let lastKept: unknown = null;
+const lastKept = specScope.variable<unknown>(null);
 
 /** Records a return value that was also stored, as in `return (next = next.set(x, 1))`. The caller may discard it. */
 export function kept<T>(result: T): T {
-  lastKept = result;
+  lastKept.value = result;
   return result;
 }
 
-let lastCopy: unknown = null;
+const lastCopy = specScope.variable<unknown>(null);
 
 /** Records a return value that was made by a method such as `push` and was not stored. The caller must use it. */
 export function returnedCopy<T>(method: string, result: T): T {
-  if (isCopyBy(method, result)) lastCopy = result;
+  if (isCopyBy(method, result)) lastCopy.value = result;
   return result;
 }
 
@@ -64,17 +65,18 @@ function isCopyBy(method: string, result: unknown): boolean {
 }
 
 function isLostCopy(given: readonly unknown[], result: unknown): boolean {
-  return result === lastCopy && result !== lastKept && isValue(result) && !given.includes(result);
+  return result === lastCopy.value && result !== lastKept.value && isValue(result) && !given.includes(result);
 }
 
 function checkState(given: readonly unknown[], result: unknown): void {
-  if (result instanceof State && result !== lastKept && !given.includes(result)) State.noteDiscarded(result);
+  if (result instanceof State && result !== lastKept.value && !given.includes(result))
+    State.noteDiscarded(result);
 }
 
 /** Checks the result of a method such as `push`. The operand is the receiver; in a `?.` chain, the method's name. */
 function checkChange([object]: readonly unknown[], result: unknown): void {
   if (Array.isArray(object)) return;
-  if (typeof object === "string" && isCopyBy(object, result) && isValue(result) && result !== lastKept)
+  if (typeof object === "string" && isCopyBy(object, result) && isValue(result) && result !== lastKept.value)
     refuse();
   if (isLostCopy([], result)) refuse();
   // Allow a mutable collection that returns itself, as most methods do inside withMutations().
@@ -89,7 +91,7 @@ export const unread = closing(checkState);
 export const dropped = closing(checkDropped);
 
 function checkDropped(given: readonly unknown[], result: unknown): void {
-  const isNew = isValue(result) && result !== lastKept && !given.includes(result);
+  const isNew = isValue(result) && result !== lastKept.value && !given.includes(result);
   if (isLostCopy(given, result) || (isNew && given.some((one) => isChangedCopy(result, one)))) refuse();
   checkState(given, result);
 }
@@ -111,7 +113,7 @@ export const unreadChange = closing((operands, result) =>
 export function discarding(callback: unknown): unknown {
   if (typeof callback !== "function") return callback;
   return function (this: unknown, ...given: unknown[]): unknown {
-    lastCopy = null;
+    lastCopy.value = null;
     const result: unknown = Reflect.apply(callback, this, given);
     // The last argument of forEach is the collection itself, which most callbacks do not take.
     checkDropped(given.slice(0, Math.max(1, callback.length)), result);

@@ -11,8 +11,10 @@ import { isId } from "../../spec/values/ids.ts";
 import { areOneSubset, Unordered } from "../../spec/values/unordered.ts";
 import { isLoading, watchClocks } from "../patches/clocks.ts";
 import { refuseMistakenKeys } from "../patches/mistaken-keys.ts";
+import { watchOrderReads } from "../patches/order-reads.ts";
 import { unedited } from "../printed.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
+import { rememberShared } from "./shared-objects.ts";
 
 export { catchable, plainData, printed, prints } from "../patches/clocks.ts";
 export { notNull, notUndefined, tested } from "./constant-conditions.ts";
@@ -26,6 +28,7 @@ watchClocks();
 uneditWith(unedited);
 refuseMistakenKeys(() => currentAttempt() !== null || isLoading());
 watchLiterals();
+watchOrderReads();
 
 const objectsAreIdentical = (a: unknown, b: unknown): boolean => identical(a, b) || refuseLookalikes(a, b);
 
@@ -92,6 +95,8 @@ export const objects: object = Object.create(Object, {
   values: { value: listing("values") },
   entries: { value: listing("entries") },
 });
+
+rememberShared(objects);
 
 /** Rewrites `switch (x) { case y: }` to compare by `strict`: `x` becomes a Switched, and `y` becomes `matching(y)`. */
 export class Switched {

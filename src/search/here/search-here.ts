@@ -1,6 +1,7 @@
 /** Runs a search with one worker in this thread. That starts sooner, and the caller's properties can keep data. */
 import type { Model } from "../../spec/model/model.ts";
 import type { Violation } from "../../step/trace.ts";
+import type { WorkerSetup } from "../context.ts";
 import { reserve } from "../reserve.ts";
 import { FOR_MESSAGES, queuesToKeep, withRestarts } from "../restart/in-thread.ts";
 import { adjusted } from "../restart/restart.ts";
@@ -11,14 +12,18 @@ export type Chosen = Pick<
   SearchOptions,
   "kind" | "properties" | "deadlock" | "statesMax" | "memoryBytesMax"
 > &
-  Partial<Pick<SearchOptions, "symmetry" | "depthMax" | "keepGoing" | "auditsIgnore">>;
+  Partial<SearchOptions>;
+
+/** What one attempt searches. By default it reserves new memory. */
+export interface Attempt extends Partial<Omit<WorkerSetup, "worker" | "options">> {
+  readonly model: Model;
+}
 
 export interface Searched extends Outcomes {
   readonly violations: readonly Violation[];
 }
 
 const DEFAULTS = {
-  workers: 1,
   others: "together",
   symmetry: true,
   depthMax: null,
@@ -28,19 +33,22 @@ const DEFAULTS = {
   secondOpinion: false,
 } as const;
 
-/** By default, finds all violations, without the audit. Throws if the spec breaks a rule. */
-export function searchHere(model: Model, chosen: Chosen): Searched {
-  return withRestarts(FOR_MESSAGES, (adjustments) =>
-    searchOnce(
-      model.switchIgnoreOff(adjustments.ignoreOff),
-      adjusted({ ...DEFAULTS, ...chosen }, adjustments),
-    ),
-  );
+/**
+ * By default, finds all violations, without the audit. Throws if the spec breaks a rule. The search restarts if it must
+ * keep more messages, so a function as `subject` is called before each attempt.
+ */
+export function searchHere(subject: Model | (() => Attempt), chosen: Chosen): Searched {
+  return withRestarts(FOR_MESSAGES, (adjustments) => {
+    const attempt = typeof subject === "function" ? subject() : { model: subject };
+    // For a split model, this call returns the unsplit model, so its result must not be searched.
+    attempt.model.switchIgnoreOff(adjustments.ignoreOff);
+    return searchOnce(attempt, adjusted({ ...DEFAULTS, ...chosen, workers: 1 }, adjustments));
+  });
 }
 
-function searchOnce(model: Model, options: SearchOptions): Searched {
-  const memory = reserve(options.memoryBytesMax, 1, memoryNeeds(model));
-  const setup = { memory, worker: 0, options, storage: null, openCheckpoint: null, copy: model };
+function searchOnce({ model, ...given }: Attempt, options: SearchOptions): Searched {
+  const memory = given.memory ?? reserve(options.memoryBytesMax, 1, memoryNeeds(model));
+  const setup = { ...given, memory, worker: 0, options };
   const violations: Violation[] = [];
   let outcomes: Outcomes | undefined;
   new WorkerProgram(model, setup, {

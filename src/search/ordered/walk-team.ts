@@ -8,6 +8,7 @@ import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from "node:w
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, statsOf, total } from "../../engine/store/memory.ts";
 import type { CodedRegisters, Team } from "../../spec/model/ordered.ts";
+import { specScope } from "../../util/spec-scope.ts";
 
 /** How long slower workers may delay a result. After hours of walks, they could be many minutes behind. */
 const CATCH_UP_MS = 10_000;
@@ -40,6 +41,7 @@ export class WalkTeam implements Team {
     this.#stats = statsOf(memory, worker);
     // Messages arrive as events while the worker pauses for its output.
     this.#channel.onmessage = (event) => this.#arrived.set(...(event as { data: Sent }).data);
+    specScope.defer(() => this.#channel.close());
     this.#hasEnd = new Int32Array(board);
     this.#rows = Array.from({ length: this.size }, (_, at) => new Float64Array(board, ROW_BYTES * (1 + at)));
   }

@@ -1,4 +1,6 @@
 /** The interface to TLA+ constructs that depend on the model checker's run, such as TLCGet. See src/tla/run. */
+
+import { specScope } from "../../util/spec-scope.ts";
 import type { SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
 import type { PropertyDefinition } from "./definitions.ts";
@@ -123,7 +125,7 @@ export interface Walks {
 }
 
 /** The value of TLCGet("config").worker. A thread that takes walks sets it before it loads the spec. */
-export const configured = { workers: 1 };
+export const configured = specScope.object(() => ({ workers: 1 }));
 
 export type CodedRegisters = readonly (readonly [key: string, value: string])[];
 

@@ -1,4 +1,5 @@
 /** Sorts the field names of value objects, with a cache keyed by the order in which the spec wrote the fields. */
+import { specScope } from "../../util/spec-scope.ts";
 
 /** A thread empties its trie of names when the trie has more nodes than this. */
 const NODES_MAX = 10_000;
@@ -8,14 +9,14 @@ interface Node {
   readonly next: Map<string, Node>;
 }
 
-const root: Node = { sorted: null, next: new Map() };
-let nodeCount = 0;
+const root: Node = specScope.object(() => ({ sorted: null, next: new Map() }));
+const nodeCount = specScope.variable(0);
 
 /** Returns the sorted names. Objects with the same keys in the same order usually share the array. */
 export function fieldNamesOf(value: object): readonly string[] {
-  if (nodeCount > NODES_MAX) {
+  if (nodeCount.value > NODES_MAX) {
     root.next.clear();
-    nodeCount = 0;
+    nodeCount.value = 0;
   }
   const names = Object.keys(value);
   let node = root;
@@ -27,6 +28,6 @@ export function fieldNamesOf(value: object): readonly string[] {
 function added(parent: Node, name: string): Node {
   const node: Node = { sorted: null, next: new Map() };
   parent.next.set(name, node);
-  nodeCount++;
+  nodeCount.value++;
   return node;
 }

@@ -8,11 +8,12 @@
  * and by the arrays of unordered.ts.
  */
 
+import { specScope } from "../../util/spec-scope.ts";
 import type { OrderSite } from "../errors.ts";
 import { Scoped } from "../scoped.ts";
 
 /** The state of this thread. Only this file and guard/patches/order-reads.ts touch it. */
-export const orderReads = { wasRead: false, traversalCount: 0 };
+export const orderReads = specScope.object(() => ({ wasRead: false, traversalCount: 0 }));
 
 export function noteOrderRead(site?: OrderSite): void {
   orderReads.wasRead = true;

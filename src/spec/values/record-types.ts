@@ -5,6 +5,7 @@
  */
 
 import { Record as ImmutableRecord, isCollection, isRecord, List, type RecordOf } from "immutable";
+import { specScope } from "../../util/spec-scope.ts";
 import { RuleError, SpecError, ValueError } from "../errors.ts";
 import { Scoped } from "../scoped.ts";
 import { isValueObject } from "./value.ts";
@@ -25,20 +26,15 @@ export interface RecordType {
 /** A record without fields, which has only the members that all records share. */
 const ANY_RECORD = ImmutableRecord({})();
 
-const byKey = new Map<string, RecordType>();
-const byConstructor = new Map<unknown, RecordType>();
-const allFields = new Set<string>();
+const byKey = specScope.collection(new Map<string, RecordType>());
+const byConstructor = specScope.collection(new Map<unknown, RecordType>());
+const allFields = specScope.collection(new Set<string>());
 
 const isInstance = Function.prototype[Symbol.hasInstance];
 const isCopying = new Scoped(false);
 
 /** The factories of the second copy of the spec's module, which the cross-check loads. */
-const copies = new Map<RecordType, Factory>();
-
-/** @internal Lets one thread run several test files, whose record types may have equal names. */
-export function forgetRecordTypes(): void {
-  for (const table of [byKey, byConstructor, allFields, copies]) table.clear();
-}
+const copies = specScope.collection(new Map<RecordType, Factory>());
 
 /** Returns a type's factory in the cross-check's copy of the spec, so that `instanceof` and defaults work there. */
 export function factoryOfCopy(type: RecordType): Factory {

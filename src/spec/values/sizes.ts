@@ -1,4 +1,6 @@
 /** Refuses lists that are too long for memory, before they fill it. Otherwise the search would stop without a reason. */
+
+import { specScope } from "../../util/spec-scope.ts";
 import { RuleError } from "../errors.ts";
 
 /** A successor takes more memory than this while its action is evaluated and memoized. */
@@ -14,29 +16,29 @@ export const INSTANCES_MAX = 2 ** 20;
 const SUBSETS_MAX = 2 ** 24;
 
 /** The default suits the largest heap that Node.js gives a thread by itself. */
-let itemsMax = Math.floor(2 ** 32 / SUCCESSOR_BYTES_MIN);
+const itemsMax = specScope.variable(Math.floor(2 ** 32 / SUCCESSOR_BYTES_MIN));
 
 /** Sets the memory limit of the search that runs in this thread. */
 export function limitLists(memoryBytesMax: number): void {
-  itemsMax = Math.max(ITEMS_ALWAYS_ALLOWED, Math.floor(memoryBytesMax / SUCCESSOR_BYTES_MIN));
+  itemsMax.value = Math.max(ITEMS_ALWAYS_ALLOWED, Math.floor(memoryBytesMax / SUCCESSOR_BYTES_MIN));
 }
 
 /** Calls `run` with a lower limit on the length of lists. */
 export function withListsUpTo<Result>(count: number, run: () => Result): Result {
-  const outer = itemsMax;
-  itemsMax = Math.min(outer, count);
+  const outer = itemsMax.value;
+  itemsMax.value = Math.min(outer, count);
   try {
     return run();
   } finally {
-    itemsMax = outer;
+    itemsMax.value = outer;
   }
 }
 
 /** Throws if one call of a spec's function has too many results. `what` names them, as in "successors". */
 export function expectRoom(count: number, what: string): void {
-  if (count > itemsMax)
+  if (count > itemsMax.value)
     throw new RuleError(
-      `has more than ${grouped(itemsMax)} ${what}, which do not fit in memory; raise --max-memory, or split the choice into several steps`,
+      `has more than ${grouped(itemsMax.value)} ${what}, which do not fit in memory; raise --max-memory, or split the choice into several steps`,
     );
 }
 

@@ -12,6 +12,7 @@
  * members. A result of `map` may be meant as a bag or as a value for each id, so two of them are compared by identity.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, is, isSet } from "immutable";
+import { specScope } from "../../util/spec-scope.ts";
 import { unboundText } from "../bound-methods.ts";
 import { RuleError } from "../errors.ts";
 import { note } from "../notes.ts";
@@ -23,10 +24,10 @@ import { getsPositions, INHERITED_CALLBACKS, withoutUnwantedPosition } from "./p
 import { INSPECT } from "./printing.ts";
 import { countSubsets, INSTANCES_MAX, listWithin } from "./sizes.ts";
 
-let isDeclaring = false;
+const isDeclaring = specScope.variable(false);
 
 export function noteDeclaring(now: boolean): void {
-  isDeclaring = now;
+  isDeclaring.value = now;
 }
 
 /** The key under which a proxy returns its underlying array. */
@@ -270,7 +271,7 @@ export class Unordered<T> extends Array<T> {
     const made = Unordered.itemsOf(behind(this)).map((item): [T, V] => [item, make(item)]);
     // While the model is declared, there is no state that could make the results differ between ids. So if they do
     // differ, `make` may depend on the order of its calls, as `() => counter++` does.
-    if (isDeclaring && made.some(([, one]) => !is(one, made[0][1]))) noteOrderRead();
+    if (isDeclaring.value && made.some(([, one]) => !is(one, made[0][1]))) noteOrderRead();
     return ImmutableMap(made);
   }
 

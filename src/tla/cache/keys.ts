@@ -26,7 +26,11 @@ export function matches(a: Key, b: Key): boolean {
   if (a instanceof Mapping)
     return b instanceof Mapping && allMatch(a.values, b.values) && allMatch(a.keys, b.keys);
   if (a instanceof FiniteSet)
-    return b instanceof FiniteSet && allMatch(a.members, b.members) && UNSORTED.get(a) === UNSORTED.get(b);
+    return (
+      b instanceof FiniteSet &&
+      allMatch(a.members, b.members) &&
+      UNSORTED.kinds.get(a) === UNSORTED.kinds.get(b)
+    );
   if (!(a instanceof Interval && b instanceof Interval)) return false;
   return a.low === b.low && a.high === b.high && a.isWritten === b.isWritten;
 }

@@ -1,5 +1,6 @@
 /** The run-time data of compiled terms: the variables of one state (Frame) and lazily evaluated arguments (Thunk). */
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { fail, NoValue } from "../errors.ts";
 import type { Variable } from "../terms/term.ts";
 import { blanks } from "../values/blanks.ts";
@@ -194,8 +195,11 @@ export class Frame {
   }
 }
 
-export const NO_STATE = new Frame((index) =>
-  index === LEVEL_INDEX ? 0 : fail("expected a constant expression, found a variable"),
+export const NO_STATE = specScope.object(
+  () =>
+    new Frame((index) =>
+      index === LEVEL_INDEX ? 0 : fail("expected a constant expression, found a variable"),
+    ),
 );
 
 /** A lazy argument or LET definition. It is evaluated in the state where it is used, because the use may be primed. */

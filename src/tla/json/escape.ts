@@ -3,12 +3,13 @@
  * place where it can lose its identity. If none escapes, every other `<<>>` has the text `[]`.
  */
 import { cached } from "../../util/maps.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { childrenOf, isOperation, type Local, type Term } from "../terms/term.ts";
 import { keysOf, Mapping, type Value } from "../values/value.ts";
 import { EMPTY_OBJECT } from "./text.ts";
 
 /** Stands for any record or tuple that the spec builds around an empty object. */
-const WRAPPED = new Mapping(null, [EMPTY_OBJECT]);
+const WRAPPED = specScope.object(() => new Mapping(null, [EMPTY_OBJECT]));
 
 export class Escapes {
   /** For a term or a parameter: the terms and parameters that may have its value. */

@@ -8,6 +8,7 @@
  * In output, a record keeps its written order, unless a constant defines it. Other keys are in TLC's order of strings.
  */
 import { note } from "../../spec/notes.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import type { Host, Origin, PlacedOrigin } from "../library/native.ts";
 import { hasOpenPart } from "../library/to-string.ts";
 import { positionOf } from "../values/functions.ts";
@@ -16,7 +17,7 @@ import { Atom, FiniteSet, isString, Mapping, type Value } from "../values/value.
 import { UNKNOWN } from "./origin.ts";
 
 /** The value of `{}` in a file. It equals `<<>>`, and keeps its identity only until it is stored in a state or set. */
-export const EMPTY_OBJECT = new Mapping(null, []);
+export const EMPTY_OBJECT = specScope.object(() => new Mapping(null, []));
 
 /** The messages of the notes, by their names. */
 const OPEN_TEXTS = {

@@ -68,7 +68,7 @@ function folding(
     if (commutes) return result;
     const isHarmless = (): boolean => agreesInAnyOrder(all, base, step);
     expectOrder("a fold", this.names, set, isHarmless);
-    if (UNSORTED.get(asSet(set)) !== "union" || isHarmless()) return result;
+    if (UNSORTED.kinds.get(asSet(set)) !== "union" || isHarmless()) return result;
     throw new BeyondLimits(
       "this fold is not supported, because its result may depend on the order of the set's members. The set is a union of intervals or Cartesian products, and TLC does not sort such a union; to sort a set S, write {x : x \\in S}",
     );

@@ -1,5 +1,6 @@
 /** The modules for numbers. As in TLC, integers have 32 bits, and overflow is an error. */
 
+import { specScope } from "../../util/spec-scope.ts";
 import { fail } from "../errors.ts";
 import { apply, DefinedFunction, fromEntries } from "../values/functions.ts";
 import { expected, integer, type Result } from "../values/lazy.ts";
@@ -17,8 +18,12 @@ export function atoi(digits: Result): number {
     : expected("a string of digits", digits);
 }
 
-const NAT = new DescribedSet((n) => (typeof n === "number" ? n >= 0 : noMember("an integer", n)), "Nat");
-const INT = new DescribedSet((n) => typeof n === "number" || noMember("an integer", n), "Int");
+const NAT = specScope.object(
+  () => new DescribedSet((n) => (typeof n === "number" ? n >= 0 : noMember("an integer", n)), "Nat"),
+);
+const INT = specScope.object(
+  () => new DescribedSet((n) => typeof n === "number" || noMember("an integer", n), "Int"),
+);
 
 export const Naturals: LibraryModule = {
   isStandard: true,

@@ -1,5 +1,6 @@
 /** The modules that come with TLC. terms/answers.ts translates the supported calls of TLCGet and TLCSet. */
 
+import { specScope } from "../../util/spec-scope.ts";
 import { FalseAssertion } from "../errors.ts";
 import { EXTENDED, GETTERS, JavaTime } from "../run/operators.ts";
 import { itemsOf, merge } from "../values/functions.ts";
@@ -15,7 +16,7 @@ import { ToString } from "./to-string.ts";
 
 const OF_THE_RUN = "this operator depends on TLC's internals, so remove it, or override it in the .cfg file";
 
-const ANY = new DescribedSet(() => true, "Any");
+const ANY = specScope.object(() => new DescribedSet(() => true, "Any"));
 
 export const TLC: LibraryModule = {
   isStandard: true,

@@ -50,7 +50,7 @@ function refuseOrder(construct: string, [a, b]: Pair): never {
 }
 
 function isKSubset(set: Result): boolean {
-  return UNSORTED.get(asSet(set)) === "kSubset";
+  return UNSORTED.kinds.get(asSet(set)) === "kSubset";
 }
 
 /** Whether TLC lists `later` before `earlier` in a kSubset. There TLC compares subsets by their last elements first. */

@@ -1,6 +1,7 @@
 /** The operators on sets. A result stays lazy where an operand may be too large to list. */
 import { Scoped } from "../../spec/scoped.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { BeyondLimits, NoValue } from "../errors.ts";
 import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { compare, isUntyped, search, setOf } from "./order.ts";
@@ -197,10 +198,10 @@ function merged(a: readonly Value[], b: readonly Value[]): FiniteSet {
 type Unsorted = "union" | "kSubset";
 
 /** The sets that TLC may iterate in a different order than dscheck. The order of a "union" matters only to folds. */
-export const UNSORTED = new WeakMap<FiniteSet | LazySet, Unsorted>();
+export const UNSORTED = specScope.object(() => ({ kinds: new WeakMap<FiniteSet | LazySet, Unsorted>() }));
 
 export function unsorted(set: FiniteSet | LazySet, kind: Unsorted | undefined): Result {
-  if (kind !== undefined) UNSORTED.set(set, kind);
+  if (kind !== undefined) UNSORTED.kinds.set(set, kind);
   return set;
 }
 
@@ -216,7 +217,7 @@ export function unionOf(
   const whole = sets.every(isSmall)
     ? list()
     : new DescribedSet(has, sets.map(asSet).every(isListable) ? list : "a union with an infinite set");
-  const isLazy = sets.some((set) => (set instanceof LazySet ? !set.isView : UNSORTED.has(asSet(set))));
+  const isLazy = sets.some((set) => (set instanceof LazySet ? !set.isView : UNSORTED.kinds.has(asSet(set))));
   return isLazy ? unsorted(whole, "union") : whole;
 }
 
@@ -249,5 +250,5 @@ export function filter(set: Result, test: (member: Value) => boolean): Result {
             ? () => new FiniteSet(passing(streamed(set), test))
             : "a subset of an infinite set",
         );
-  return unsorted(some, UNSORTED.get(asSet(set)));
+  return unsorted(some, UNSORTED.kinds.get(asSet(set)));
 }

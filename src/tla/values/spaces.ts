@@ -1,5 +1,6 @@
 /** Lazy sets of sets and functions: `SUBSET S`, `[S -> T]`, `[a : S]`, `S \X T`, `Seq(S)`. They list in TLC's order. */
 import { cached } from "../../util/maps.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { apply, asMapping, domain } from "./functions.ts";
 import { equals, isFunction, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { areSame } from "./order.ts";
@@ -16,9 +17,8 @@ import {
 } from "./sets.ts";
 import { EMPTY_TUPLE, FiniteSet, isString, Mapping, mappingOf, type Value } from "./value.ts";
 
-export const STRINGS = new DescribedSet(
-  (member) => isString(member) || noMember("a string", member),
-  "STRING",
+export const STRINGS = specScope.object(
+  () => new DescribedSet((member) => isString(member) || noMember("a string", member), "STRING"),
 );
 
 /** A set with at most this many members is listed once. A constant is used again, so it may be larger. */
@@ -47,7 +47,7 @@ abstract class Space extends LazySet {
 }
 
 /** Caches a few small power sets, because a spec often lists the quorums of the same configuration. */
-const powerSets = new Map<readonly Value[], FiniteSet>();
+const powerSets = specScope.collection(new Map<readonly Value[], FiniteSet>());
 const POWER_SETS_MAX = 64;
 
 export class PowerSet extends Space {

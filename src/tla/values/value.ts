@@ -2,6 +2,8 @@
  * Explicit TLA+ values, as stored in a state or inside another value. They are immutable and canonical: a set holds its
  * members in TLC's order (order.ts), and tuples and records are functions.
  */
+import { specScope } from "../../util/spec-scope.ts";
+
 export type Value = boolean | number | Atom | FiniteSet | Mapping;
 
 /** A string or a model value. Atoms are interned (names.ts), so `===` compares them. */
@@ -91,8 +93,9 @@ export class Mapping {
   }
 }
 
-export const EMPTY_SET = new FiniteSet([]);
-export const EMPTY_TUPLE = new Mapping(null, []);
+// The caches in a value may refer to a spec.
+export const EMPTY_SET = specScope.object(() => new FiniteSet([]));
+export const EMPTY_TUPLE = specScope.object(() => new Mapping(null, []));
 
 export function tupleOf(values: readonly Value[]): Mapping {
   return new Mapping(null, values);

@@ -9,9 +9,7 @@ import { totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import { afterAll, vi, type WorkerGlobalState } from "vitest";
 import { slashed } from "../../../src/check/paths.ts";
-import { takeSpecError } from "../../../src/spec/errors.ts";
-import { takeObservations } from "../../../src/spec/notes.ts";
-import { forgetRecordTypes } from "../../../src/spec/values/record-types.ts";
+import { specScope } from "../../../src/util/spec-scope.ts";
 import { watchLastingChanges } from "./lasting-changes.ts";
 
 const ROOT = slashed(fileURLToPath(new URL("../../../", import.meta.url)));
@@ -48,9 +46,7 @@ function freeAddressSpace(): void {
 }
 
 forgetModules();
-forgetRecordTypes();
-takeObservations();
-takeSpecError();
+specScope.dispose();
 freeAddressSpace();
 
 const refuseLastingChanges = watchLastingChanges();

@@ -11,6 +11,7 @@ import { type Variant, Variants } from "../../../search/walks/variants.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Violation } from "../../../step/trace.ts";
+import { specScope } from "../../../util/spec-scope.ts";
 import { type BundleFile, openBundle } from "../../load/bundle.ts";
 import { openSpec } from "../../load/load-spec.ts";
 import type { CheckedOptions } from "../../options/options.ts";
@@ -34,7 +35,7 @@ export interface Origin extends Pick<CheckedOptions, "parameters" | "caller" | "
 }
 
 /** The answers of `lowerParameters`. */
-let later: Iterator<Needed> = [].values();
+const later = specScope.variable<Iterator<Needed>>([].values());
 
 /** Returns the parameters that the traces need. */
 export async function neededParameters(request: NeededRequest): Promise<Needed> {
@@ -65,7 +66,7 @@ export async function neededParameters(request: NeededRequest): Promise<Needed> 
         });
   if (probes !== null) {
     const descent = new Descent(ofTrace, variants, probes, lowestForOther);
-    later = afterEachStep(descent, () => neighboursFor(spec, request, ofTrace), needed);
+    later.value = afterEachStep(descent, () => neighboursFor(spec, request, ofTrace), needed);
   }
   return needed(ofTrace);
 }
@@ -91,7 +92,7 @@ function neighboursFor(
 
 /** Looks once for a trace with lower parameters. Returns the lowest so far; null if there is nothing left to try. */
 export function lowerParameters(): Needed | null {
-  const { done, value } = later.next();
+  const { done, value } = later.value.next();
   return done ? null : value;
 }
 

@@ -3,6 +3,7 @@
  * message, because it starts late, only traces that failure again.
  */
 import { BroadcastChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
+import { specScope } from "../../../util/spec-scope.ts";
 import type { Caused } from "./traced.ts";
 
 export class CauseChannel {
@@ -11,6 +12,7 @@ export class CauseChannel {
   constructor(name: string) {
     this.#channel = new BroadcastChannel(name);
     this.#channel.unref();
+    specScope.defer(() => this.#channel.close());
   }
 
   send(caused: Caused): void {

@@ -6,12 +6,9 @@
 import { CapacityError } from "../../../engine/parts/capacity-error.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import { EvaluationError, RuleError, SpecError } from "../../../spec/errors.ts";
-import type { Model } from "../../../spec/model/model.ts";
 import type { Violation } from "../../../step/trace.ts";
-import { FOR_MESSAGES, withRestarts } from "../../restart/in-thread.ts";
-import { adjusted } from "../../restart/restart.ts";
+import { type Attempt, searchHere } from "../../here/search-here.ts";
 import type { SearchOptions } from "../../result.ts";
-import { type Outcomes, WorkerProgram } from "../../worker.ts";
 import { engineMemory } from "../model-subject.ts";
 import { keepMessages, ModelSystem } from "../model-system.ts";
 import { Random } from "../random.ts";
@@ -79,13 +76,7 @@ export class Probes {
   }
 
   search(variant: Variant): SearchAnswer {
-    const searched = () =>
-      withRestarts(FOR_MESSAGES, (adjustments) => {
-        const model = this.#setup.spec.instantiate(variant.parameters);
-        model.switchIgnoreOff(adjustments.ignoreOff);
-        return this.#searchOnce(model, adjusted(this.#options, adjustments));
-      });
-    const answer = unlessSpecFails(searched) ?? "unknown";
+    const answer = unlessSpecFails(() => this.#searched(variant)) ?? "unknown";
     if (typeof answer !== "string") this.#known = { variant, violation: answer };
     return answer;
   }
@@ -132,20 +123,14 @@ export class Probes {
     return this.#known;
   }
 
-  #searchOnce(model: Model, options: SearchOptions): SearchAnswer {
-    const reported: { outcomes?: Outcomes; violation?: Violation } = {};
-    const setup = { memory: engineMemory(model, options, 1), worker: 0, options };
-    new WorkerProgram(model, setup, {
-      growing: () => {},
-      causes: () => {},
-      outcomes: (outcomes) => Object.assign(reported, { outcomes }),
-      violation: (_, violation) => Object.assign(reported, { violation }),
-      refusal: ({ error }) => {
-        throw error;
-      },
-    }).run();
-    const { outcomes, violation } = reported;
-    if (violation === undefined) return outcomes?.queued === 0 ? "absent" : "too large";
+  #searched({ parameters }: Variant): SearchAnswer {
+    const attempt = (): Attempt => {
+      const model = this.#setup.spec.instantiate(parameters);
+      return { model, memory: engineMemory(model, this.#options, 1) };
+    };
+    const { violations, queued } = searchHere(attempt, this.#options);
+    const violation = violations.at(-1);
+    if (violation === undefined) return queued === 0 ? "absent" : "too large";
     const { kind, property } = this.#setup.violation;
     return violation.kind === kind && violation.property === property ? violation : "unknown";
   }

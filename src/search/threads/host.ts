@@ -1,0 +1,66 @@
+/**
+ * The entry point of every thread that runs specs. It runs one job after another, and disposes of the spec's scope
+ * after each. In any doubt that the next job would start as in a new thread, it exits instead.
+ */
+import { getHeapStatistics } from "node:v8";
+import { parentPort, workerData } from "node:worker_threads";
+import { haveBuiltInsChanged } from "../../guard/patches/built-ins.ts";
+import { areSelfContained } from "../../spec/source-facts.ts";
+import { specScope } from "../../util/spec-scope.ts";
+import { collectGarbage, freeReserved } from "../system/reserved.ts";
+import { Inbox } from "./inbox.ts";
+import type { Condition, FromHost, HostData, JobOrder, JobPort, JobProgram, ToHost } from "./protocol.ts";
+
+/** Node.js never unloads a module, so each spec leaves its code in the heap. The engine alone needs about 20 MiB. */
+const KEPT_BYTES_MAX = 64 * 2 ** 20;
+
+/** After a job that has grown the heap beyond this, a new thread costs less than a garbage collection. */
+const COLLECTED_BYTES_MAX = 256 * 2 ** 20;
+
+const inbox = new Inbox<ToHost>(parentPort!);
+
+function send(sent: FromHost): void {
+  parentPort!.postMessage(sent);
+}
+
+const PORT: JobPort = {
+  post: (message) => send({ message }),
+  async receive() {
+    const received = await inbox.next();
+    if ("order" in received) throw new Error("bug in dscheck: a busy thread got a second job");
+    return received.message;
+  },
+};
+
+/** Skips the messages that the last job did not read. */
+async function nextOrder(): Promise<JobOrder> {
+  const received = await inbox.next();
+  return "order" in received ? received.order : nextOrder();
+}
+
+async function runNextJob(): Promise<void> {
+  const { program, data } = await nextOrder();
+  (workerData as HostData).job = data;
+  const { run } = (await import(program)) as JobProgram;
+  await run(data, PORT);
+  (workerData as HostData).job = null;
+}
+
+const heapBytes = (): number => getHeapStatistics().used_heap_size;
+
+async function cleanUp(): Promise<Condition> {
+  // The spec's output must not appear after its report, or in the output of the next check.
+  if (process.stderr.writableLength > 0) await new Promise((done) => process.stderr.write("", done));
+  if (specScope.isRetired || !areSelfContained()) return "retired";
+  specScope.dispose();
+  if (specScope.isRetired || haveBuiltInsChanged()) return "retired";
+  if (heapBytes() > COLLECTED_BYTES_MAX || !(await freeReserved())) return "full";
+  if (heapBytes() > KEPT_BYTES_MAX) collectGarbage();
+  return heapBytes() > KEPT_BYTES_MAX ? "full" : "clean";
+}
+
+for (let condition: Condition = "clean"; condition === "clean"; ) {
+  await runNextJob();
+  condition = await cleanUp();
+  send({ condition });
+}

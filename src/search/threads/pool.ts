@@ -1,0 +1,183 @@
+/**
+ * Runs jobs in worker threads, and keeps a thread that comes clean out of its job for the next one. Such a thread has
+ * already loaded and compiled the engine, which takes longer than a small search. An idle thread keeps no process alive.
+ */
+import { setTimeout as timeout } from "node:timers/promises";
+import type { Worker } from "node:worker_threads";
+import Pool from "worker-threads-pool";
+import { environmentKey, threadOptions } from "../node-options.ts";
+import { IdleList } from "./idle-list.ts";
+import type { Condition, FromHost, HostData, ToHost } from "./protocol.ts";
+
+/** A thread that has not cleaned up this long after its job counts as stuck. */
+const CLEAN_UP_MS = 900;
+
+/** Under a lower memory limit, what earlier jobs have left could decide where a search stops. */
+const ROOMY_BYTES_MIN = 2 ** 30;
+
+export interface JobRequest {
+  /** The module in dist whose function `run` does the job. */
+  readonly program: URL;
+  readonly data: unknown;
+  /** The least heap limit, if the default of Node.js is not enough. */
+  readonly heapMiB?: number;
+}
+
+export interface JobListener<Message> {
+  readonly onMessage: (message: Message) => void;
+  /** A message could not be decoded. */
+  readonly onUnreadable: (error: Error) => void;
+  /** The job threw an error that nothing caught. */
+  readonly onError: (thrown: unknown) => void;
+  /** The thread has exited. */
+  readonly onExit: (code: number) => void;
+}
+
+export interface Job {
+  post(message: unknown): void;
+  /** Call this if the job's `run` has returned, or is about to. The thread becomes idle if it is clean, and ends otherwise. */
+  release(): Promise<void>;
+  /** Ends the job's thread, whatever it is doing. */
+  terminate(): Promise<void>;
+}
+
+interface PoolState {
+  /** Starts the threads, and counts those that are alive. The callers limit their number. */
+  readonly all: Pool;
+  readonly idle: IdleList<Thread>;
+  hasRetired: boolean;
+}
+
+const pool: PoolState = {
+  all: new Pool({ max: Number.POSITIVE_INFINITY }),
+  idle: new IdleList(),
+  hasRetired: false,
+};
+
+export function startJob<Message>(request: JobRequest, listener: JobListener<Message>): Job {
+  const { program, data, heapMiB = 0 } = request;
+  const environment = environmentKey(process.env);
+  const suitable = pool.idle.take((one) => one.environment === environment && one.heapMiB >= heapMiB);
+  // Otherwise a program that changes its environment for each check would pile threads up.
+  if (suitable === undefined) void pool.idle.take(() => true)?.end();
+  const thread = suitable ?? new Thread(environment, heapMiB);
+  const job = new RunningJob(thread, listener as JobListener<unknown>);
+  thread.assign(job);
+  thread.send({ order: { program: program.href, data } });
+  return job;
+}
+
+/** Whether a search with this memory limit may use threads and processes that have run other jobs. */
+export function hasRoomForReuse(memoryBytesMax: number): boolean {
+  return memoryBytesMax >= ROOMY_BYTES_MIN;
+}
+
+export function endIdleThreads(): Promise<void> {
+  return pool.idle.endAll();
+}
+
+/** Whether all threads are idle, and no job so far may have changed the process. */
+export function isPoolClean(): boolean {
+  return !pool.hasRetired && pool.all.size === pool.idle.size;
+}
+
+class Thread {
+  /** A thread copies the environment variables at its start. */
+  readonly environment: string;
+  readonly heapMiB: number;
+  readonly #worker: Promise<Worker>;
+  #job: RunningJob | null = null;
+
+  constructor(environment: string, heapMiB: number) {
+    this.environment = environment;
+    this.heapMiB = heapMiB;
+    const options = {
+      ...threadOptions(),
+      workerData: { job: null } satisfies HostData,
+      ...(heapMiB > 0 && { resourceLimits: { maxOldGenerationSizeMb: heapMiB } }),
+    };
+    this.#worker = new Promise((resolve, reject) =>
+      pool.all.acquire(new URL("./host.js", import.meta.url), options, (error, worker) =>
+        error === null ? resolve(worker) : reject(error),
+      ),
+    );
+    this.#withWorker((worker) => this.#listenTo(worker));
+  }
+
+  assign(job: RunningJob | null): void {
+    this.#job = job;
+    this.#withWorker((worker) => (job === null ? worker.unref() : worker.ref()));
+  }
+
+  send(sent: ToHost): void {
+    this.#withWorker((worker) => worker.postMessage(sent));
+  }
+
+  async end(): Promise<void> {
+    await this.#withWorker((worker) => worker.terminate());
+  }
+
+  #withWorker(use: (worker: Worker) => unknown): Promise<unknown> {
+    return this.#worker.then(use).catch((error: unknown) => this.#job?.listener.onError(error));
+  }
+
+  #listenTo(worker: Worker): void {
+    worker.on("message", (sent: FromHost) => {
+      if ("message" in sent) this.#job?.listener.onMessage(sent.message);
+      else this.#job?.cleanedUp(sent.condition);
+    });
+    worker.on("messageerror", (error) => this.#job?.listener.onUnreadable(error));
+    worker.on("error", (thrown) => this.#job?.listener.onError(thrown));
+    worker.on("exit", (code) => {
+      pool.idle.remove(this);
+      this.#job?.exited(code);
+      this.#job = null;
+    });
+  }
+}
+
+class RunningJob implements Job {
+  readonly listener: JobListener<unknown>;
+  /** Null once the thread is back in the pool, where it may belong to another job. */
+  #thread: Thread | null;
+  #isClean = false;
+  #isTerminated = false;
+  #settle!: () => void;
+  readonly #settled = new Promise<void>((resolve) => {
+    this.#settle = resolve;
+  });
+
+  constructor(thread: Thread, listener: JobListener<unknown>) {
+    this.#thread = thread;
+    this.listener = listener;
+  }
+
+  post(message: unknown): void {
+    this.#thread?.send({ message });
+  }
+
+  async release(): Promise<void> {
+    await Promise.race([this.#settled, timeout(CLEAN_UP_MS, null, { ref: false })]);
+    if (this.#thread === null || !this.#isClean || this.#isTerminated) return this.terminate();
+    this.#thread.assign(null);
+    pool.idle.add(this.#thread);
+    this.#thread = null;
+  }
+
+  async terminate(): Promise<void> {
+    this.#isTerminated = true;
+    await this.#thread?.end();
+  }
+
+  cleanedUp(condition: Condition): void {
+    this.#isClean = condition === "clean";
+    pool.hasRetired ||= condition === "retired";
+    this.#settle();
+  }
+
+  exited(code: number): void {
+    this.#isClean = false;
+    this.#settle();
+    this.listener.onExit(code);
+  }
+}
