@@ -2,7 +2,8 @@
 /**
  * Compares the CPU time of two small checks with that in another built tree: node bench/start.js DIRECTORY [PAIRS].
  * The checks print text, as for a user, because only a text report has the line `Beyond`. The two runs of a pair follow
- * each other, in alternating order, because a machine's speed varies.
+ * each other, in alternating order, because a machine's speed varies. Then it compares the wall time of a second
+ * `check()` in one process.
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
@@ -36,17 +37,39 @@ async function cpuSeconds({ spec, exitCode }, tree) {
 
 /**
  * @param {Check} check
+ * @param {string} tree
+ */
+async function secondsOfSecondCall({ spec }, tree) {
+  const program = `import { check } from "dscheck";
+    await check(process.argv[1]);
+    const began = performance.now();
+    await check(process.argv[1]);
+    console.log((performance.now() - began) / 1000);`;
+  const command = [process.execPath, "--input-type=module", "--eval", program, spec];
+  const run = await measuredRun(command, { cwd: tree, signal: interrupt.signal });
+  if (run.code !== 0) throw new BenchError(`check("${spec}") failed in ${tree}`);
+  return Number(run.output);
+}
+
+const MEASURES = [
+  { title: "CPU seconds of the command", seconds: cpuSeconds },
+  { title: "seconds of a second check()", seconds: secondsOfSecondCall },
+];
+
+/**
+ * @param {Check} check
+ * @param {(typeof MEASURES)[number]} measure
  * @param {string} other
  * @param {number} pairCount
  */
-async function compare(check, other, pairCount) {
+async function compare(check, { title, seconds }, other, pairCount) {
   const pairs = [];
   for (let at = 0; at < pairCount; at++)
-    if (at % 2 === 0) pairs.push({ old: await cpuSeconds(check, other), now: await cpuSeconds(check, ROOT) });
-    else pairs.push({ now: await cpuSeconds(check, ROOT), old: await cpuSeconds(check, other) });
-  console.log(`${check.spec}: median and range of ${pairCount} pairs`);
-  console.log(`  other tree, CPU seconds  ${summary(pairs.map(({ old }) => old))}`);
-  console.log(`  this tree, CPU seconds   ${summary(pairs.map(({ now }) => now))}`);
+    if (at % 2 === 0) pairs.push({ old: await seconds(check, other), now: await seconds(check, ROOT) });
+    else pairs.push({ now: await seconds(check, ROOT), old: await seconds(check, other) });
+  console.log(`${check.spec}, ${title}: median and range of ${pairCount} pairs`);
+  console.log(`  other tree               ${summary(pairs.map(({ old }) => old))}`);
+  console.log(`  this tree                ${summary(pairs.map(({ now }) => now))}`);
   console.log(`  this divided by other    ${summary(pairs.map(({ old, now }) => now / old))}`);
 }
 
@@ -61,7 +84,8 @@ try {
     throw new BenchError("usage: node bench/start.js DIRECTORY [PAIRS]");
   if (!existsSync(join(other, "dist")))
     throw new BenchError(`${other} has no dist; name a clone of dscheck, and run npm ci there`);
-  for (const check of CHECKS) await compare(check, other, Number(pairs));
+  for (const measure of MEASURES)
+    for (const check of CHECKS) await compare(check, measure, other, Number(pairs));
 } catch (error) {
   if (!(error instanceof BenchError)) throw error;
   console.error(error.message);

@@ -40,7 +40,7 @@ export interface SourceFacts {
   readonly recordsCalls: "always" | "ifSplit" | "never";
   /** The variables that the bundle watches for changes. It identifies them by index (guard/outer-changes.ts). */
   readonly watched: readonly (readonly [name: string, kind: "module" | "closure" | "package", at: Point])[];
-  /** Whether the thread may run other specs after this one (guard/lint/self-contained.ts). */
+  /** Whether the thread may run other specs after this one (guard/reuse/self-contained.ts). */
   readonly isSelfContained: boolean;
   /** The first line of each source file in the bundle. `isOwn` is null for a module that the loader generated. */
   readonly files: readonly (readonly [line: number, isOwn: boolean | null])[];

@@ -1,9 +1,10 @@
 /** Applies the lint rules of src/guard/lint to a compiled spec. */
 import { writeFileSync } from "node:fs";
 import type { Metafile } from "esbuild";
-import { lint } from "../../guard/lint/lint.ts";
+import { type LintResult, lint } from "../../guard/lint/lint.ts";
 import type { Rule } from "../../guard/lint/rule.ts";
 import { writePrinted } from "../../guard/printed.ts";
+import { cached } from "../../util/maps.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { RUNTIME_URL } from "./compile.ts";
 import { sourceFilesOf } from "./metafile.ts";
@@ -18,20 +19,17 @@ interface Compiled {
   readonly sources: readonly string[];
 }
 
+/** The last results, by all their inputs. A process often checks one spec with several settings. */
+const recent = new Map<string, LintResult>();
+const RECENT_MAX = 4;
+
 /**
  * Lints the bundle, and overwrites `file` with the rules' edits. Throws a UserError if a rule finds a mistake. Returns
  * the source files that import a module by a computed name.
  */
-export function lintBundle(
-  { file, text, metafile, sources }: Compiled,
-  rules: readonly Rule[],
-): Iterable<string> {
-  const linted = lint(text, sourceFilesOf(metafile), {
-    rules,
-    runtimeUrl: RUNTIME_URL,
-    optionalNames: optionalInTypes(sources),
-    optionalParameters: optionalParametersIn(sources),
-  });
+export function lintBundle(compiled: Compiled, rules: readonly Rule[]): Iterable<string> {
+  const { file, text } = compiled;
+  const linted = rules.length === 0 ? lintedRecently(compiled) : lintedWith(compiled, rules);
   if ("mistake" in linted) {
     const place = sourcePlace({ file, ...linted.position }, locator(file))!;
     throw new UserError(EXIT.spec, `${place.file}:${place.line}: ${linted.mistake}`, place);
@@ -39,4 +37,20 @@ export function lintBundle(
   writeFileSync(file, linted.text);
   writePrinted(file, { text, shifts: linted.shifts });
   return linted.computedImports;
+}
+
+function lintedRecently(compiled: Compiled): LintResult {
+  const key = JSON.stringify([compiled.text, compiled.sources, sourceFilesOf(compiled.metafile)]);
+  const linted = cached(recent, key, () => lintedWith(compiled, []));
+  if (recent.size > RECENT_MAX) recent.delete(recent.keys().next().value!);
+  return linted;
+}
+
+function lintedWith({ text, metafile, sources }: Compiled, rules: readonly Rule[]): LintResult {
+  return lint(text, sourceFilesOf(metafile), {
+    rules,
+    runtimeUrl: RUNTIME_URL,
+    optionalNames: optionalInTypes(sources),
+    optionalParameters: optionalParametersIn(sources),
+  });
 }

@@ -1,6 +1,7 @@
 /** Parses a bundle once and applies every rule to it. Runs in the bundling thread; workers only get the result. */
 
 import type { Point, SourceFacts } from "../../spec/source-facts.ts";
+import { selfContained } from "../reuse/self-contained.ts";
 import { callbacks } from "./callbacks.ts";
 import { comparedNew } from "./compared-new.ts";
 import { constantConditions } from "./constant-conditions.ts";
@@ -16,7 +17,6 @@ import { names } from "./names.ts";
 import { ParsedModule, type SourceFile } from "./parsed-module.ts";
 import { printedClocks } from "./printed-clocks.ts";
 import { applyRules, type Rule } from "./rule.ts";
-import { selfContained } from "./self-contained.ts";
 import { sideEffects } from "./side-effects.ts";
 import { spreads } from "./spreads.ts";
 import { watchChanges } from "./watch-changes.ts";
@@ -45,6 +45,8 @@ export interface Linted extends Edited {
   readonly computedImports: readonly string[];
 }
 
+export type LintResult = Linted | { readonly mistake: string; readonly position: Position };
+
 export interface LintOptions {
   /** Additional rules, which are applied before the standard ones. */
   readonly rules?: readonly Rule[];
@@ -60,7 +62,7 @@ export function lint(
   text: string,
   files: readonly SourceFile[],
   { rules = [], optionalNames = [], optionalParameters = [], runtimeUrl }: LintOptions = {},
-): Linted | { readonly mistake: string; readonly position: Position } {
+): LintResult {
   let module: ParsedModule;
   try {
     module = new ParsedModule(text, files);

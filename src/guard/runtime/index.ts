@@ -13,8 +13,8 @@ import { isLoading, watchClocks } from "../patches/clocks.ts";
 import { refuseMistakenKeys } from "../patches/mistaken-keys.ts";
 import { watchOrderReads } from "../patches/order-reads.ts";
 import { unedited } from "../printed.ts";
+import { rememberShared } from "../reuse/shared-objects.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
-import { rememberShared } from "./shared-objects.ts";
 
 export { catchable, plainData, printed, prints } from "../patches/clocks.ts";
 export { notNull, notUndefined, tested } from "./constant-conditions.ts";

@@ -3,7 +3,7 @@
  * start a process meanwhile. Only a garbage collection in every thread that has seen a shared buffer frees it, and V8
  * starts none for such buffers.
  */
-import { setImmediate as immediate } from "node:timers/promises";
+import { setImmediate as immediate, setTimeout as timeout } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type { SharedMemory } from "../../engine/store/memory.ts";
@@ -11,8 +11,11 @@ import type { SharedMemory } from "../../engine/store/memory.ts";
 /** The small regions, such as the control words, do not matter. */
 const WATCHED_BYTES_MIN = 2 ** 20;
 
-/** V8 keeps the objects of a function that it is optimizing in the background, so one collection may not be enough. */
-const COLLECTIONS_MAX = 3;
+/**
+ * The pause before each collection. A search is garbage only after its callbacks have returned, and V8 keeps the objects
+ * of a function while it optimizes that function in the background.
+ */
+const PAUSES_MS = [0, 20, 60];
 
 type Collect = (options?: { readonly type: "minor" }) => void;
 
@@ -36,9 +39,9 @@ export function holding(memory: SharedMemory): SharedMemory {
 
 /** Returns false if this thread still refers to the memory of a search. */
 export async function freeReserved(): Promise<boolean> {
-  for (let count = 0; heldCount > 0 && count < COLLECTIONS_MAX; count++) {
-    // A search is garbage only after its callbacks have returned.
-    await immediate();
+  for (const pauseMs of PAUSES_MS) {
+    if (heldCount > 0) await timeout(pauseMs);
+    if (heldCount === 0) break;
     collectGarbage();
     await immediate();
   }

@@ -4,7 +4,7 @@
  */
 import { getHeapStatistics } from "node:v8";
 import { parentPort, workerData } from "node:worker_threads";
-import { haveBuiltInsChanged } from "../../guard/patches/built-ins.ts";
+import { haveBuiltInsChanged } from "../../guard/reuse/built-ins.ts";
 import { areSelfContained } from "../../spec/source-facts.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { collectGarbage, freeReserved } from "../system/reserved.ts";

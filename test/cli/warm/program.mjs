@@ -1,6 +1,6 @@
 /**
  * The warm process: runs one command after the other. After each command it writes a mark to both output streams.
- * If a command leaves a thread running, the process exits with the command's code instead, as the real command does.
+ * If a command leaves a busy thread, the process exits with the command's code instead, as the real command does.
  */
 import { setImmediate as immediate } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -11,10 +11,20 @@ const [mark, codeCache] = process.argv.slice(2);
 if (codeCache !== "") useCodeCache(codeCache);
 const { runAndReturn } = await import("../../../dist/cli/main.js");
 
-let threadCount = 0;
+/** The pool marks an idle thread with `unref`. */
+const busy = new Set();
 process.on("worker", (thread) => {
-  threadCount++;
-  thread.once("exit", () => threadCount--);
+  const { ref, unref } = thread;
+  busy.add(thread);
+  thread.ref = () => {
+    if (thread.threadId >= 0) busy.add(thread);
+    ref.call(thread);
+  };
+  thread.unref = () => {
+    busy.delete(thread);
+    unref.call(thread);
+  };
+  thread.once("exit", () => busy.delete(thread));
 });
 
 const written = (stream, text) => new Promise((done) => stream.write(text, done));
@@ -28,12 +38,10 @@ process.on("message", async ({ words, cwd, env }) => {
   const code = await runAndReturn(words);
   process.channel.ref();
   await immediate();
-  // Frees the address space that the command's threads have reserved, so that the next one can start processes.
-  globalThis.gc();
   // Windows cannot remove the working directory of a process.
   process.chdir(fileURLToPath(new URL(".", import.meta.url)));
-  const text = threadCount === 0 ? `${mark}${code}\n` : "";
+  const text = busy.size === 0 ? `${mark}${code}\n` : "";
   await Promise.all([written(process.stdout, text), written(process.stderr, text)]);
-  if (threadCount > 0) process.exit(code);
+  if (busy.size > 0) process.exit(code);
 });
 process.on("disconnect", () => process.exit());

@@ -1,8 +1,8 @@
 /** Lists what a bundle gets from dscheck and Immutable.js, and so shares with the other specs of its thread. */
 import * as immutable from "immutable";
 import * as api from "../../spec/index.ts";
-import { rememberBuiltIns } from "../patches/built-ins.ts";
-import { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
+import { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "../runtime/tables.ts";
+import { rememberBuiltIns } from "./built-ins.ts";
 
 /** `objects` replaces `Object` in a bundle. */
 export function rememberShared(objects: object): void {

@@ -1,11 +1,13 @@
 /**
  * Decides whether a thread may run another spec after this bundle. That needs a bundle that can reach only its own
- * variables and the objects that patches/built-ins.ts watches. Timers, `process`, `globalThis` and the modules of
+ * variables and the objects that built-ins.ts watches. Timers, `process`, `globalThis` and the modules of
  * Node.js could leave anything behind. A needless doubt costs only the start of a new thread.
  */
-import { WATCHED_GLOBALS } from "../patches/built-ins.ts";
-import { propertyName } from "./parsed-module.ts";
-import type { Rule } from "./rule.ts";
+
+import { type ParsedModule, propertyName } from "../lint/parsed-module.ts";
+import type { Rule } from "../lint/rule.ts";
+import type { Node } from "../lint/syntax.ts";
+import { WATCHED_GLOBALS } from "./built-ins.ts";
 
 /** Each job gets a new console. */
 const HARMLESS_GLOBALS: ReadonlySet<string> = new Set([...WATCHED_GLOBALS, "console"]);
@@ -21,13 +23,30 @@ export const selfContained: Rule = (module) => {
   };
   return {
     Identifier(node) {
-      const global = module.globalNameOf(node);
+      const global = globalAt(node, module);
       doubtIf(global !== null && !HARMLESS_GLOBALS.has(global), node);
       doubtIf(node.name === "require" && module.variableOf(node) !== null, node);
     },
-    MemberExpression: (node) => doubtIf(REFLECTIVE.has(propertyName(node)), node),
+    MemberExpression: (node) =>
+      doubtIf(REFLECTIVE.has(propertyName(node)) && !isOnlyInherited(node, module), node),
     // The bundler leaves only dscheck and Immutable.js as file URLs.
     ImportDeclaration: (node) => doubtIf(!String(node.source.value).startsWith("file:"), node),
     ImportExpression: (node) => doubtIf(true, node),
   };
 };
+
+/** Returns "Set" for the identifier `Set`, and for the first identifier of `globalThis.Set`. */
+function globalAt(identifier: Node, module: ParsedModule): string | null {
+  const name = module.globalNameOf(identifier);
+  return name === "globalThis" ? (module.globalNameOf(module.parentOf(identifier)!) ?? name) : name;
+}
+
+/** Recognizes `Object.create(Object.getPrototypeOf(x))`, which gives the spec no reference to the prototype. */
+function isOnlyInherited(member: Node, module: ParsedModule): boolean {
+  const [call, outer] = module.ancestorsOf(member);
+  return (
+    outer.type === "CallExpression" &&
+    outer.arguments[0] === call &&
+    module.textOf(outer.callee) === "Object.create"
+  );
+}

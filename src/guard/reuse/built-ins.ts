@@ -1,6 +1,6 @@
 /**
  * Finds changes to the objects that all specs of a thread share, such as a method added to `Array.prototype` or to
- * Immutable's List. It covers what a self-contained bundle can reach (lint/self-contained.ts).
+ * Immutable's List. It covers what a self-contained bundle can reach (self-contained.ts).
  */
 
 /** The globals that start no background work, and whose properties show all their state. */

@@ -1,0 +1,90 @@
+/** Threads and processes outlive their checks, but nothing of one check reaches the next. */
+import { afterAll, describe, expect, test } from "vitest";
+import { Scratch, specText } from "../../cli/binary.ts";
+import { bundledText } from "../../support/engine.ts";
+import { type Call, inOneProcess, PLACES } from "./in-one-process.ts";
+import { compareInOneProcess, mixedChecks, reportsAlone } from "./mixed-checks.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+let specCount = 0;
+
+function spec(before: string, invariant = "true"): string {
+  const imports = 'import { List, Record, Set as Votes } from "immutable";';
+  const model = `m.invariant("Untouched", (s) => s.get(on) || (${invariant}));`;
+  return scratch.write(`spec-${specCount++}.ts`, specText({ before: `${imports}\n${before}`, model }));
+}
+
+const PLAIN: Call = [spec("")];
+
+describe.each(Object.entries(PLACES))("in %s", (_, variables) => {
+  test("later checks start nothing, and leave no address space reserved", () => {
+    const called = inOneProcess([PLAIN, ["examples/tla/Lock.tla"], [spec("", "false")], PLAIN], variables);
+    expect(called.map(({ report }) => report.verdict)).toEqual(["holds", "violated", "violated", "holds"]);
+    // On a busy machine, a thread may take too long to clean up.
+    expect(called.at(-1)!.startCount).toBeLessThanOrEqual(2);
+    for (const { reservedMiB } of called) expect(reservedMiB).toBeLessThan(2048);
+  });
+
+  test("a spec sees the current environment", () => {
+    const reading = spec("", 'process.env.QUORUM === "2"');
+    const called = inOneProcess([PLAIN, [reading, { environment: { QUORUM: "2" } }]], variables);
+    expect(called[1].report.verdict).toBe("holds");
+  });
+
+  test("a check with little memory starts anew", () => {
+    const called = inOneProcess([PLAIN, [PLAIN[0], { maxMemory: "400MiB" }]], variables);
+    expect(called.map(({ report, startCount }) => [report.verdict, startCount])).toEqual([
+      ["holds", 1],
+      ["holds", 2],
+    ]);
+  });
+
+  test("a stuck thread does not hold up the next check", () => {
+    const endless = spec("function forever() { for (;;); }", "forever()");
+    const [before, stuck, after] = inOneProcess([PLAIN, [endless, { maxSeconds: 0.3 }], PLAIN], variables);
+    expect(stuck.report.verdict).toBe("stopped");
+    expect(after.report).toEqual(before.report);
+  });
+});
+
+/** What a spec does at its top level, and what must hold in the next spec. */
+const CHANGES = [
+  ["Array.prototype.newest = function () { return this.at(-1); };", '!("newest" in [])'],
+  ["List.prototype.newest = function () { return this.last(); };", '!("newest" in List())'],
+  ["Math.cbrt = () => 0;", "Math.cbrt(8) === 2"],
+  ["Error.stackTraceLimit = 77;", "Error.stackTraceLimit !== 77"],
+  ["Object.freeze(Votes());", "!Object.isFrozen(Votes())"],
+  ["console.note = 1;", '!("note" in console)'],
+  ["globalThis.quorum = 2;", '!("quorum" in globalThis)'],
+  ['process.env.QUORUM = "2";', '!("QUORUM" in process.env)'],
+  ['import os from "node:os"; os.quorum = 2;', '!("quorum" in require("node:os"))'],
+  ['require("node:os").quorum = 2;', '!("quorum" in require("node:os"))'],
+  ['Record({ term: 0 }, "Entry");', 'Record({ term: 1 }, "Entry")().term === 1'],
+];
+
+test("a change to a shared object does not reach the next spec", () => {
+  const calls = CHANGES.flatMap(([change, holds]): Call[] => [[spec(change)], [spec("", holds)]]);
+  const verdicts = inOneProcess(calls).map(({ report }) => report.thrown ?? report.verdict);
+  expect(verdicts).toEqual(calls.map(() => "holds"));
+});
+
+test("a spec with a timer is the last of its thread", () => {
+  const called = inOneProcess([[spec("setInterval(() => {}, 50).unref();")], PLAIN]);
+  expect(called.map(({ startCount }) => startCount)).toEqual([1, 2]);
+});
+
+test("mixed checks in random order give the same reports as in new processes", () => {
+  compareInOneProcess(reportsAlone(mixedChecks(scratch, 4, 1)), 1, {});
+});
+
+// This comes last, because a bare search leaves its address space reserved.
+test("each search of one bundle gets new module variables, and the same source locations", async () => {
+  const model = `m.cell("count", ++count); m.invariant("Off", (s) => !s.get(on));`;
+  const bundle = await bundledText(specText({ before: "let count = 0;", model }));
+  const [first, second] = [await bundle.search(), await bundle.search()];
+  bundle.dispose();
+  expect(first.violations).toHaveLength(1);
+  expect(second.violations).toEqual(first.violations);
+});
