@@ -42,6 +42,7 @@ const LASTING = {
     "check/run/runner.ts staysInThisProcess",
     "check/run/runner.ts warm",
     "check/system/interrupt.ts interruptedAt",
+    "engine/loop/loop.ts sharingCount",
     "search/system/memory-gauge.ts hasWarned",
     "search/system/reserved.ts collect",
     "search/system/reserved.ts heldCount",

@@ -30,6 +30,10 @@ test("the constants of the loop are constants", () => {
   expect(loadedWith("search/worker-thread.js").match(/^\w+(?= EFFECT_COUNTS =)/gm)).toEqual(["const"]);
 });
 
+test("the loop can be compiled again, with its stages", () => {
+  expect(loadedWith("search/worker-thread.js")).toMatch(/\$loader\.recompile\(\[createLoop,.*createStored/);
+});
+
 test("the thread that watches a search does not load Immutable.js", () => {
   expect(loadedWith("check/run/process-main.js")).toContain("function checkHere(");
   const loads = (name: string) => loadedWith(name).includes('packages.get("immutable/');
@@ -140,6 +144,7 @@ test.each([
 });
 
 test.each([
+  ["let n = 0; function createLoop() { n++; } recompiled(createLoop);", "cannot share the variable n"],
   ["await 1;", "await is only valid"],
   ['export * from "word";', "export each name singly"],
   ['import { count } from "./counter.js"; export { count };', "re-exports the variable count"],

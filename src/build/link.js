@@ -12,6 +12,7 @@ import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import { compileFunction } from "node:vm";
 import { PackedModule } from "./packed-module.js";
+import { recompileEdits } from "./recompile.js";
 
 const LOADER = "chunks/load-chunk.js";
 
@@ -59,27 +60,33 @@ function bodyOf(module, modules, edits) {
   const text = edited(module.text, [
     ...edits,
     ...imports.flatMap((one) => one.edits),
+    ...recompileEdits(
+      module,
+      (name) => module.assigns(name) || imports.some(({ live }) => live.includes(name)),
+    ),
     ...module.lazyImports.flatMap((node) => lazyImportEdits(node, module, modules)),
   ]);
   return [...imports.map(({ declaration }) => declaration), text].join("\n");
 }
 
-/** Returns the declaration that replaces a static import at the top of the module, and the edits of the module's text. */
+/** Returns the declaration that replaces a static import at the top, the edits of the text, and the imported variables. */
 function linkedImport(node, module, modules) {
   const specifier = node.source.value;
   const chunk = chunkAt(specifier, module, modules);
   const namespace = `$import${module.imports.indexOf(node)}`;
   const constants = [`${namespace} = ${loadingOf(specifier, chunk)}`];
   const edits = [replacing(node, "")];
+  const live = [];
   for (const { type, local, imported } of node.specifiers) {
     const name = imported?.name ?? "default";
     const isWhole = type === "ImportNamespaceSpecifier" || (name === "default" && isBuiltin(specifier));
     const value = isWhole ? namespace : `${namespace}.${name}`;
-    if (!isWhole && chunk?.assigns(chunk.exports.get(name)))
+    if (!isWhole && chunk?.assigns(chunk.exports.get(name))) {
       edits.push(...liveUses(local.name, value, module));
-    else constants.push(`${local.name} = ${value}`);
+      live.push(local.name);
+    } else constants.push(`${local.name} = ${value}`);
   }
-  return { declaration: `const ${constants.join(", ")};`, edits };
+  return { declaration: `const ${constants.join(", ")};`, edits, live };
 }
 
 function loadingOf(specifier, chunk) {

@@ -7,6 +7,8 @@ export class PackedModule {
   lazyImports = [];
   /** The nodes of `import.meta`. */
   metas = [];
+  /** The nodes of `recompiled(f)`. */
+  recompileCalls = [];
   /** The positions of properties such as `{ name }`. */
   #shorthands = new Set();
   #variables;
@@ -48,7 +50,18 @@ export class PackedModule {
     return this.#variables.get(local).references.some((use) => use.isWrite() && !use.init);
   }
 
+  /** Returns the top-level names that a top-level function uses. */
+  namesUsedBy(local) {
+    const [{ type, node }] = this.#variables.get(local).defs;
+    if (type !== "FunctionName") throw new Error(`dist/${this.name} does not declare the function ${local}`);
+    const isInside = ({ identifier: { start } }) => node.start < start && start < node.end;
+    return [...this.#variables.values()]
+      .filter(({ references }) => references.some(isInside))
+      .map(({ name }) => name);
+  }
+
   #collect(node) {
+    if (node.type === "CallExpression" && node.callee.name === "recompiled") this.recompileCalls.push(node);
     if (node.type === "ImportExpression") this.lazyImports.push(node);
     if (node.type === "MetaProperty" && node.meta.name === "import") this.metas.push(node);
     if (node.type === "Property" && node.shorthand) this.#shorthands.add(node.start);

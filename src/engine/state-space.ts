@@ -9,7 +9,7 @@
 import type { Basis } from "./basis.ts";
 import type { IgnoredMessages } from "./ignore/ignored.ts";
 import { BATCH_SIZE, type Batch, BLOCK_SIZE, type OpenBatch } from "./loop/batch.ts";
-import { createLoop, type Loop } from "./loop/loop.ts";
+import { type Loop, LoopMaker } from "./loop/loop.ts";
 import type { LoopEvents } from "./loop/successors.ts";
 import type { PartStore } from "./parts/part-store.ts";
 import type { Check } from "./properties/check.ts";
@@ -67,7 +67,7 @@ export class StateSpace {
   readonly #transitions: Transitions;
   readonly #checks: Checks;
   readonly #constraints: readonly Check[];
-  readonly #makeLoop: (capacityMin: number) => Loop;
+  readonly #loops: LoopMaker;
   #loop: Loop;
   #batch: OpenBatch;
 
@@ -85,9 +85,8 @@ export class StateSpace {
     this.table = new StateTable(memory, transitions);
     this.canonicalizer = new Canonicalizer(model, parts);
     const { table, canonicalizer } = this;
-    this.#makeLoop = (capacityMin) =>
-      createLoop(memory, { transitions, ignored, table, canonicalizer }, capacityMin);
-    this.#loop = this.#makeLoop(0);
+    this.#loops = new LoopMaker(memory, { transitions, ignored, table, canonicalizer });
+    this.#loop = this.#loops.make(0);
     this.#batch = this.#loop.batch;
     this.from = new Int32Array(model.slotCount);
     this.to = new Int32Array(model.slotCount);
@@ -102,8 +101,8 @@ export class StateSpace {
   refresh(): void {
     this.table.refresh();
     const { capacity, capacityWanted } = this.#batch;
-    if (capacityWanted > capacity) {
-      this.#loop = this.#makeLoop(capacityWanted);
+    if (capacityWanted > capacity || this.#loops.hasFasterLoop) {
+      this.#loop = this.#loops.make(Math.max(capacity, capacityWanted));
       this.#batch = this.#loop.batch;
     }
     this.#loop.refresh();

@@ -19,6 +19,7 @@ import { createBatch, type OpenBatch } from "./batch.ts";
 import { createBlock } from "./block.ts";
 import { createEntries } from "./entries.ts";
 import { createKeptLinks } from "./kept-links.ts";
+import { recompiled } from "./recompiled.ts";
 import { createRepresentatives, type Representatives } from "./representatives.ts";
 import { createResults } from "./results.ts";
 import { createStored, type Stored } from "./stored.ts";
@@ -35,16 +36,47 @@ export interface Loop {
   expandFrom(first: number, events: LoopEvents): void;
 }
 
-export function createLoop(
-  memory: SharedMemory,
-  engine: {
-    readonly transitions: Transitions;
-    readonly ignored: IgnoredMessages;
-    readonly table: StateTable;
-    readonly canonicalizer: Canonicalizer;
-  },
-  capacityMin: number,
-): Loop {
+interface EngineParts {
+  readonly transitions: Transitions;
+  readonly ignored: IgnoredMessages;
+  readonly table: StateTable;
+  readonly canonicalizer: Canonicalizer;
+}
+
+/** From this many states on, a search gains more from a loop with its own code than the compiling costs. */
+const OWN_CODE_STATES_MIN = 300_000;
+
+/** The loops of this thread, in all its jobs, that run the code below and not a copy of it. */
+let sharingCount = 0;
+
+/**
+ * Makes the loops of one search. V8 compiles a closure's arrays as constants only while no other closure has the same
+ * code. So the later loops of a thread are about a fifth slower, unless their code is compiled again.
+ */
+export class LoopMaker {
+  readonly #memory: SharedMemory;
+  readonly #engine: EngineParts;
+  #hasOwnCode = false;
+
+  constructor(memory: SharedMemory, engine: EngineParts) {
+    this.#memory = memory;
+    this.#engine = engine;
+  }
+
+  /** Whether a new loop would be faster than the last one. */
+  get hasFasterLoop(): boolean {
+    return !this.#hasOwnCode && sharingCount > 1 && this.#engine.table.roots.idCount >= OWN_CODE_STATES_MIN;
+  }
+
+  make(capacityMin: number): Loop {
+    this.#hasOwnCode ||= this.hasFasterLoop;
+    if (!this.#hasOwnCode) sharingCount++;
+    const create = this.#hasOwnCode ? recompiled(createLoop) : createLoop;
+    return create(this.#memory, this.#engine, capacityMin);
+  }
+}
+
+function createLoop(memory: SharedMemory, engine: EngineParts, capacityMin: number): Loop {
   const { transitions, ignored, table, canonicalizer } = engine;
   const { slotCount, actions } = transitions.model;
   const batch = createBatch(slotCount, canonicalizer.nameCount, actions.length, capacityMin);

@@ -4,6 +4,7 @@
  */
 
 import type { Batch } from "../../engine/loop/batch.ts";
+import { recompiled } from "../../engine/loop/recompiled.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import { type CheckGroup, CheckGroups } from "../../engine/properties/check-groups.ts";
 import type { Checks } from "../../engine/properties/checks.ts";
@@ -60,10 +61,10 @@ export class BatchChecks {
     this.#ofMembers = new KnownAnswers(space, this.#projected, checks.all.length);
   }
 
-  #createAffected(): AffectedGroups {
+  #createAffected(create = createAffectedGroups): AffectedGroups {
     // An instance of a step property is in two groups.
     const groupsMax = 2 * this.#checks.all.reduce((sum, { instances }) => sum + instances.length, 0);
-    return createAffectedGroups(this.#space, this.#projected, groupsMax, (group, k) => this.#ask(group, k));
+    return create(this.#space, this.#projected, groupsMax, (group, k) => this.#ask(group, k));
   }
 
   #refreshAffected(): void {
@@ -73,7 +74,8 @@ export class BatchChecks {
     this.#described = sources;
     if (this.#batch !== batch) {
       this.#batch = batch;
-      this.#affected = this.#createAffected();
+      // The search has changed to a new loop. This closure also needs its own code; see LoopMaker.
+      this.#affected = this.#createAffected(recompiled(createAffectedGroups));
     }
     this.#groups = [...this.#stateGroups.all, ...this.#stepGroups.all];
     this.#projected.clear();

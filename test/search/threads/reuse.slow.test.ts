@@ -75,6 +75,15 @@ test("a spec with a timer is the last of its thread", () => {
   expect(called.map(({ startCount }) => startCount)).toEqual([1, 2]);
 });
 
+test("a large search in a used thread, which changes to a new loop, counts every state", () => {
+  const model = `for (const name of ["a", "b", "c"]) {
+    const digit = m.cell(name, 0);
+    m.action("Add" + name, {}, (s) => s.set(digit, (s.get(digit) + 1) % 60));
+  }`;
+  const [, { report }] = inOneProcess([PLAIN, [scratch.write("large.ts", specText({ model }))]]);
+  expect(report.states).toMatchObject({ distinct: 2 * 60 ** 3, generated: 1 + 4 * 2 * 60 ** 3 });
+});
+
 test("mixed checks in random order give the same reports as in new processes", () => {
   compareInOneProcess(reportsAlone(mixedChecks(scratch, 4, 1)), 1, {});
 });
