@@ -3,7 +3,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Violation } from "../../step/trace.ts";
 import type { WorkerSetup } from "../context.ts";
 import { reserve } from "../reserve.ts";
-import { FOR_MESSAGES, queuesToKeep, withRestarts } from "../restart/in-thread.ts";
+import { FOR_MESSAGES, queuesToKeep, restartOf, withRestarts } from "../restart/in-thread.ts";
 import { adjusted } from "../restart/restart.ts";
 import type { SearchOptions } from "../result.ts";
 import { memoryNeeds, type Outcomes, WorkerProgram } from "../worker.ts";
@@ -42,7 +42,11 @@ export function searchHere(subject: Model | (() => Attempt), chosen: Chosen): Se
     const attempt = typeof subject === "function" ? subject() : { model: subject };
     // For a split model, this call returns the unsplit model, so its result must not be searched.
     attempt.model.switchIgnoreOff(adjustments.ignoreOff);
-    return searchOnce(attempt, adjusted({ ...DEFAULTS, ...chosen, workers: 1 }, adjustments));
+    try {
+      return searchOnce(attempt, adjusted({ ...DEFAULTS, ...chosen, workers: 1 }, adjustments));
+    } catch (error) {
+      throw restartOf(error) === null ? (queuesToKeep(error, attempt.model) ?? error) : error;
+    }
   });
 }
 
@@ -61,7 +65,7 @@ function searchOnce({ model, ...given }: Attempt, options: SearchOptions): Searc
       violations[place] = violation;
     },
     refusal({ error }) {
-      throw queuesToKeep(error, model) ?? error;
+      throw error;
     },
   }).run();
   if (outcomes === undefined) throw new Error("bug in dscheck: a search ended without a result");
