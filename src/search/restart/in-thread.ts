@@ -41,7 +41,7 @@ export function queuesToKeep(error: unknown, model: Model): IgnoreOffWanted | nu
 }
 
 /** Returns whether an error asks for a restart for one of these reasons. */
-export function isRestart(error: unknown, reasons: Reasons): boolean {
+function isRestart(error: unknown, reasons: Reasons): boolean {
   const restart = restartOf(error);
   return restart !== null && reasons.includes(restart.reason);
 }
