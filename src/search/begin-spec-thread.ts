@@ -7,6 +7,7 @@ import { cached } from "../util/maps.ts";
 import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
 import "../guard/patches/index.ts";
 import { printImmutable, refuseExit, replaceConsole } from "../guard/patches/spec-console.ts";
+import { watchIdentityHashes } from "../guard/reuse/identity-hashes.ts";
 import { specScope } from "../util/spec-scope.ts";
 
 let isPatched = false;
@@ -31,6 +32,7 @@ export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void 
   refuseMisuse();
   printImmutable();
   refuseExit();
+  watchIdentityHashes();
 }
 
 const wordsByKind = specScope.collection(new Map<FunctionKind, Map<string, string>>());

@@ -144,6 +144,8 @@ class WorkerJob {
     try {
       const begun = await this.#begin();
       if (begun === null) return;
+      // A promise that the spec has rejected while loading must fail the thread before any other mistake does.
+      await new Promise((resume) => setImmediate(resume));
       await this.#work(begun);
       // Yield to the event loop, so that an unhandled rejection or a due timer of the spec always fails the thread
       // before it reports "finished".

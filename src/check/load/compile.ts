@@ -56,7 +56,6 @@ export async function compile(
   texts: Texts,
   entry: string | null,
 ): Promise<Metafile> {
-  const { build } = esbuild();
   const others = texts.size === 0 ? [] : [otherTexts(texts)];
   try {
     const { metafile } = await build({
@@ -88,7 +87,6 @@ export interface BundledFiles {
 
 /** Returns the files in a spec's bundle, plus every path that a relative import could resolve to, even if missing. */
 export async function compiledFiles(path: string, entry: string | null): Promise<BundledFiles> {
-  const { build } = esbuild();
   const found = new Set([path]);
   const relativeImports: Plugin = {
     name: "relative-imports",
@@ -140,6 +138,17 @@ export function bareCode(text: string): string {
     logLevel: "silent",
     tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
   }).code;
+}
+
+/** Starts esbuild's process again if it has ended since the last build, as it does after Ctrl-C. */
+async function build(options: BuildOptions & { metafile: true }): Promise<{ readonly metafile: Metafile }> {
+  try {
+    return await esbuild().build(options);
+  } catch (error) {
+    if (!/^The service (is no longer running|was stopped)/.test((error as Error).message)) throw error;
+    await esbuild().stop();
+    return esbuild().build(options);
+  }
 }
 
 /** Loads esbuild lazily. require() is faster than an import, for which Node.js would scan the file for exports. */

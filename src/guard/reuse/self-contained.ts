@@ -1,6 +1,6 @@
 /**
  * Decides whether a thread may run another spec after this bundle. That needs a bundle that can reach only its own
- * variables and the objects that built-ins.ts watches. Timers, `process`, `globalThis` and the modules of
+ * variables and the objects that built-ins.ts watches. Timers, promises, `process`, `globalThis` and the modules of
  * Node.js could leave anything behind. A needless doubt costs only the start of a new thread.
  */
 
@@ -25,12 +25,17 @@ export const selfContained: Rule = (module) => {
     Identifier(node) {
       const global = globalAt(node, module);
       doubtIf(global !== null && !HARMLESS_GLOBALS.has(global), node);
+      // Immutable.js hashes a symbol with its counter, and identity-hashes.ts does not see that.
+      doubtIf(global === "Symbol" && propertyName(module.parentOf(node)!) !== "iterator", node);
       doubtIf(node.name === "require" && module.variableOf(node) !== null, node);
     },
     MemberExpression: (node) =>
       doubtIf(REFLECTIVE.has(propertyName(node)) && !isOnlyInherited(node, module), node),
     // The bundler leaves only dscheck and Immutable.js as file URLs.
     ImportDeclaration: (node) => doubtIf(!String(node.source.value).startsWith("file:"), node),
+    FunctionDeclaration: (node) => doubtIf(node.async, node),
+    FunctionExpression: (node) => doubtIf(node.async, node),
+    ArrowFunctionExpression: (node) => doubtIf(node.async, node),
     ImportExpression: (node) => doubtIf(true, node),
   };
 };

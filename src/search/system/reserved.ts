@@ -3,19 +3,16 @@
  * start a process meanwhile. Only a garbage collection in every thread that has seen a shared buffer frees it, and V8
  * starts none for such buffers.
  */
-import { setImmediate as immediate, setTimeout as timeout } from "node:timers/promises";
+import { once } from "node:events";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
+import { MessageChannel } from "node:worker_threads";
 import type { SharedMemory } from "../../engine/store/memory.ts";
 
 /** The small regions, such as the control words, do not matter. */
 const WATCHED_BYTES_MIN = 2 ** 20;
 
-/**
- * The pause before each collection. A search is garbage only after its callbacks have returned, and V8 keeps the objects
- * of a function while it optimizes that function in the background.
- */
-const PAUSES_MS = [0, 20, 60];
+const TURNS_MAX = 3;
 
 type Collect = (options?: { readonly type: "minor" }) => void;
 
@@ -39,13 +36,20 @@ export function holding(memory: SharedMemory): SharedMemory {
 
 /** Returns false if this thread still refers to the memory of a search. */
 export async function freeReserved(): Promise<boolean> {
-  for (const pauseMs of PAUSES_MS) {
-    if (heldCount > 0) await timeout(pauseMs);
-    if (heldCount === 0) break;
-    collectGarbage();
-    await immediate();
-  }
+  // A search is garbage only after its callbacks have returned.
+  if (heldCount > 0) await nextTurn();
+  if (heldCount > 0) collectGarbage();
+  // The registry calls back in a task of its own.
+  for (let turn = 0; turn < TURNS_MAX && heldCount > 0; turn++) await nextTurn();
   return heldCount === 0;
+}
+
+/** Lets the event loop run. It uses no timer, because the tests of a user may have replaced the timers. */
+async function nextTurn(): Promise<void> {
+  const { port1, port2 } = new MessageChannel();
+  port2.postMessage(null);
+  await once(port1, "message");
+  port1.close();
 }
 
 export function collectGarbage(): void {

@@ -2,6 +2,7 @@
  * The entry point of every thread that runs specs. It runs one job after another, and disposes of the spec's scope
  * after each. In any doubt that the next job would start as in a new thread, it exits instead.
  */
+import { setImmediate as immediate, setTimeout as timeout } from "node:timers/promises";
 import { getHeapStatistics } from "node:v8";
 import { parentPort, workerData } from "node:worker_threads";
 import { haveBuiltInsChanged } from "../../guard/reuse/built-ins.ts";
@@ -16,6 +17,8 @@ const KEPT_BYTES_MAX = 64 * 2 ** 20;
 
 /** After a job that has grown the heap beyond this, a new thread costs less than a garbage collection. */
 const COLLECTED_BYTES_MAX = 256 * 2 ** 20;
+
+const PAUSES_MS = [20, 60];
 
 const inbox = new Inbox<ToHost>(parentPort!);
 
@@ -48,13 +51,24 @@ async function runNextJob(): Promise<void> {
 
 const heapBytes = (): number => getHeapStatistics().used_heap_size;
 
+/** V8 keeps the objects of a function while it optimizes that function in the background. */
+async function freePatiently(): Promise<boolean> {
+  for (const pauseMs of PAUSES_MS) {
+    if (await freeReserved()) return true;
+    await timeout(pauseMs);
+  }
+  return freeReserved();
+}
+
 async function cleanUp(): Promise<Condition> {
   // The spec's output must not appear after its report, or in the output of the next check.
   if (process.stderr.writableLength > 0) await new Promise((done) => process.stderr.write("", done));
   if (specScope.isRetired || !areSelfContained()) return "retired";
+  // An unhandled rejection must fail this job, not the next one.
+  await immediate();
   specScope.dispose();
   if (specScope.isRetired || haveBuiltInsChanged()) return "retired";
-  if (heapBytes() > COLLECTED_BYTES_MAX || !(await freeReserved())) return "full";
+  if (heapBytes() > COLLECTED_BYTES_MAX || !(await freePatiently())) return "full";
   if (heapBytes() > KEPT_BYTES_MAX) collectGarbage();
   return heapBytes() > KEPT_BYTES_MAX ? "full" : "clean";
 }

@@ -127,7 +127,10 @@ class Thread {
       else this.#job?.cleanedUp(sent.condition);
     });
     worker.on("messageerror", (error) => this.#job?.listener.onUnreadable(error));
-    worker.on("error", (thrown) => this.#job?.listener.onError(thrown));
+    worker.on("error", (thrown) => {
+      pool.hasRetired = true;
+      this.#job?.listener.onError(thrown);
+    });
     worker.on("exit", (code) => {
       pool.idle.remove(this);
       this.#job?.exited(code);

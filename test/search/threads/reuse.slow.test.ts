@@ -1,6 +1,8 @@
 /** Threads and processes outlive their checks, but nothing of one check reaches the next. */
+
+import { execFileSync } from "node:child_process";
 import { afterAll, describe, expect, test } from "vitest";
-import { Scratch, specText } from "../../cli/binary.ts";
+import { cleanEnvironment, ROOT, Scratch, specText } from "../../cli/binary.ts";
 import { bundledText } from "../../support/engine.ts";
 import { type Call, inOneProcess, PLACES } from "./in-one-process.ts";
 import { compareInOneProcess, mixedChecks, reportsAlone } from "./mixed-checks.ts";
@@ -68,6 +70,40 @@ test("a change to a shared object does not reach the next spec", () => {
   const calls = CHANGES.flatMap(([change, holds]): Call[] => [[spec(change)], [spec("", holds)]]);
   const verdicts = inOneProcess(calls).map(({ report }) => report.thrown ?? report.verdict);
   expect(verdicts).toEqual(calls.map(() => "holds"));
+});
+
+test("a large Set of plain objects has the same order in every check", () => {
+  const model = `for (const { n } of Votes(Array.from({ length: 20 }, (_, n) => ({ n }))))
+    m.invariant("Off" + n, (s) => !s.get(on));`;
+  const file = scratch.write(
+    "order.ts",
+    specText({ before: 'import { Set as Votes } from "immutable";', model }),
+  );
+  const [first, second] = inOneProcess([[file], [file]]);
+  expect([first.report.verdict, second.startCount]).toEqual(["violated", 2]);
+  expect(second.report).toEqual(first.report);
+});
+
+test("a promise that a refused spec has rejected does not fail the next check", () => {
+  const refused = spec('async function validate() { throw new Error("invalid"); } validate(); integer();');
+  expect(inOneProcess([[refused], PLAIN]).map(({ report }) => report.verdict)).toEqual([undefined, "holds"]);
+});
+
+test.each([
+  ["under fake timers", '(await import("node:test")).mock.timers.enable();', ""],
+  ["after the compiler's process has died", "", 'children[0].kill("SIGKILL");'],
+])("checks work %s", (_, before, between) => {
+  const program = `import { subscribe } from "node:diagnostics_channel";
+    import { check } from "dscheck";
+    const children = [];
+    subscribe("child_process", (started) => children.push(started.process));
+    ${before}
+    await check(process.argv[1]);
+    ${between}
+    console.log((await check(process.argv[1])).verdict);`;
+  const env = { ...cleanEnvironment(), ...PLACES["the calling process"] };
+  const words = ["--no-warnings", "--input-type=module", "--eval", program, PLAIN[0]];
+  expect(execFileSync(process.execPath, words, { cwd: ROOT, env, encoding: "utf8" })).toBe("holds\n");
 });
 
 test("a spec with a timer is the last of its thread", () => {

@@ -1,0 +1,29 @@
+/**
+ * Immutable.js hashes a plain object or array with a counter, which decides the order of a large Set of them. If a spec
+ * declares its model in that order, all its threads must begin with the same count. The counter cannot be reset.
+ */
+import { hash } from "immutable";
+import { specScope } from "../../util/spec-scope.ts";
+
+/** Retires this thread as soon as the counter advances. Call it once. */
+export function watchIdentityHashes(): void {
+  const table = tableOfHashes();
+  if (table === null) return specScope.retireThread();
+  table.set = (object, value) => {
+    specScope.retireThread();
+    return WeakMap.prototype.set.call(table, object, value);
+  };
+}
+
+/** Finds the library's private WeakMap. The look-up pretends to succeed, so the counter stays as it is. */
+function tableOfHashes(): WeakMap<object, number> | null {
+  const { get } = WeakMap.prototype;
+  let table: WeakMap<object, number> | null = null;
+  WeakMap.prototype.get = function () {
+    table = this;
+    return 0;
+  };
+  hash({});
+  WeakMap.prototype.get = get;
+  return table;
+}
