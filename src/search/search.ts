@@ -55,6 +55,8 @@ export async function search(
   options: SearchOptions,
   hooks: SearchHooks = {},
 ): Promise<SearchOutcome> {
+  // The first worker gets this error. It must not count as unhandled until then.
+  if ("ask" in spec) spec.ask.catch(() => {});
   if (!hasRoomForReuse(options.memoryBytesMax)) await endIdleThreads();
   const running = new RunningSearch(spec, options, hooks);
   return options.checkpoint === undefined ? running.searched() : running.searchedWith(options.checkpoint);

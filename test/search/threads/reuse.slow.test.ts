@@ -106,6 +106,11 @@ test.each([
   expect(execFileSync(process.execPath, words, { cwd: ROOT, env, encoding: "utf8" })).toBe("holds\n");
 });
 
+test("a syntax error is reported while an idle thread ends", () => {
+  const [, { report }] = inOneProcess([PLAIN, [spec("const;"), { maxMemory: "400MiB" }]]);
+  expect(report.thrown).toContain("Expected identifier");
+});
+
 test("a spec with a timer is the last of its thread", () => {
   const called = inOneProcess([[spec("setInterval(() => {}, 50).unref();")], PLAIN]);
   expect(called.map(({ startCount }) => startCount)).toEqual([1, 2]);
