@@ -133,6 +133,8 @@ export interface RunInfo {
   readonly obstacles?: Obstacles & { readonly command: string };
   /** Set after a pass within bounds, for the text report only. */
   readonly beyond?: Beyond;
+  /** The strongest check of a packaged protocol. Set after a pass within bounds, for the text report only. */
+  readonly strongest?: { readonly covers: string; readonly command: string };
   /** The spec's own fault parameters that are 0; absent if there are none. */
   readonly faultsOff?: readonly string[];
   readonly declared: Declared;

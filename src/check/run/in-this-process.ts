@@ -49,6 +49,7 @@ import type { Pass } from "./beyond.ts";
 import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
 import type { CheckRequest } from "./prepare.ts";
+import { strongestCheck } from "./strongest.ts";
 import { withoutFallback } from "./unlimited-rounds.ts";
 import { withoutObstacles } from "./without-obstacles.ts";
 
@@ -105,6 +106,7 @@ export async function checkHere(
       command,
       ...(next && { next }),
       ...withoutObstacles(file, found, options),
+      ...strongestCheck(path, info, found, options),
     };
     const findings = causes?.fields((one) => commandOfFinding(file, options, one), hasRunToItsEnd(found));
     const whole = { ...found, ...toleratedFields(file, tolerated), ...findings };

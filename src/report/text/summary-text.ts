@@ -96,6 +96,8 @@ export function summaryLines(
     ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
     ...row("Faster", [...speedAdvice(result, options.recipes), ...obstaclesInWords(run)]),
     ...(run.obstacles === undefined ? [] : ["".padEnd(10) + run.obstacles.command]),
+    ...row("Strongest", run.strongest === undefined ? [] : [`To check ${run.strongest.covers}:`]),
+    ...(run.strongest === undefined ? [] : ["".padEnd(10) + run.strongest.command]),
   ];
   const needsCommand = !isGood || expected?.met === false;
   if (!compact)
