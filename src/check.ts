@@ -28,7 +28,10 @@ export async function check(specFileOrUrl: string | URL, options: CheckOptions =
 
 async function reportOf(specFileOrUrl: string | URL, options: CheckOptions): Promise<CheckReport> {
   const { runCheck } = await import("./check/run/check.ts");
-  const { report, result } = await runCheck(specFileOrUrl, options, "program");
+  const { allowingReduce } = await import("./check/options/implied-reduce.ts");
+  const { report, result } = await runCheck(specFileOrUrl, options, "program", null, {
+    adjust: allowingReduce,
+  });
   const directory = options.checkpoint ?? options.disk;
   if (directory !== undefined)
     (await import("./check/checkpoints/checkpoints.ts")).settleCheckpoint(

@@ -32,7 +32,10 @@ export interface CheckOptions {
   readonly deadlock?: boolean;
   /** Skip losses, and deliveries that change nothing, if no property can depend on them. Implies `deadlock: false`. */
   readonly skipIdle?: boolean;
-  /** Search sets of states, as `--reduce` does. Deadlocks and temporal properties are then not checked. */
+  /**
+   * Search sets of states, as `--reduce` does. Deadlocks and temporal properties are then not checked. This is the default
+   * for any number of rounds, unless `simulate` or `maxDepth` is given.
+   */
   readonly reduce?: boolean;
   /** Check only these properties. An empty list checks none. */
   readonly properties?: readonly string[];

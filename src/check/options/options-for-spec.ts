@@ -13,8 +13,9 @@ import { SHORTCUTS_OFF, switchNameOf } from "../../spec/shortcuts/switch.ts";
 import type { Features } from "../combinations/features.ts";
 import { modelFeatures } from "../combinations/model-features.ts";
 import { refuseCombinations } from "../combinations/refuse.ts";
-import { wrongOption } from "../errors.ts";
+import { UserError, wrongOption } from "../errors.ts";
 import type { CheckOptions } from "./check-options.ts";
+import { requiredOptions, withReduce } from "./implied-reduce.ts";
 import { optionFeatures } from "./option-features.ts";
 import { type GivenParameter, labelOf } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
@@ -109,13 +110,29 @@ function checkSwitchedOff(spec: Spec, model: Model, options: CheckedOptions): vo
   );
 }
 
-/** Refuses an ordinary search of any number of rounds, unless a depth ends it. */
-function checkFinite(model: Model, { search, seed, caller }: CheckedOptions): void {
-  const budget = unlimitedRoundsOf(model);
-  if (budget === null || seed !== null || search.kind.name === "reduced" || search.depthMax !== null) return;
-  throw wrongOption(
-    `with any number of ${budget}, this search would never end; add ${labelOf("reduce", caller)} or ${labelOf("simulate", caller)}, or give a number`,
-  );
+/** Whether the options ask for an ordinary search of any number of rounds, and no depth ends it. */
+export function needsReduce(model: Model, { search, seed }: CheckedOptions): boolean {
+  const isEndless = seed === null && search.kind.name !== "reduced" && search.depthMax === null;
+  return isEndless && unlimitedRoundsOf(model) !== null;
+}
+
+/** Refuses a search that would never end, unless `--reduce` can replace it. */
+function checkFinite(model: Model, options: CheckedOptions): void {
+  if (!needsReduce(model, options)) return;
+  const endless = `with any number of ${unlimitedRoundsOf(model)}, this search would never end`;
+  const reduce = labelOf("reduce", options.caller);
+  if (!options.maySelectReduce)
+    throw wrongOption(`${endless}; give a number, or run a plain check, which uses --reduce`);
+  if (options.given.reduce === false)
+    throw wrongOption(`${endless}; remove ${reduce}: false, or give a number`);
+  try {
+    withReduce(options);
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    // The conflict's own remedy assumes that the user gave both options.
+    const [conflict] = error.message.split(";");
+    throw wrongOption(`${endless} without ${reduce}, but ${conflict}; remove that option, or give a number`);
+  }
 }
 
 function checkSelection(
@@ -141,13 +158,10 @@ function checkSelection(
 }
 
 /** Returns the modes and options of a search. */
-function searchFeatures({ given, search, caller }: CheckedOptions): Features {
-  // A search whose checkpoints are optional runs without them if the model allows none.
-  const asked = search.checkpoint?.isOptional
-    ? { ...given, checkpoint: undefined, checkpointMinutes: undefined, resume: undefined }
-    : given;
+function searchFeatures(options: CheckedOptions): Features {
+  const { search, caller } = options;
   return {
-    ...optionFeatures(asked, caller),
+    ...optionFeatures(requiredOptions(options), caller),
     ...(search.kind.name === "ordered" && search.kind.dump && { tlcDump: { label: "-dump" } }),
     ...(search.kind.name === "tlc-walks" && { tlcSimulate: { label: "-simulate" } }),
   };

@@ -55,6 +55,8 @@ export interface CheckedOptions {
   readonly requiresProgress?: true;
   /** The names of the findings of a library that do not fail a simulation. */
   readonly known?: readonly string[];
+  /** Set if any number of rounds selects `--reduce` (implied-reduce.ts). Otherwise such a model is refused. */
+  readonly maySelectReduce?: true;
   /** Set for a search on Spark, which gives no result if it is ended early. */
   readonly isOnCluster?: true;
   /** Set by a caller that tests the shortcuts itself. The check then neither tests them nor switches them off. */

@@ -31,6 +31,7 @@ import { neverLoaded, strayError } from "../load/stray-error.ts";
 import { isTla } from "../load/tla-files.ts";
 import { Notebook } from "../notes/notebook.ts";
 import { commandFor } from "../options/check-words.ts";
+import { NEEDS_REDUCE, ReduceNeeded, selectingReduce } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";
 import { keysText } from "../options/repeat-keys.ts";
@@ -88,8 +89,10 @@ export async function checkHere(
   const progress = new FailureProgress(hooks);
   try {
     const { options, loadedInfo, found, repeating, tolerated, causes, notebook, watched } =
-      await testingShortcuts({ bundling, options: asked, signal: hooks.signal }, (now, watch) =>
-        searchOrSimulate({ file, bundling, options: now }, { path, hooks, progress, searchWith, watch }),
+      await selectingReduce(asked, (selected) =>
+        testingShortcuts({ bundling, options: selected, signal: hooks.signal }, (now, watch) =>
+          searchOrSimulate({ file, bundling, options: now }, { path, hooks, progress, searchWith, watch }),
+        ),
       );
     const bundled = await bundling;
     const info =
@@ -258,7 +261,8 @@ function withoutRefuted(found: SearchResult, run: RunInfo | null): SearchResult 
 
 /** Converts an error from loading or searching the spec into the error to show to the user. */
 function refusal(file: string, error: unknown): unknown {
-  if (error instanceof RefusedSpec) return thrownFrom(error.cause as ErrorData);
+  if (error instanceof RefusedSpec)
+    return error.cause === NEEDS_REDUCE ? new ReduceNeeded() : thrownFrom(error.cause as ErrorData);
   return error instanceof NeverLoaded ? neverLoaded(file) : strayError(error);
 }
 

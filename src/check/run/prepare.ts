@@ -7,8 +7,9 @@ import { errorData } from "../error-data.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { allowWrites } from "../load/data-files.ts";
 import { type LoadedFile, openSpec } from "../load/load-spec.ts";
+import { NEEDS_REDUCE } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { checkAgainstModel, givenParameters } from "../options/options-for-spec.ts";
+import { checkAgainstModel, givenParameters, needsReduce } from "../options/options-for-spec.ts";
 import { neighboursOf } from "../simulate/vary.ts";
 import { runInfo } from "./model-info.ts";
 
@@ -19,7 +20,7 @@ export interface CheckRequest {
   readonly options: CheckedOptions;
 }
 
-/** Returns the RunInfo of the check, or an ErrorData that says why there is nothing to search. */
+/** Returns the RunInfo of the check, NEEDS_REDUCE, or an ErrorData that says why there is nothing to search. */
 export async function prepare({ file, bundle, options }: CheckRequest): Promise<Prepared> {
   try {
     watchEnvironment(bundle.file);
@@ -27,6 +28,7 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     const bundled = openBundle(bundle);
     const loaded = await openSpec(file, bundled);
     const { parameters, model } = variantFor(loaded, options);
+    if (needsReduce(model, options)) return { refused: NEEDS_REDUCE };
     const neighbours = options.varies ? neighboursOf(loaded.spec, { parameters, model }, options) : null;
     const loadInfo = { ...runInfo(loaded, model, parameters, options), ...(neighbours && { neighbours }) };
     return { spec: { moduleUrl: bundled.url, parameters }, model, loadInfo };

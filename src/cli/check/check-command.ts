@@ -3,6 +3,7 @@
 import { refuseConflicts } from "../../check/combinations/refuse.ts";
 import { documentPath } from "../../check/documents.ts";
 import { writeInternalError } from "../../check/errors.ts";
+import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
@@ -52,7 +53,10 @@ export async function checkAndReport(
     if (graphFile !== undefined) await (await import("./dump-graph.ts")).dumpGraph(given, graphFile);
     const raw = { ...rawOptions(given), ...hooks };
     return runCheck(given.spec!, raw, "command", started, {
-      adjust: (options) => ({ ...(adjust?.(options) ?? options), printsText: hasText(json, targets) }),
+      adjust: (options) => ({
+        ...allowingReduce(adjust?.(options) ?? options),
+        printsText: hasText(json, targets),
+      }),
       onEnding: stopHandlingInterrupts,
     });
   });

@@ -1,9 +1,11 @@
 /** The thread program of `refuseWrong` in ci-command.ts: returns the checks whose options do not fit their spec. */
-import { EXIT } from "../../check/errors.ts";
+
+import { EXIT, wrongOption } from "../../check/errors.ts";
 import { exitCodeOfError } from "../../check/exit-code.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
+import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { checkOptions } from "../../check/options/options.ts";
-import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
+import { checkAgainstModel, givenParameters, needsReduce } from "../../check/options/options-for-spec.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { optionsOf } from "../recorded-check.ts";
 import { checkAllowances } from "./coverage.ts";
@@ -18,10 +20,14 @@ export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, str
     const loaded = specs.get(key)!;
     if (loaded === null) continue;
     try {
-      const options = checkOptions(optionsOf(check), "program");
+      const options = allowingReduce(checkOptions(optionsOf(check), "program"));
       const parameters = loaded.resolve(givenParameters(loaded.spec, options));
       const model = loaded.instantiate(parameters);
       checkAgainstModel(loaded.spec, model, options);
+      if (check.counts !== undefined && needsReduce(model, options))
+        throw wrongOption(
+          'any number of rounds needs a reduced search, which counts no states and finds no shortest trace; remove "counts", or give a number',
+        );
       checkAllowances(check, loaded.spec.name, model);
     } catch (error) {
       const code = exitCodeOfError(error);

@@ -1,5 +1,7 @@
 /** The thread program of ci-smaller.ts. It declares the model with lower parameters, to suggest only values that the spec accepts. */
+
 import { loadSpec } from "../../check/load/load-spec.ts";
+import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { variantFor } from "../../check/run/prepare.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
@@ -22,7 +24,7 @@ const KEPT_SHARE = 0.8;
 export async function lowerValues(check: CiCheck): Promise<LowerValue[]> {
   mute(true);
   const loaded = await loadSpec(check.path, check.files);
-  const options = checkOptions(optionsOf(check), "program");
+  const options = allowingReduce(checkOptions(optionsOf(check), "program"));
   const given = variantFor(loaded, options);
   const variants = new Variants(loaded.spec, given, options.search.properties, { choice: "cluster" });
   const known = [...new Set([...variants.sizing, ...variants.limiting, ...variants.faults])];

@@ -58,7 +58,7 @@ async function parameterSettings(check: CiCheck, signal: AbortSignal): Promise<s
 }
 
 function optionSettings(check: CiCheck, { run, result }: ReportInput): string[] {
-  if (check.reduce || !check.expect.startsWith("holds")) return [];
+  if (check.reduce || result.reduce !== undefined || !check.expect.startsWith("holds")) return [];
   const settings: string[] = [];
   const temporal = result.properties.filter(({ kind, role }) => isTemporal(kind) && role === undefined);
   const hasBothClasses = temporal.length > 0 && temporal.length < result.properties.length;

@@ -61,7 +61,8 @@ function covers(row: CiRow, property: Property): boolean {
 function mayCover(row: CiRow, property: Property): boolean {
   const { properties, only = null, skipProperties: skipped = [] } = row;
   const selection = properties ?? { only, skipped };
-  if (row.reduce && isTemporal(property.kind) && !isTargeted(selection)) return false;
+  const isReduced = row.reduce || row.input?.result.reduce !== undefined;
+  if (isReduced && isTemporal(property.kind) && !isTargeted(selection)) return false;
   // Only its own model shows which properties are guarantees.
   return selectedAmong([{ ...property, isGuarantee: true }], selection).length > 0;
 }

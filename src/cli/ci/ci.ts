@@ -5,6 +5,7 @@
 
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError } from "../../check/errors.ts";
+import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import { checkApart } from "../../check/run/runner.ts";
@@ -265,7 +266,7 @@ async function runCheck(
     const optional = given.search.checkpoint && {
       checkpoint: { ...given.search.checkpoint, isOptional: true as const },
     };
-    const options = { ...given, search: { ...given.search, ...optional } };
+    const options = allowingReduce({ ...given, search: { ...given.search, ...optional } });
     const checked = await checkApart(check.path, options, {
       signal,
       onProgress: (progress) => onProgress(check, progress),

@@ -16,6 +16,7 @@ import type { VariablesRead } from "../../check/load/content-hash.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { withNotePolicy } from "../../check/notes/note-policy.ts";
+import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
@@ -35,7 +36,7 @@ export async function watchCommand(given: Arguments): Promise<number> {
   const features = commandFeatures(given);
   refuseInMode("watch", features);
   refuseConflicts(features);
-  await watchUntilInterrupted(specPath(given.spec!), commandOptions(given), given.flags);
+  await watchUntilInterrupted(specPath(given.spec!), allowingReduce(commandOptions(given)), given.flags);
   return EXIT.ok;
 }
 
