@@ -1,8 +1,9 @@
-/** Adds the advice on reductions to the progress of a large search, so that the user need not stop it to get the advice. */
+/** Adds advice to the progress of a large search, so that the user need not stop it to get the advice. */
 import type { RunInfo } from "../../report/run-info.ts";
 import { switchedOffInWords } from "../../report/shortcuts/shortcuts.ts";
 import { reductionAdvice } from "../../report/text/speed-advice.ts";
 import type { Progress, SearchHooks } from "../../search/result.ts";
+import type { Locator } from "../load/source-map.ts";
 import type { CheckedOptions } from "../options/options.ts";
 
 /** A search is large once it reaches one of these. Either count takes about five seconds for a variant of Raft. */
@@ -28,5 +29,24 @@ export function withAdvice(
     onProgress(progress) {
       hooks.onProgress?.(advice !== undefined && isLarge(progress) ? { ...progress, advice } : progress);
     },
+  };
+}
+
+/** Maps the locations in a worker's advice from the bundle to the source. A worker has no advice before it has the bundle. */
+export function withPlacesInProgress(
+  hooks: SearchHooks,
+  bundling: Promise<Pick<Locator, "rewrite">>,
+): SearchHooks {
+  let rewrite = (text: string): string => text;
+  bundling.then(
+    (bundled) => {
+      rewrite = bundled.rewrite;
+    },
+    // The search reports this error.
+    () => {},
+  );
+  return {
+    ...hooks,
+    onProgress: (progress) => hooks.onProgress?.({ ...progress, growing: rewrite(progress.growing) }),
   };
 }

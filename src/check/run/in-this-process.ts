@@ -45,7 +45,7 @@ import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
 import type { Searched } from "../simulate/state.ts";
 import { packageVersion } from "../version.ts";
-import { withAdvice } from "./advising.ts";
+import { withAdvice, withPlacesInProgress } from "./advising.ts";
 import type { Pass } from "./beyond.ts";
 import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
@@ -180,7 +180,10 @@ async function searchOrSimulate(
   const outcome =
     options.seed === null
       ? {
-          ...(await search(checkpointing.options, watch(withAdvice(watched, options)))),
+          ...(await search(
+            checkpointing.options,
+            watch(withAdvice(withPlacesInProgress(watched, bundling), options)),
+          )),
           repeating: options,
           tolerated: [],
           causes: null,
@@ -313,7 +316,7 @@ function withSourcePlaces(
     ...(violation.falseConjunct && { falseConjunct: subformulaInSource(violation.falseConjunct) }),
     trace: stepsInSource(violation.trace, bundled),
   });
-  const { failure, symmetryOff } = result;
+  const { failure, symmetryOff, reduce } = result;
   return {
     ...result,
     properties: undecided(result, run, selected),
@@ -339,6 +342,7 @@ function withSourcePlaces(
     ...(symmetryOff && {
       symmetryOff: { ...symmetryOff, location: sourcePlace(symmetryOff.location, bundled) },
     }),
+    ...(reduce?.whySlow && { reduce: { ...reduce, whySlow: bundled.rewrite(reduce.whySlow) } }),
     ...(result.whyWhole && { whyWhole: placedFailure(result.whyWhole, bundled) }),
   };
 }

@@ -31,5 +31,9 @@ export function withoutFallback(
     property === undefined ? "Check" : `Leave out ${property} with --skip-property or --only, or check`;
   const legend = /\b(999|1000)\b/.test(restart.because) ? LEGEND : "";
   const message = `cannot check any number of ${budget}, because ${restart.because}${legend}. ${remedy} a bounded model: ${command}`;
-  return { ...abandoned, failure: { ...abandoned.failure!, message, location: null } };
+  const failed = { ...abandoned, failure: { ...abandoned.failure!, message, location: null } };
+  if (failed.reduce === undefined) return failed;
+  // The advice on a growing log would repeat the refusal, and speed does not matter to a refused check.
+  const { whySlow, ...reduce } = failed.reduce;
+  return { ...failed, reduce };
 }

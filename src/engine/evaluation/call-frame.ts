@@ -49,6 +49,11 @@ export function readsOrder(): boolean {
 const callCount = specScope.variable(0);
 const traversingCallCount = specScope.variable(0);
 
+/** Returns how often this thread has called a function of a spec. */
+export function callsSoFar(): number {
+  return callCount.value;
+}
+
 /** Calls `body`. `isFreeOfOrder` is true if it called spec functions and none of them iterated over a Set or Map. */
 export function watchingOrder<T>(body: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
   const [calls, traversingCalls] = [callCount.value, traversingCallCount.value];

@@ -9,6 +9,7 @@
  */
 
 import { specScope } from "../../util/spec-scope.ts";
+import { callSite, type SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
 import { Scoped } from "../scoped.ts";
 
@@ -33,6 +34,29 @@ const sites = new Scoped<Set<OrderSite> | null>(null);
 /** Calls `run`, and adds to `into` the TLA+ constructs that read an order during the call. */
 export function collectingOrderSites<T>(into: Set<OrderSite>, run: () => T): T {
   return sites.during(into, run);
+}
+
+/**
+ * Calls `evaluate`, and returns the place at which a TypeScript spec first reads an order; null if the stack has none.
+ * This takes stack traces, so use it only to explain. An accessor sees the reads, so that they cost nothing at other times.
+ */
+export function placeOfOrderRead(evaluate: () => unknown): SourceLocation | null {
+  let place: SourceLocation | null = null;
+  let { wasRead } = orderReads;
+  Object.defineProperty(orderReads, "wasRead", {
+    get: () => wasRead,
+    set(isRead: boolean) {
+      // A method such as `union` withdraws the reads that it makes itself. A later read then replaces the place.
+      if (isRead && !wasRead) place = callSite() ?? place;
+      wasRead = isRead;
+    },
+  });
+  try {
+    evaluate();
+    return place;
+  } finally {
+    Object.defineProperty(orderReads, "wasRead", { value: wasRead, writable: true });
+  }
 }
 
 /** Returns whether an order was read since the last call. */

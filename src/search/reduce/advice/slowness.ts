@@ -2,6 +2,8 @@
 import type { Engine } from "../../../engine/engine.ts";
 import type { Check } from "../../../engine/properties/check.ts";
 import { REDUCE } from "../control.ts";
+import { AuditedLoops } from "./audited-loops.ts";
+import type { Growth } from "./growth.ts";
 
 /** Work is counted in visits of a memoized answer. A call of the spec costs about this many. */
 const EVALUATION_WORK = 200;
@@ -19,6 +21,8 @@ const INTERVAL_WORK = 200_000;
 export class Slowness {
   readonly #engine: Engine;
   readonly #report: (explanation: string) => void;
+  readonly #loops: AuditedLoops;
+  readonly #growth: Growth | null;
   /** By the ordinal of a check. */
   readonly #work: Float64Array;
   #boxCount = 0;
@@ -26,14 +30,17 @@ export class Slowness {
   #reported = "";
 
   /** `report` gets each new explanation, and "" if the last one no longer applies. */
-  constructor(engine: Engine, report: (explanation: string) => void) {
+  constructor(engine: Engine, report: (explanation: string) => void, growth: Growth | null = null) {
     this.#engine = engine;
     this.#report = report;
+    this.#loops = new AuditedLoops(engine, () => this.#renew());
+    this.#growth = growth;
     this.#work = new Float64Array(engine.checks.all.length);
   }
 
   noteBox(): void {
     this.#boxCount++;
+    this.#loops.noteBox();
     this.#advance(BOX_WORK);
   }
 
@@ -49,9 +56,17 @@ export class Slowness {
 
   #advance(work: number): void {
     this.#workLeft -= work;
-    if (this.#workLeft > 0) return;
+    if (this.#workLeft <= 0) this.#renew();
+  }
+
+  #renew(): void {
     this.#workLeft = INTERVAL_WORK;
-    const explanation = [...this.#ofProperties(), ...this.#ofBroadcasts()].join(" ");
+    const explanation = [
+      ...(this.#growth?.explain() ?? []),
+      ...this.#loops.explain(),
+      ...this.#ofProperties(),
+      ...this.#ofBroadcasts(),
+    ].join(" ");
     if (explanation !== this.#reported) this.#report(explanation);
     this.#reported = explanation;
   }

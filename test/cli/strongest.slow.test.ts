@@ -1,0 +1,45 @@
+/** The line `Strongest`. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { checkOptions } from "../../src/check/options/options.ts";
+import { inSpecs } from "../../src/check/packaged.ts";
+import { slashed } from "../../src/check/paths.ts";
+import { STRONGEST_CHECKS, strongestCheck } from "../../src/check/run/strongest.ts";
+import type { RunInfo } from "../../src/report/run-info.ts";
+import type { SearchResult } from "../../src/search/result.ts";
+import { dscheck, ROOT, Scratch } from "./binary.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+function commandAfter(spec: string, directory = ROOT): string | undefined {
+  const { code, stdout } = dscheck([spec, "--nodes", "2", "--workers", "1", "--types", "off"], directory);
+  expect(code).toBe(0);
+  return /^Strongest .*?(npx [^\n]*)/ms.exec(stdout)?.[1];
+}
+
+test.for(STRONGEST_CHECKS)("a pass leads to the README's command for $spec", ({ after, spec }) => {
+  const command = commandAfter(`specs/${after[0]}`);
+  expect(command).toContain(spec);
+  expect(readFileSync(join(ROOT, "README.md"), "utf8").split("\n")).toContain(command);
+});
+
+test("the command names the packaged file from another directory", () => {
+  expect(commandAfter(inSpecs("plain/zab.ts"), scratch.directory)).toContain(
+    slashed(inSpecs("plain/zab-star.ts")),
+  );
+});
+
+test("only a pass of the unchanged protocol has the line", () => {
+  const hasLine = ({ path = inSpecs("raft.ts"), isRecorded = true, verdict = "holds-within", set = {} }) => {
+    const options = { ...checkOptions({ set }, "program"), printsText: true };
+    const run = { shortcuts: { isRecorded } } as RunInfo;
+    return "strongest" in strongestCheck(path, run, { verdict } as SearchResult, options);
+  };
+  expect(hasLine({ set: { requests: 1 } })).toBe(true);
+  expect(hasLine({ isRecorded: false })).toBe(false);
+  expect(hasLine({ path: scratch.write("specs/raft.ts", readFileSync(inSpecs("raft.ts"))) })).toBe(false);
+  expect(hasLine({ set: { bug: "vote-not-persisted" } })).toBe(false);
+  expect(hasLine({ verdict: "violated" })).toBe(false);
+});
