@@ -2,6 +2,7 @@
 
 import type { Engine } from "../../engine/engine.ts";
 import { STATS, statsOf } from "../../engine/store/memory.ts";
+import type { Growth } from "./advice/growth.ts";
 import type { Slowness } from "./advice/slowness.ts";
 import { BoxTrees } from "./box-trees.ts";
 import { Changes } from "./changes.ts";
@@ -13,6 +14,7 @@ import type { PropertyReads } from "./rounds/property-reads.ts";
 
 /** Watch the evaluations of properties. They outlast a search that starts again for new local steps. */
 export interface Watchers {
+  readonly growth: Growth;
   readonly slowness: Slowness;
   /** Null unless rounds apply, or a property has prevented them. */
   readonly propertyReads: PropertyReads | null;

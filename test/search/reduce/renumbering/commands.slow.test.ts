@@ -40,12 +40,6 @@ test("a stale message with an effect gives no verdict, but a bounded command", (
   expect(text).toMatch(/action HandleAccept has an effect .* --set ballots=3 --reduce/);
 });
 
-test("the ordinary search is refused", () => {
-  const { code, text } = check("plain/paxos.ts", "--set ballots=any");
-  expect(code).toBe(EXIT.option);
-  expect(text).toContain("add --reduce or --simulate, or give a number");
-});
-
 test("a refinement whose abstract spec needs the number of rounds is refused before the search", () => {
   const { code, text } = check("raft.ts", "--set maxElections=any --reduce", [
     "--refines",

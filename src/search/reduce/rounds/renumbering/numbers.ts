@@ -19,7 +19,9 @@ const SPACING = { data: 60, history: 10, own: 2 } as const;
 export const INITIAL_MAX = 9;
 
 /** A box with more closed rounds probably collects them forever. */
-const CLOSED_MAX = 14;
+export const CLOSED_MAX = 14;
+
+export class TooManyRounds extends RoundsOffWanted {}
 
 /** The new number of each round. A round without an entry keeps its number. */
 export type Numbering = ReadonlyMap<number, number>;
@@ -39,7 +41,7 @@ export function closedNumbering(
   inHistories: readonly number[],
 ): Numbering {
   if (all.length > CLOSED_MAX)
-    throw new RoundsOffWanted(
+    throw new TooManyRounds(
       `the records and histories store more than ${CLOSED_MAX} different rounds, so they may grow forever`,
     );
   const numbering = new Map<number, number>();
