@@ -24,7 +24,7 @@ export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, str
       const parameters = loaded.resolve(givenParameters(loaded.spec, options));
       const model = loaded.instantiate(parameters);
       checkAgainstModel(loaded.spec, model, options);
-      if (check.counts !== undefined && needsReduce(model, options))
+      if (Object.keys(check.counts ?? {}).length > 0 && needsReduce(model, options))
         throw wrongOption(
           'any number of rounds needs a reduced search, which counts no states and finds no shortest trace; remove "counts", or give a number',
         );

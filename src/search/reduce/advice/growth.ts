@@ -5,11 +5,13 @@
  * A single walk reaches such a state at once. The state is reachable, so a complete search would meet it, and this refusal
  * never replaces a pass. Any other growth may stop at a bound, and only gets advice.
  */
+
+import { attempted } from "../../../engine/evaluation/attempted.ts";
 import type { Model } from "../../../spec/model/model.ts";
+import { holdingObservations } from "../../../spec/notes.ts";
 import { unlimitedRoundsOf } from "../../../spec/rounds.ts";
 import type { SearchOptions } from "../../result.ts";
 import { RoundsOffWanted } from "../reduce-off.ts";
-import { supposed } from "../rounds/renumbering/frame.ts";
 import { CLOSED_MAX } from "../rounds/renumbering/numbers.ts";
 import { findGrowingValue, GROWING_ROUNDS, type GrowingValue } from "./growing-value.ts";
 import { atPlace } from "./place.ts";
@@ -75,7 +77,8 @@ export class Growth {
   /** The walk must leave no note, no error and no remark on outages. The search reports those that it meets itself. */
   #walk(): GrowingValue | null {
     const model = this.#model;
-    const find = () => supposed(() => findGrowingValue(model, model.roundsDefinition!));
+    const attempt = () => attempted(() => findGrowingValue(model, model.roundsDefinition!));
+    const find = () => holdingObservations({ known: new Set(), hold: () => {} }, attempt);
     if (model.outages === null) return find();
     return model.outages.erasure.during({ objection: null, idleActions: new Set() }, find);
   }
