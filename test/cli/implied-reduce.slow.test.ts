@@ -37,11 +37,11 @@ test("the command that repeats a violation has --reduce", () => {
 });
 
 test("ci passes without its checkpoint, but refuses counts", () => {
-  expect(ci({})).toMatchObject({ code: EXIT.ok, stdout: expect.stringContaining("sets") });
   expect(ci({ counts: { distinct: 0 } })).toMatchObject({
     code: EXIT.option,
     stderr: expect.stringContaining('remove "counts"'),
   });
+  expect(ci({})).toMatchObject({ code: EXIT.ok, stdout: expect.stringContaining("sets") });
 });
 
 test.for([{ maxDepth: 3 }, { simulate: true, maxStates: 200 }])("%o keeps its search", async (options) => {
