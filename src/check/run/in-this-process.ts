@@ -31,6 +31,7 @@ import { neverLoaded, strayError } from "../load/stray-error.ts";
 import { isTla } from "../load/tla-files.ts";
 import { Notebook } from "../notes/notebook.ts";
 import { commandFor } from "../options/check-words.ts";
+import { NEEDS_REDUCE, ReduceNeeded, selectingReduce } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";
 import { keysText } from "../options/repeat-keys.ts";
@@ -44,11 +45,12 @@ import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
 import type { Searched } from "../simulate/state.ts";
 import { packageVersion } from "../version.ts";
-import { withAdvice } from "./advising.ts";
+import { withAdvice, withPlacesInProgress } from "./advising.ts";
 import type { Pass } from "./beyond.ts";
 import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
 import type { CheckRequest } from "./prepare.ts";
+import { strongestCheck } from "./strongest.ts";
 import { withoutFallback } from "./unlimited-rounds.ts";
 import { withoutObstacles } from "./without-obstacles.ts";
 
@@ -87,8 +89,10 @@ export async function checkHere(
   const progress = new FailureProgress(hooks);
   try {
     const { options, loadedInfo, found, repeating, tolerated, causes, notebook, watched } =
-      await testingShortcuts({ bundling, options: asked, signal: hooks.signal }, (now, watch) =>
-        searchOrSimulate({ file, bundling, options: now }, { path, hooks, progress, searchWith, watch }),
+      await selectingReduce(asked, (selected) =>
+        testingShortcuts({ bundling, options: selected, signal: hooks.signal }, (now, watch) =>
+          searchOrSimulate({ file, bundling, options: now }, { path, hooks, progress, searchWith, watch }),
+        ),
       );
     const bundled = await bundling;
     const info =
@@ -105,6 +109,7 @@ export async function checkHere(
       command,
       ...(next && { next }),
       ...withoutObstacles(file, found, options),
+      ...strongestCheck(path, info, found, options),
     };
     const findings = causes?.fields((one) => commandOfFinding(file, options, one), hasRunToItsEnd(found));
     const whole = { ...found, ...toleratedFields(file, tolerated), ...findings };
@@ -175,7 +180,10 @@ async function searchOrSimulate(
   const outcome =
     options.seed === null
       ? {
-          ...(await search(checkpointing.options, watch(withAdvice(watched, options)))),
+          ...(await search(
+            checkpointing.options,
+            watch(withAdvice(withPlacesInProgress(watched, bundling), options)),
+          )),
           repeating: options,
           tolerated: [],
           causes: null,
@@ -256,7 +264,8 @@ function withoutRefuted(found: SearchResult, run: RunInfo | null): SearchResult 
 
 /** Converts an error from loading or searching the spec into the error to show to the user. */
 function refusal(file: string, error: unknown): unknown {
-  if (error instanceof RefusedSpec) return thrownFrom(error.cause as ErrorData);
+  if (error instanceof RefusedSpec)
+    return error.cause === NEEDS_REDUCE ? new ReduceNeeded() : thrownFrom(error.cause as ErrorData);
   return error instanceof NeverLoaded ? neverLoaded(file) : strayError(error);
 }
 
@@ -307,7 +316,7 @@ function withSourcePlaces(
     ...(violation.falseConjunct && { falseConjunct: subformulaInSource(violation.falseConjunct) }),
     trace: stepsInSource(violation.trace, bundled),
   });
-  const { failure, symmetryOff } = result;
+  const { failure, symmetryOff, reduce } = result;
   return {
     ...result,
     properties: undecided(result, run, selected),
@@ -333,6 +342,7 @@ function withSourcePlaces(
     ...(symmetryOff && {
       symmetryOff: { ...symmetryOff, location: sourcePlace(symmetryOff.location, bundled) },
     }),
+    ...(reduce?.whySlow && { reduce: { ...reduce, whySlow: bundled.rewrite(reduce.whySlow) } }),
     ...(result.whyWhole && { whyWhole: placedFailure(result.whyWhole, bundled) }),
   };
 }
