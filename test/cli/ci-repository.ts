@@ -41,7 +41,7 @@ export const config = (counterCheck: string): string => `import { defineConfig }
 export default defineConfig({
   checks: [
     { spec: "specs/light.ts", counts: { distinct: 2 } },
-    { spec: "specs/counter.ts"${counterCheck}, maxSeconds: 60, maxMemory: "512MiB" },
+    { spec: "specs/counter.ts"${counterCheck}, maxSeconds: 60, maxMemory: "2GiB" },
   ],
 });
 `;
