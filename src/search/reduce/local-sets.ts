@@ -3,6 +3,7 @@
  * has one set for each component, and stands for the product of these sets. Operations on sets are memoized.
  */
 import type { PartStore } from "../../engine/parts/part-store.ts";
+import { assert } from "../../util/assert.ts";
 import type { Cell, Components } from "./components.ts";
 import { ABSENT, IdMap, PairMap, Rows } from "./tables.ts";
 
@@ -54,6 +55,10 @@ export class LocalSets {
     return this.locals.at(local, position);
   }
 
+  componentOf(local: number): number {
+    return this.locals.at(local, 0);
+  }
+
   firstOf(set: number): number {
     return this.sets.at(set, 0);
   }
@@ -77,6 +82,7 @@ export class LocalSets {
   union(one: number, other: number): number {
     const known = one === other ? one : this.#unions.get(one, other);
     if (known !== ABSENT) return known;
+    this.#expectOf(this.componentOf(this.firstOf(one)), other);
     return this.#unions.set(one, other, this.setOf(this.sets.list(one).concat(this.sets.list(other))));
   }
 
@@ -88,6 +94,7 @@ export class LocalSets {
   image(set: number, mapping: Mapping): number {
     const known = this.#images.get(set, mapping.id);
     if (known !== ABSENT) return known;
+    this.#expectOf(mapping.component, set);
     const results: number[] = [];
     for (let at = 0, size = this.sets.lengthOf(set); at < size; at++) {
       const result = mapping.apply(this.sets.at(set, at));
@@ -118,6 +125,7 @@ export class LocalSets {
   split(set: number, view: View): number {
     const known = this.#splitsOf.get(set, view.id);
     if (known !== ABSENT) return known;
+    this.#expectOf(view.cell.component, set);
     return this.#splitsOf.set(
       set,
       view.id,
@@ -138,6 +146,11 @@ export class LocalSets {
     const pairs: number[] = [];
     for (const [value, group] of groups) pairs.push(value, groups.size === 1 ? set : this.sets.intern(group));
     return this.splits.intern(pairs);
+  }
+
+  #expectOf(component: number, set: number): void {
+    const isOwn = set !== NONE && this.componentOf(this.firstOf(set)) === component;
+    assert(isOwn, "a set has local states of its component", set, component);
   }
 }
 

@@ -3,12 +3,16 @@
  * Their words are in typed arrays, so the garbage collector does not have to visit millions of entries.
  */
 import { avalanche, withRoomFor } from "../../engine/parts/words.ts";
+import { assert } from "../../util/assert.ts";
 
 /** The result of a look-up that finds nothing. Stored values must differ from it. */
 export const ABSENT = -2;
 
 const SLOTS_FIRST = 1024;
 const LOAD_MAX = 0.6;
+
+/** A position in a table is itself stored in a word. */
+const POSITION_MAX = 2 ** 31 - 1;
 
 export function hashOfPair(a: number, b: number): number {
   return avalanche(Math.imul(a, 0x9e3779b1) ^ avalanche(b));
@@ -63,6 +67,7 @@ export class Rows {
     if (this.#index[slot + 1] !== 0) return this.#index[slot + 1] - 1;
     const row = this.count++;
     const start = this.#starts[row];
+    assert(start + words.length <= POSITION_MAX, "the rows fit in one table");
     this.#words = withRoomFor(this.#words, start + words.length);
     this.#starts = withRoomFor(this.#starts, row + 1);
     for (let at = 0; at < words.length; at++) this.#words[start + at] = words[at];
@@ -126,6 +131,7 @@ export class PairMap {
   set(a: number, b: number, value: number): number {
     const at = this.#positionOf(a, b);
     const words = this.#words;
+    assert(value !== ABSENT, "a stored value differs from a free slot");
     if (words[at + 2] === 0) this.#count++;
     words[at] = a;
     words[at + 1] = b;
@@ -177,6 +183,7 @@ export class TripleCache {
 
   /** `slotCount` is a power of two. */
   constructor(slotCount: number) {
+    assert(Number.isInteger(Math.log2(slotCount)), "the size of a cache is a power of two", slotCount);
     this.#words = new Int32Array(4 * slotCount);
   }
 
@@ -235,6 +242,7 @@ export class Lists {
 
   #move(list: number, capacity: number): void {
     const start = this.startOf(list);
+    assert(this.#top + capacity <= POSITION_MAX, "the lists fit in one table");
     this.words = withRoomFor(this.words, this.#top + capacity);
     this.words.copyWithin(this.#top, start, start + this.lengthOf(list));
     this.#places[2 * list] = this.#top;

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
 import type { BoxSearch } from "../../../src/search/reduce/box-search.ts";
-import { Budgets } from "../../../src/search/reduce/budgets.ts";
+import { Budgets } from "../../../src/search/reduce/dominance/budgets.ts";
 import { cached } from "../../../src/util/maps.ts";
 import type { Explored } from "../../support/engine.ts";
 import { findingsOf } from "./findings.ts";

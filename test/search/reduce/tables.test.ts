@@ -1,8 +1,8 @@
 /** Hashes only propose that two things are equal. A collision is too rare for a tiny spec, so these tests force one. */
 import { expect, test } from "vitest";
-import { Dominance } from "../../../src/search/reduce/dominance.ts";
+import { Dominance } from "../../../src/search/reduce/dominance/dominance.ts";
+import { Sketches } from "../../../src/search/reduce/dominance/sketches.ts";
 import { hashWithout, united } from "../../../src/search/reduce/expansion.ts";
-import { Sketches } from "../../../src/search/reduce/sketches.ts";
 import {
   ABSENT,
   hashOfList,

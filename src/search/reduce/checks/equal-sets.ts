@@ -110,7 +110,7 @@ export class EqualSets {
   #keyOf(local: number, fields: KeyFields): number {
     const { sets, engine } = this.#space;
     const words: number[] = [];
-    for (const cell of sets.components.cellsOf[sets.locals.at(local, 0)]) {
+    for (const cell of sets.components.cellsOf[sets.componentOf(local)]) {
       const { role, owners, ordinal } = cell.variable;
       if (role !== "perNode" || owners.length > 1) continue;
       const kind = engine.parts.kinds[ordinal];

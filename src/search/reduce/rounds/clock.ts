@@ -8,16 +8,9 @@ import type { RoundsDefinition } from "../../../spec/model/definitions.ts";
 import type { StateView } from "../../../spec/state/state.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { show } from "../../../spec/values/show.ts";
+import { ALL_FIELDS, type FieldMask, maskOf, NO_FIELDS, unionOf } from "../field-mask.ts";
 import { RoundsOffWanted } from "../reduce-off.ts";
 import { ABSENT, IdMap, PairMap } from "../tables.ts";
-
-/** A mask of fields that has them all. Bit 0 of a mask is the shape of a record. */
-export const ALL_FIELDS = -1;
-
-/** Returns the mask of one field; a negative position stands for the whole value. */
-export function maskOf(field: number): number {
-  return field < 0 || field > 30 ? ALL_FIELDS : 1 << field;
-}
 
 const ROUND_MAX = 2 ** 30;
 
@@ -28,9 +21,9 @@ export class Clock {
   /** The swaps of neighbouring ids, which generate all renamings. */
   readonly swaps: readonly Renaming[];
   /** The mask of the fields that `of` has read. */
-  fieldsRead = 0;
+  fieldsRead = NO_FIELDS;
   /** The mask of the fields that `forget` has changed. */
-  fieldsForgotten = 0;
+  fieldsForgotten = NO_FIELDS;
   /** The results of `forget` that differ from their argument. */
   readonly forgettings: { readonly slot: number; readonly record: number; readonly forgotten: number }[] = [];
   readonly #engine: Engine;
@@ -78,20 +71,23 @@ export class Clock {
         throw new RoundsOffWanted(
           `\`forget\` changes the round of ${this.showRecord(record)}, or its own result`,
         );
-      this.fieldsForgotten |= this.difference(record, forgotten);
+      this.fieldsForgotten = unionOf(this.fieldsForgotten, this.difference(record, forgotten));
       this.forgettings.push({ slot, record, forgotten });
     }
     return this.#forgotten.set(slot, record, forgotten);
   }
 
   /** Returns the mask of the fields in which two records differ. */
-  difference(one: number, other: number): number {
+  difference(one: number, other: number): FieldMask {
     const { parts } = this.#engine;
     const [ours, theirs] = [one, other].map((record) =>
       parts.content(parts.kinds[this.variable.ordinal], record),
     );
     if (ours[0] !== theirs[0]) return ALL_FIELDS;
-    return ours.reduce((mask, id, field) => (id === theirs[field] ? mask : mask | maskOf(field)), 0);
+    return ours.reduce<FieldMask>(
+      (mask, id, field) => (id === theirs[field] ? mask : unionOf(mask, maskOf(field))),
+      NO_FIELDS,
+    );
   }
 
   showRecord(record: number): string {
@@ -117,7 +113,7 @@ export class Clock {
     const question = { kind: "constraint", of: { name: "m.rounds", test, location: null } } as const;
     const answer = attempted(() => ask(question, {}, observed, observed, recorder));
     for (const { field } of recorder.reads)
-      this.fieldsRead |= maskOf(parts.positionOf(ordinal, record, field));
+      this.fieldsRead = unionOf(this.fieldsRead, maskOf(parts.positionOf(ordinal, record, field)));
     return expectRound(answer === true ? round : null, "of", () => parts.value(ordinal, record));
   }
 

@@ -13,7 +13,8 @@ import type { AskedCheck, Path } from "../../../engine/properties/checks.ts";
 import type { RoundsDefinition } from "../../../spec/model/definitions.ts";
 import { holdingObservations } from "../../../spec/notes.ts";
 import { cached } from "../../../util/maps.ts";
-import { ALL_FIELDS, Clock, maskOf } from "./clock.ts";
+import { type FieldMask, isAll, maskOf, NO_FIELDS, overlaps, unionOf } from "../field-mask.ts";
+import { Clock } from "./clock.ts";
 
 /** Without rounds, `forget` is tried on about this many records, to find the fields that it changes. */
 const SAMPLE_RECORDS = 2000;
@@ -24,7 +25,7 @@ export class PropertyReads {
   readonly #engine: Engine;
   readonly #definition: RoundsDefinition;
   /** The mask of the fields of records that each check has read. */
-  readonly #fields = new Map<Check, number>();
+  readonly #fields = new Map<Check, FieldMask>();
   /** For an instance of a step property: the slot that it reads. */
   readonly #slots = new Map<CheckInstance, number>();
 
@@ -39,7 +40,7 @@ export class PropertyReads {
     const { check, instance } = asked;
     const { name } = check;
     if (check.property === null || this.broken.has(name)) return;
-    let fields = 0;
+    let fields = NO_FIELDS;
     for (const { slot, kind, position } of this.#engine.checks.ownReads(path)) {
       const variable = this.#engine.model.variables[kind];
       const isRecord = variable === this.#definition.variable.kind;
@@ -48,24 +49,23 @@ export class PropertyReads {
         return void this.broken.set(name, `${name} reads ${variable.name}`);
       if (check.kind === "step" && (!isRecord || cached(this.#slots, instance, () => slot) !== slot))
         return void this.broken.set(name, `step property ${name} reads more than the variable of one node`);
-      if (isRecord) fields |= maskOf(position);
+      if (isRecord) fields = unionOf(fields, maskOf(position));
     }
-    const known = this.#fields.get(check) ?? 0;
-    if (known !== ALL_FIELDS)
-      this.#fields.set(check, known | (fields === ALL_FIELDS ? this.#fieldsUsed(asked) : fields));
+    const known = this.#fields.get(check) ?? NO_FIELDS;
+    if (!isAll(known))
+      this.#fields.set(check, unionOf(known, isAll(fields) ? this.#fieldsUsed(asked) : fields));
   }
 
   /** Like `broken`, but also has the conditions that depend on the whole search so far. */
-  obstacles(fieldsForgotten: number): Map<string, string> {
+  obstacles(fieldsForgotten: FieldMask): Map<string, string> {
     const found = new Map(this.broken);
     for (const { name } of this.#engine.checks.reads.irreflexive)
       found.set(name, `step property ${name} fails if its node does not change`);
     for (const [{ name }, fields] of this.#fields) {
-      const does =
-        fields === ALL_FIELDS
-          ? "uses a whole record that `forget` changes; read or compare only the fields that it keeps"
-          : "reads a field that `forget` changes";
-      if ((fields & fieldsForgotten) !== 0 && !found.has(name)) found.set(name, `${name} ${does}`);
+      const does = isAll(fields)
+        ? "uses a whole record that `forget` changes; read or compare only the fields that it keeps"
+        : "reads a field that `forget` changes";
+      if (overlaps(fields, fieldsForgotten) && !found.has(name)) found.set(name, `${name} ${does}`);
     }
     return found;
   }
@@ -91,16 +91,19 @@ export class PropertyReads {
    * audit look for a comparison of identities in each value. It cannot affect the answer, because the property sees only
    * a proxy. So this evaluates the property again without such reads.
    */
-  #fieldsUsed({ check, instance, before, after }: AskedCheck): number {
+  #fieldsUsed({ check, instance, before, after }: AskedCheck): FieldMask {
     const { parts } = this.#engine;
     const { ordinal } = this.#definition.variable.kind;
     const recorder = new Recorder();
     recorder.notesUnused = false;
     ask(check.question, instance.bound, parts.observed(before), parts.observed(after), recorder);
-    let fields = 0;
+    let fields = NO_FIELDS;
     for (const { slot, side, field } of recorder.reads)
       if (parts.kindAt[slot] === ordinal)
-        fields |= maskOf(parts.positionOf(ordinal, (side === 0 ? before : after)[slot], field));
+        fields = unionOf(
+          fields,
+          maskOf(parts.positionOf(ordinal, (side === 0 ? before : after)[slot], field)),
+        );
     return fields;
   }
 }

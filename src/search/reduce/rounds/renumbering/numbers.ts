@@ -2,6 +2,8 @@
  * The numbers that stand for rounds in a search for any number of rounds. The initial round and all lower numbers are
  * constants, and are never renumbered.
  */
+
+import { assert } from "../../../../util/assert.ts";
 import { RoundsOffWanted } from "../../reduce-off.ts";
 
 /** The open round. */
@@ -50,6 +52,7 @@ export function closedNumbering(
     last += spacing - (last % spacing);
     numbering.set(round, last);
   }
+  assert(last < LAGGING, "each closed round has a number below that of a lagging node", last);
   return numbering;
 }
 

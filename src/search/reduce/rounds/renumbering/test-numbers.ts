@@ -3,6 +3,7 @@
  * gaps find a threshold on the distance of two rounds, such as `term - me.term > 100`.
  */
 import { TESTED_ROUNDS } from "../../../../spec/rounds.ts";
+import { assert } from "../../../../util/assert.ts";
 import { cached, firstByKey } from "../../../../util/maps.ts";
 import { ascending, LAGGING, type Numbering, OPEN } from "./numbers.ts";
 
@@ -36,6 +37,11 @@ export class TestNumbers {
 
   /** Returns numberings that keep the order. The small ones come first, because they give the clearest messages. */
   numberings(rounds: readonly number[]): Numbering[] {
+    assert(
+      rounds.every((round, at) => round > (rounds[at - 1] ?? this.initial)),
+      "the rounds ascend",
+      rounds,
+    );
     const limit = Math.max(TESTED_ROUNDS, rounds.length + 1);
     const choices = [...this.#choose(rounds.length, limit), ...this.#chooseWide(rounds.length)];
     return choices.map((choice) => this.#numbering(rounds, choice));
@@ -44,7 +50,8 @@ export class TestNumbers {
   /** Adds to a numbering the rounds that a lagging node may have. `stored`: rounds in its record, which are no later. */
   withLagging(numbering: Numbering, stored: readonly number[]): Numbering[] {
     const lowest = Math.max(this.initial, ...stored.map((round) => numbering.get(round) ?? this.initial));
-    const open = numbering.get(OPEN)!;
+    const open = numbering.get(OPEN);
+    assert(open !== undefined, "a numbering for a lagging node has the open round");
     const ends = ascending(numbering.values()).filter((round) => round > lowest && round <= open);
     return ends
       .flatMap((end, at) => numbersInGap(at === 0 ? lowest : ends[at - 1], end))
@@ -60,6 +67,7 @@ export class TestNumbers {
   }
 
   #numbering(rounds: readonly number[], choice: Choice): Numbering {
+    assert(rounds.length === choice.length, "each round gets a number", rounds, choice);
     return new Map(rounds.map((round, at) => [round, this.initial + choice[at]]));
   }
 

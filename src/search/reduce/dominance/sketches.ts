@@ -2,11 +2,11 @@
  * Hashes of local states and sets that no renaming changes. They only rule out that one set is a renamed subset of
  * another. A collision costs time, but never changes a result.
  */
-import type { Engine } from "../../engine/engine.ts";
-import { avalanche, withRoomFor } from "../../engine/parts/words.ts";
-import type { Cell } from "./components.ts";
-import type { LocalSets } from "./local-sets.ts";
-import { ABSENT, hashOfPair, IdMap } from "./tables.ts";
+import type { Engine } from "../../../engine/engine.ts";
+import { avalanche, withRoomFor } from "../../../engine/parts/words.ts";
+import type { Cell } from "../components.ts";
+import type { LocalSets } from "../local-sets.ts";
+import { ABSENT, hashOfPair, IdMap } from "../tables.ts";
 
 /** The words of a Bloom filter of shapes, with one bit for each. */
 export const FILTER_WORDS = 8;
@@ -69,7 +69,7 @@ export class Sketches {
   #describe(local: number, start: number): void {
     const { parts, memory } = this.#engine;
     const sets = this.#sets;
-    const component = sets.locals.at(local, 0);
+    const component = sets.componentOf(local);
     this.#ofLocals = withRoomFor(this.#ofLocals, start + this.#nameCount);
     const words = this.#ofLocals;
     let shape = 0;

@@ -3,13 +3,14 @@
  * corresponding set of the larger one. Sketches propose renamings, and an exact comparison of local states confirms one.
  * A wrong "no" only makes the search store one more box.
  */
-import type { PartStore } from "../../engine/parts/part-store.ts";
-import type { Permutation } from "../../engine/symmetry/permutation.ts";
-import type { Model } from "../../spec/model/model.ts";
-import { membersOf } from "../../spec/values/ids.ts";
-import type { Box, LocalSets } from "./local-sets.ts";
+import type { PartStore } from "../../../engine/parts/part-store.ts";
+import type { Permutation } from "../../../engine/symmetry/permutation.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import { membersOf } from "../../../spec/values/ids.ts";
+import { assert } from "../../../util/assert.ts";
+import type { Box, LocalSets } from "../local-sets.ts";
+import { ABSENT, TripleCache } from "../tables.ts";
 import { FILTER_WORDS, SKETCH, type Sketches } from "./sketches.ts";
-import { ABSENT, TripleCache } from "./tables.ts";
 
 /** A comparison gives up after this many partial renamings. The identity comes first, so equal boxes always match. */
 const TRIES_MAX = 5000;
@@ -51,6 +52,10 @@ export class Dominance {
 
   constructor(model: Model, parts: PartStore, sets: LocalSets, sketches: Sketches) {
     const { nodes, count } = sets.components;
+    assert(
+      parts.names.sizes.every((size) => size < 32),
+      "the positions of a scalarset fit in one word",
+    );
     this.#model = model;
     this.#parts = parts;
     this.#sets = sets;
@@ -183,7 +188,7 @@ export class Dominance {
     const known = this.#renamedLocals.get(local, renaming.rank, 0);
     if (known !== ABSENT) return known;
     const sets = this.#sets;
-    const component = sets.locals.at(local, 0);
+    const component = sets.componentOf(local);
     const images = renaming.cells[component];
     const row = images.slice();
     for (const cell of sets.components.cellsOf[component])

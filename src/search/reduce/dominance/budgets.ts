@@ -3,11 +3,11 @@
  * less, and every property gives the same answers on both. So the store compares boxes without these budgets, and then
  * compares the amounts. A budget that the spec reads is compared like any other variable (locality.ts).
  */
-import type { PartStore } from "../../engine/parts/part-store.ts";
-import { cached } from "../../util/maps.ts";
-import type { BoxSpace } from "./box-space.ts";
-import { CENTRE, type Cell } from "./components.ts";
-import type { LocalSets, Mapping } from "./local-sets.ts";
+import type { PartStore } from "../../../engine/parts/part-store.ts";
+import { cached } from "../../../util/maps.ts";
+import type { BoxSpace } from "../box-space.ts";
+import { CENTRE, type Cell } from "../components.ts";
+import type { LocalSets, Mapping } from "../local-sets.ts";
 
 export class Budgets {
   readonly #sets: LocalSets;
