@@ -121,7 +121,7 @@ const RETRY = combined(
   adding(`m.action("Retry", { i: nodes, j: nodes }, (s, { i, j }) => {
       const me = s.get(server, i);
       if (!me.awaiting.has(j)) return;
-      return replicate(s.spend(retries).set(server, i, me.set("awaiting", me.awaiting.delete(j))), i, j);
+      return commitAndSend(s.spend(retries), i, me.set("awaiting", me.awaiting.delete(j)));
     });`),
 );
 

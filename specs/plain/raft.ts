@@ -201,31 +201,31 @@ export default defineSpec({
 
     // [sending] A leader sends in the step in which it gets something to send. The network supplies the delay.
     // Unsound if the content of a message depends on when it is sent, as with batches or a compacted log.
-    function commitAndSend(s: State, i: Node, me: Server): State {
-      return nodes.others(i).reduce((next, j) => replicate(next, i, j), advanceCommitIndex(s, i, me));
+    function commitAndSend(s: State, i: Node, leader: Server): State {
+      const next = advanceCommitIndex(s, i, leader);
+      const me = next.get(server, i);
+      const due = nodes.others(i).toMap((j) => nextEntry(me, i, j) ?? nextHeartbeat(me, i, j));
+      const receivers = nodes.others(i).filter((j) => due.get(j) !== null);
+      const awaiting = me.awaiting.union(receivers.filter((j) => due.get(j)!.type !== "Heartbeat").toSet());
+      const commitSent = me.commitSent.map((sent, j) => due.get(j)?.leaderCommit ?? sent);
+      const messages = receivers.map((j) => due.get(j)!);
+      return next.set(server, i, me.merge({ awaiting, commitSent })).send(net, messages);
     }
 
     // [one entry] A leader sends a follower at most one entry, waits for the response, and never repeats a request.
     // Unsound if a bug needs batches, pipelining or retries. `--faults duplication=1` delivers a message twice.
-    function replicate(s: State, i: Node, j: Node): State {
-      const me = s.get(server, i);
-      if (me.awaiting.has(j) || me.matchIndex.get(j)! >= me.log.size) return announceCommit(s, i, j);
+    function nextEntry(me: Server, i: Node, j: Node): (Message & Append) | null {
+      if (me.awaiting.has(j) || me.matchIndex.get(j)! >= me.log.size) return null;
       const append = appendAfter(me, me.nextIndex.get(j)! - 1, 1);
-      const commitSent = me.commitSent.set(j, append.leaderCommit);
-      return s
-        .set(server, i, me.merge({ awaiting: me.awaiting.add(j), commitSent }))
-        .send(net, { type: "AppendEntries", from: i, to: j, term: me.currentTerm, ...append });
+      return { type: "AppendEntries", from: i, to: j, term: me.currentTerm, ...append };
     }
 
     // [heartbeats] A heartbeat only announces, once, the commit of entries that the follower has. It gets no response.
     // Unsound if you change `accept` or `mayVoteFor`, or if heartbeats have another effect, such as renewing a lease.
-    function announceCommit(s: State, i: Node, j: Node): State {
-      const me = s.get(server, i);
+    function nextHeartbeat(me: Server, i: Node, j: Node): (Message & Append) | null {
       const index = Math.min(me.matchIndex.get(j)!, me.commitIndex);
-      if (index <= me.commitSent.get(j)!) return s;
-      return s
-        .set(server, i, me.set("commitSent", me.commitSent.set(j, index)))
-        .send(net, { type: "Heartbeat", from: i, to: j, term: me.currentTerm, ...appendAfter(me, index, 0) });
+      if (index <= me.commitSent.get(j)!) return null;
+      return { type: "Heartbeat", from: i, to: j, term: me.currentTerm, ...appendAfter(me, index, 0) };
     }
 
     function appendAfter({ log, commitIndex }: Server, prevLogIndex: number, count: number): Append {
