@@ -7,7 +7,7 @@ import manifest from "../../specs/manifest.ts";
 import { RoundsOffWanted } from "../../src/search/reduce/reduce-off.ts";
 import { seedsFrom } from "../search/reduce/compare.ts";
 import { reduced } from "../search/reduce/reduced.ts";
-import { compareEndless } from "../search/reduce/renumbering/random.ts";
+import { compareEndless, expectNoWrongExcuse } from "../search/reduce/renumbering/random.ts";
 import { modelOfRow } from "../search/reduce/rows.ts";
 import { explore, memoryFor } from "../support/engine.ts";
 import { MORE } from "../support/random-runs.ts";
@@ -95,6 +95,10 @@ test("three servers reach the logs and commits of the ordinary search with four 
   );
   console.log(`${unlimited.size} combinations of logs and commits`);
   expect(unlimited).toEqual(seen);
+});
+
+test("no real violation of a random protocol is excused", () => {
+  for (const seed of seedsFrom(100, MORE || 40)) expectNoWrongExcuse(seed, 8);
 });
 
 test("random protocols agree", () => {

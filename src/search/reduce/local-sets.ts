@@ -3,6 +3,7 @@
  * has one set for each component, and stands for the product of these sets. Operations on sets are memoized.
  */
 import type { PartStore } from "../../engine/parts/part-store.ts";
+import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { assert } from "../../util/assert.ts";
 import type { Cell, Components } from "./components.ts";
 import { ABSENT, IdMap, PairMap, Rows } from "./tables.ts";
@@ -101,6 +102,19 @@ export class LocalSets {
       if (result !== NONE) results.push(result);
     }
     return this.#images.set(set, mapping.id, this.setOf(results));
+  }
+
+  /** Returns the row of a local state after a renaming. */
+  renamedRow(local: number, renaming: Renaming): number[] {
+    const { cellsOf, cellAt, outboxAt } = this.components;
+    const row = this.locals.list(local);
+    this.#parts.resizeIfNeeded();
+    for (const cell of cellsOf[this.componentOf(local)]) {
+      const image = (cell.isOutbox ? outboxAt : cellAt)[renaming.slots[cell.slot]]!;
+      row[0] = image.component;
+      row[image.position] = this.#parts.rename(cell.variable.ordinal, this.partIn(local, cell), renaming);
+    }
+    return row;
   }
 
   view(cell: Cell, field: number): View {

@@ -26,6 +26,8 @@ export type Restart =
   | { readonly reason: "idle-off"; readonly because: string }
   /** The reduced search does not apply to the spec (reduce/reduce-off.ts). */
   | { readonly reason: "reduce-off"; readonly because: string }
+  /** The compact search for any number of rounds has no verdict (reduce/rounds/compact/fallback.ts). */
+  | { readonly reason: "compact-off"; readonly because: string; readonly property: string | null }
   /** The spec breaks a condition of `m.rounds` (reduce/rounds), perhaps in a `property`. */
   | { readonly reason: "rounds-off"; readonly because: string; readonly property?: string };
 
@@ -59,6 +61,7 @@ export interface Adjustments {
   readonly reduceOff?: string | undefined;
   readonly roundsOff?: string | undefined;
   readonly roundsObstacle?: string | undefined;
+  readonly compactOff?: SearchOptions["compactOff"];
   readonly idleOff?: string | undefined;
   readonly symmetryOff?: Remark | undefined;
   readonly ignoreOff?: readonly IgnoreOff[] | undefined;
@@ -78,24 +81,28 @@ export interface Adjustments {
  * Idle steps and symmetry are switched off only once, and `m.ignore` is never switched on again.
  */
 export function afterRestart(earlier: Adjustments, restart: Restart): Adjustments {
-  const { reduceOff, roundsOff, roundsObstacle, idleOff, symmetryOff, ignoreOff, learned, statesMax } =
-    earlier;
-  const kept = { reduceOff, roundsOff, roundsObstacle, idleOff, symmetryOff, ignoreOff, learned, statesMax };
+  const { plans, staysWhole, whyWhole, ...kept } = earlier;
   switch (restart.reason) {
     case "split":
       return { ...kept, plans: restart.plans };
     case "unsplit":
       return { ...kept, staysWhole: true, whyWhole: restart.failure };
     case "ignore-off":
-      return { ...kept, ignoreOff: [...(ignoreOff ?? []), ...restart.networks] };
+      return { ...kept, ignoreOff: [...(kept.ignoreOff ?? []), ...restart.networks] };
     case "ignore-false":
-      return { ...kept, ignoreOff: [...(ignoreOff ?? []), restart.network], statesMax: restart.statesMax };
+      return {
+        ...kept,
+        ignoreOff: [...(kept.ignoreOff ?? []), restart.network],
+        statesMax: restart.statesMax,
+      };
     case "learned":
       return { ...kept, learned: restart.learned };
     case "symmetry-off":
       return { ...kept, symmetryOff: restart.remark };
     case "idle-off":
       return { idleOff: restart.because };
+    case "compact-off":
+      return { ...kept, compactOff: { because: restart.because, property: restart.property } };
     case "rounds-off":
       return { ...kept, roundsOff: restart.because, roundsObstacle: restart.property };
     case "reduce-off":
@@ -109,6 +116,7 @@ export function adjusted(options: SearchOptions, adjustments: Adjustments): Sear
     reduceOff,
     roundsOff,
     roundsObstacle,
+    compactOff,
     idleOff,
     symmetryOff,
     ignoreOff = [],
@@ -130,6 +138,7 @@ export function adjusted(options: SearchOptions, adjustments: Adjustments): Sear
     ...(reduceOff !== undefined && { kind: LEVELS }),
     ...(roundsOff !== undefined && { roundsOff: true }),
     ...(roundsObstacle !== undefined && { roundsObstacle }),
+    ...(compactOff && { compactOff }),
     ...(idleOff !== undefined && { skipsIdle: false }),
     ...(symmetryOff && { symmetry: false }),
     ...(learned && { learned }),

@@ -29,13 +29,19 @@ export function reduced(
   memory = reusedMemory(model, 1),
 ): Reduced | string {
   try {
-    const fallbacks = unlimitedRoundsOf(model) === null ? (["rounds-off"] as const) : [];
-    return withRestarts([...FOR_MESSAGES, ...fallbacks], ({ ignoreOff, roundsOff, roundsObstacle }) => {
-      if ((ignoreOff ?? roundsOff) !== undefined) wipeMemory(memory);
-      model.switchIgnoreOff(ignoreOff);
-      const given: SearchOptions = { ...DEFAULTS, kind: { name: "reduced" }, deadlock: false, ...options };
-      return { ...reducedOnce(model, adjusted(given, { roundsOff, roundsObstacle }), memory), roundsOff };
-    });
+    const fallback = unlimitedRoundsOf(model) === null ? "rounds-off" : "compact-off";
+    return withRestarts(
+      [...FOR_MESSAGES, fallback],
+      ({ ignoreOff, roundsOff, roundsObstacle, compactOff }) => {
+        if ((ignoreOff ?? roundsOff ?? compactOff) !== undefined) wipeMemory(memory);
+        model.switchIgnoreOff(ignoreOff);
+        const given: SearchOptions = { ...DEFAULTS, kind: { name: "reduced" }, deadlock: false, ...options };
+        return {
+          ...reducedOnce(model, adjusted(given, { roundsOff, roundsObstacle, compactOff }), memory),
+          roundsOff,
+        };
+      },
+    );
   } catch (error) {
     if (error instanceof ReduceOffWanted) return error.message;
     throw error;

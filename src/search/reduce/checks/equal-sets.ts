@@ -10,7 +10,7 @@ import { Renaming } from "../../../engine/symmetry/renamings.ts";
 import { membersOf } from "../../../spec/values/ids.ts";
 import { cached } from "../../../util/maps.ts";
 import type { BoxSpace } from "../box-space.ts";
-import { CENTRE, type Cell } from "../components.ts";
+import { CENTRE } from "../components.ts";
 import { type Box, type Mapping, NONE } from "../local-sets.ts";
 import { ABSENT, Rows } from "../tables.ts";
 
@@ -85,20 +85,12 @@ export class EqualSets {
   #swapOf(one: Member, other: Member): Mapping[] {
     const { sets, engine } = this.#space;
     const { model, parts } = engine;
-    const { cellsOf, cellAt, outboxAt } = sets.components;
     const swap = new Renaming(model, parts.names, parts.names.swap(one.name, other.name));
-    const renamed = (local: number, cells: readonly Cell[]): number => {
-      parts.resizeIfNeeded();
-      const row = sets.locals.list(local);
-      for (const cell of cells) {
-        const image = (cell.isOutbox ? outboxAt : cellAt)[swap.slots[cell.slot]]!;
-        row[0] = image.component;
-        row[image.position] = parts.rename(cell.variable.ordinal, sets.partIn(local, cell), swap);
-      }
-      const found = sets.locals.find(row);
+    const renamed = (local: number): number => {
+      const found = sets.locals.find(sets.renamedRow(local, swap));
       return found === ABSENT ? NONE : found;
     };
-    return cellsOf.map((cells, component) => sets.mapping(component, (local) => renamed(local, cells)));
+    return sets.components.cellsOf.map((_, component) => sets.mapping(component, renamed));
   }
 
   #keysIn(set: number, fields: KeyFields): number[] {

@@ -22,10 +22,11 @@ export function expectNoLearning({ learnedNetworks }: Model): void {
   if (learnedNetworks.size > 0) throw new IgnoreOffWanted(off([...learnedNetworks], BECAUSE));
 }
 
-/** Asks for a restart without any `m.ignore`, whose audit covers only the round numbers that the search has met. */
-export function expectNoIgnore(model: Model): void {
+/** Asks a search for any number of rounds to restart without any `m.ignore`. */
+export function expectNoIgnore(model: Model, because: string): void {
   const networks = reducedNetworks(model);
-  if (networks.length > 0) throw new IgnoreOffWanted(off(networks, "the number of rounds is unlimited"));
+  if (networks.length > 0)
+    throw new IgnoreOffWanted(off(networks, `the number of rounds is unlimited, and ${because}`));
 }
 
 /** Returns the names of the networks on which only the ordinary search drops messages. */

@@ -42,6 +42,13 @@ export class Budgets {
     return this.#amountsIn(other).every((amount, at) => amount <= ours[at]);
   }
 
+  /** Returns the sum of the limited amounts. */
+  totalIn(centre: number): number {
+    return this.#amountsIn(centre)
+      .filter(Number.isFinite)
+      .reduce((sum, amount) => sum + amount, 0);
+  }
+
   #amountsIn(centre: number): readonly number[] {
     return cached(this.#amounts, centre, () => {
       const local = this.#sets.firstOf(centre);

@@ -99,22 +99,28 @@ export class Clock {
   }
 
   #askRecord(record: number): number {
+    const { result, fields } = this.observed(this.#definition.of, record);
+    this.fieldsRead = unionOf(this.fieldsRead, fields);
+    return expectRound(result, "of", () => this.#engine.parts.value(this.variable.ordinal, record));
+  }
+
+  /** Calls a function of `m.rounds` on a record. Returns its result, or null if it fails, and the fields that it has read. */
+  observed(of: (me: unknown) => unknown, record: number): { result: unknown; fields: FieldMask } {
     const { parts, model } = this.#engine;
     const { ordinal, firstSlot } = this.variable;
     const state = new Int32Array(model.slotCount);
     state[firstSlot] = record;
-    let round: unknown = null;
+    let result: unknown = null;
     const test = (view: StateView): boolean => {
-      round = this.#definition.of(view.get(this.#definition.variable, this.variable.ownerIds(firstSlot)[0]));
+      result = of(view.get(this.#definition.variable, this.variable.ownerIds(firstSlot)[0]));
       return true;
     };
     const recorder = new Recorder();
     const observed = parts.observed(state);
     const question = { kind: "constraint", of: { name: "m.rounds", test, location: null } } as const;
     const answer = attempted(() => ask(question, {}, observed, observed, recorder));
-    for (const { field } of recorder.reads)
-      this.fieldsRead = unionOf(this.fieldsRead, maskOf(parts.positionOf(ordinal, record, field)));
-    return expectRound(answer === true ? round : null, "of", () => parts.value(ordinal, record));
+    const masks = recorder.reads.map(({ field }) => maskOf(parts.positionOf(ordinal, record, field)));
+    return { result: answer === true ? result : null, fields: masks.reduce(unionOf, NO_FIELDS) };
   }
 
   #forget(slot: number, record: number): number {

@@ -50,9 +50,15 @@ export class Remarks {
     return result;
   }
 
-  /** Evaluates a property. Its remarks are certain, because it reads no forgotten field (readers.ts). */
-  ofProperty<Result>(evaluate: () => Result): Result {
-    return this.#holding(evaluate, (remark) => this.confirm(remark));
+  /** Evaluates a property. It reads no forgotten field (readers.ts), so its remarks are certain unless `isSupposed`. */
+  ofProperty<Result>(evaluate: () => Result, isSupposed: (result: Result) => boolean): Result {
+    const made = new Set<Remark>();
+    const result = this.#holding(evaluate, (remark) => made.add(remark));
+    for (const remark of made) {
+      if (isSupposed(result)) this.doubt(remark);
+      else this.confirm(remark);
+    }
+    return result;
   }
 
   /** Finishes the audit. It repeats evaluations, which says nothing new about a suspect. */

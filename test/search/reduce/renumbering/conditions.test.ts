@@ -6,11 +6,13 @@ import { ordinary, tracedIn } from "../agreement.ts";
 import { searched } from "../reduced.ts";
 import {
   acting,
+  BASIC,
   checked,
   declareWin,
   endless,
   hearing,
   holding,
+  holdingForPairs,
   inTerm,
   type More,
   type Variant,
@@ -27,11 +29,9 @@ function recording<T>(name: string, initial: T, append: (old: T, term: number) =
   };
 }
 
-const distinctLeaders: More = (m, { nodes, server }) =>
-  m.invariant("Safe", { i: nodes, j: nodes }, (s, { i, j }) => {
-    const [one, other] = [s.get(server, i), s.get(server, j)];
-    return i === j || !one.leads || !other.leads || one.term !== other.term;
-  });
+const distinctLeaders = holdingForPairs(
+  (one, other) => !one.leads || !other.leads || one.term !== other.term,
+);
 
 type Row = [name: string, more: More[], reason: string, variant?: Variant];
 
@@ -101,7 +101,6 @@ const BROKEN: Row[] = [
     ],
     "cannot repeat it",
   ],
-  ["a node that keeps its term starts one", [], "for which `keepsRound` is true", { keepsRound: () => true }],
   [
     "a delivery keeps a forgotten field",
     [hearing((me, { term }) => term > me.term && me.set("term", term))],
@@ -168,11 +167,6 @@ const BROKEN: Row[] = [
     ],
     "Safe depends on the round of a node that lags",
   ],
-  [
-    "a property compares two lagging nodes",
-    [(m, { nodes, server }) => m.invariant("Safe", (s) => nodes.every((i) => s.get(server, i).term >= 0))],
-    "reads the rounds of two nodes",
-  ],
   ["a property counts the rounds of a history", [winning((wins) => wins.size < 9)], "uses `size`"],
   [
     "a property reads the keys of a history",
@@ -235,7 +229,16 @@ test.for(BROKEN)("there is no verdict if %s", ([, more, reason, variant]) => {
   expect(checked(endless(more, variant))).toContain(reason);
 });
 
+test("the basic search has no verdict if a node that keeps its term starts one", () => {
+  expect(checked(endless([], { keepsRound: () => true }), BASIC)).toContain("for which `keepsRound` is true");
+});
+
 const HOLDING: [string, More[], Variant?][] = [
+  [
+    "a property reads two lagging nodes",
+    [holdingForPairs((one, other) => one.term >= 0 && other.term >= 0)],
+    { nodeCount: 3, writeCount: 0 },
+  ],
   ["a property compares a node's term with its log", [holding((me) => me.log.last(0) <= me.term)]],
   ["a property tests all entries of a history", [winning((wins) => wins.every((count) => count <= 2))]],
   ["a property looks up an entry", [winning((wins, me) => wins.get(me.term, 0) <= 2)]],

@@ -1,4 +1,4 @@
-/** A tiny spec with any number of terms. A node starts a term, and the other one follows. Each test adds to it. */
+/** A tiny spec with any number of terms. A node starts a term, and the others follow. Each test adds to it. */
 import { List, Map, Record } from "immutable";
 import { RoundsOffWanted } from "../../../../src/search/reduce/reduce-off.ts";
 import type { SearchOptions } from "../../../../src/search/result.ts";
@@ -12,10 +12,18 @@ export type Node = ModelValue<"node">;
 export type Message = { type: string; from: Node; to: Node; term: number; last: number };
 
 /** `term` and `log` hold terms. `scratch` is forgotten. */
-export const Server = Record({ term: 0, leads: false, log: List<number>(), scratch: 0, data: 0 });
+export const Server = Record({
+  term: 0,
+  leads: false,
+  log: List<number>(),
+  scratch: 0,
+  data: 0,
+  peer: null as Node | null,
+});
 export type Server = ReturnType<typeof Server>;
 
 export interface Variant {
+  readonly nodeCount?: number;
   readonly startCount?: number;
   readonly writeCount?: number;
   readonly keepsRound?: (me: Server) => boolean;
@@ -23,8 +31,8 @@ export interface Variant {
 
 export const inTerm = (me: Server, term: number): Server => me.merge({ term, leads: false, scratch: 0 });
 
-function declare(m: Model, { startCount = Infinity, writeCount = 1, keepsRound }: Variant) {
-  const nodes = m.scalarset("node", 2);
+function declare(m: Model, { nodeCount = 2, startCount = Infinity, writeCount = 1, keepsRound }: Variant) {
+  const nodes = m.scalarset("node", nodeCount);
   const server = m.perNode("server", nodes, Server());
   const net = m.network<Message>("net", nodes, { kind: "bag" });
   const starts = m.budget("starts", startCount);
@@ -93,6 +101,16 @@ export function holding(test: (me: Server) => boolean): More {
   return (m, { nodes, server }) => m.invariant("Safe", { i: nodes }, (s, { i }) => test(s.get(server, i)));
 }
 
+/** Adds an invariant of each two records. */
+export function holdingForPairs(test: (one: Server, other: Server) => boolean): More {
+  return (m, { nodes, server }) =>
+    m.invariant(
+      "Safe",
+      { i: nodes, j: nodes },
+      (s, { i, j }) => i === j || test(s.get(server, i), s.get(server, j)),
+    );
+}
+
 /** Adds an action by which a node that has started a term records something. */
 export function declareWin(
   m: Model,
@@ -117,6 +135,11 @@ export function winning(test: (wins: Wins, me: Server) => boolean, append = coun
     m.invariant("Safe", { i: declared.nodes }, (s, { i }) => test(s.get(wins), s.get(declared.server, i)));
   };
 }
+
+/** Makes a search the basic one from its start. */
+export const BASIC: Partial<SearchOptions> = {
+  compactOff: { because: "a test asks for it", property: null },
+};
 
 /** Returns the search, or the reason why it has no verdict. */
 export function checked(model: Model, options: Partial<SearchOptions> = {}): Reduced | string {

@@ -1,13 +1,16 @@
 /** Compares a search for any number of rounds with a bounded ordinary search, on random protocols. */
 import { List } from "immutable";
 import { expect } from "vitest";
+import { ascending } from "../../../../src/search/reduce/rounds/renumbering/numbers.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import { ordinary, tracedIn } from "../agreement.ts";
 import { type Choose, chooser } from "../combinations/watch.ts";
 import { searched } from "../reduced.ts";
 import {
   acting,
+  BASIC,
   checked,
+  declareWin,
   endless,
   hearing,
   inTerm,
@@ -40,7 +43,9 @@ function edited(me: Server, last: number, choose: Choose): Server {
   return me.merge(edits[choose("edit", edits.length)]);
 }
 
-function protocol(seed: number, watch: (text: string) => boolean, startCount = Infinity): Model {
+type Watch = (text: string) => boolean;
+
+function actionsOf(seed: number): More[] {
   const choose = chooser(seed);
   const glance = GLANCES[choose("glance", choose("breaks", 3) === 0 ? GLANCES.length : 4)];
   const takesStale = choose("stale", 8) === 0;
@@ -57,6 +62,10 @@ function protocol(seed: number, watch: (text: string) => boolean, startCount = I
     "Lead",
     (me) => me.scratch === 1 && me.data === choose("data", 3) && me.set("leads", true),
   );
+  return [hear, lead];
+}
+
+function protocol(seed: number, watch: Watch, startCount = Infinity): Model {
   const watching: More = (m, { nodes, server }) =>
     m.invariant("Safe", (s) => {
       const all = [...nodes].map((i) => s.get(server, i));
@@ -69,7 +78,7 @@ function protocol(seed: number, watch: (text: string) => boolean, startCount = I
           .join(" "),
       );
     });
-  return endless([hear, lead, watching], { startCount, keepsRound: (me) => me.leads });
+  return endless([...actionsOf(seed), watching], { startCount, keepsRound: (me) => me.leads });
 }
 
 /** Returns false if the protocol has got no verdict. */
@@ -84,8 +93,18 @@ export function compareEndless(seed: number): boolean {
     [...reachable].filter((text) => !seen.has(text)),
     `missed by seed ${seed}`,
   ).toEqual([]);
+  // A property also sees supposed rounds, but not in the basic search.
+  const exact = new Set<string>();
+  checked(
+    protocol(seed, (text) => exact.add(text).size > 0),
+    BASIC,
+  );
+  expect(
+    [...exact].filter((text) => !seen.has(text)),
+    `missed by seed ${seed}`,
+  ).toEqual([]);
   // The last combination is the likeliest to be invented. A real trace must lead to it.
-  const last = [...seen].at(-1);
+  const last = [...exact].at(-1);
   expect(
     tracedIn(
       searched(
@@ -96,4 +115,41 @@ export function compareEndless(seed: number): boolean {
     `seed ${seed}`,
   ).toEqual(["Safe"]);
   return true;
+}
+
+/** Three nodes. The invariant sees two of them and a history, so the compact search may excuse its failures. */
+function trio(seed: number, watch: Watch, startCount = Infinity): Model {
+  const choose = chooser(seed);
+  const watching: More = (m, declared) => {
+    const { nodes, server } = declared;
+    const past = m.history("past", 0, (old, term: number) => Math.max(old, term));
+    if (choose("wins", 2) === 0) declareWin(m, declared, (s, term) => s.record(past, term));
+    m.invariant("Safe", { i: nodes, j: nodes }, (s, { i, j }) => {
+      if (i === j) return true;
+      const [one, other] = [s.get(server, i), s.get(server, j)];
+      const terms = [one.term, other.leads ? other.term : other.log.last(0), s.get(past)];
+      const ranks = ascending([0, ...terms]);
+      return watch(`${one.data} ${other.leads} ${terms.map((term) => ranks.indexOf(term))}`);
+    });
+  };
+  return endless([...actionsOf(seed), watching], {
+    nodeCount: 3,
+    writeCount: 0,
+    startCount,
+    keepsRound: (me) => me.leads,
+  });
+}
+
+/** Forbids some combinations that a bounded search reaches, one at a time. None of these specs may hold. */
+export function expectNoWrongExcuse(seed: number, count: number): void {
+  const reachable = new Set<string>();
+  ordinary(
+    trio(seed, (text) => reachable.add(text).size > 0, 3),
+    { statesMax: BOUNDED.statesMax, audit: false },
+  );
+  for (const forbidden of [...reachable].slice(-count)) {
+    const found = checked(trio(seed, (text) => text !== forbidden));
+    if (typeof found !== "string")
+      expect(tracedIn(found), `seed ${seed} without ${forbidden}`).toEqual(["Safe"]);
+  }
 }

@@ -18,6 +18,9 @@ export const LAGGING = OPEN - 1;
  */
 const SPACING = { data: 60, history: 10, own: 2 } as const;
 
+/** Every closed round has a higher number. */
+export const CLOSED_BASE: number = SPACING.data;
+
 export const INITIAL_MAX = 9;
 
 /** A box with more closed rounds probably collects them forever. */
@@ -45,7 +48,7 @@ export function closedNumbering(
       `the records and histories store more than ${CLOSED_MAX} different rounds, so they may grow forever`,
     );
   const numbering = new Map<number, number>();
-  let last = SPACING.data;
+  let last = CLOSED_BASE;
   for (const round of all) {
     const spacing =
       SPACING[inData.includes(round) ? "data" : inHistories.includes(round) ? "history" : "own"];
@@ -55,6 +58,8 @@ export function closedNumbering(
   assert(last < LAGGING, "each closed round has a number below that of a lagging node", last);
   return numbering;
 }
+
+export const LAGGING_REMEDY = "let `keepsRound` be true for such a node, or do not read its round";
 
 /** Ends the sentence of a failed test. */
 export const ONLY_ORDER =
