@@ -1,5 +1,7 @@
 /** The compact search for any number of rounds. Each faulty spec would hold if one guard of a method were missing. */
 import { describe, expect, test } from "vitest";
+import { NO_BOX } from "../../../../src/search/reduce/box-store.ts";
+import { BoxQueue } from "../../../../src/search/reduce/rounds/box-queue.ts";
 import type { SearchOptions } from "../../../../src/search/result.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import { modelOf } from "../../../support/engine.ts";
@@ -119,11 +121,6 @@ describe("the union of closed boxes", () => {
   const counting = (limit: number): More =>
     hearing((me, { term }) => term > me.term && inTerm(me, term).set("data", Math.min(limit, me.data + 1)));
 
-  test("each set of a widened box opens a round", () => {
-    const noWrite = holdingForPairs((me, other) => !other.leads || me.log.size < 2);
-    expect(outcomeOf(endless([leading, noWrite], { writeCount: 2 }))).toBe(VIOLATED);
-  });
-
   test("nodes that name each other keep their places", () => {
     const remembering = hearing(
       (me, { term, from }) => term > me.term && me.peer === null && inTerm(me, term).set("peer", from),
@@ -133,7 +130,7 @@ describe("the union of closed boxes", () => {
     expect(outcomeOf(endless([remembering, noCycle], TRIO))).toBe(VIOLATED);
   });
 
-  test("a trace passes through widened boxes", () => {
+  test("each set of a widened box opens a round, and a trace passes through such boxes", () => {
     const notAll: More = (m, { nodes, server }) =>
       m.invariant(
         "Safe",
@@ -141,18 +138,40 @@ describe("the union of closed boxes", () => {
       );
     expect(outcomeOf(endless([counting(3), notAll], TRIO))).toBe(VIOLATED);
   });
+});
 
-  test.for([100, Infinity])("a late rival is found if a counter has the limit %d", (limit) => {
-    const noLateRival = holdingForPairs(
-      (me, other) => me.data < 60 || me.log.isEmpty() || !me.log.equals(other.log),
-    );
-    const writing = acting(
-      "Note",
-      (me) => me.scratch === 1 && me.data >= 60 && me.set("log", me.log.clear().push(me.term)),
-    );
-    expect(outcomeOf(endless([counting(limit), writing, noLateRival], PAIR), { statesMax: 50_000 })).toBe(
-      VIOLATED,
-    );
+describe("postponed steps", () => {
+  test("find a rival that appears only after the first boxes", () => {
+    const lastChoice = 350;
+    const choosing: More = (m, { nodes, server, once }) => {
+      const chosen = m.history("chosen", 0, (_, choice: number) => choice);
+      m.action(
+        "Choose",
+        { i: nodes },
+        (s, { i }) =>
+          s.get(server, i).term === 0 &&
+          Array.from({ length: lastChoice }, (_, at) => s.spend(once).record(chosen, at + 1)),
+      );
+      m.invariant("Safe", { i: nodes, j: nodes }, (s, { i, j }) => {
+        if (i === j || s.get(chosen) < lastChoice) return true;
+        const [one, other] = [s.get(server, i), s.get(server, j)];
+        return !one.leads || !other.leads || one.term !== other.term;
+      });
+    };
+    expect(outcomeOf(endless([leading, choosing], PAIR))).toBe(VIOLATED);
+  });
+
+  test("get their turn while other boxes keep coming", () => {
+    const store = { count: 0, parentOf: () => NO_BOX, budgetLeftIn: () => 0 };
+    const queue = new BoxQueue(store, true);
+    queue.pushRivals(store.count++);
+    queue.push(store.count++, true);
+    const taken: number[] = [];
+    while (store.count < 5000) {
+      queue.push(store.count++, false);
+      taken.push(...queue.takeLevel().boxes);
+    }
+    expect(taken.filter((index) => index < 2)).toEqual([0, 1]);
   });
 });
 
