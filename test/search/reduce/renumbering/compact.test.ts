@@ -127,7 +127,8 @@ describe("the union of closed boxes", () => {
     );
     const noCycle: More = (m, { nodes, server }) =>
       m.invariant("Safe", (s) => !nodes.every((i) => nodes.some((j) => s.get(server, j).peer === i)));
-    expect(outcomeOf(endless([remembering, noCycle], TRIO))).toBe(VIOLATED);
+    const found = searched(endless([remembering, noCycle], TRIO), { audit: false });
+    expect([tracedIn(found), found.search.rounds!.isCompact]).toEqual([["Safe"], true]);
   });
 
   test("each set of a widened box opens a round, and a trace passes through such boxes", () => {
