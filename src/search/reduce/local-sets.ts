@@ -3,6 +3,8 @@
  * has one set for each component, and stands for the product of these sets. Operations on sets are memoized.
  */
 import type { PartStore } from "../../engine/parts/part-store.ts";
+import type { Renaming } from "../../engine/symmetry/renamings.ts";
+import { assert } from "../../util/assert.ts";
 import type { Cell, Components } from "./components.ts";
 import { ABSENT, IdMap, PairMap, Rows } from "./tables.ts";
 
@@ -54,6 +56,10 @@ export class LocalSets {
     return this.locals.at(local, position);
   }
 
+  componentOf(local: number): number {
+    return this.locals.at(local, 0);
+  }
+
   firstOf(set: number): number {
     return this.sets.at(set, 0);
   }
@@ -77,6 +83,7 @@ export class LocalSets {
   union(one: number, other: number): number {
     const known = one === other ? one : this.#unions.get(one, other);
     if (known !== ABSENT) return known;
+    this.#expectOf(this.componentOf(this.firstOf(one)), other);
     return this.#unions.set(one, other, this.setOf(this.sets.list(one).concat(this.sets.list(other))));
   }
 
@@ -88,12 +95,26 @@ export class LocalSets {
   image(set: number, mapping: Mapping): number {
     const known = this.#images.get(set, mapping.id);
     if (known !== ABSENT) return known;
+    this.#expectOf(mapping.component, set);
     const results: number[] = [];
     for (let at = 0, size = this.sets.lengthOf(set); at < size; at++) {
       const result = mapping.apply(this.sets.at(set, at));
       if (result !== NONE) results.push(result);
     }
     return this.#images.set(set, mapping.id, this.setOf(results));
+  }
+
+  /** Returns the row of a local state after a renaming. */
+  renamedRow(local: number, renaming: Renaming): number[] {
+    const { cellsOf, cellAt, outboxAt } = this.components;
+    const row = this.locals.list(local);
+    this.#parts.resizeIfNeeded();
+    for (const cell of cellsOf[this.componentOf(local)]) {
+      const image = (cell.isOutbox ? outboxAt : cellAt)[renaming.slots[cell.slot]]!;
+      row[0] = image.component;
+      row[image.position] = this.#parts.rename(cell.variable.ordinal, this.partIn(local, cell), renaming);
+    }
+    return row;
   }
 
   view(cell: Cell, field: number): View {
@@ -118,6 +139,7 @@ export class LocalSets {
   split(set: number, view: View): number {
     const known = this.#splitsOf.get(set, view.id);
     if (known !== ABSENT) return known;
+    this.#expectOf(view.cell.component, set);
     return this.#splitsOf.set(
       set,
       view.id,
@@ -138,6 +160,11 @@ export class LocalSets {
     const pairs: number[] = [];
     for (const [value, group] of groups) pairs.push(value, groups.size === 1 ? set : this.sets.intern(group));
     return this.splits.intern(pairs);
+  }
+
+  #expectOf(component: number, set: number): void {
+    const isOwn = set !== NONE && this.componentOf(this.firstOf(set)) === component;
+    assert(isOwn, "a set has local states of its component", set, component);
   }
 }
 

@@ -11,7 +11,7 @@ import type { Model } from "../../../spec/model/model.ts";
 import { holdingObservations } from "../../../spec/notes.ts";
 import { unlimitedRoundsOf } from "../../../spec/rounds.ts";
 import type { SearchOptions } from "../../result.ts";
-import { RoundsOffWanted } from "../reduce-off.ts";
+import { type RoundsOffWanted, RoundsRefuted } from "../reduce-off.ts";
 import { CLOSED_MAX } from "../rounds/renumbering/numbers.ts";
 import { findGrowingValue, GROWING_ROUNDS, type GrowingValue } from "./growing-value.ts";
 import { atPlace } from "./place.ts";
@@ -24,16 +24,18 @@ export const REFUSAL_BOXES = 10_000;
 
 const REMEDY = "Limit that growth with a budget";
 
+type Asked = Pick<SearchOptions, "statesMax" | "secondsMax" | "expectedFailure">;
+
 export class Growth {
   readonly #model: Model;
-  /** Whether the user has chosen how long the search runs. */
-  readonly #hasLimit: boolean;
+  /** Whether the user has chosen how long the search runs, or expects a violation. */
+  readonly #runsOn: boolean;
   #needsWalk: boolean;
   #growing: GrowingValue | null = null;
 
-  constructor(model: Model, { statesMax, secondsMax }: Pick<SearchOptions, "statesMax" | "secondsMax">) {
+  constructor(model: Model, { statesMax, secondsMax, expectedFailure }: Asked) {
     this.#model = model;
-    this.#hasLimit = statesMax !== null || secondsMax !== null;
+    this.#runsOn = statesMax !== null || secondsMax !== null || expectedFailure !== undefined;
     this.#needsWalk = unlimitedRoundsOf(model) !== null;
   }
 
@@ -41,9 +43,9 @@ export class Growth {
   expectEnd(boxCount: number, hasViolation: boolean): void {
     if (boxCount < WALK_BOXES) return;
     const growing = this.#find();
-    if (!growing?.hasTooManyRounds || boxCount < REFUSAL_BOXES || hasViolation || this.#hasLimit) return;
+    if (!growing?.hasTooManyRounds || boxCount < REFUSAL_BOXES || hasViolation || this.#runsOn) return;
     const searched = `The first ${REFUSAL_BOXES.toLocaleString("en-US")} sets showed no violation`;
-    throw new RoundsOffWanted(
+    throw new RoundsRefuted(
       `${collecting(growing)}. ${searched}; --max-seconds continues the search up to that limit. ${REMEDY}`,
     );
   }
@@ -51,7 +53,7 @@ export class Growth {
   /** Adds the name and the place of the value to the search's own refusal, if the walk finds them. */
   placed(refusal: RoundsOffWanted): RoundsOffWanted {
     const growing = this.#find();
-    return growing?.hasTooManyRounds ? new RoundsOffWanted(`${collecting(growing)}. ${REMEDY}`) : refusal;
+    return growing?.hasTooManyRounds ? new RoundsRefuted(`${collecting(growing)}. ${REMEDY}`) : refusal;
   }
 
   /** Returns one explanation, or none. */

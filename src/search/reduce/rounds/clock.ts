@@ -8,16 +8,9 @@ import type { RoundsDefinition } from "../../../spec/model/definitions.ts";
 import type { StateView } from "../../../spec/state/state.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { show } from "../../../spec/values/show.ts";
+import { ALL_FIELDS, type FieldMask, maskOf, NO_FIELDS, unionOf } from "../field-mask.ts";
 import { RoundsOffWanted } from "../reduce-off.ts";
 import { ABSENT, IdMap, PairMap } from "../tables.ts";
-
-/** A mask of fields that has them all. Bit 0 of a mask is the shape of a record. */
-export const ALL_FIELDS = -1;
-
-/** Returns the mask of one field; a negative position stands for the whole value. */
-export function maskOf(field: number): number {
-  return field < 0 || field > 30 ? ALL_FIELDS : 1 << field;
-}
 
 const ROUND_MAX = 2 ** 30;
 
@@ -28,9 +21,9 @@ export class Clock {
   /** The swaps of neighbouring ids, which generate all renamings. */
   readonly swaps: readonly Renaming[];
   /** The mask of the fields that `of` has read. */
-  fieldsRead = 0;
+  fieldsRead = NO_FIELDS;
   /** The mask of the fields that `forget` has changed. */
-  fieldsForgotten = 0;
+  fieldsForgotten = NO_FIELDS;
   /** The results of `forget` that differ from their argument. */
   readonly forgettings: { readonly slot: number; readonly record: number; readonly forgotten: number }[] = [];
   readonly #engine: Engine;
@@ -78,20 +71,23 @@ export class Clock {
         throw new RoundsOffWanted(
           `\`forget\` changes the round of ${this.showRecord(record)}, or its own result`,
         );
-      this.fieldsForgotten |= this.difference(record, forgotten);
+      this.fieldsForgotten = unionOf(this.fieldsForgotten, this.difference(record, forgotten));
       this.forgettings.push({ slot, record, forgotten });
     }
     return this.#forgotten.set(slot, record, forgotten);
   }
 
   /** Returns the mask of the fields in which two records differ. */
-  difference(one: number, other: number): number {
+  difference(one: number, other: number): FieldMask {
     const { parts } = this.#engine;
     const [ours, theirs] = [one, other].map((record) =>
       parts.content(parts.kinds[this.variable.ordinal], record),
     );
     if (ours[0] !== theirs[0]) return ALL_FIELDS;
-    return ours.reduce((mask, id, field) => (id === theirs[field] ? mask : mask | maskOf(field)), 0);
+    return ours.reduce<FieldMask>(
+      (mask, id, field) => (id === theirs[field] ? mask : unionOf(mask, maskOf(field))),
+      NO_FIELDS,
+    );
   }
 
   showRecord(record: number): string {
@@ -103,22 +99,28 @@ export class Clock {
   }
 
   #askRecord(record: number): number {
+    const { result, fields } = this.observed(this.#definition.of, record);
+    this.fieldsRead = unionOf(this.fieldsRead, fields);
+    return expectRound(result, "of", () => this.#engine.parts.value(this.variable.ordinal, record));
+  }
+
+  /** Calls a function of `m.rounds` on a record. Returns its result, or null if it fails, and the fields that it has read. */
+  observed(of: (me: unknown) => unknown, record: number): { result: unknown; fields: FieldMask } {
     const { parts, model } = this.#engine;
     const { ordinal, firstSlot } = this.variable;
     const state = new Int32Array(model.slotCount);
     state[firstSlot] = record;
-    let round: unknown = null;
+    let result: unknown = null;
     const test = (view: StateView): boolean => {
-      round = this.#definition.of(view.get(this.#definition.variable, this.variable.ownerIds(firstSlot)[0]));
+      result = of(view.get(this.#definition.variable, this.variable.ownerIds(firstSlot)[0]));
       return true;
     };
     const recorder = new Recorder();
     const observed = parts.observed(state);
     const question = { kind: "constraint", of: { name: "m.rounds", test, location: null } } as const;
     const answer = attempted(() => ask(question, {}, observed, observed, recorder));
-    for (const { field } of recorder.reads)
-      this.fieldsRead |= maskOf(parts.positionOf(ordinal, record, field));
-    return expectRound(answer === true ? round : null, "of", () => parts.value(ordinal, record));
+    const masks = recorder.reads.map(({ field }) => maskOf(parts.positionOf(ordinal, record, field)));
+    return { result: answer === true ? result : null, fields: masks.reduce(unionOf, NO_FIELDS) };
   }
 
   #forget(slot: number, record: number): number {

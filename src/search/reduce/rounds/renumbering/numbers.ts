@@ -2,6 +2,8 @@
  * The numbers that stand for rounds in a search for any number of rounds. The initial round and all lower numbers are
  * constants, and are never renumbered.
  */
+
+import { assert } from "../../../../util/assert.ts";
 import { RoundsOffWanted } from "../../reduce-off.ts";
 
 /** The open round. */
@@ -15,6 +17,9 @@ export const LAGGING = OPEN - 1;
  * another round. All exceed the small numbers of the tests.
  */
 const SPACING = { data: 60, history: 10, own: 2 } as const;
+
+/** Every closed round has a higher number. */
+export const CLOSED_BASE: number = SPACING.data;
 
 export const INITIAL_MAX = 9;
 
@@ -45,15 +50,18 @@ export function closedNumbering(
       `the records and histories store more than ${CLOSED_MAX} different rounds, so they may grow forever`,
     );
   const numbering = new Map<number, number>();
-  let last = SPACING.data;
+  let last = CLOSED_BASE;
   for (const round of all) {
     const spacing =
       SPACING[inData.includes(round) ? "data" : inHistories.includes(round) ? "history" : "own"];
     last += spacing - (last % spacing);
     numbering.set(round, last);
   }
+  assert(last < LAGGING, "each closed round has a number below that of a lagging node", last);
   return numbering;
 }
+
+export const LAGGING_REMEDY = "let `keepsRound` be true for such a node, or do not read its round";
 
 /** Ends the sentence of a failed test. */
 export const ONLY_ORDER =

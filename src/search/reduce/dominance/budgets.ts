@@ -3,11 +3,11 @@
  * less, and every property gives the same answers on both. So the store compares boxes without these budgets, and then
  * compares the amounts. A budget that the spec reads is compared like any other variable (locality.ts).
  */
-import type { PartStore } from "../../engine/parts/part-store.ts";
-import { cached } from "../../util/maps.ts";
-import type { BoxSpace } from "./box-space.ts";
-import { CENTRE, type Cell } from "./components.ts";
-import type { LocalSets, Mapping } from "./local-sets.ts";
+import type { PartStore } from "../../../engine/parts/part-store.ts";
+import { cached } from "../../../util/maps.ts";
+import type { BoxSpace } from "../box-space.ts";
+import { CENTRE, type Cell } from "../components.ts";
+import type { LocalSets, Mapping } from "../local-sets.ts";
 
 export class Budgets {
   readonly #sets: LocalSets;
@@ -40,6 +40,13 @@ export class Budgets {
     if (centre === other) return true;
     const ours = this.#amountsIn(centre);
     return this.#amountsIn(other).every((amount, at) => amount <= ours[at]);
+  }
+
+  /** Returns the sum of the limited amounts. */
+  totalIn(centre: number): number {
+    return this.#amountsIn(centre)
+      .filter(Number.isFinite)
+      .reduce((sum, amount) => sum + amount, 0);
   }
 
   #amountsIn(centre: number): readonly number[] {
