@@ -13,20 +13,22 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # Together, the shards run every step of .ci/run (test/run-script.test.ts).
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
         node: ["20.19", "22", "24"]
+        shard: [quick, tools, slow-1/4, slow-2/4, slow-3/4, slow-4/4, suite]
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
           cache: npm
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.shard }}
 
   # The action as its users run it, on this repository's own specs.
   specs:
