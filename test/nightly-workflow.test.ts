@@ -25,14 +25,16 @@ const commands = Object.values(jobs).flatMap(({ steps }) => steps.flatMap(({ run
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-test.skipIf(NO_SHELL_SCRIPTS)("it runs every part of .ci/full once", () => {
+test.skipIf(NO_SHELL_SCRIPTS)("it runs every part of .ci/full once, and trusts no record", () => {
   const parts = execFileSync(join(ROOT, ".ci/full"), ["--list"], { encoding: "utf8" }).trim().split("\n");
-  const named = commands.flatMap((command) => /^\.ci\/full (.+)/m.exec(command)?.[1]?.split(" ") ?? []);
+  const named = commands.flatMap(
+    (command) => /^\.ci\/full --anew (.+)/m.exec(command)?.[1]?.split(" ") ?? [],
+  );
   expect(named.sort()).toEqual(parts.sort());
 });
 
 test("it provides TLC to the tests that compare with it", () => {
-  expect(commands.find((one) => one.includes("export TLA2TOOLS"))).toContain(".ci/full tlc");
+  expect(commands.find((one) => one.includes("export TLA2TOOLS"))).toContain(".ci/full --anew tlc");
 });
 
 test("it runs the README's two commands on Windows and macOS", () => {
@@ -48,7 +50,7 @@ test("it runs the tests of the part windows also on Windows itself", () => {
 
 test("it restores the next seed before the written specs, and saves it also after a failure", () => {
   const { steps } = jobs["written-specs"]!;
-  const at = steps.findIndex(({ run }) => run === ".ci/full written-specs");
+  const at = steps.findIndex(({ run }) => run === ".ci/full --anew written-specs");
   const [restore, , save] = steps.slice(at - 1) as [Step, Step, Step];
   expect(save).toEqual({
     uses: "actions/cache/save@v5",

@@ -67,7 +67,7 @@ test("a release waits for the full form of the tests, which may not publish", ()
     readonly jobs: Readonly<Record<string, Job>>;
   };
   expect(jobs.publish).toMatchObject({ needs: ["pack", "full-tests"] });
-  expect(jobs["full-tests"].steps).toContainEqual({ run: ".ci/full tests suite" });
+  expect(jobs["full-tests"].steps).toContainEqual({ run: ".ci/full --anew tests suite" });
   expect(jobs["full-tests"].permissions).toBeUndefined();
 });
 

@@ -12,7 +12,7 @@ jobs:
   # All code of others, such as that of packages and tests, runs here and in the next job, without the right to publish.
   pack:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
       - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
@@ -43,7 +43,7 @@ jobs:
           node-version: "24"
           package-manager-cache: false
       - run: npm ci
-      - run: .ci/full tests suite
+      - run: .ci/full --anew tests suite
 
   publish:
     needs: [pack, full-tests]

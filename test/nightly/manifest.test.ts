@@ -3,6 +3,7 @@
  * trace length. Symmetry is computed by brute force. The textbook oracle decides temporal properties; it builds no lasso, so the
  * length of one is not compared. Where a check switches `m.ignore` off, the reference search keeps the same messages.
  */
+// Resumes at any test.
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";

@@ -2,6 +2,7 @@
  * Mutates every condition and update in the rules of Raft, Zab and the star. No mutant may pass the default check if it
  * fails with a shortcut off. `-t` selects mutants: `npm run test:nightly -- mutants -t raft/sending.ts`.
  */
+// Resumes at any test.
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { inSpecs } from "../../src/check/packaged.ts";

@@ -1,4 +1,5 @@
 /** Every run of the patterns by the oracle, and a project that begins with each pattern. */
+// Resumes at any test.
 import { expect, onTestFinished, test } from "vitest";
 import patterns from "../../specs/patterns/index.ts";
 import { dscheck, Scratch } from "../cli/binary.ts";

@@ -1,4 +1,5 @@
 /** Raft's modules: every pair of them holds, and no reduction that a module keeps hides what its servers can reach. */
+// Resumes at any test.
 import { describe, expect, test } from "vitest";
 import { defineRaft } from "../../specs/raft/define.ts";
 import { followerWrites } from "../../specs/raft/modules/follower-writes.ts";

@@ -1,4 +1,5 @@
 /** Every reduction of the packaged specs, with every seeded bug: `npm run test:nightly`. */
+// Resumes at any test.
 import { describe, expect, test } from "vitest";
 import { type Comparison, type Failures, failures } from "./comparison.ts";
 import { RAFT } from "./raft.ts";

@@ -2,6 +2,7 @@
  * Time and memory grow no faster than what is checked: `npm run test:nightly -- sizes`. Each row checks a spec in a smaller
  * and a larger size. Nothing is said of seconds, which depend on the machine; what a run costs at least is taken off.
  */
+// Resumes at any test.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Resumes at any test.
 import { expect, test } from "vitest";
 import { explore } from "../support/engine.ts";
 import { exploreSplit, found, PER_NODE, randomCollections, randomPerNode } from "../support/split.ts";

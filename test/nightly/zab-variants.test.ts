@@ -5,6 +5,7 @@
  * A run takes all variants, for 15 to 20 minutes.
  * `-t` selects variants by their names: `npm run test:nightly -- zab-variants -t "restarted reads"`.
  */
+// Resumes at any test.
 import { describe, expect, test } from "vitest";
 import { expectSameAsPlain, reachedByFull, reachedByStar } from "../support/zab-star.ts";
 import { OWN_INVARIANTS, READING, REPLACING, type Variant } from "../support/zab-variants/generate.ts";

@@ -2,6 +2,7 @@
  * Every small row of the manifest, on two executors: counts, levels, verdicts and traces are those of the search in memory.
  * DSCHECK_ROWS='die-hard|"bug"' takes the rows whose spec or parameters match.
  */
+// Resumes at any test.
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";

@@ -4,16 +4,12 @@
  * whose numbers come from a publication, TLC or a formula.
  */
 import { processorCount } from "../../dist/check/system/processors.js";
-import { readBugs, recordedCheck } from "../../dist/cli/bugs/registry.js";
-import { readManifest, runSuite } from "../../dist/cli/suite/suite.js";
-import { suiteEnd, suiteHeader, suiteRowLines } from "../../dist/cli/suite/suite-text.js";
-import { paint } from "../../dist/cli/terminal.js";
+import { allRows, runRows } from "./suite-rows.js";
 
 const INDEPENDENT = ["published", "tlc", "formula"];
 const STATES_MAX = 10_000;
 
-const published = (await readBugs()).flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run)));
-const small = [...(await readManifest()), ...published].filter(
+const small = (await allRows()).filter(
   ({ small = true, counts }) => small && (counts?.distinct ?? 0) <= STATES_MAX,
 );
 const kindOf = ({ spec, expect = "holds" }) => `${spec} ${expect}`;
@@ -21,13 +17,5 @@ const isFirstOfKind = (row) => row === small.find((other) => kindOf(other) === k
 const sample = small.filter(isFirstOfKind).filter((_, at) => at % 6 === 0);
 const rows = small.filter((row) => INDEPENDENT.includes(row.origin) || sample.includes(row));
 
-const colours = paint();
-console.log(suiteHeader());
-const done = await runSuite(rows, {
-  resources: { workers: "1" },
-  together: processorCount(),
-  signal: new AbortController().signal,
-  onRow: (row) => console.log(suiteRowLines(row, colours).join("\n")),
-});
-console.log(suiteEnd(done, rows.length, colours));
-if (done.length === 0 || done.some(({ differences }) => differences.length > 0)) process.exitCode = 1;
+const doAllMatch = await runRows(rows, { resources: { workers: "1" }, together: processorCount() });
+if (rows.length === 0 || !doAllMatch) process.exitCode = 1;

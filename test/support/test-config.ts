@@ -4,6 +4,7 @@ import { mergeConfig, type TestUserConfig, type ViteUserConfig } from "vitest/co
 import { keepThreadPoolAwake } from "../../src/check/system/thread-pool.ts";
 import { fileTimes } from "./file-times.ts";
 import { plainExports } from "./plain-exports.ts";
+import { resume } from "./resume/plugin.ts";
 
 // vitest's own process reads every file that a test imports.
 keepThreadPoolAwake();
@@ -11,7 +12,7 @@ keepThreadPoolAwake();
 /** Returns a configuration for tests that import the source of dscheck. */
 export function testConfig(test: TestUserConfig): ViteUserConfig {
   const shared: ViteUserConfig = {
-    plugins: [plainExports, fileTimes],
+    plugins: [plainExports, fileTimes, resume],
     resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
     test: {
       // Otherwise each use of a name from immutable goes through a Proxy.
