@@ -14,6 +14,9 @@ import { ROOT } from "./cli/binary.ts";
 import { DocumentProject, sampleInRoot } from "./document-project.ts";
 import { PAGES } from "./pages.ts";
 import { patternTable } from "./spec-tables.ts";
+import { skipPacking } from "./support/no-packing.ts";
+
+skipPacking();
 
 function pageOf(name: string): { name: string; file: string; text: string } {
   const file = join(ROOT, name);

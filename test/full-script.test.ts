@@ -116,13 +116,14 @@ describe.skipIf(NO_SHELL_SCRIPTS)(".ci/full", () => {
   });
 });
 
-test("no test can leave the usual form: the full form changes only seeds, sweeps and processes", () => {
+test("no test can leave the usual form: the full form changes only seeds, sizes, sweeps and processes", () => {
   const asking = readdirSync(join(ROOT, "test"), { recursive: true, encoding: "utf8" })
     .map((name) => name.replaceAll("\\", "/"))
     .filter((name) => /\.(ts|m?js)$/.test(name) && !name.includes("node_modules/"))
     .filter((name) => /\b(IS|DSCHECK)_FULL\b/.test(readFileSync(join(ROOT, "test", name), "utf8")));
   expect(asking.sort()).toEqual([
     "cli/binary.ts",
+    "support/check.ts",
     "support/code-cache/code-cache.slow.test.ts",
     "support/full.ts",
   ]);

@@ -7,6 +7,9 @@ import { withEdits } from "../../bench/gate/edits.js";
 import { MISTAKES } from "../../bench/gate/mistakes.js";
 import { TRIAL } from "../../bench/gate/trial.js";
 import { ROOT, runModule } from "../cli/binary.ts";
+import { skipPacking } from "../support/no-packing.ts";
+
+skipPacking();
 
 test("every change still fits its spec", () => {
   for (const row of [...CORRECT_CHANGES, ...MISTAKES, ...TRIAL].filter(({ edits }) => edits.length > 0)) {

@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import bugs from "../../specs/bugs/index.ts";
 import patterns from "../../specs/patterns/index.ts";
 import { searchPatterns } from "../../src/cli/bugs/symptom-search.ts";
+import { skipPacking } from "../support/no-packing.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const found = (...words: string[]): string[] => searchPatterns(patterns, words).all.map(({ id }) => id);
@@ -64,6 +65,8 @@ test("reproduce shows the traces of a pattern, and that its repair holds", () =>
   expect(stdout).toContain("Invariant NonePaidTwice is violated after 5 steps");
   expect(stdout.match(/^As recorded: /gm)).toHaveLength(3);
 });
+
+skipPacking();
 
 // test/nightly/patterns.test.ts runs the checks of such projects.
 test("init writes a pattern with its checks, and nothing for an unknown pattern", () => {

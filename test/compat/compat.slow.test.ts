@@ -21,9 +21,9 @@ test("programs of earlier releases compile with today's types", { timeout: COMPI
 describe("programs of earlier releases have the outcome that these gave", () => {
   // The reports are a few lines on the modules, so modules.slow.test.ts runs them.
   const programs = recorded.filter(({ program }) => !program.includes("/reports/"));
-  test.each(programs)("$program", ({ program, set = {}, ...outcome }) => {
+  test.each(programs)("$program", async ({ program, set = {}, ...outcome }) => {
     const expected = { ...outcome, ...CORRECTIONS.find((one) => one.program === program)?.now };
-    expect(outcomeOf(join(HERE, program), set)).toEqual(expected);
+    expect(await outcomeOf(join(HERE, program), set)).toEqual(expected);
   });
 });
 

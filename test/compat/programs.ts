@@ -2,9 +2,8 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect } from "vitest";
-import type { CheckReport } from "../../src/report/formats/json.ts";
-import { dscheck, ROOT } from "../cli/binary.ts";
+import { ROOT } from "../cli/binary.ts";
+import { checked } from "../support/check.ts";
 import { COMPILER } from "../support/compiler.ts";
 
 export const HERE = join(ROOT, "test/compat");
@@ -26,11 +25,8 @@ export interface Recorded extends Outcome {
 
 export const recorded = JSON.parse(readFileSync(join(HERE, "recorded.json"), "utf8")) as readonly Recorded[];
 
-export function outcomeOf(file: string, set: Values): Outcome {
-  const values = Object.entries(set).flatMap(([name, value]) => ["--set", `${name}=${value}`]);
-  const { stdout, stderr } = dscheck([file, ...values, "--workers", "1", "--format", "json"]);
-  expect(stdout, stderr).toContain('"states"');
-  const { verdict, states }: CheckReport = JSON.parse(stdout);
+export async function outcomeOf(file: string, set: Values): Promise<Outcome> {
+  const { verdict, states } = await checked(file, { set });
   return { verdict, states: states.distinct, depth: states.depth };
 }
 

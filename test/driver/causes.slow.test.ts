@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { CheckReport } from "../../src/report/formats/json.ts";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { type CheckOptions, type CheckReport, checked } from "../support/check.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -11,13 +11,15 @@ afterAll(() => scratch.remove());
 const SPEC = "test/driver/fixtures/store.ts";
 const SIMULATE = [SPEC, "--simulate", "--continue", "--max-states", "800", "--types", "off", "--no-audit"];
 
-function run(bugs: string, ...words: string[]) {
-  const workers = words.includes("--workers") ? [] : ["--workers", "1"];
-  return dscheck([...SIMULATE, "--set", `bugs=${bugs}`, ...workers, ...words]);
+const run = (bugs: string, ...words: string[]) =>
+  dscheck([...SIMULATE, "--set", `bugs=${bugs}`, "--workers", "1", ...words]);
+
+const WALKS = { simulate: true, continue: true, audit: false };
+
+function reportOf(bugs: string, options: CheckOptions = {}): Promise<CheckReport> {
+  return checked(SPEC, { ...WALKS, maxStates: 800, ...options, set: { bugs, ...options.set } });
 }
 
-const reportOf = (bugs: string, ...words: string[]): CheckReport =>
-  JSON.parse(run(bugs, ...words, "--format", "json").stdout);
 const rowsOf = ({ findings }: CheckReport): string[] =>
   findings!.map(({ status, name }) => `${status}: ${name}`).sort();
 const known = (...names: string[]): string[] => names.flatMap((name) => ["--known", name]);
@@ -27,10 +29,10 @@ const SNAPSHOT = "TotalOrder at DIFF with Snapshot";
 const GAP = "SmallGap at Write with Snapshot";
 
 test.each([
-  ["1", "1"],
-  ["2", "2"],
-])("two bugs of one property get the same two names with seed %s and %s workers", (seed, workers) => {
-  const report = reportOf("trunc,snapshot", "--seed", seed, "--workers", workers);
+  [1, 1],
+  [2, 2],
+])("two bugs of one property get the same two names with seed %s and %s workers", async (seed, workers) => {
+  const report = await reportOf("trunc,snapshot", { seed, workers });
   expect(rowsOf(report)).toEqual([`new: ${SNAPSHOT}`, `new: ${TRUNC}`]);
   expect(report.violations.map(({ steps }) => steps)).toEqual([7, 8]);
   const confirmedAt = report.findings!.map(({ seconds }) => seconds);
@@ -38,8 +40,8 @@ test.each([
   expect(report.exitCode).toBe(12);
 });
 
-test("two bugs that fail one assertion get two names", () => {
-  const report = reportOf("trunc,snapshot", "--set", "asserts=true");
+test("two bugs that fail one assertion get two names", async () => {
+  const report = await reportOf("trunc,snapshot", { set: { asserts: true } });
   expect(rowsOf(report)).toEqual([
     "new: Deliver (the store is damaged) at DIFF with Snapshot",
     "new: Deliver (the store is damaged) at TRUNC",
@@ -85,14 +87,18 @@ test.each([
   ["loss", ["new: NoLoss at Compact"]],
   ["assertion", ["new: Read (two leaders)"]],
   ["typo", [expect.stringMatching(/^new: Read \(Cannot read/)]],
-])("frequent known findings do not hide the deeper bug '%s'", (deep, fresh) => {
-  const listed = known("NoLoss at Sync", deep === "typo" ? "Read *" : "Read (write # is stale)");
-  const simulate = "--simulate --max-states 3000 --types off --no-audit".split(" ");
-  const words = ["--set", `deep=${deep}`, "--workers", "1", "--expect", "nothing-found", "--format", "json"];
-  const report = JSON.parse(dscheck([masked, ...simulate, ...listed, ...words]).stdout);
+])("frequent known findings do not hide the deeper bug '%s'", async (deep, fresh) => {
+  const report = await checked(masked, {
+    simulate: true,
+    maxStates: 3000,
+    audit: false,
+    set: { deep },
+    known: ["NoLoss at Sync", deep === "typo" ? "Read *" : "Read (write # is stale)"],
+    expect: "nothing-found",
+  });
   expect(rowsOf(report).filter((row) => !row.startsWith("known"))).toEqual(fresh);
   expect(report.exitCode === 0).toBe(fresh.length === 0);
-  expect(report.command.includes("--repeat")).toBe(fresh.length > 0);
+  expect(report.command!.includes("--repeat")).toBe(fresh.length > 0);
 });
 
 /** The parameter `bugs` is a list. Each new bug needs eight writes, and each old one needs two. */
@@ -140,11 +146,8 @@ export default defineSpec({ name: "layered", parameters: { bugs: text({ default:
 const LAZY = "Synced (lazy)";
 const CRASH = "NoCrash (assertion failed)";
 
-function layeredReport(bugs: string, ...words: string[]): CheckReport {
-  const simulate = "--simulate --continue --max-states 1500 --types off --no-audit --workers 1".split(" ");
-  return JSON.parse(
-    dscheck([layered, ...simulate, "--set", `bugs=${bugs}`, ...words, "--format", "json"]).stdout,
-  );
+function layeredReport(bugs: string, options: CheckOptions = {}): Promise<CheckReport> {
+  return checked(layered, { ...WALKS, maxStates: 1500, set: { bugs }, ...options });
 }
 
 test.each([
@@ -158,11 +161,11 @@ test.each([
     /^NoLoss at Compact after/,
   ],
   ["the same crash at another step", "oldCrash", "newCrash", [`${CRASH} at Sync`], /^NoCrash .* at Compact$/],
-])("known findings do not hide %s", (_, old, fresh, names, name) => {
-  const words = [...known(...names), "--expect", "nothing-found"];
-  const accepted = layeredReport(old, ...words);
+])("known findings do not hide %s", async (_, old, fresh, names, name) => {
+  const options = { known: names, expect: "nothing-found" };
+  const accepted = await layeredReport(old, options);
   expect([accepted.exitCode, accepted.unmatchedKnown]).toEqual([0, undefined]);
-  const report = layeredReport(`${old},${fresh}`, ...words);
+  const report = await layeredReport(`${old},${fresh}`, options);
   expect(report.exitCode).not.toBe(0);
   expect(report.findings![0]).toMatchObject({
     status: "new",
@@ -177,8 +180,8 @@ test("the verdict names the harm of a known warning, and entries from a file los
   expect(text).not.toContain("NOT MET");
 });
 
-test("the report and the command of a warning repeat it", () => {
-  const report = layeredReport("warn");
+test("the report and the command of a warning repeat it", async () => {
+  const report = await layeredReport("warn");
   expect(rowsOf(report)).toEqual([`warning: ${LAZY}`]);
   const replayed = dscheck(["replay", scratch.write("warning.json", JSON.stringify(report))]);
   expect(replayed.stdout).toContain("Synced");
@@ -187,57 +190,59 @@ test("the report and the command of a warning repeat it", () => {
   expect(JSON.parse(again.stdout)).toMatchObject({ findings: [{ name: LAZY }], simulation: { walks: 0 } });
 });
 
-test("a failure that needs more than another of its step is listed under it, and keeps its name and trace", () => {
-  const report = reportOf("late,snapshot");
+test("a failure that needs more than another of its step is listed under it, and keeps its name and trace", async () => {
+  const report = await reportOf("late,snapshot");
   const names = ["TotalOrder at DIFF", SNAPSHOT];
   expect(report.findings).toMatchObject([{ name: names[0], names }]);
   expect(report.violations).toHaveLength(2);
-  const accepted = reportOf("late,snapshot", ...known(names[0]));
+  const accepted = await reportOf("late,snapshot", { known: [names[0]] });
   expect([accepted.exitCode, accepted.violations.length]).toEqual([12, 1]);
 });
 
-test("the name of a direct property has no earlier actions", () => {
-  expect(rowsOf(reportOf("snapshot", "--set", "direct=TotalOrder"))).toEqual(["new: TotalOrder at DIFF"]);
+test("the name of a direct property has no earlier actions", async () => {
+  expect(rowsOf(await reportOf("snapshot", { set: { direct: "TotalOrder" } }))).toEqual([
+    "new: TotalOrder at DIFF",
+  ]);
 });
 
-test("a misspelt name in the option direct gets a note", () => {
-  const { notes } = reportOf("", "--set", "direct=TotalOder");
+test("a misspelt name in the option direct gets a note", async () => {
+  const { notes } = await reportOf("", { set: { direct: "TotalOder" } });
   expect(notes).toMatchObject([{ kind: "misspelt", name: "TotalOder", location: { file: SPEC } }]);
 });
 
-test("the number of a walk repeats a known finding", () => {
-  const report = layeredReport(
-    "oldLoss",
-    ...known("NoLoss at *"),
-    "--repeat",
-    "n0,n1,n2,n3",
-    "--expect",
-    "nothing-found",
-  );
+test("the number of a walk repeats a known finding", async () => {
+  const report = await layeredReport("oldLoss", {
+    known: ["NoLoss at *"],
+    repeat: "n0,n1,n2,n3",
+    expect: "nothing-found",
+  });
   expect([report.exitCode, rowsOf(report)]).toEqual([0, ["known: NoLoss at Sync"]]);
 });
 
-test("with a time limit and two workers, each bug still has one report", () => {
-  const report = reportOf("trunc,snapshot", "--max-seconds", "600", "--workers", "2");
+test("with a time limit and two workers, each bug still has one report", async () => {
+  const report = await reportOf("trunc,snapshot", { maxSeconds: 600, workers: 2 });
   expect(rowsOf(report)).toEqual([`new: ${SNAPSHOT}`, `new: ${TRUNC}`]);
   expect([report.exitCode, report.violations.length]).toEqual([12, 2]);
 });
 
-test("a known warning does not cover the violations that follow it", () => {
+test("a known warning does not cover the violations that follow it", async () => {
   const warning = "NoGap (after a snapshot)";
-  const report = reportOf("skips", "--set", "warns=true", ...known(warning, `SmallGap * after ${warning}`));
+  const report = await reportOf("skips", {
+    set: { warns: true },
+    known: [warning, `SmallGap * after ${warning}`],
+  });
   expect(report.findings).toMatchObject([{ name: warning, status: "new" }]);
   expect(report.violations.map(({ property }) => property)).toEqual(["NoLoss"]);
 });
 
-test("a known finding does not hide a bug of the same property and step that needs less", () => {
-  const report = reportOf("diff,snapshot", ...known(SNAPSHOT));
+test("a known finding does not hide a bug of the same property and step that needs less", async () => {
+  const report = await reportOf("diff,snapshot", { known: [SNAPSHOT] });
   expect(rowsOf(report)).toEqual(["new: TotalOrder at DIFF"]);
   expect([report.exitCode, report.unmatchedKnown]).toEqual([12, [SNAPSHOT]]);
 });
 
-test("one bug that violates two properties is one finding, and a known violation does not cover the other", () => {
-  const report = reportOf("skips", ...known(GAP));
+test("one bug that violates two properties is one finding, and a known violation does not cover the other", async () => {
+  const report = await reportOf("skips", { known: [GAP] });
   expect(report.findings).toMatchObject([
     {
       name: GAP,
@@ -249,8 +254,8 @@ test("one bug that violates two properties is one finding, and a known violation
   expect(report.violations.map(({ property }) => property)).toEqual(["NoLoss"]);
 });
 
-test("a harm is named after the warning in its trace, and its command gives the same name", () => {
-  const report = reportOf("skips", "--set", "warns=true");
+test("a harm is named after the warning in its trace, and its command gives the same name", async () => {
+  const report = await reportOf("skips", { set: { warns: true } });
   const finding = { name: "NoGap (after a snapshot)", status: "new" };
   expect(report.findings).toMatchObject([{ ...finding, violates: ["SmallGap", "NoLoss"] }]);
   const again = dscheck([...report.findings![0].command.split(" ").slice(2), "--format", "json"]);

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { type CheckOptions, type CheckReport, checked } from "../support/check.ts";
 import { seedCount } from "../support/full.ts";
 
 const scratch = new Scratch();
@@ -17,18 +18,21 @@ interface Case {
   readonly links?: string;
 }
 
+function valuesOf(set: string): string[] {
+  return [...(set.includes("nodes=") ? [] : ["nodes=2"]), ...set.split(" ").filter(Boolean)];
+}
+
 function run(words: readonly string[], set: string): { code: number | null; text: string; stderr: string } {
-  const values = [...(set.includes("nodes=") ? [] : ["nodes=2"]), ...set.split(" ").filter(Boolean)];
   const { code, stdout, stderr } = dscheck(
-    [...words, "--workers", "1", ...values.flatMap((one) => ["--set", one])],
+    [...words, "--workers", "1", ...valuesOf(set).flatMap((one) => ["--set", one])],
     FIXTURES,
   );
   return { code, stderr, text: (stdout + stderr).replace(/\s+/g, " ") };
 }
 
 /** The spec is outside any npm project, so this also tests the import from `dscheck/specs`. */
-function search({ bug, set, after = [], links = "ordered" }: Case, ...words: string[]) {
-  const spec = scratch.write(
+function specOf({ bug, after = [], links = "ordered" }: Case): string {
+  return scratch.write(
     "raft.ts",
     `import { defineSpec } from "dscheck";
     import { fullRaftParameters, raftLibrary } from "dscheck/specs/raft/library.ts";
@@ -38,8 +42,18 @@ function search({ bug, set, after = [], links = "ordered" }: Case, ...words: str
       m.startAfter(${JSON.stringify(after)});
     } });`,
   );
-  return run([spec, "--no-audit", ...words], set);
 }
+
+/** For the tests of what the command prints. */
+const search = (given: Case, ...words: string[]) => run([specOf(given), "--no-audit", ...words], given.set);
+
+function reportOf(given: Case, options: CheckOptions = {}): Promise<CheckReport> {
+  const set = Object.fromEntries(valuesOf(given.set).map((one) => one.split("=")));
+  return checked(specOf(given), { set, audit: false, ...options });
+}
+
+const PASSES = { exitCode: 0 };
+const LOSES_A_WRITE = { violations: [{ kind: "invariant", property: "ReportsCommittedWrites" }] };
 
 const command = (driverWords: string, set: string, ...words: string[]) =>
   run(["raft-library", "--set", `driver=node full-raft-driver.mjs ${driverWords}`, ...words], set);
@@ -74,18 +88,18 @@ describe("a planted bug", () => {
       "LeaderCompleteness",
       { bug: "overlaps-changes", set: "nodes=3 elections=2 removals=2", after: DEPOSED },
     ],
-  ])("violates %s (case %#)", (property, given) => {
-    const { code, text } = search(given, "--property", property, "--expect", `violated:${property}`);
-    expect(code, text).toBe(0);
+  ])("violates %s (case %#)", async (property, given) => {
+    const report = await reportOf(given, { properties: [property], expect: `violated:${property}` });
+    expect(report).toMatchObject(PASSES);
   });
 
   test.each<Case>([
     { bug: "lowers-match", set: "", links: "ordered" },
     { bug: "lowers-match", set: "without=MatchGrows", links: "unordered" },
     { bug: "appends-twice", set: "without=propose" },
-  ])("is out of reach with %j", (given) => {
-    const { code, text } = search(given);
-    expect(code, text).toBe(0);
+  ])("is out of reach with %j", async (given) => {
+    const report = await reportOf(given);
+    expect(report).toMatchObject(PASSES);
   });
 });
 
@@ -94,9 +108,9 @@ describe("a correct library", () => {
     ["removals=1 restart=1 writes=0"],
     ["crashAfter=1 reads=1"],
     ["spares=1 additions=2 writes=0"],
-  ])("raises no alarm with %s", (set) => {
-    const { code, text } = search({ bug: "none", set: `${set} progress=1`, after: SETTLED });
-    expect(code, text).toBe(0);
+  ])("raises no alarm with %s", async (set) => {
+    const report = await reportOf({ bug: "none", set: `${set} progress=1`, after: SETTLED });
+    expect(report).toMatchObject(PASSES);
   });
 
   test.each(["ordered", "unordered"])(
@@ -123,35 +137,33 @@ describe("a correct library", () => {
 });
 
 describe("a write that is reported just before a crash in the same step", () => {
-  test("must survive", () => {
-    const { text } = search({ bug: "reports-before-disk", set: "nodes=1 crashAfter=1" });
-    expect(text).toContain("VIOLATED: invariant ReportsCommittedWrites");
+  test("must survive", async () => {
+    const report = await reportOf({ bug: "reports-before-disk", set: "nodes=1 crashAfter=1" });
+    expect(report).toMatchObject(LOSES_A_WRITE);
   });
 
-  test("raises no alarm if it is on the disk", () => {
-    const { code, text } = search({ bug: "writes-after-report", set: "nodes=1 crashAfter=1 writes=2" });
-    expect(code, text).toBe(0);
+  test("raises no alarm if it is on the disk", async () => {
+    const report = await reportOf({ bug: "writes-after-report", set: "nodes=1 crashAfter=1 writes=2" });
+    expect(report).toMatchObject(PASSES);
   });
 });
 
 describe("the entries that are read just before a crash in the same step", () => {
   const set = "nodes=1 crashAfter=1 reads=1";
 
-  test("must survive", () => {
-    expect(search({ bug: "reads-before-disk", set }).text).toContain(
-      "VIOLATED: invariant ReportsCommittedWrites",
-    );
+  test("must survive", async () => {
+    const report = await reportOf({ bug: "reads-before-disk", set });
+    expect(report).toMatchObject(LOSES_A_WRITE);
   });
 
-  test("must survive in a check without writes too", () => {
-    expect(search({ bug: "reads-before-disk", set: `${set} writes=0` }).text).toContain(
-      "VIOLATED: invariant ReportsCommittedWrites",
-    );
+  test("must survive in a check without writes too", async () => {
+    const report = await reportOf({ bug: "reads-before-disk", set: `${set} writes=0` });
+    expect(report).toMatchObject(LOSES_A_WRITE);
   });
 
-  test("raise no alarm if they are on the disk", () => {
-    const { code, text } = search({ bug: "writes-after-read", set });
-    expect(code, text).toBe(0);
+  test("raise no alarm if they are on the disk", async () => {
+    const report = await reportOf({ bug: "writes-after-read", set });
+    expect(report).toMatchObject(PASSES);
   });
 });
 

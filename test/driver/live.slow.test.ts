@@ -1,28 +1,32 @@
 /** `--simulate` on live nodes, and drivers without digests. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
-import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { afterAll, expect, onTestFinished, test, vi } from "vitest";
+import { dscheck, Scratch } from "../cli/binary.ts";
+import { type CheckOptions, type CheckReport, checked } from "../support/check.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-const CHECK = ["test/driver/fixtures/counters.ts", "--workers", "1"];
-const check = (flaw: string, words: string[], environment = {}) =>
-  JSON.parse(
-    dscheck([...CHECK, "--set", `flaw=${flaw}`, ...words, "--format", "json"], ROOT, environment).stdout,
-  );
+const SPEC = "test/driver/fixtures/counters.ts";
+const CHECK = [SPEC, "--workers", "1"];
 
-test("a step of a walk costs about one command, even after a budget is spent", () => {
+function check(flaw: string, options: CheckOptions): Promise<CheckReport> {
+  return checked(SPEC, { ...options, set: { flaw, ...options.set } });
+}
+
+test("a step of a walk costs about one command, even after a budget is spent", async () => {
   const LOG = scratch.write("commands", "");
-  const { simulation } = check("none", ["--simulate", "--max-states", "500"], { LOG });
+  vi.stubEnv("LOG", LOG);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const simulation = (await check("none", { simulate: true, maxStates: 500 })).simulation!;
   const commands = readFileSync(LOG, "utf8").trim().split("\n");
   expect(simulation.steps).toBeGreaterThan(400);
   expect(commands.length / simulation.steps).toBeGreaterThan(0.8);
   expect(commands.length / simulation.steps).toBeLessThan(1.2);
 });
 
-test("a sample of the levels is left out only if walks have found many views, and HOLDS is not needed", () => {
+test("a sample of the levels is left out only if walks have found many views, and HOLDS is not needed", async () => {
   const spec = scratch.write(
     "digits.ts",
     `import { defineSpec, integer } from "dscheck";
@@ -38,19 +42,19 @@ test("a sample of the levels is left out only if walks have found many views, an
       m.invariant("Natural", { i: nodes }, (s, { i }) => view(s, i).number >= 0);
     } });`,
   );
-  const statesWith = (views: number, ...more: string[]): number => {
-    const words = ["--set", `views=${views}`, "--simulate", "--max-states", "1200", "--format", "json"];
-    return JSON.parse(dscheck([spec, "--workers", "1", ...words, ...more]).stdout).states.distinct;
+  const statesWith = async (views: number, options: CheckOptions = {}): Promise<number> => {
+    const report = await checked(spec, { set: { views }, simulate: true, maxStates: 1200, ...options });
+    return report.states.distinct;
   };
-  expect(statesWith(999_983, "--expect", "nothing-found")).toBe(1 + 5 + 25 + 125);
-  expect(statesWith(999_983)).toBeGreaterThanOrEqual(1200);
-  expect(statesWith(101, "--expect", "nothing-found")).toBeGreaterThanOrEqual(1200);
+  expect(await statesWith(999_983, { expect: "nothing-found" })).toBe(1 + 5 + 25 + 125);
+  expect(await statesWith(999_983)).toBeGreaterThanOrEqual(1200);
+  expect(await statesWith(101, { expect: "nothing-found" })).toBeGreaterThanOrEqual(1200);
 });
 
 test.each([
   ["is cut short", 5],
   ["is taken in full if the cut step misleads", 7],
-])("in shrinking, a step with thousands of commands %s", (_, writes) => {
+])("in shrinking, a step with thousands of commands %s", async (_, writes) => {
   const log = scratch.write("costly-steps", "");
   const spec = scratch.write(
     "spinning.ts",
@@ -80,42 +84,42 @@ test.each([
       m.invariant("Recovers", (s) => !s.get(isStuck));
     } });`,
   );
-  const words = ["--simulate", "--max-states", "2000", "--workers", "1", "--no-audit", "--format", "json"];
-  const { violations } = JSON.parse(dscheck([spec, ...words]).stdout);
+  const { violations } = await checked(spec, { simulate: true, maxStates: 2000, audit: false });
   expect(violations).toMatchObject([{ property: "Recovers", steps: writes + 1 }]);
   const cutSteps = readFileSync(log, "utf8").replaceAll("begins,ends,", "").split("begins,").length - 1;
   expect(cutSteps).toBeGreaterThan(0);
 });
 
-test("a slow answer of a driver at the time limit is no error", () => {
-  const { error, stopped } = check("slow", ["--simulate", "--max-seconds", "3", "--types", "off"]);
-  expect([error, stopped.unended]).toEqual([null, undefined]);
+test("a slow answer of a driver at the time limit is no error", async () => {
+  const { error, stopped } = await check("slow", { simulate: true, maxSeconds: 3 });
+  expect([error, stopped!.unended]).toEqual([null, undefined]);
 });
 
 test("a failing walk is shrunk, and its scenario fails until the library is repaired", () => {
   const scenario = join(scratch.directory, "overflow.yaml");
-  const { violations } = check("overflows", ["--simulate", "--report", `scenario=${scenario}`]);
+  const words = ["--set", "flaw=overflows", "--simulate", "--report", `scenario=${scenario}`];
+  const { violations } = JSON.parse(dscheck([...CHECK, ...words, "--format", "json"]).stdout);
   expect(violations).toMatchObject([{ kind: "assertion", property: "Tick", steps: 24 }]);
   expect(dscheck(["replay", scenario]).code).toBe(0);
   expect(dscheck(["replay", scenario, "--set", "flaw=none"]).code).toBe(1);
 });
 
-test("a step property sees the arguments of a walk's steps", () => {
-  const { violations } = check("none", ["--set", "watched=20", "--simulate", "--max-states", "2000"]);
+test("a step property sees the arguments of a walk's steps", async () => {
+  const { violations } = await check("none", { set: { watched: 20 }, simulate: true, maxStates: 2000 });
   expect(violations).toMatchObject([{ kind: "step", property: "FewTicks", steps: 20 }]);
 });
 
-test("--continue reports each different crash once", () => {
-  const { violations } = check("panics", ["--simulate", "--continue", "--max-states", "1000"]);
+test("--continue reports each different crash once", async () => {
+  const { violations } = await check("panics", { simulate: true, continue: true, maxStates: 1000 });
   expect(violations).toMatchObject([
     { property: "NoCrash", steps: 2, message: "the library crashed: poked at 1" },
     { property: "NoCrash", steps: 25, message: "the library crashed: too many ticks" },
   ]);
 });
 
-test("--continue keeps its violations if the driver ends later", () => {
-  const { exitCode, error, violations } = check("panics-then-ends", ["--simulate", "--continue"]);
-  expect([exitCode, error.message]).toEqual([78, expect.stringContaining("out of ticks")]);
+test("--continue keeps its violations if the driver ends later", async () => {
+  const { exitCode, error, violations } = await check("panics-then-ends", { simulate: true, continue: true });
+  expect([exitCode, error?.message]).toEqual([78, expect.stringContaining("out of ticks")]);
   expect(violations).toMatchObject([{ property: "NoCrash", steps: 2 }]);
 });
 
@@ -128,16 +132,16 @@ test("a search without digests has a state for each history", () => {
   expect(stdout).toMatch(/^Beyond {4}try: npx dscheck \S+ --set \w+=1 --set \w+=2$/m);
 });
 
-test("a last step that fails an assertion is repeated in a fresh process", () => {
-  const { exitCode, error } = check("leaks", ["--set", "ticks=2", "--set", "pokes=0", "--no-audit"]);
-  expect([exitCode, error.message]).toEqual([78, expect.stringContaining("not deterministic")]);
+test("a last step that fails an assertion is repeated in a fresh process", async () => {
+  const { exitCode, error } = await check("leaks", { set: { ticks: 2, pokes: 0 }, audit: false });
+  expect([exitCode, error?.message]).toEqual([78, expect.stringContaining("not deterministic")]);
 });
 
 for (const form of ["module", "closure"])
-  test(`walks work on a driver function that keeps its node in a ${form}`, () => {
-    const { violations, simulation } = check(form, ["--simulate"]);
+  test(`walks work on a driver function that keeps its node in a ${form}`, async () => {
+    const { violations, simulation } = await check(form, { simulate: true });
     expect(violations).toMatchObject([{ property: "Tick", steps: 24 }]);
-    expect(simulation.walks).toBeGreaterThan(0);
+    expect(simulation!.walks).toBeGreaterThan(0);
   });
 
 for (const [flaw, message] of [
@@ -145,7 +149,7 @@ for (const [flaw, message] of [
   ["hangs", /gave no answer for 4 s/],
   ["live", /Tick failed in a random walk, but step 25, Tick, differed in another driver process/],
 ] as const)
-  test(`walks refuse a driver with the flaw "${flaw}"`, () => {
-    const { exitCode, error } = check(flaw, ["--simulate"]);
-    expect([exitCode, error.message]).toEqual([78, expect.stringMatching(message)]);
+  test(`walks refuse a driver with the flaw "${flaw}"`, async () => {
+    const { exitCode, error } = await check(flaw, { simulate: true });
+    expect([exitCode, error?.message]).toEqual([78, expect.stringMatching(message)]);
   });

@@ -1,23 +1,33 @@
 /** The properties of specs/raft/library.ts, on a small Raft with planted bugs. */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { ROOT, Scratch } from "../cli/binary.ts";
+import { type CheckOptions, checked } from "../support/check.ts";
+import { smallOrLarge } from "../support/full.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 const from = (file: string): string => JSON.stringify(join(ROOT, file));
 
-test.each([
-  ["votes-twice", "--set writes=0", "violated:ElectionSafety"],
-  ["overwrites", "--nodes 2 --set writes=2 --property LeaderAppendOnly", "violated:LeaderAppendOnly"],
-  ["overwrites", "--nodes 2 --set writes=2 --property LogMatching", "violated:LogMatching"],
-  ["votes-for-short-log", "--nodes 3", "violated:LeaderCompleteness"],
-  ["votes-for-short-log", "--set writes=2 --property StateMachineSafety", "violated:StateMachineSafety"],
-  ["commits-at-restart", "--faults restart=1", "violated:LeaderCompleteness"],
-  ["none", "--nodes 2 --set reads=1", "violated:Linearizable"],
-  ["none", "--faults restart=1", "holds"],
-])("%s, %s: %s", (bug, words, outcome) => {
+test.each<[string, CheckOptions, string]>([
+  ["votes-twice", { set: { writes: 0 } }, "violated:ElectionSafety"],
+  [
+    "overwrites",
+    { nodes: 2, set: { writes: 2 }, properties: ["LeaderAppendOnly"] },
+    "violated:LeaderAppendOnly",
+  ],
+  ["overwrites", { nodes: 2, set: { writes: 2 }, properties: ["LogMatching"] }, "violated:LogMatching"],
+  ["votes-for-short-log", { nodes: 3 }, "violated:LeaderCompleteness"],
+  [
+    "votes-for-short-log",
+    { set: { writes: 2 }, properties: ["StateMachineSafety"] },
+    "violated:StateMachineSafety",
+  ],
+  ["commits-at-restart", { faults: { restart: 1 } }, "violated:LeaderCompleteness"],
+  ["none", { nodes: 2, set: { reads: 1 } }, "violated:Linearizable"],
+  ["none", { faults: { restart: 1 } }, "holds"],
+])("%s, %j: %s", async (bug, options, outcome) => {
   const spec = scratch.write(
     "raft.ts",
     `import { defineSpec } from "dscheck";
@@ -25,6 +35,8 @@ test.each([
     import { smallRaft } from ${from("test/driver/fixtures/small-raft.mjs")};
     export default defineSpec({ name: "small", parameters: raftParameters, model: (m, p) => raftLibrary(m, p, { driver: smallRaft("${bug}") }) });`,
   );
-  const { code, stdout } = dscheck([spec, "--set", "elections=2", ...words.split(" "), "--expect", outcome]);
-  expect(code, stdout).toBe(0);
+  const set = { elections: 2, ...options.set };
+  // The search of the correct library audits the driver. A fresh driver confirms each violation.
+  const audit = smallOrLarge(outcome === "holds", true);
+  expect(await checked(spec, { ...options, set, audit, expect: outcome })).toMatchObject({ exitCode: 0 });
 });

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { BINARY, dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { Repository } from "../cli/ci-repository.ts";
+import { type CheckOptions, checked } from "../support/check.ts";
 import { IS_WINDOWS } from "../support/platform.ts";
 import { stillRunning } from "./processes.ts";
 
@@ -14,22 +15,28 @@ afterAll(() => scratch.remove());
 
 const FIXTURES = join(ROOT, "test/driver/fixtures");
 const SPEC = join(FIXTURES, "election.ts");
-const check = (...words: string[]) => JSON.parse(dscheck([SPEC, ...words, "--format", "json"]).stdout);
-const FORGETS = ["--set", "flaw=forgets", "--faults", "restart=1"];
+const check = (options: CheckOptions) => checked(SPEC, { workers: 2, ...options });
+const forgetting = (as: string) => check({ set: { as, flaw: "forgets" }, faults: { restart: 1 } });
 
 describe("counterexamples", () => {
-  test("have the model's length, show views but no digests or wires, and can be replayed", () => {
-    const [model, real] = [check(...FORGETS, "--set", "as=model"), check(...FORGETS)];
+  test("have the model's length, show views but no digests or wires, and can be replayed", async () => {
+    const [model, real] = [await forgetting("model"), await forgetting("process")];
     expect([real.exitCode, real.violations[0].steps]).toEqual([12, model.violations[0].steps]);
-    expect(real.violations[0].trace[0].state.server["#map"][0]).toEqual(["n1", { leads: false, term: 0 }]);
+    expect(real.violations[0].trace[0].state).toHaveProperty(
+      ["server", "#map", 0],
+      ["n1", { leads: false, term: 0 }],
+    );
     expect(JSON.stringify(real)).not.toMatch(/hidden|opaque|wire/);
     expect(dscheck(["replay", scratch.write("report.json", JSON.stringify(real))]).code).toBe(0);
   });
 
-  test("a crash of the library violates NoCrash, even if that is not selected", () => {
-    const { exitCode, violations } = check("--set", "flaw=panics", "--property", "OneLeader");
+  test("a crash of the library violates NoCrash, even if that is not selected", async () => {
+    const { exitCode, violations } = await check({ set: { flaw: "panics" }, properties: ["OneLeader"] });
     expect([exitCode, violations[0].property, violations[0].steps]).toEqual([12, "NoCrash", 3]);
-    expect(violations[0].trace[3].changed["server[n1]"].after.crashed).toBe("a vote was not expected");
+    expect(violations[0].trace[3].changed).toHaveProperty(
+      ["server[n1]", "after", "crashed"],
+      "a vote was not expected",
+    );
   });
 
   test("one that only a wrong digest makes possible is refused even without the audit", () => {
@@ -98,23 +105,16 @@ describe("a driver function", () => {
     expect([code, stdout.replace(/\s+/g, " ")]).toEqual([exitCode, expect.stringMatching(verdict)]);
   });
 
-  test("has a fixed clock and random source", () => {
-    expect(check("--set", "as=function", "--set", "flaw=clock").verdict).toBe("holds-within");
+  test("has a fixed clock and random source", async () => {
+    expect((await check({ set: { as: "function", flaw: "clock" } })).verdict).toBe("holds-within");
   });
 
   test.each([
     ["timer", /left work for later \(a Timeout\)/],
     ["omits", /digest omits/],
-  ])("is refused with the flaw %s", (flaw, message) => {
-    const { exitCode, error } = check(
-      "--set",
-      "as=function",
-      "--set",
-      `flaw=${flaw}`,
-      "--faults",
-      "restart=1",
-    );
-    expect([exitCode, error.message]).toEqual([78, expect.stringMatching(message)]);
+  ])("is refused with the flaw %s", async (flaw, message) => {
+    const { exitCode, error } = await check({ set: { as: "function", flaw }, faults: { restart: 1 } });
+    expect([exitCode, error?.message]).toEqual([78, expect.stringMatching(message)]);
   });
 });
 
@@ -151,14 +151,14 @@ describe.skipIf(IS_WINDOWS)("a driver that fails gives one error, and leaves no 
   });
 });
 
-test("a search resumes from a checkpoint with the same counts, unless the library has changed", () => {
+test("a search resumes from a checkpoint with the same counts, unless the library has changed", async () => {
   cpSync(FIXTURES, join(scratch.directory, "own"), { recursive: true });
   const run = (...words: string[]) => dscheck([...words, "--format", "json"], scratch.directory);
   const words = ["own/election.ts", "--faults", "restart=1", "--workers", "2"];
   expect(run(...words, "--checkpoint", "saved", "--max-states", "200").code).toBe(152);
   cpSync(join(scratch.directory, "saved"), join(scratch.directory, "again"), { recursive: true });
   expect(JSON.parse(run("resume", "saved").stdout).levels).toEqual(
-    check("--set", "as=model", "--faults", "restart=1").levels,
+    (await check({ set: { as: "model" }, faults: { restart: 1 } })).levels,
   );
   expect(existsSync(join(scratch.directory, "saved"))).toBe(false);
   const driver = readFileSync(join(FIXTURES, "driver.mjs"), "utf8");
@@ -188,7 +188,7 @@ test("ci runs a driver process every time, and caches the result of a driver fun
 });
 
 /** Checks one node of a driver function. `model` may use `cluster`, `nodes`, `i` (the node) and `twice` (a budget). */
-function checkSmall(driver: string, model: string, ...words: string[]): [number, string] {
+async function checkSmall(driver: string, model: string): Promise<[number, string]> {
   const spec = scratch.write(
     "small.ts",
     `import { defineSpec, same, value } from "dscheck";
@@ -202,48 +202,46 @@ function checkSmall(driver: string, model: string, ...words: string[]): [number,
       ${model}
     } });`,
   );
-  const { exitCode, error, violations } = JSON.parse(
-    dscheck([spec, "--no-deadlock", "--format", "json", ...words]).stdout,
-  );
+  const { exitCode, error, violations } = await checked(spec, { deadlock: false });
   return [exitCode, error?.message ?? violations[0]?.property ?? "holds"];
 }
 
 describe("small drivers", () => {
-  test("a view equals a value with the same fields", () => {
+  test("a view equals a value with the same fields", async () => {
     const never = 'm.invariant("NeverOne", (s) => !same(cluster.view(s, i), value({ n: 1 })));';
-    expect(checkSmall("inputs: { go: () => n++ }", never)).toEqual([12, "NeverOne"]);
+    expect(await checkSmall("inputs: { go: () => n++ }", never)).toEqual([12, "NeverOne"]);
   });
 
-  test("a crash in a step that a budget disables is no violation", () => {
-    expect(checkSmall('inputs: { go() { if (++n === 3) throw new Error("third"); } }', "")).toEqual([
+  test("a crash in a step that a budget disables is no violation", async () => {
+    expect(await checkSmall('inputs: { go() { if (++n === 3) throw new Error("third"); } }', "")).toEqual([
       0,
       "holds",
     ]);
   });
 
-  test("an action that tests the view after an input cannot drop a crash", () => {
+  test("an action that tests the view after an input cannot drop a crash", async () => {
     const driver = 'inputs: { go() {}, next() { throw new Error("bad"); } }';
     const model =
       'm.action("Next", (s) => { const t = cluster.input(s, i, "next"); return cluster.view(t, i).n > 0 && t; });';
-    expect(checkSmall(driver, model)).toEqual([14, "Next"]);
+    expect(await checkSmall(driver, model)).toEqual([14, "Next"]);
   });
 
-  test("a message arrives with its fields in order", () => {
+  test("a message arrives with its fields in order", async () => {
     const driver = `inputs: { go: () => send({ to: 1, type: "T", wire: { z: 1, a: 2 } }) },
       deliver({ wire }) { if (Object.keys(wire)[0] !== "z") throw new Error("reordered"); }`;
-    expect(checkSmall(driver, "")).toEqual([0, "holds"]);
+    expect(await checkSmall(driver, "")).toEqual([0, "holds"]);
   });
 
-  test("data that JSON would change is refused", () => {
+  test("data that JSON would change is refused", async () => {
     const driver = 'inputs: { go: () => send({ to: 1, type: "T", wire: Uint8Array.of(7) }) }';
-    expect(checkSmall(driver, "")).toEqual([
+    expect(await checkSmall(driver, "")).toEqual([
       78,
       expect.stringContaining('"wire" of a driver\'s data is not plain JSON'),
     ]);
   });
 
-  test("a counter of ticks that the digest omits is found", () => {
-    expect(checkSmall("inputs: { go: () => n++ }, view: () => ({ fired: n > 20 })", "")).toEqual([
+  test("a counter of ticks that the digest omits is found", async () => {
+    expect(await checkSmall("inputs: { go: () => n++ }, view: () => ({ fired: n > 20 })", "")).toEqual([
       78,
       expect.stringContaining("digest omits"),
     ]);

@@ -2,36 +2,33 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { check } from "../../dist/index.js";
-import type { CheckReport } from "../../src/report/formats/json.ts";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
-import { seedCount } from "../support/full.ts";
+import { type CheckOptions, checked } from "../support/check.ts";
+import { seedCount, smallOrLarge } from "../support/full.ts";
+import { skipPacking } from "../support/no-packing.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
+skipPacking();
 
 const textOf = (protocol: string): string => readFileSync(join(ROOT, `specs/plain/${protocol}.ts`), "utf8");
 
-function checked(file: string, options: string): CheckReport {
-  return JSON.parse(dscheck([file, ...options.split(" "), "--workers", "1", "--format", "json"]).stdout);
-}
-
-test.each([
-  ["raft", "--set requests=1 --faults restart=1"],
-  ["zab", "--faults disconnect=0,restart=1"],
-  ["raft", "--nodes 4 --set requests=1"],
-  ["raft", "--set maxElections=3"],
-  ["raft", "--nodes 2 --faults crash=1,restart=1,duplication=1"],
-  ["raft", "--set requests=1 --faults loss=1,partition=1"],
-  ["zab", "--set election=free"],
-  ["zab", "--nodes 4"],
-  ["zab", "--set requests=2"],
-  ["zab", "--faults disconnect=2"],
-  ["zab", "--nodes 2 --faults crash=1,restart=1,partition=1"],
-])("plain %s has the counts of the full spec with %s", (protocol, options) => {
-  const plain = checked(`specs/plain/${protocol}.ts`, options);
+test.each<[string, CheckOptions]>([
+  ["raft", { set: { requests: 1 }, faults: { restart: 1 } }],
+  ["zab", { faults: { disconnect: 0, restart: 1 } }],
+  ["raft", { nodes: 4, set: { requests: 1 } }],
+  ["raft", smallOrLarge<CheckOptions>({ set: { maxElections: 3 }, nodes: 2 }, { set: { maxElections: 3 } })],
+  ["raft", { nodes: 2, faults: { crash: 1, restart: 1, duplication: 1 } }],
+  ["raft", { set: { requests: 1 }, faults: { loss: 1, partition: 1 } }],
+  ["zab", { set: { election: "free" } }],
+  ["zab", smallOrLarge<CheckOptions>({ nodes: 4, set: { requests: 0 } }, { nodes: 4 })],
+  ["zab", smallOrLarge<CheckOptions>({ set: { requests: 2 }, nodes: 2 }, { set: { requests: 2 } })],
+  ["zab", smallOrLarge<CheckOptions>({ faults: { disconnect: 2 }, nodes: 2 }, { faults: { disconnect: 2 } })],
+  ["zab", { nodes: 2, faults: { crash: 1, restart: 1, partition: 1 } }],
+])("plain %s has the counts of the full spec with %j", async (protocol, options) => {
+  const plain = await checked(`specs/plain/${protocol}.ts`, options);
   // The audited search above confirms the counts of this one.
-  const full = checked(`specs/${protocol}.ts`, `${options} --no-properties --no-audit`);
+  const full = await checked(`specs/${protocol}.ts`, { ...options, properties: [], audit: false });
   expect([plain.error, plain.verdict]).toEqual([null, "holds-within"]);
   expect(plain.levels).toEqual(full.levels);
   expect(plain.states.generated).toBe(full.states.generated);
@@ -45,7 +42,7 @@ test.for([
   ["zab-star", { election: "free" }],
 ] as const)("a copy of plain %s passes a strict check with %o", async ([protocol, values]) => {
   const copy = scratch.write("copy.ts", textOf(protocol));
-  const report = await check(copy, { set: { nodes: 2, ...values }, reduce: true, strict: true });
+  const report = await checked(copy, { set: { nodes: 2, ...values }, reduce: true, strict: true });
   expect([report.exitCode, report.notes ?? []]).toEqual([0, []]);
 });
 
@@ -62,10 +59,11 @@ test.each([
   ["zab", "OneLeaderPerEpoch", "highestEpoch + 1", "1"],
   ["zab", "PrimaryIntegrity", "history: bestOffer.history, ", ""],
   ["zab", "TotalOrderAndAgreement", "history: bestOffer.history, ", ""],
-])("a mistake in plain %s violates %s", (protocol, property, right, wrong) => {
+])("a mistake in plain %s violates %s", async (protocol, property, right, wrong) => {
   const file = scratch.write("mistake.ts", textOf(protocol).replace(right, wrong));
-  const bounds = protocol === "raft" ? "--set requests=3" : "--set requests=2";
-  expect(checked(file, `${bounds} --property ${property} --no-audit`).violations[0]?.property).toBe(property);
+  const set = { requests: protocol === "raft" ? 3 : 2 };
+  const report = await checked(file, { set, properties: [property], audit: false });
+  expect(report.violations[0]?.property).toBe(property);
 });
 
 test.each(["raft", "zab"])(

@@ -3,8 +3,9 @@ import { expect, onTestFinished, test } from "vitest";
 import { defineRaft } from "../../specs/raft/define.ts";
 import { type FollowerWrites, followerWrites } from "../../specs/raft/modules/follower-writes.ts";
 import { type ServerRecord, termOf } from "../../specs/raft/server.ts";
-import { dscheck, Scratch } from "../cli/binary.ts";
+import { Scratch } from "../cli/binary.ts";
 import { firstFailure, type Values } from "../nightly/comparison.ts";
+import { checked } from "../support/check.ts";
 import { reachableTexts } from "../support/reachable.ts";
 
 const variant = {
@@ -14,7 +15,7 @@ const variant = {
 };
 const correct = defineRaft(variant);
 
-test("a follower catches up after a restart has lost its queued entry", () => {
+test("a follower catches up after a restart has lost its queued entry", async () => {
   const scratch = new Scratch();
   onTestFinished(() => scratch.remove());
   const file = scratch.write(
@@ -24,8 +25,7 @@ test("a follower catches up after a restart has lost its queued entry", () => {
     const defaults = { nodes: 2, maxElections: 1, restart: 1, catchUp: true };
     export default defineRaft({ name: "mine", defaults, modules: [followerWrites] });`,
   );
-  const { code, stdout } = dscheck([file, "--property", "FollowerCatchesUp", "--workers", "1"]);
-  expect(code, stdout).toBe(0);
+  expect(await checked(file, { properties: ["FollowerCatchesUp"] })).toMatchObject({ exitCode: 0 });
 });
 
 test("a restart loses an entry that a follower has acknowledged before its write", () => {

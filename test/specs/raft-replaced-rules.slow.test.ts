@@ -8,9 +8,9 @@ import { defineRaft, type Variant } from "../../specs/raft/define.ts";
 import { paperRules } from "../../specs/raft/protocol.ts";
 import type { Node, ServerRecord } from "../../specs/raft/server.ts";
 import { ELECTION, ROUND } from "../../specs/raft/starts.ts";
-import type { CheckReport } from "../../src/report/formats/json.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { ROOT, Scratch } from "../cli/binary.ts";
+import { checked } from "../support/check.ts";
 import { explore, modelOf } from "../support/engine.ts";
 import type { Values } from "../support/raft-variants/settings.ts";
 
@@ -26,12 +26,6 @@ function modelWith(variant: Omit<Variant<unknown>, "name">, values: Values = {})
 
 const violatedIn = (model: Model) =>
   explore(model, { audit: false, deadlock: false }).violations.map(({ property }) => property);
-
-function checked(file: string, ...options: string[]) {
-  const { code, stdout } = dscheck([file, ...options, "--workers", "1", "--format", "json"]);
-  const report: CheckReport = JSON.parse(stdout);
-  return { code, report };
-}
 
 const isIdle = (me: ServerRecord, j: Node): boolean => !me.set("commitIndex", 0).awaiting.has(j);
 const readsInHelper: Change = {
@@ -92,7 +86,7 @@ describe("the reductions", () => {
   });
 });
 
-test("a replaced rule that is never used gets a note that names the fault", () => {
+test("a replaced rule that is never used gets a note that names the fault", async () => {
   const file = scratch.write(
     "unused.ts",
     `import { defineRaft } from "dscheck/specs/raft/define.ts";
@@ -102,16 +96,16 @@ test("a replaced rule that is never used gets a note that names the fault", () =
       change: { rules: (old) => ({ restarted: (me) => old.restarted(me), mayAppend: () => true }) },
     });`,
   );
-  const { code, report } = checked(file);
-  expect(code).toBe(0);
+  const report = await checked(file);
+  expect(report.exitCode).toBe(0);
   expect(report.notes).toMatchObject([
     { name: "restarted", location: null, message: expect.stringContaining("--faults restart=1") },
   ]);
-  expect(checked(file, "--faults", "restart=1").report.notes ?? []).toEqual([]);
+  expect((await checked(file, { faults: { restart: 1 } })).notes ?? []).toEqual([]);
 });
 
-test("a seeded bug without its fault gets a note", () => {
-  const { report } = checked("specs/raft.ts", "--nodes", "2", "--set", "bug=entries-not-synced");
+test("a seeded bug without its fault gets a note", async () => {
+  const report = await checked("specs/raft.ts", { nodes: 2, set: { bug: "entries-not-synced" } });
   expect(report.notes).toMatchObject([{ message: expect.stringContaining("--faults powerLoss=1") }]);
 });
 
@@ -145,9 +139,9 @@ test("Availability states its assumption about timers where a timer can block an
   expect(settings.map(mentionsTimers)).toEqual([false, true, true, true]);
 });
 
-test("the one-file Raft reports a leader that keeps leading in a later term", () => {
+test("the one-file Raft reports a leader that keeps leading in a later term", async () => {
   const text = readFileSync(join(ROOT, "specs/plain/raft.ts"), "utf8");
   const file = scratch.write("stays.ts", text.replace("...FOLLOWER, currentTerm: term", "currentTerm: term"));
-  const { report } = checked(file, "--set", "requests=0");
+  const report = await checked(file, { set: { requests: 0 } });
   expect(report.violations.map(({ property }) => property)).toEqual(["ElectionSafety"]);
 });

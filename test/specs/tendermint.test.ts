@@ -1,8 +1,9 @@
 /** Tendermint with free votes, beside a TLA+ version in which the faulty nodes' votes are messages. */
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
+import { check } from "../../dist/index.js";
 import tendermint from "../../specs/tendermint.ts";
-import { dscheck, Scratch } from "../cli/binary.ts";
+import { Scratch } from "../cli/binary.ts";
 import { explore } from "../support/engine.ts";
 
 const fixture = (file: string): string =>
@@ -16,12 +17,10 @@ test("one round has the states that TLC counts in the TLA+ version", () => {
   expect(explore(model, { symmetry: false })).toMatchObject({ ...BY_TLC, violations: [] });
 });
 
-test("the TLA+ version still has these states", () => {
+test("the TLA+ version still has these states", async () => {
   const scratch = new Scratch();
   onTestFinished(() => scratch.remove());
-  scratch.write("Tendermint.tla", fixture("Tendermint.tla"));
+  const file = scratch.write("Tendermint.tla", fixture("Tendermint.tla"));
   scratch.write("Tendermint.cfg", fixture("Tendermint.cfg").replace("RoundCount = 2", "RoundCount = 1"));
-  const words = ["Tendermint.tla", "--trust-view", "--workers", "1", "--format", "json"];
-  const { code, stdout } = dscheck(words, scratch.directory);
-  expect({ code, ...JSON.parse(stdout) }).toMatchObject({ code: 0, states: BY_TLC });
+  expect(await check(file, { trustView: true, workers: 1 })).toMatchObject({ exitCode: 0, states: BY_TLC });
 });

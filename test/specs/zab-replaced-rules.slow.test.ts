@@ -5,9 +5,9 @@ import { afterAll, describe, expect, test } from "vitest";
 import { type Change, defineZab } from "../../specs/zab/define.ts";
 import { declareEnsemble } from "../../specs/zab/ensemble.ts";
 import { PAPER } from "../../specs/zab/protocol.ts";
-import type { CheckReport } from "../../src/report/formats/json.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { ROOT, Scratch } from "../cli/binary.ts";
+import { type CheckOptions, checked } from "../support/check.ts";
 import { explore, modelOf } from "../support/engine.ts";
 import type { Values } from "../support/zab-variants/search.ts";
 
@@ -22,13 +22,6 @@ function modelWith(change: Change, values: Values = {}): Model {
 function violatedIn(model: Model): string[] {
   const { properties } = explore(model, { audit: false, deadlock: false, keepGoing: true });
   return properties.filter(({ verdict }) => verdict === "violated").map(({ name }) => name);
-}
-
-function checked(file: string, options = "") {
-  const given = options.split(" ").filter((word) => word !== "");
-  const { code, stdout } = dscheck([file, ...given, "--workers", "1", "--types", "off", "--format", "json"]);
-  const report: CheckReport = JSON.parse(stdout);
-  return { code, report };
 }
 
 const variantFile = (name: string, rules: string): string =>
@@ -55,9 +48,9 @@ describe("a leader that needs no follower", () => {
     expect(violatedIn(model)).toContain("Leadership");
   });
 
-  test("does so in the one-file Zab too", () => {
+  test("does so in the one-file Zab too", async () => {
     const file = editedPlain("followerCount + 1 >= nodes.majority", "followerCount >= 0");
-    const { report } = checked(file, "--nodes 2");
+    const report = await checked(file, { nodes: 2 });
     expect(report.violations.map(({ property }) => property)).toEqual(["OneLeaderPerEpoch"]);
   });
 });
@@ -80,11 +73,11 @@ describe("two requests with one zxid", () => {
     expect(violatedIn(model)).toEqual(expect.arrayContaining(["PrefixConsistency", "CommittedStable"]));
   });
 
-  test("fail an assertion in the one-file Zab", () => {
+  test("fail an assertion in the one-file Zab", async () => {
     const file = editedPlain("const zxid = nextZxid(me.history.last(0),", "const zxid = nextZxid(0,");
-    const { report } = checked(file, "--nodes 2 --set requests=2");
+    const report = await checked(file, { nodes: 2, set: { requests: 2 } });
     expect(JSON.stringify(report.violations)).toContain("a request gets the zxid of a transaction");
-    expect(checked(file, "--nodes 2 --set requests=1").code).toBe(0);
+    expect((await checked(file, { nodes: 2, set: { requests: 1 } })).exitCode).toBe(0);
   });
 });
 
@@ -102,12 +95,12 @@ describe("a leader that takes over the epoch of another leader", () => {
     expect(violatedIn(modelWith(change, { requests: 0, disconnect: 0 }))).toContain("LeadershipEver");
   });
 
-  test("violates OneLeaderPerEpoch in the one-file Zab", () => {
+  test("violates OneLeaderPerEpoch in the one-file Zab", async () => {
     const file = editedPlain(
       'phase: "discovery", highestEpoch: me.acceptedEpoch',
       'phase: "synchronization", currentEpoch: 1',
     );
-    const { report } = checked(file, "--nodes 2");
+    const report = await checked(file, { nodes: 2 });
     expect(report.violations.map(({ property }) => property)).toEqual(["OneLeaderPerEpoch"]);
   });
 });
@@ -152,30 +145,30 @@ describe("the reductions", () => {
   });
 });
 
-test("a replaced rule that is never used gets a note that names the fault", () => {
+test("a replaced rule that is never used gets a note that names the fault", async () => {
   const rules =
     "{ ...old, restarted: (me) => old.restarted(me), knowsRepetitions: false, commitsAll: false }";
   const file = variantFile("unused", rules);
-  const { code, report } = checked(file, "--nodes 2");
-  expect(code).toBe(0);
+  const report = await checked(file, { nodes: 2 });
+  expect(report.exitCode).toBe(0);
   expect(report.notes).toMatchObject([
     { name: "knowsRepetitions" },
     { name: "restarted", message: expect.stringContaining("--faults restart=1") },
   ]);
-  expect(checked(file, "--nodes 2 --faults restart=1").report.notes).toMatchObject([
+  expect((await checked(file, { nodes: 2, faults: { restart: 1 } })).notes).toMatchObject([
     { name: "knowsRepetitions" },
   ]);
 });
 
-test("a seeded bug without its fault gets a note", () => {
-  const { report } = checked("specs/zab.ts", "--nodes 2 --set bug=current-epoch-not-persisted");
+test("a seeded bug without its fault gets a note", async () => {
+  const report = await checked("specs/zab.ts", { nodes: 2, set: { bug: "current-epoch-not-persisted" } });
   expect(report.notes).toMatchObject([{ message: expect.stringContaining("--faults restart=1") }]);
 });
 
-test.each(["", "--set calm=true --set requests=0"])(
-  "a variant whose quorum is all servers holds %s",
-  (options) => {
+test.each<CheckOptions>([{}, { set: { calm: true, requests: 0 } }])(
+  "a variant whose quorum is all servers holds with %j",
+  async (options) => {
     const file = variantFile("all", "{ isQuorum: (count) => count >= 3, mayCommit: (count) => count >= 3 }");
-    expect(checked(file, options).code).toBe(0);
+    expect((await checked(file, options)).exitCode).toBe(0);
   },
 );

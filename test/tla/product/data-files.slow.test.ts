@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
+import { skipPacking } from "../../support/no-packing.ts";
 import { counters, filesOf } from "../models.ts";
 
 const FOLLOWING = counters(
@@ -10,6 +11,8 @@ const FOLLOWING = counters(
 Next == x < Len(Log) /\ x' = x + 1 /\ y' = y + Log[x'] Low == y < 9`,
   "INVARIANT Low",
 );
+
+skipPacking();
 
 let scratch: Scratch;
 beforeEach(() => {
