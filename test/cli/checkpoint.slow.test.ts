@@ -7,11 +7,12 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { seedCount } from "../support/full.ts";
 import { withoutProgress } from "../support/progress.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, Scratch } from "./binary.ts";
 import { COUNTER } from "./counter-text.ts";
 
-const KILLS = Number(process.env.DSCHECK_KILLS ?? 10);
+const KILLS = Number(process.env.DSCHECK_KILLS ?? seedCount(6, 10));
 const SEED = Number(process.env.DSCHECK_SEED ?? 20260714);
 const ROOT_SPECS = join(BINARY, "../../specs");
 

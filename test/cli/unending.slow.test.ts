@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { sweepOf } from "../support/full.ts";
 import { BINARY, cleanEnvironment, inNewProcess, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -136,17 +137,22 @@ describe.each<NodeJS.Signals>(["SIGINT", "SIGTERM"])("%s ends", (signal) => {
     expect({ code, stderr }).toEqual({ code: 130, stderr: "" });
   });
 
-  test.each([
+  const commands: [string, string[], string][] = [
     ["describe", ["describe", "model.ts"], "model()"],
     ["explore", ["explore", "model.ts"], "model()"],
     ["replay", ["replay", "steps.yaml"], "action Loop"],
     ["diff", ["diff", "action.ts", "action.ts"], "action Loop"],
-  ])("%s, which says why it has no answer", async (_, words, name) => {
-    const { code, stdout, stderr } = await run(words, signal);
-    expect({ code, stdout }).toEqual({ code: 130, stdout: "" });
-    expect(stderr).toMatch(/^dscheck: [^\n]*interrupted[^\n]*\n$/);
-    expect(stderr).toContain(`${name} `);
-  });
+  ];
+  // In the usual form, each of these commands gets one of the two signals.
+  test.each(sweepOf(2, signal === "SIGINT" ? commands : commands.toReversed()))(
+    "%s, which says why it has no answer",
+    async (_, words, name) => {
+      const { code, stdout, stderr } = await run(words, signal);
+      expect({ code, stdout }).toEqual({ code: 130, stdout: "" });
+      expect(stderr).toMatch(/^dscheck: [^\n]*interrupted[^\n]*\n$/);
+      expect(stderr).toContain(`${name} `);
+    },
+  );
 
   test("ci", async () => {
     const { code, stdout } = await run(["ci", "--no-cache"], signal);

@@ -4,12 +4,23 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { type CheckOptions, type CheckReport, checked } from "../support/check.ts";
+import { smallOrLarge } from "../support/full.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 const SPEC = "test/driver/fixtures/store.ts";
-const SIMULATE = [SPEC, "--simulate", "--continue", "--max-states", "800", "--types", "off", "--no-audit"];
+const STATES = smallOrLarge(400, 800);
+const SIMULATE = [
+  SPEC,
+  "--simulate",
+  "--continue",
+  "--max-states",
+  `${STATES}`,
+  "--types",
+  "off",
+  "--no-audit",
+];
 
 const run = (bugs: string, ...words: string[]) =>
   dscheck([...SIMULATE, "--set", `bugs=${bugs}`, "--workers", "1", ...words]);
@@ -17,7 +28,7 @@ const run = (bugs: string, ...words: string[]) =>
 const WALKS = { simulate: true, continue: true, audit: false };
 
 function reportOf(bugs: string, options: CheckOptions = {}): Promise<CheckReport> {
-  return checked(SPEC, { ...WALKS, maxStates: 800, ...options, set: { bugs, ...options.set } });
+  return checked(SPEC, { ...WALKS, maxStates: STATES, ...options, set: { bugs, ...options.set } });
 }
 
 const rowsOf = ({ findings }: CheckReport): string[] =>
@@ -90,7 +101,7 @@ test.each([
 ])("frequent known findings do not hide the deeper bug '%s'", async (deep, fresh) => {
   const report = await checked(masked, {
     simulate: true,
-    maxStates: 3000,
+    maxStates: smallOrLarge(1500, 3000),
     audit: false,
     set: { deep },
     known: ["NoLoss at Sync", deep === "typo" ? "Read *" : "Read (write # is stale)"],
@@ -147,7 +158,7 @@ const LAZY = "Synced (lazy)";
 const CRASH = "NoCrash (assertion failed)";
 
 function layeredReport(bugs: string, options: CheckOptions = {}): Promise<CheckReport> {
-  return checked(layered, { ...WALKS, maxStates: 1500, set: { bugs }, ...options });
+  return checked(layered, { ...WALKS, maxStates: smallOrLarge(600, 1500), set: { bugs }, ...options });
 }
 
 test.each([
@@ -285,7 +296,7 @@ test("ci fails only the check with a new finding", () => {
   const check = {
     spec: join(ROOT, SPEC),
     simulate: true,
-    maxStates: 800,
+    maxStates: STATES,
     known: [TRUNC],
     types: "off",
     audit: false,

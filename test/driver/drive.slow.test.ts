@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { inNewProcess, ROOT, Scratch } from "../cli/binary.ts";
+import { dscheck, inNewProcess, ROOT, Scratch } from "../cli/binary.ts";
 import { IS_WINDOWS } from "../support/platform.ts";
 import { stillRunning } from "./processes.ts";
 
@@ -17,18 +17,18 @@ const linesOf = (file: string): string[] => readFileSync(file, "utf8").trim().sp
 
 beforeAll(() => {
   const reports = ["--report", `script=${SCRIPT}`, "--report", `json=${REPORT}`];
-  inNewProcess(
+  dscheck(
     ["election.ts", "--set", "as=model", "--set", "flaw=forgets", "--faults", "restart=1", ...reports],
     FIXTURES,
   );
-  inNewProcess(
+  dscheck(
     ["election.ts", "--set", "as=model", "--set", "flaw=panics", "--report", `script=${CRASH}`],
     FIXTURES,
   );
 });
 
-function drive(trace: string, flaw: string, { map = "map.ts", environment = {} } = {}) {
-  const { code, stdout, stderr } = inNewProcess(
+function drive(trace: string, flaw: string, { map = "map.ts", environment = {}, run = dscheck } = {}) {
+  const { code, stdout, stderr } = run(
     ["drive", trace, "--driver", `node driver.mjs ${flaw}`, "--map", map],
     FIXTURES,
     environment,
@@ -78,7 +78,7 @@ test("a crash reproduces the failure only if the map expects its text", () => {
 
 test.skipIf(IS_WINDOWS)("a driver that hangs is an error, and is killed with its children", async () => {
   const environment = { PIDS: scratch.write("pids", ""), SECONDS_MAX: "5" };
-  expect(drive(SCRIPT, "hangs", { environment })).toEqual([
+  expect(drive(SCRIPT, "hangs", { environment, run: inNewProcess })).toEqual([
     78,
     expect.stringContaining("gave no answer for 5 s"),
   ]);
@@ -87,7 +87,7 @@ test.skipIf(IS_WINDOWS)("a driver that hangs is an error, and is killed with its
 
 test("each driver process gets an empty scratch directory of its own, which is removed", () => {
   const environment = { SCRATCHES: scratch.write("scratches", "") };
-  expect(drive(SCRIPT, "forgets", { environment })[0]).toBe(12);
+  expect(drive(SCRIPT, "forgets", { environment, run: inNewProcess })[0]).toBe(12);
   const seen = new Map<string, string[]>(linesOf(environment.SCRATCHES).map((line) => JSON.parse(line)));
   expect([...seen.values()]).toEqual([[], [], []]);
   expect([...seen.keys()].filter(existsSync)).toEqual([]);
@@ -126,14 +126,14 @@ test("an incomplete map or a truncated script is refused", () => {
 });
 
 test("reproduce --real names a missing toolchain, and the bugs that have drivers", () => {
-  const { code, stderr } = inNewProcess(["reproduce", "et-7331", "--real"], ROOT, {
+  const { code, stderr } = dscheck(["reproduce", "et-7331", "--real"], ROOT, {
     PATH: scratch.directory,
   });
   expect([code, stderr.split("\n").at(-2)]).toEqual([
     153,
     "dscheck: et-7331 --real needs Go 1.22 or later; go was not found",
   ]);
-  expect(inNewProcess(["reproduce", "zk-1419", "--real"]).stderr).toMatch(
+  expect(dscheck(["reproduce", "zk-1419", "--real"]).stderr).toMatch(
     /no driver for zk-1419; it has drivers for .*et-7331/,
   );
 });
@@ -178,7 +178,7 @@ test("the JSON report of a spec with m.startAfter needs a start too", () => {
     .replace('"./voter.mjs"', JSON.stringify(join(FIXTURES, "voter.mjs")))
     .replace('m.final("Quiet"', 'm.startAfter(["Timeout(n1)"]); m.final("Quiet"');
   const words = ["--set", "as=model", "--set", "flaw=forgets", "--faults", "restart=1", "--format", "json"];
-  const { stdout } = inNewProcess([scratch.write("later.ts", text), ...words], FIXTURES);
+  const { stdout } = dscheck([scratch.write("later.ts", text), ...words], FIXTURES);
   expect(drive(scratch.write("later.json", stdout), "forgets")).toEqual([
     150,
     expect.stringContaining('add "start"'),

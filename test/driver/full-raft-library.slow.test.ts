@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { type CheckOptions, type CheckReport, checked } from "../support/check.ts";
-import { seedCount } from "../support/full.ts";
+import { seedCount, smallOrLarge } from "../support/full.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -57,6 +57,9 @@ const LOSES_A_WRITE = { violations: [{ kind: "invariant", property: "ReportsComm
 
 const command = (driverWords: string, set: string, ...words: string[]) =>
   run(["raft-library", "--set", `driver=node full-raft-driver.mjs ${driverWords}`, ...words], set);
+
+/** Most of a simulation's time goes into the audit of its first search. The exhaustive searches audit the same driver. */
+const SIMULATE = smallOrLarge(["--simulate", "--no-audit"], ["--simulate"]);
 
 const exchanges = (count: number, i: number, j: number): string[] =>
   Array.from({ length: count }, () => [`Deliver(n${i}->n${j})`, `Deliver(n${j}->n${i})`]).flat();
@@ -183,7 +186,7 @@ describe("the command", () => {
 
   test("saves a walk as a scenario that says which message of a link arrives", () => {
     const scenario = join(scratch.directory, "reordered.yaml");
-    const words = ["--simulate", "--seed", "1", "--report", `scenario=${scenario}`];
+    const words = [...SIMULATE, "--seed", "1", "--report", `scenario=${scenario}`];
     expect(command("lowers-match", "progress=0 crashAfter=0", ...words).text).toMatch(
       /--repeat w.*MatchGrows/,
     );
@@ -194,12 +197,12 @@ describe("the command", () => {
 
   test("reports a warning without failing, and prints a command that fails for it", () => {
     const set = "without=Linearizable";
-    const walks = ["--simulate", "--seed", "1", "--max-states", "300"];
+    const walks = [...SIMULATE, "--seed", "1", "--max-states", "300"];
     const { code, text } = command("reads-locally", `nodes=3 ${set}`, ...walks, "--expect", "nothing-found");
     expect(code, text).toBe(0);
     expect(text).toContain("Also seen, WARNING: the library breaks ReadHasQuorum");
     const key = /--property ReadHasQuorum .*?--repeat (\S+)/.exec(text)![1];
-    const again = ["--simulate", "--property", "ReadHasQuorum", "--repeat", key];
+    const again = [...SIMULATE, "--property", "ReadHasQuorum", "--repeat", key];
     expect(command("reads-locally", `nodes=3 ${set}`, ...again).text).toContain(
       "VIOLATED: step property ReadHasQuorum",
     );
@@ -238,7 +241,7 @@ describe("the command", () => {
   });
 
   test("prints spent budgets with which a search finds the violation", () => {
-    const { text } = command("keeps-next", "", "--simulate", "--seed", "1");
+    const { text } = command("keeps-next", "", ...SIMULATE, "--seed", "1");
     const spent = /Spent (.*?);/.exec(text)![1].replaceAll(",", "");
     expect(spent).toContain("timers=0");
     expect(command("keeps-next", spent).text).toContain("VIOLATED: invariant NextAboveMatch");
@@ -257,7 +260,7 @@ describe("the command", () => {
         ...[
           "--property",
           "CommittedOnMajority",
-          "--simulate",
+          ...SIMULATE,
           "--repeat",
           "w3.g.1.4.1.4.2-2.8",
           "--workers",

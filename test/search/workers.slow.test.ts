@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { SearchOptions, SearchResult } from "../../src/search/result.ts";
 import cases from "../fixtures/engine-cases.ts";
 import { type BundledSpec, bundled, bundledText, explore } from "../support/engine.ts";
+import { smallOrLarge } from "../support/full.ts";
 
 let spec: BundledSpec;
 beforeAll(async () => {
@@ -36,19 +37,22 @@ describe("every number of workers", () => {
     expect(result.states.generated).toBe(350 + 350 + 350 + 350);
   });
 
-  test.each([70, 300, 5000])("counts right when a variable comes to have %d values", async (size) => {
-    const { states, levels } = await searched("growth", size, { deadlock: false });
-    expect(states).toMatchObject({
-      distinct: 4 * size,
-      generated: 1 + 4 * (size - 1) + 3 * size,
-      queued: 0,
-      depth: size + 2,
-    });
-    expect(levels.slice(0, 6)).toEqual([1, 2, 3, 4, 4, 4]);
-  });
+  test.each([70, 300, smallOrLarge(1100, 5000)])(
+    "counts right when a variable comes to have %d values",
+    async (size) => {
+      const { states, levels } = await searched("growth", size, { deadlock: false });
+      expect(states).toMatchObject({
+        distinct: 4 * size,
+        generated: 1 + 4 * (size - 1) + 3 * size,
+        queued: 0,
+        depth: size + 2,
+      });
+      expect(levels.slice(0, 6)).toEqual([1, 2, 3, 4, 4, 4]);
+    },
+  );
 
   test("counts right when nothing can be remembered", async () => {
-    const size = 30;
+    const size = smallOrLarge(18, 30);
     const { states, violations } = await searched(
       "one-cell",
       size,
@@ -100,7 +104,9 @@ test.each<[string, number, Partial<SearchOptions>]>([
   const parameters = { case: name, size };
   const [alone, ...joined] = await Promise.all([
     spec.search({ ...options, workers: 1 }, parameters),
-    ...[2, 4, 4].map((workers) => spec.search({ ...options, workers, others: "ready" }, parameters)),
+    ...smallOrLarge([2, 4], [2, 4, 4]).map((workers) =>
+      spec.search({ ...options, workers, others: "ready" }, parameters),
+    ),
   ]);
   for (const result of joined) expect(lasting(result)).toEqual(lasting(alone!));
 });

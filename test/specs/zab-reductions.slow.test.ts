@@ -11,6 +11,7 @@ import { REDUCTIONS, reductionsFor } from "../../specs/zab/reductions.ts";
 import { firstZxid, type ServerRecord, zxidOf } from "../../specs/zab/server.ts";
 import zab from "../../specs/zab.ts";
 import { explore } from "../support/engine.ts";
+import { smallOrLarge } from "../support/full.ts";
 import { reachableTexts } from "../support/reachable.ts";
 
 interface PublishedServer {
@@ -91,18 +92,20 @@ describe("a reduction is off where its ground is gone", () => {
 });
 
 test("elected by votes or in one step, servers come to the same, and an oracle can bring them there", () => {
-  const elected = reachable({ election: "coarse" });
-  expect(reachable({ election: "fast" })).toEqual(elected);
+  const requests = smallOrLarge(0, 1);
+  const elected = reachable({ election: "coarse", requests });
+  expect(reachable({ election: "fast", requests })).toEqual(elected);
   expect(reduced).toEqual(expect.arrayContaining(elected));
 });
 
 test("as apache/zookeeper's specification has it, the same is reachable", () => {
   const requests = 1;
+  const nodes = smallOrLarge(2, 3);
   const published = reachableTexts<PublishedServer>(
     zabProtocol,
-    { nodes: 3, maxTimeouts: 1, maxTransactions: requests, maxEpoch: 9 },
+    { nodes, maxTimeouts: 1, maxTransactions: requests, maxEpoch: 9 },
     ({ acceptedEpoch, currentEpoch, history, lastCommitted }) =>
       `${acceptedEpoch} ${currentEpoch} ${history.map(({ epoch, counter }) => firstZxid(epoch) + counter - 1).join()} ${lastCommitted}`,
   );
-  expect(published).toEqual(reachable({ requests }));
+  expect(published).toEqual(reachable({ nodes, requests }));
 });

@@ -7,13 +7,16 @@ import { appendFileSync, cpSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { cleanEnvironment, ROOT, Scratch } from "../../cli/binary.ts";
-import { sweepOf } from "../../support/full.ts";
+import { smallOrLarge, sweepOf } from "../../support/full.ts";
 import { install } from "../../support/install.mjs";
 import { INSTALLED_SEARCHES } from "./installed-searches.mjs";
 
 const HERE = join(ROOT, "test/compat/stored");
 
 const RELEASES = ["fbedefea", "c6424319", "0b0824da", "2254af55"];
+
+/** A search continues after an edit of a comment. But it then tests Raft's shortcuts, which takes most of its time. */
+const WITH_COMMENT = smallOrLarge(RELEASES.slice(-1), RELEASES);
 
 describe.each(RELEASES)("%s", (release) => {
   const stored = join(HERE, release, "installed");
@@ -24,7 +27,8 @@ describe.each(RELEASES)("%s", (release) => {
   const command = install(ROOT, scratch.directory);
   const searches = INSTALLED_SEARCHES.filter(({ name }) => existsSync(join(stored, `${name}.json`)));
 
-  appendFileSync(join(command, "../../specs/raft/protocol.ts"), "// No command has recorded this comment.\n");
+  if (WITH_COMMENT.includes(release))
+    appendFileSync(join(command, "../../specs/raft/protocol.ts"), "// No command has recorded this comment.\n");
 
   describe.each(searches)("$name", (search) => {
     const { name } = search;

@@ -12,7 +12,7 @@ import cases, { CASE_NAMES } from "../../fixtures/engine-cases.ts";
 import { declareTable } from "../../fixtures/random-spec.ts";
 import { searchableTable } from "../../support/all-outside.ts";
 import { type BundledSpec, bundled, type Explored, explore, modelOf } from "../../support/engine.ts";
-import { seedCount } from "../../support/full.ts";
+import { seedCount, smallOrLarge } from "../../support/full.ts";
 import { keeping, lasting, onDisk, resumedOnDisk } from "../../support/resumption.ts";
 
 /** Larger state spaces are left out. */
@@ -74,8 +74,8 @@ describe("in worker threads", () => {
   const same = ({ seconds: _, memory: __, workers: ___, ...rest }: SearchResult): unknown => rest;
 
   test.each<[string, number, number]>([
-    ["one-cell", 20, 1000],
-    ["growth", 1000, 1000],
+    smallOrLarge(["one-cell", 14, 350], ["one-cell", 20, 1000]),
+    smallOrLarge(["growth", 300, 300], ["growth", 1000, 1000]),
   ])("%s of size %d, with %d states in memory", async (name, size, statesInMemory) => {
     const options = { deadlock: false, keepGoing: true, secondOpinion: false };
     const whole = await spec.search(options, { case: name, size });

@@ -8,12 +8,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
+import { seedCount, smallOrLarge } from "../../support/full.ts";
 
-const KILLS = Number(process.env.DSCHECK_KILLS ?? 6);
+const KILLS = Number(process.env.DSCHECK_KILLS ?? seedCount(4, 6));
 const PROGRAM = fileURLToPath(new URL("../../fixtures/disk-run.mjs", import.meta.url));
 /** The memory holds from a twentieth to a fifth of the states. */
-const SIZE = 22;
-const IN_MEMORY_MIN = 500;
+const SIZE = smallOrLarge(16, 22);
+const IN_MEMORY_MIN = smallOrLarge(200, 500);
 const PARAMETERS = JSON.stringify({ case: "one-cell", size: SIZE });
 
 const scratch = mkdtempSync(join(tmpdir(), "dscheck-kills-"));

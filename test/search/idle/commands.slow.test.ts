@@ -1,8 +1,9 @@
 /** `--skip-idle` in the commands, the API and the reports. */
-import { join, relative } from "node:path";
+import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { EXIT } from "../../../src/check/errors.ts";
-import { dscheck, ROOT, runModule, Scratch, specText } from "../../cli/binary.ts";
+import { dscheck, Scratch, specText } from "../../cli/binary.ts";
+import { checked } from "../../support/check.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -62,13 +63,8 @@ test.each([
   expect(stderr.includes("restarts")).toBe(restarts);
 });
 
-test("check() and the configuration take skipIdle", () => {
-  const api = new URL("../../../dist/index.js", import.meta.url);
-  const program = `import { check } from "${api}";
-    console.log(JSON.stringify(await check(${JSON.stringify(spec)}, { skipIdle: true })));`;
-  expect(JSON.parse(runModule(relative(ROOT, scratch.write("api.mjs", program))).stdout)).toMatchObject(
-    APPLIED,
-  );
+test("check() and the configuration take skipIdle", async () => {
+  expect(await checked(spec, { skipIdle: true })).toMatchObject(APPLIED);
   scratch.write(
     "dscheck.config.ts",
     `import { defineConfig } from "dscheck";

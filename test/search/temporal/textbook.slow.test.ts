@@ -9,6 +9,7 @@ import type { Spec } from "../../../src/spec/define-spec.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { ParameterValue } from "../../../src/spec/parameters.ts";
 import { type BundledSpec, bundled, explore, modelOf } from "../../support/engine.ts";
+import { smallOrLarge } from "../../support/full.ts";
 
 interface Row {
   readonly name: string;
@@ -161,7 +162,7 @@ describe.each(Object.entries(ROWS))("%s", (file, rows) => {
       if (states !== undefined) expect([first.states.distinct, first.states.generated]).toEqual(states);
       const isSymmetric = spec.instantiate(resolved).idSets.some(({ ordered }) => !ordered);
       for (const symmetry of isSymmetric ? [false, true] : [false])
-        for (const workers of symmetry ? [2, 1, 4] : [2, 4])
+        for (const workers of symmetry ? smallOrLarge([1, 4], [2, 1, 4]) : smallOrLarge([2], [2, 4]))
           expect(found(await search(symmetry, workers)), `symmetry ${symmetry}, ${workers} workers`).toEqual(
             found(first),
           );
