@@ -1,7 +1,6 @@
 /** Simulations of temporal properties: their verdicts, exit codes and reports. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { smallOrLarge } from "../support/full.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -50,8 +49,7 @@ export default defineSpec({
 });`,
 );
 
-const STATES = smallOrLarge(1500, 3000);
-const BUDGET = ["--max-states", `${STATES}`];
+const BUDGET = ["--max-states", "3000"];
 const QUICK = ["--types", "off", "--workers", "1"];
 const reportOf = (words: string[]) => JSON.parse(dscheck([...words, "--format", "json"]).stdout);
 const wordsFor = (defect: string) => [spec, "--set", `defect=${defect}`, "--simulate"];
@@ -64,7 +62,7 @@ test.each([
   ["stops", 0],
   ["spins", 2],
 ])("a system that %s is a violation, which its command repeats", (defect, loopLength) => {
-  const report = simulated(defect, "--max-states", smallOrLarge("10000", "30000"));
+  const report = simulated(defect, "--max-states", "30000");
   const [{ kind, steps, loopTo }] = report.violations;
   expect([report.verdict, report.exitCode, kind]).toEqual(["violated", 13, "temporal"]);
   expect([loopTo, steps - loopTo]).toEqual([8, loopLength]);
@@ -136,7 +134,7 @@ test("slow progress raises no alarm, changes no walk, and takes a bounded share 
 });
 
 test("ci fails a stall only with requireProgress", () => {
-  const check = { spec: "stuck.ts", parameters: { defect: "retries" }, simulate: true, maxStates: STATES };
+  const check = { spec: "stuck.ts", parameters: { defect: "retries" }, simulate: true, maxStates: 3000 };
   const checks = [check, { ...check, parameters: { defect: "retries", maxTries: 3 }, requireProgress: true }];
   const config = `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`;
   scratch.write("dscheck.config.ts", config);

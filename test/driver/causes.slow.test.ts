@@ -4,13 +4,12 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { type CheckOptions, type CheckReport, checked } from "../support/check.ts";
-import { smallOrLarge } from "../support/full.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 const SPEC = "test/driver/fixtures/store.ts";
-const STATES = smallOrLarge(400, 800);
+const STATES = 800;
 const SIMULATE = [
   SPEC,
   "--simulate",
@@ -101,7 +100,7 @@ test.each([
 ])("frequent known findings do not hide the deeper bug '%s'", async (deep, fresh) => {
   const report = await checked(masked, {
     simulate: true,
-    maxStates: smallOrLarge(1500, 3000),
+    maxStates: 3000,
     audit: false,
     set: { deep },
     known: ["NoLoss at Sync", deep === "typo" ? "Read *" : "Read (write # is stale)"],
@@ -158,7 +157,7 @@ const LAZY = "Synced (lazy)";
 const CRASH = "NoCrash (assertion failed)";
 
 function layeredReport(bugs: string, options: CheckOptions = {}): Promise<CheckReport> {
-  return checked(layered, { ...WALKS, maxStates: smallOrLarge(600, 1500), set: { bugs }, ...options });
+  return checked(layered, { ...WALKS, maxStates: 1500, set: { bugs }, ...options });
 }
 
 test.each([

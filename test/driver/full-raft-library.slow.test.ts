@@ -58,7 +58,7 @@ const LOSES_A_WRITE = { violations: [{ kind: "invariant", property: "ReportsComm
 const command = (driverWords: string, set: string, ...words: string[]) =>
   run(["raft-library", "--set", `driver=node full-raft-driver.mjs ${driverWords}`, ...words], set);
 
-/** Most of a simulation's time goes into the audit of its first search. The exhaustive searches audit the same driver. */
+/** The audit of a simulation's first search takes seconds. The exhaustive searches audit the same driver. */
 const SIMULATE = smallOrLarge(["--simulate", "--no-audit"], ["--simulate"]);
 
 const exchanges = (count: number, i: number, j: number): string[] =>

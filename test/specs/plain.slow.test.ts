@@ -21,7 +21,7 @@ test.each<[string, CheckOptions]>([
   ["raft", { nodes: 2, faults: { crash: 1, restart: 1, duplication: 1 } }],
   ["raft", { set: { requests: 1 }, faults: { loss: 1, partition: 1 } }],
   ["zab", { set: { election: "free" } }],
-  ["zab", smallOrLarge<CheckOptions>({ nodes: 4, set: { requests: 0 } }, { nodes: 4 })],
+  ["zab", { nodes: 4 }],
   ["zab", smallOrLarge<CheckOptions>({ set: { requests: 2 }, nodes: 2 }, { set: { requests: 2 } })],
   ["zab", smallOrLarge<CheckOptions>({ faults: { disconnect: 2 }, nodes: 2 }, { faults: { disconnect: 2 } })],
   ["zab", { nodes: 2, faults: { crash: 1, restart: 1, partition: 1 } }],

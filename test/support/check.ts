@@ -5,10 +5,9 @@ import { IS_FULL } from "./full.ts";
 
 const require = createRequire(import.meta.url);
 const built: typeof import("../../src/index.ts") = require("../../dist/index.js");
-const runner: typeof import("../../src/check/run/runner.ts") = require("../../dist/check/run/runner.js");
 
-// A child process would get huge pages, which small searches do not need, and would lack the code cache.
-if (!IS_FULL) runner.checkInThisProcess();
+// With this setting, check() starts no child process for huge pages. A child would lack the code cache and the flags of V8.
+if (!IS_FULL) process.env.GLIBC_TUNABLES = "glibc.malloc.hugetlb=0";
 
 export type { CheckOptions, CheckReport };
 
