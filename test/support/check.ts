@@ -1,0 +1,17 @@
+/** `check()` of the built package, for tests of verdicts. A search of engine.ts is cheaper, but gives no report. */
+import { createRequire } from "node:module";
+import type { CheckOptions, CheckReport } from "../../src/index.ts";
+import { IS_FULL } from "./full.ts";
+
+const require = createRequire(import.meta.url);
+const built: typeof import("../../src/index.ts") = require("../../dist/index.js");
+
+// With this setting, check() starts no child process for huge pages. A child would lack the code cache and the flags of V8.
+if (!IS_FULL) process.env.GLIBC_TUNABLES = "glibc.malloc.hugetlb=0";
+
+export type { CheckOptions, CheckReport };
+
+/** Checks a spec file, by default with one worker. Only for slow test files, which have their own process. */
+export function checked(file: string, options: CheckOptions = {}): Promise<CheckReport> {
+  return built.check(file, { workers: 1, ...options });
+}
