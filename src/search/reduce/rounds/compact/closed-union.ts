@@ -13,12 +13,20 @@ import type { BoxSpace } from "../../box-space.ts";
 import { CENTRE, FIRST_NODE } from "../../components.ts";
 import { type Box, type LocalSets, NONE } from "../../local-sets.ts";
 import { ABSENT, PairMap } from "../../tables.ts";
+import type { Closing } from "../renumbering/closing.ts";
 import { BoxRenamings } from "./box-renamings.ts";
 import { Diagrams } from "./diagrams.ts";
+
+/**
+ * Widening may give a set further rounds only while the box has at most this many. Otherwise it would mix the numberings of
+ * different boxes, and the next closing could drop no round. That multiplies the boxes if each node stores its own round.
+ */
+const MIXED_ROUNDS_MAX = 2;
 
 export class ClosedUnion {
   readonly renamings: BoxRenamings;
   readonly #sets: LocalSets;
+  readonly #closing: Closing;
   readonly #diagrams = new Diagrams();
   // By centre: the diagram of the states that were stored, and of those that were expanded.
   readonly #stored = new Map<number, number>();
@@ -32,9 +40,10 @@ export class ClosedUnion {
   /** The swaps of neighbours, which generate all renamings. Only the first one moves the first node. */
   readonly #neighbourSwaps: readonly Renaming[];
 
-  constructor(space: BoxSpace) {
+  constructor(space: BoxSpace, closing: Closing) {
     const { nodes } = space.sets.components;
     this.#sets = space.sets;
+    this.#closing = closing;
     this.renamings = new BoxRenamings(space);
     this.#firstSwaps = nodes.map((_, node) => this.renamings.swap(0, node));
     this.#neighbourSwaps = nodes.slice(1).map((_, node) => this.renamings.swap(node, node + 1));
@@ -62,7 +71,7 @@ export class ClosedUnion {
     if (diagrams.covers(this.#expanded.get(centre) ?? NONE, choices)) return [];
     const stored = this.#stored.get(centre) ?? NONE;
     const wide = choices.slice();
-    for (const node of wide.keys()) wide[node] = diagrams.widest(stored, wide.toSpliced(node, 1));
+    for (const node of wide.keys()) wide[node] = this.#widened(stored, wide, node);
     assert(diagrams.covers(stored, wide), "widening invents no state", box);
     assert(diagrams.covers(diagrams.product(wide), choices), "widening loses no state", box);
     this.#enter(this.#expanded, centre, wide);
@@ -95,6 +104,19 @@ export class ClosedUnion {
       order.push(...left.splice(next, 1));
     }
     return this.renamings.ordering(order);
+  }
+
+  #widened(stored: number, choices: readonly number[], node: number): number {
+    const diagrams = this.#diagrams;
+    const roundsOf = (some: readonly number[]): number[] =>
+      this.#closing.roundsOfFirstNode(some.flatMap((choice) => diagrams.choices.list(choice)));
+    const widest = diagrams.widest(stored, choices.toSpliced(node, 1));
+    if (widest === choices[node] || roundsOf(choices.with(node, widest)).length <= MIXED_ROUNDS_MAX)
+      return widest;
+    const own = roundsOf([choices[node]]);
+    const hasOwnRounds = (local: number): boolean =>
+      this.#closing.roundsOfFirstNode([local]).every((round) => own.includes(round));
+    return diagrams.choices.intern(diagrams.choices.list(widest).filter(hasOwnRounds));
   }
 
   #enter(byCentre: Map<number, number>, centre: number, choices: readonly number[]): void {

@@ -6,21 +6,23 @@
  * lagging nodes and histories. It has then failed before the last step too, unless that step has recorded an event, and
  * `answerAfterEvent` tests these steps. So the first violation of a behaviour is never excused.
  */
-import type { Check } from "../../../../engine/properties/check.ts";
+import type { Check, CheckInstance } from "../../../../engine/properties/check.ts";
 import type { AskedCheck, CheckAnswer, Path } from "../../../../engine/properties/checks.ts";
 import { cached } from "../../../../util/maps.ts";
-import { maskOf, overlaps } from "../../field-mask.ts";
+import { isAll, maskOf, overlaps } from "../../field-mask.ts";
 import type { View } from "../../local-sets.ts";
 import { LocalityChanged } from "../../locality.ts";
 import { RoundsOffWanted } from "../../reduce-off.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { ascending, LAGGING, LAGGING_REMEDY } from "../renumbering/numbers.ts";
+import { usedReads } from "../renumbering/property-tests.ts";
 import { Deposed, type LagFacts } from "./deposed.ts";
 import { type LaggingNode, type Placement, placementsOf } from "./placements.ts";
 
 /** An instance of a check. All reads that decide the result are appended to `reads`. */
 export interface Inquiry {
   readonly check: Check;
+  readonly instance: CheckInstance;
   readonly ask: (state: Int32Array) => Path;
   readonly reads: View[];
 }
@@ -64,12 +66,13 @@ export class LaggingChecks {
   }
 
   /** Whether an evaluation has read the round of a placed node. No behaviour may then have that evaluation. */
-  isSupposed({ check, before }: AskedCheck, path: Path): boolean {
+  isSupposed(asked: AskedCheck, path: Path): boolean {
+    const { check, before } = asked;
     const { clock } = this.#frame;
     const open = Math.max(...clock.variable.slots.map((slot) => clock.ofRecord(before[slot])));
     const isPlaced = (read: View): boolean =>
       this.#isOfRound(read) && clock.ofRecord(before[read.cell.slot]) < open;
-    return check.kind !== "step" && this.#ownReadsOf(path).some(isPlaced);
+    return check.kind !== "step" && this.#ownReadsOf(asked, path).some(isPlaced);
   }
 
   #isExcused({ reads }: Inquiry, { answer, ownReads }: Answered, state: Int32Array): boolean {
@@ -101,14 +104,15 @@ export class LaggingChecks {
     }
   }
 
-  #ask({ ask, reads }: Inquiry, state: Int32Array): Answered {
+  #ask({ check, instance, ask, reads }: Inquiry, state: Int32Array): Answered {
     const { engine, trees } = this.#frame.space;
     const path = ask(state);
     for (const { slot, position } of engine.checks.allReads(path)) {
       const read = trees.view(slot, position);
       if (!reads.includes(read)) reads.push(read);
     }
-    return { answer: path.answer, ownReads: this.#ownReadsOf(path) };
+    const asked = { check, instance, before: state, after: state };
+    return { answer: path.answer, ownReads: this.#ownReadsOf(asked, path) };
   }
 
   /** A lagging node outside the placement gets any closed round. If the property reads it, the answer is not used. */
@@ -161,9 +165,16 @@ export class LaggingChecks {
     return ascending(rounds).filter((round) => round < LAGGING);
   }
 
-  #ownReadsOf(path: Path): View[] {
+  /** A path counts an unused record as wholly read. Placing such nodes would multiply the evaluations for nothing. */
+  #ownReadsOf(asked: AskedCheck, path: Path): View[] {
     const { engine, trees } = this.#frame.space;
-    return engine.checks.ownReads(path).map(({ slot, position }) => trees.view(slot, position));
+    const { parts } = engine;
+    const reads = engine.checks.ownReads(path).map(({ slot, position }) => trees.view(slot, position));
+    const hasWholeRecord = reads.some((read) => this.#isOfRound(read) && isAll(maskOf(read.field)));
+    if (!hasWholeRecord || typeof path.answer !== "boolean") return reads;
+    return usedReads(asked, this.#frame).map(({ slot, field }) =>
+      trees.view(slot, parts.positionOf(parts.kindAt[slot], asked.before[slot], field)),
+    );
   }
 
   #isOfRound({ cell, field }: View): boolean {
