@@ -44,7 +44,7 @@ import { type AnyWatchOptions, declareWatch, type Watch, watchEvent } from "./wa
 type Options = ImplementationOptions<Id, object, object>;
 
 /** The driver processes of this thread. A thread may declare a model several times. */
-const processes = new Map<string, Connection>();
+const processes = specScope.collection(new Map<string, Connection>());
 
 /** Connects to the driver. `file` is the spec's bundle. */
 function connect(
@@ -52,8 +52,6 @@ function connect(
   nodes: number,
   file: string,
 ): Connection {
-  // A library has processes, threads and open files.
-  specScope.retireThread();
   if (typeof driver === "function") return connectInProcess(driver, nodes);
   if (factsAt({ file }) === null)
     throw new SpecError("a driver process needs a spec that dscheck has loaded itself");

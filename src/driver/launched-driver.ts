@@ -5,6 +5,7 @@
  */
 import type { MessagePort } from "node:worker_threads";
 import { driverWaitBegins, driverWaitEnds } from "../search/spec-calls.ts";
+import { specScope } from "../util/spec-scope.ts";
 import type { Launch, Reply, Task } from "./launcher.ts";
 import type { Setup } from "./process-thread.ts";
 import { commandName, DriverEnded } from "./protocol.ts";
@@ -25,6 +26,7 @@ export class LaunchedDriver {
   #standardError = "";
 
   constructor({ command, directory, seconds, scratch }: DriverCommand) {
+    specScope.retireThread();
     const { MessageChannel, Worker } = this.#threads;
     const { port1, port2: port } = new MessageChannel();
     // A timer cannot wait much longer than a million seconds.

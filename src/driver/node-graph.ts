@@ -10,6 +10,7 @@
 import { createHash } from "node:crypto";
 import {
   appendFileSync,
+  closeSync,
   fstatSync,
   mkdirSync,
   openSync,
@@ -20,6 +21,7 @@ import {
 import { dirname } from "node:path";
 import { RuleError } from "../spec/errors.ts";
 import type { FirstMembers } from "../spec/model/implementation.ts";
+import { specScope } from "../util/spec-scope.ts";
 import { canonical, commandName, Driver, differenceOf, isReset, type Result } from "./protocol.ts";
 
 export interface Step {
@@ -61,6 +63,12 @@ export function historyOf(state: NodeState | null): Step[] {
   const steps: Step[] = [];
   for (let at = state; at !== null; at = at.reachedBy[0].from) steps.push(at.reachedBy[0]);
   return steps.reverse();
+}
+
+function openForSpec(file: string): number {
+  const descriptor = openSync(file, "a+");
+  specScope.defer(() => closeSync(descriptor));
+  return descriptor;
 }
 
 export class NodeGraph {
@@ -131,7 +139,7 @@ export class NodeGraph {
   readShared(): void {
     const shared = this.#shared;
     if (shared === null) return;
-    shared.descriptor ??= openSync(shared.file, "a+");
+    shared.descriptor ??= openForSpec(shared.file);
     const bytes = Buffer.allocUnsafe(fstatSync(shared.descriptor).size - shared.read);
     const size = readSync(shared.descriptor, bytes, 0, bytes.length, shared.read);
     // Another worker may be in the middle of a line.

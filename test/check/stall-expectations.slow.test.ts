@@ -1,7 +1,7 @@
 /** The selections and expectations under which a stall counts. */
 import { afterAll, expect, test } from "vitest";
-import { type CheckOptions, check } from "../../dist/index.js";
 import { Scratch } from "../cli/binary.ts";
+import { type CheckOptions, checked } from "../support/check.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -32,7 +32,7 @@ const file = scratch.write(
 );
 
 const simulated = (options: CheckOptions) =>
-  check(file, { simulate: true, maxStates: 1000, workers: 1, ...options });
+  checked(file, { simulate: true, maxStates: 1000, workers: 1, ...options });
 
 test.each([
   ["no-progress:Elected", 0],

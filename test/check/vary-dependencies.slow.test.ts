@@ -1,7 +1,7 @@
 /** `--vary` only warns of a failure that a fixed quorum or a removed retry explains. All other failures stand. */
 import { afterAll, describe, expect, test } from "vitest";
-import { type CheckOptions, check } from "../../dist/index.js";
 import { dscheck, Scratch } from "../cli/binary.ts";
+import { type CheckOptions, checked } from "../support/check.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -9,7 +9,7 @@ afterAll(() => scratch.remove());
 const GATE = { simulate: true, vary: true, maxStates: 1000, expect: "nothing-found" };
 
 const simulated = (text: string, options: CheckOptions = {}) =>
-  check(scratch.write("spec.ts", text), { ...GATE, workers: 1, ...options });
+  checked(scratch.write("spec.ts", text), { ...GATE, workers: 1, ...options });
 
 /** Each server votes once. `needed` is the expression for the votes that elect. */
 function election(needed: string): string {

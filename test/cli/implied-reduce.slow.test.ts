@@ -1,9 +1,9 @@
 /** Any number of rounds selects `--reduce`. */
 
 import { afterAll, expect, test } from "vitest";
-import { check } from "../../dist/index.js";
 import { EXIT } from "../../src/check/errors.ts";
 import { inSpecs } from "../../src/check/packaged.ts";
+import { checked } from "../support/check.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -26,8 +26,8 @@ function ci(more: object) {
 }
 
 test("check() gives the result that it gives with reduce: true", async () => {
-  const { reduce, properties } = await check(PAXOS, { ...OPTIONS, reduce: true });
-  expect(await check(PAXOS, OPTIONS)).toMatchObject({ verdict: "holds", reduce, properties });
+  const { reduce, properties } = await checked(PAXOS, { ...OPTIONS, reduce: true });
+  expect(await checked(PAXOS, OPTIONS)).toMatchObject({ verdict: "holds", reduce, properties });
 });
 
 test("the command that repeats a violation has --reduce", () => {
@@ -45,14 +45,14 @@ test("ci passes without its checkpoint, but refuses counts", () => {
 });
 
 test.for([{ maxDepth: 3 }, { simulate: true, maxStates: 200 }])("%o keeps its search", async (options) => {
-  const { reduce, states } = await check(PAXOS, { ...OPTIONS, ...options });
+  const { reduce, states } = await checked(PAXOS, { ...OPTIONS, ...options });
   expect(reduce).toBeUndefined();
   expect(states.generated).toBeGreaterThan(0);
 });
 
 test.for([{ reduce: false }, { deadlock: true }])("%o is not overridden", async (options) => {
   const [[name, value]] = Object.entries(options);
-  await expect(check(PAXOS, { ...OPTIONS, ...options })).rejects.toThrow(`${name}: ${value}`);
+  await expect(checked(PAXOS, { ...OPTIONS, ...options })).rejects.toThrow(`${name}: ${value}`);
 });
 
 test.for(["--checkpoint saved", "--faults loss=1 --minimal-faults"])("%s is refused", (words) => {

@@ -1,6 +1,6 @@
 /** The bounds that a simulation chooses: the neighbours that --vary searches, and the lower ones for checking a repair. */
 import { afterAll, expect, test } from "vitest";
-import { check } from "../../dist/index.js";
+import { checked } from "../support/check.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -97,7 +97,7 @@ test("the printed search has fewer nodes and a lower bound than the trace needs"
 
 test("an interrupt during the search for lower bounds keeps the violation", async () => {
   const interrupt = new AbortController();
-  const report = await check(shortcut, {
+  const report = await checked(shortcut, {
     nodes: 5,
     simulate: true,
     maxStates: 2000,

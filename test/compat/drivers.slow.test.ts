@@ -1,17 +1,19 @@
 /** Correct drivers of earlier releases, with the results that these releases gave. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
-import type { Note } from "../../src/spec/notes.ts";
-import { dscheck, ROOT } from "../cli/binary.ts";
+import { afterEach, describe, expect, test, vi } from "vitest";
+import { ROOT } from "../cli/binary.ts";
+import { type CheckOptions, checked } from "../support/check.ts";
 
 const PROGRAMS = join(ROOT, "test/compat/programs/drivers");
 const HAS_PYTHON = spawnSync("python3", ["--version"]).status === 0;
 
-function check(words: readonly string[], environment = {}) {
-  const { stdout } = dscheck([...words, "--workers", "1", "--format", "json"], PROGRAMS, environment);
-  const report = JSON.parse(stdout);
-  return { ...report, noteIds: (report.notes ?? []).map(({ kind, name }: Note) => `${kind}:${name}`) };
+afterEach(() => void vi.unstubAllEnvs());
+
+async function check(spec: string, options: CheckOptions, environment: Record<string, string> = {}) {
+  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
+  const report = await checked(join(PROGRAMS, spec), options);
+  return { ...report, noteIds: (report.notes ?? []).map(({ kind, name }) => `${kind}:${name}`) };
 }
 
 describe("a driver function of 0.3.0 whose data loses nothing that is read", () => {
@@ -20,46 +22,46 @@ describe("a driver function of 0.3.0 whose data loses nothing that is read", () 
     ["getter-view.ts", "view"],
     ["instance-argument.ts", "argument"],
     ["callback.ts", "done"],
-  ])("%s holds, with a note on the field %s", (spec, field) => {
-    expect(check([spec, "--expect", "holds-without-warnings"])).toMatchObject({
+  ])("%s holds, with a note on the field %s", async (spec, field) => {
+    expect(await check(spec, { expect: "holds-without-warnings" })).toMatchObject({
       exitCode: 0,
       states: { generated: 21, distinct: 15 },
       noteIds: [`driver-data:${field}`],
     });
   });
 
-  test("fails under --strict", () => {
-    expect(check(["getter-view.ts", "--strict", "--types", "off"]).exitCode).toBe(150);
+  test("fails under --strict", async () => {
+    expect((await check("getter-view.ts", { strict: true, types: "off" })).exitCode).toBe(150);
   });
 });
 
-function expectViolationInWalk(DRIVER: string) {
-  const report = check(["ring.ts", "--simulate"], { DRIVER });
+async function expectViolationInWalk(DRIVER: string) {
+  const report = await check("ring.ts", { simulate: true }, { DRIVER });
   expect(report).toMatchObject({ exitCode: 12, violations: [{ property: "Few", steps: 16 }] });
-  expect(report.simulation.walks).toBeGreaterThan(0);
+  expect(report.simulation?.walks).toBeGreaterThan(0);
   return report;
 }
 
 describe("a driver process of 0.3.0", () => {
-  test.runIf(HAS_PYTHON)("may use the streams of asyncio", () => {
-    expectViolationInWalk("python3 asyncio-driver.py");
+  test.runIf(HAS_PYTHON)("may use the streams of asyncio", async () => {
+    await expectViolationInWalk("python3 asyncio-driver.py");
   });
 
-  test.runIf(HAS_PYTHON)("may exit at an unknown field of hello", () => {
-    expectViolationInWalk("python3 kwargs-driver.py");
+  test.runIf(HAS_PYTHON)("may exit at an unknown field of hello", async () => {
+    await expectViolationInWalk("python3 kwargs-driver.py");
   });
 
-  test("may answer an unknown field of hello with an error", () => {
-    expectViolationInWalk("node hello-driver.mjs rejects");
+  test("may answer an unknown field of hello with an error", async () => {
+    await expectViolationInWalk("node hello-driver.mjs rejects");
   });
 
-  test("gets no unknown field in an exhaustive search", () => {
-    const report = check(["ring.ts"], { DRIVER: "node hello-driver.mjs rejects", LIMIT: "2" });
+  test("gets no unknown field in an exhaustive search", async () => {
+    const report = await check("ring.ts", {}, { DRIVER: "node hello-driver.mjs rejects", LIMIT: "2" });
     expect(report).toMatchObject({ exitCode: 12, violations: [{ property: "Few", steps: 4 }] });
   });
 
-  test("may have fields of its own in the answer to hello, which get notes", () => {
-    const report = check(["ring.ts"], { DRIVER: "node hello-driver.mjs own-fields", LIMIT: "2" });
+  test("may have fields of its own in the answer to hello, which get notes", async () => {
+    const report = await check("ring.ts", {}, { DRIVER: "node hello-driver.mjs own-fields", LIMIT: "2" });
     expect(report).toMatchObject({ exitCode: 12, violations: [{ property: "Few", steps: 4 }] });
     expect(report.noteIds.sort()).toEqual([
       "driver-hello:links",
@@ -101,7 +103,7 @@ describe("a Raft driver of 0.4.0 that needs two voters", () => {
     expect(report.levels[0]).toBe(2);
   });
 
-  test("gets an error that names the members if its answer is invalid", () => {
+  test("gets an error that names the members if its answer is invalid", async () => {
     expect(started("nonsense").error.message).toContain('"voters":[1]');
   });
 });

@@ -1,4 +1,5 @@
 /** `maxElections=any` against bounded searches: on Raft, on its mistakes and seeded bugs, and on random protocols. */
+// Resumes at any test.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { withEdits } from "../../bench/gate/edits.js";

@@ -1,4 +1,5 @@
 /** `--reduce` against the recorded checks of the manifest, and against the other searches on many random specs. */
+// Resumes at any test.
 
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";

@@ -1,12 +1,12 @@
 /** A check that could see ignored messages keeps them, and says so. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { check } from "../../dist/index.js";
 import { modelForScenario } from "../../src/check/replay/scenario-model.ts";
 import { exploreGraph } from "../../src/cli/check/graph.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { dscheck, ROOT } from "../cli/binary.ts";
 import spec from "../fixtures/needs-ignored.ts";
+import { checked } from "../support/check.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 test.each([
@@ -27,7 +27,7 @@ test.each([
 });
 
 test("the report names the network, and has no warning about it", async () => {
-  const report = await check(join(ROOT, "test/fixtures/needs-ignored.ts"), { workers: 2 });
+  const report = await checked(join(ROOT, "test/fixtures/needs-ignored.ts"), { workers: 2 });
   expect(report).toMatchObject({ verdict: "violated", warnings: [], ignoreOff: [{ network: "net" }] });
 });
 

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { type CheckOptions, check } from "../../dist/index.js";
 import { dscheck, Scratch } from "../cli/binary.ts";
+import { type CheckOptions, checked } from "../support/check.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -36,7 +36,7 @@ test.each<CheckOptions>([
   { simulate: true, maxStates: 500, vary: true },
   { disk: join(scratch.directory, "disk") },
 ])("a hidden violation fails the check %j", async (options) => {
-  const report = await check(counters(NOT_THREE), options);
+  const report = await checked(counters(NOT_THREE), options);
   expect(report).toMatchObject({
     exitCode: 12,
     parameters: { nodes: options.nodes ?? 2, "shortcuts-off": "odd-values" },
@@ -45,7 +45,7 @@ test.each<CheckOptions>([
 });
 
 test("a harmless shortcut stays on, and the verdict names it beside other assumptions", async () => {
-  const report = await check(
+  const report = await checked(
     counters('m.invariant("Small", (s) => !has(s, 7)); m.simplifies(["no disk"]);'),
     { strict: true },
   );
@@ -64,20 +64,20 @@ test("a harmless shortcut stays on, and the verdict names it beside other assump
 
 test("a failure that only the small model has is no verdict", async () => {
   const spec = counters('m.invariant("NotThree", (s) => p.nodes > 3 || !has(s, 3));');
-  const { exitCode, shortcuts } = await check(spec, { nodes: 4, reduce: true, strict: true });
+  const { exitCode, shortcuts } = await checked(spec, { nodes: 4, reduce: true, strict: true });
   expect(exitCode).toBe(0);
   expect(dscheck(shortcuts!.switchedOff[0].command.split(" ").slice(2)).code).toBe(12);
 });
 
 test("with --continue, no property holds only because of a shortcut", async () => {
-  const report = await check(counters(`${NOT_THREE} m.invariant("NotTwo", (s) => !has(s, 2));`), {
+  const report = await checked(counters(`${NOT_THREE} m.invariant("NotTwo", (s) => !has(s, 2));`), {
     continue: true,
   });
   expect(report.properties.map(({ verdict }) => verdict)).toEqual(["violated", "violated"]);
 });
 
 test("a goal that a shortcut hides is reached", async () => {
-  const report = await check(counters('m.reachable("Three", (s) => has(s, 3));'));
+  const report = await checked(counters('m.reachable("Three", (s) => has(s, 3));'));
   expect(report.properties).toMatchObject([{ verdict: "reached" }]);
 });
 
@@ -103,7 +103,7 @@ test("a checkpoint of the repeated search continues without the shortcut", () =>
 });
 
 test("an unknown name in shortcuts-off is refused", async () => {
-  await expect(check(counters(NOT_THREE), { set: { "shortcuts-off": "odd" } })).rejects.toThrow(
+  await expect(checked(counters(NOT_THREE), { set: { "shortcuts-off": "odd" } })).rejects.toThrow(
     "counters has no shortcut odd that can be switched off; choose among odd-values",
   );
 });
@@ -125,12 +125,12 @@ test("diff compares both versions without a shortcut that hides a violation in o
 });
 
 test("a hidden violation ends a search that is far too large", async () => {
-  const report = await check(counters(NOT_THREE), { nodes: 6, set: { size: 1000 } });
+  const report = await checked(counters(NOT_THREE), { nodes: 6, set: { size: 1000 } });
   expect(report).toMatchObject({ exitCode: 12, parameters: { nodes: 6, "shortcuts-off": "odd-values" } });
 });
 
 test("a large search that passes has its shortcuts tested", async () => {
-  const report = await check(
+  const report = await checked(
     counters('m.invariant("Small", { i: nodes }, (s, { i }) => s.get(count, i) >= 0);'),
     { nodes: 3, set: { size: 250 } },
   );

@@ -1,9 +1,9 @@
 /** No shortcut hides a mistake that a user makes in a packaged spec, in a copy of it, or in a variant. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { type CheckReport, check } from "../../dist/index.js";
 import { inSpecs } from "../../src/check/packaged.ts";
 import { Scratch } from "../cli/binary.ts";
+import { type CheckReport, checked } from "../support/check.ts";
 import { checkEdited } from "../support/mutants/edited-spec.ts";
 
 const scratch = new Scratch();
@@ -50,7 +50,7 @@ test.each([
     );
     const { text } = edit(`${name}.ts`, before, `declareMine(m, nodes, ${server});\n${before}`);
     const copy = `import { declareMine } from "./mine.js";\n${text.replaceAll('from "./', 'from "dscheck/specs/')}`;
-    const report = await check(scratch.write("copy.ts", copy), { nodes: 2 });
+    const report = await checked(scratch.write("copy.ts", copy), { nodes: 2 });
     expect(report.violations).toMatchObject([{ property: "Mine" }]);
     expect(switchedOff(report)).toEqual([shortcut]);
   },
@@ -92,7 +92,7 @@ test.each([
   const variant = `import { defineRaft } from "dscheck/specs/raft/define.ts";
     const defaults = { nodes: 2, requests: 0, preVote: true };
     export default defineRaft({ name: "mine", defaults, change: { rules: (old) => ({ ${rule} }) } });`;
-  const report = await check(scratch.write("variant.ts", variant));
+  const report = await checked(scratch.write("variant.ts", variant));
   expect(report.verdict).toBe("violated");
   expect(switchedOff(report)).toEqual(["pre-votes"]);
 });
@@ -104,7 +104,7 @@ test.each(["raft", "zab", "zab-star", "paxos"])(
     const marked = new Set([...text.matchAll(/\/\/ \[([a-z -]+)\]/g)].map(([, mark]) => mark));
     // These have assumptions of their own.
     for (const mark of ["oracle", "free election", "ordering by leader"]) marked.delete(mark);
-    const { assumed = [] } = await check(scratch.write("plain.ts", `${text}\nexport const mine = 1;`), {
+    const { assumed = [] } = await checked(scratch.write("plain.ts", `${text}\nexport const mine = 1;`), {
       nodes: 2,
     });
     const [, names] = /the simplifications? (.*) hides? no violation/.exec(assumed.at(-1)!)!;
