@@ -246,6 +246,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/guard/patches/",
   "src/search/search.ts",
   "src/search/threads/",
+  "src/search/reduce/rounds/apart/second-worker.ts",
 ];
 
 const mayImportBuiltIns = (file: string): boolean =>

@@ -43,6 +43,8 @@ export interface Reporter {
   readonly causes: (place: number, causes: readonly Cause[]) => void;
   /** Reports the first spec error that this worker found. */
   readonly refusal: (refusal: PendingSpecError) => void;
+  /** Asks for the second worker of a reduced search. */
+  readonly wantsTester?: () => void;
   /** Reports why the search starts from the beginning instead of resuming the checkpoint. */
   readonly restart?: (why: string) => void;
 }

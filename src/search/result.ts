@@ -52,6 +52,8 @@ export interface SearchOptions {
   readonly roundsOff?: true;
   /** The property that has switched the rounds off, if one has. */
   readonly roundsObstacle?: string;
+  /** How many cases a compact search tests itself, if not the default of reduce/rounds/apart/tests-apart.ts. */
+  readonly ownTestsMax?: number;
   /** Set if a search for any number of rounds must be the basic one: why the compact search has ended. */
   readonly compactOff?: { readonly because: string; readonly property: string | null };
   /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */

@@ -65,8 +65,10 @@ export async function search(
 /** One search, as the main thread sees it: starts the workers, receives their messages, and ends them. */
 class RunningSearch {
   readonly #spec: LoadedSpec | UnloadedSpec;
-  /** `workers` becomes 1 if the loaded spec needs the ordered search, and in a reduced search. */
+  /** `workers` becomes 1 if the loaded spec needs the ordered search, and 1 or 2 in a reduced search. */
   #options: SearchOptions;
+  /** The number of workers that the user allows. */
+  readonly #workersMax: number;
   readonly #hooks: SearchHooks;
   readonly #control = new Int32Array(new SharedArrayBuffer(4 * CONTROL_WORDS));
   readonly #calls: SharedArrayBuffer;
@@ -99,6 +101,7 @@ class RunningSearch {
   constructor(spec: LoadedSpec | UnloadedSpec, options: SearchOptions, hooks: SearchHooks) {
     this.#spec = spec;
     this.#options = options;
+    this.#workersMax = options.workers;
     this.#hooks = hooks;
     this.#calls = callMemory(options.workers);
     this.#board = walkBoard(options.workers);
@@ -235,6 +238,14 @@ class RunningSearch {
     this.#startUntil(Math.min(count, this.#workerMemory!.fitting(work, this.#watch.residentBytes)));
   }
 
+  /** Starts the second worker of a reduced search, if it is allowed and fits. */
+  #startTester(): void {
+    const fitting = this.#workerMemory!.fitting("search", this.#watch.residentBytes);
+    const workers = Math.min(2, this.#workersMax, fitting);
+    this.#options = { ...this.#options, workers, others: "needed" };
+    this.#startUntil(workers);
+  }
+
   /** Ends the threads that the search can do without, if memory is scarce. */
   #saveMemory(residentBytes: number): void {
     if (this.#workerMemory?.isScarce(residentBytes) !== true) return;
@@ -270,6 +281,8 @@ class RunningSearch {
         this.#watch.secondsBefore = 0;
         this.#hooks.onRestart?.(message.why);
         return;
+      case "wants tester":
+        return this.#startTester();
       case "growing":
         this.#watch.growing = message.growing;
         return;

@@ -52,6 +52,7 @@ export type WorkerMessage =
   | { readonly type: "schema"; readonly schema: CheckpointSchema }
   /** The search restarts instead of resuming its checkpoint. */
   | { readonly type: "restart"; readonly why: string }
+  | { readonly type: "wants tester" }
   | { readonly type: "growing"; readonly growing: string }
   | { readonly type: "observed"; readonly observation: Observation }
   | { readonly type: "found"; readonly names: readonly string[] }
@@ -126,6 +127,7 @@ class WorkerJob {
 
   readonly #reporter: Reporter = {
     restart: (why) => this.#port.post({ type: "restart", why }),
+    wantsTester: () => this.#port.post({ type: "wants tester" }),
     growing: (growing) => this.#port.post({ type: "growing", growing }),
     found: (names) => this.#port.post({ type: "found", names }),
     outcomes: (outcomes) => this.#port.post({ type: "outcomes", outcomes }),
@@ -253,7 +255,7 @@ class WorkerJob {
       case "ordered":
         return this.#runProgram(begun, (program) => program.run());
       case "reduced":
-        return this.#searchReduced(begun);
+        return this.#setup.worker === 0 ? this.#searchReduced(begun) : this.#testForReduced(begun);
       case "guided": {
         const { followGuide } = await import("./walks/guide.ts");
         const { hashes, violation } = followGuide(this.#model!, kind, this.#setup.options);
@@ -300,6 +302,15 @@ class WorkerJob {
     program.run();
     this.#port.post({ type: "reported", worker, changes: outerChanges() });
     program.reportCauses();
+  }
+
+  async #testForReduced({ memory }: Begun): Promise<void> {
+    const { options, worker } = this.#setup;
+    const { testSentCases } = await import("./reduce/rounds/apart/second-worker.ts");
+    // Pairs with the load in search.ts. If the main thread has missed this, the search is over, and sends no case.
+    Atomics.add(memory.control, CONTROL.joined, 1);
+    testSentCases(this.#model!, options, memory.control);
+    this.#port.post({ type: "reported", worker, changes: outerChanges() });
   }
 
   #walkLink(): WalkLink {

@@ -16,6 +16,7 @@ const WHY_UNUSABLE: Readonly<Record<Restart["reason"], string>> = {
   "symmetry-off": "relies on SYMMETRY, but the spec is not symmetric",
   "idle-off": "lacks states that --skip-idle omitted but the search needs",
   "reduce-off": OTHER_FORMAT,
+  "own-tests": OTHER_FORMAT,
   "compact-off": OTHER_FORMAT,
   "rounds-off": OTHER_FORMAT,
 };

@@ -12,6 +12,9 @@ import type { Locality } from "./locality.ts";
 import { Outboxes } from "./outboxes.ts";
 import type { PropertyReads } from "./rounds/property-reads.ts";
 
+/** The size of the engine's index of states, which stays empty. */
+export const STATE_SLOTS = 1024;
+
 /** Watch the evaluations of properties. They outlast a search that starts again for new local steps. */
 export interface Watchers {
   readonly growth: Growth;

@@ -8,4 +8,9 @@ export const REDUCE = controlRange(7, {
   hasRounds: 1,
   /** 1 + the ordinal of a handler that answers a broadcast with a broadcast; 0 if none has. See advice/all-to-all.ts. */
   relay: 2,
+  // These connect the two workers (rounds/apart/second-worker.ts). The first word is 0 until the second worker is ready.
+  testerThread: 3,
+  testsPassed: 4,
+  testsFailed: 5,
+  isTesterDismissed: 6,
 });

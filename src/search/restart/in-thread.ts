@@ -5,7 +5,7 @@ import { RoundRefuted } from "../../engine/ignore/learner.ts";
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { CompactOffWanted, ReduceOffWanted, RoundsOffWanted } from "../reduce/reduce-off.ts";
+import { CompactOffWanted, OwnTestsWanted, ReduceOffWanted, RoundsOffWanted } from "../reduce/reduce-off.ts";
 import { type Adjustments, afterRestart, type Restart } from "./restart.ts";
 
 type Reasons = readonly Restart["reason"][];
@@ -20,6 +20,7 @@ export function restartOf(error: unknown): Restart | null {
   if (error instanceof RoundRefuted) return { reason: "learned", learned: error.learned };
   if (error instanceof IdleOffWanted) return { reason: "idle-off", because: error.message };
   if (error instanceof ReduceOffWanted) return { reason: "reduce-off", because: error.message };
+  if (error instanceof OwnTestsWanted) return { reason: "own-tests" };
   if (error instanceof CompactOffWanted)
     return { reason: "compact-off", because: error.message, property: error.culprit };
   if (error instanceof RoundsOffWanted)

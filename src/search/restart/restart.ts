@@ -26,6 +26,8 @@ export type Restart =
   | { readonly reason: "idle-off"; readonly because: string }
   /** The reduced search does not apply to the spec (reduce/reduce-off.ts). */
   | { readonly reason: "reduce-off"; readonly because: string }
+  /** A test that ran apart from the compact search has failed, or has read more (reduce/rounds/apart). */
+  | { readonly reason: "own-tests" }
   /** The compact search for any number of rounds has no verdict (reduce/rounds/compact/fallback.ts). */
   | { readonly reason: "compact-off"; readonly because: string; readonly property: string | null }
   /** The spec breaks a condition of `m.rounds` (reduce/rounds), perhaps in a `property`. */
@@ -61,6 +63,7 @@ export interface Adjustments {
   readonly reduceOff?: string | undefined;
   readonly roundsOff?: string | undefined;
   readonly roundsObstacle?: string | undefined;
+  readonly runsOwnTests?: true | undefined;
   readonly compactOff?: SearchOptions["compactOff"];
   readonly idleOff?: string | undefined;
   readonly symmetryOff?: Remark | undefined;
@@ -101,6 +104,8 @@ export function afterRestart(earlier: Adjustments, restart: Restart): Adjustment
       return { ...kept, symmetryOff: restart.remark };
     case "idle-off":
       return { idleOff: restart.because };
+    case "own-tests":
+      return { ...kept, runsOwnTests: true };
     case "compact-off":
       return { ...kept, compactOff: { because: restart.because, property: restart.property } };
     case "rounds-off":
@@ -117,6 +122,7 @@ export function adjusted(options: SearchOptions, adjustments: Adjustments): Sear
     roundsOff,
     roundsObstacle,
     compactOff,
+    runsOwnTests,
     idleOff,
     symmetryOff,
     ignoreOff = [],
@@ -138,6 +144,7 @@ export function adjusted(options: SearchOptions, adjustments: Adjustments): Sear
     ...(reduceOff !== undefined && { kind: LEVELS }),
     ...(roundsOff !== undefined && { roundsOff: true }),
     ...(roundsObstacle !== undefined && { roundsObstacle }),
+    ...(runsOwnTests && { ownTestsMax: Number.POSITIVE_INFINITY }),
     ...(compactOff && { compactOff }),
     ...(idleOff !== undefined && { skipsIdle: false }),
     ...(symmetryOff && { symmetry: false }),

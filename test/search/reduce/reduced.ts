@@ -31,13 +31,17 @@ export function reduced(
   try {
     const fallback = unlimitedRoundsOf(model) === null ? "rounds-off" : "compact-off";
     return withRestarts(
-      [...FOR_MESSAGES, fallback],
-      ({ ignoreOff, roundsOff, roundsObstacle, compactOff }) => {
-        if ((ignoreOff ?? roundsOff ?? compactOff) !== undefined) wipeMemory(memory);
+      [...FOR_MESSAGES, "own-tests", fallback],
+      ({ ignoreOff, roundsOff, roundsObstacle, compactOff, runsOwnTests }) => {
+        if ((ignoreOff ?? roundsOff ?? compactOff ?? runsOwnTests) !== undefined) wipeMemory(memory);
         model.switchIgnoreOff(ignoreOff);
         const given: SearchOptions = { ...DEFAULTS, kind: { name: "reduced" }, deadlock: false, ...options };
         return {
-          ...reducedOnce(model, adjusted(given, { roundsOff, roundsObstacle, compactOff }), memory),
+          ...reducedOnce(
+            model,
+            adjusted(given, { roundsOff, roundsObstacle, compactOff, runsOwnTests }),
+            memory,
+          ),
           roundsOff,
         };
       },

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { callsSoFar } from "../../../../src/engine/evaluation/call-frame.ts";
 import type { SearchOptions } from "../../../../src/search/result.ts";
 import spec from "../../../fixtures/last-won.ts";
-import { checked } from "./endless.ts";
+import { BASIC, checked } from "./endless.ts";
 
 function costOf(options: Partial<SearchOptions>) {
   const before = callsSoFar();
@@ -18,7 +18,7 @@ function costOf(options: Partial<SearchOptions>) {
 
 test("a round in each record multiplies no sets, and an unused record gets no placements", () => {
   const compact = costOf({});
-  const basic = costOf({ compactOff: { because: "the test compares both", property: null } });
+  const basic = costOf(BASIC);
   expect([compact.isCompact, basic.isCompact]).toEqual([true, false]);
   expect(compact.sets).toBeLessThan(basic.sets);
   expect(compact.calls).toBeLessThan(5 * basic.calls);
