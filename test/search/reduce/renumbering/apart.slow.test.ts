@@ -8,7 +8,8 @@ import { bundledText } from "../../../support/engine.ts";
 const LEASE = readFileSync(new URL("../../../fixtures/last-won.ts", import.meta.url), "utf8");
 
 /** Holds the first worker back until the second is ready, so that the second gets all cases of OnGrant. */
-const TOP = `import { workerData } from "node:worker_threads";
+const TOP = `import { assert } from "dscheck";
+import { workerData } from "node:worker_threads";
 const { worker, options, control } = workerData.job;
 function awaitTester() {
   const words = new Int32Array(control);
@@ -28,7 +29,7 @@ async function searchWith(onGrant: string, options: Partial<SearchOptions>) {
 
 test.each([
   ["holds", ""],
-  ["violated", 'if (me.role === "follower") return s.set(server, to, me.set("role", "leader"))'],
+  ["violated", 'assert(me.term !== term || me.role !== "candidate" || me.won === 0, "won twice")'],
 ])("the verdict %s comes with the same sets and trace with two workers", async (verdict, onGrant) => {
   const results = [];
   for (const workers of [1, 2]) {
