@@ -113,12 +113,13 @@ const ROWS = [
   {
     name: "any elections, raft",
     words: `${PLAIN} ${ENDLESS}`,
-    target: inSeconds("holds-within", 600, 4),
+    target: inSeconds("holds-within", 60, 0.6),
   },
   ...[2, 3, 4].map((requests) => ({
     name: `any elections, 3 servers, ${requests} requests`,
     words: `specs/plain/raft.ts --set requests=${requests} ${ENDLESS} ${CUT_OFF}`,
   })),
+  { name: "any elections, 7 servers", words: `specs/plain/raft.ts --nodes 7 --set requests=1 ${ENDLESS}` },
   { name: "any elections, paper", words: `specs/raft.ts --only guarantees ${ENDLESS}` },
   { name: "any elections, paxos", words: "specs/plain/paxos.ts --set ballots=any" },
   { name: "zab-star, 4 epochs", words: star(5, 2, 4), target: inSeconds("holds-within", 60) },

@@ -71,6 +71,9 @@ test("a log with a large bound passes, although it grows in the walk", () => {
   );
   expect(checked(model)).toMatchObject({
     properties: [{ name: "Safe", verdict: "holds" }],
+    whySlow: "",
+  });
+  expect(checked(model, { statesMax: 1000 })).toMatchObject({
     whySlow: expect.stringContaining("lets server.log grow"),
   });
 });

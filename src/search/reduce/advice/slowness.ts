@@ -22,7 +22,7 @@ export class Slowness {
   readonly #engine: Engine;
   readonly #report: (explanation: string) => void;
   readonly #loops: AuditedLoops;
-  readonly #growth: Growth | null;
+  #growth: Growth | null;
   /** By the ordinal of a check. */
   readonly #work: Float64Array;
   #boxCount = 0;
@@ -36,6 +36,13 @@ export class Slowness {
     this.#loops = new AuditedLoops(engine, () => this.#renew());
     this.#growth = growth;
     this.#work = new Float64Array(engine.checks.all.length);
+  }
+
+  /** The search has ended by itself, so a value that grew has a bound. */
+  noteComplete(): void {
+    if (!this.#growth?.explain().length) return;
+    this.#growth = null;
+    this.#renew();
   }
 
   noteBox(): void {

@@ -41,7 +41,7 @@ export class TestsApart implements TestTaker {
     this.#tester ??= new Tester(engine.model, options);
     const sent = sentCase(engine, one, assumed);
     this.#hasFailedHere ||= !this.#second.offer(sent) && !this.#tester.passes(sent);
-    this.#expectNoFailure();
+    this.expectNoFailure();
     return true;
   }
 
@@ -50,9 +50,11 @@ export class TestsApart implements TestTaker {
     const second = this.#second;
     const { control } = this.#context;
     const mayWait = (): boolean =>
-      control[CONTROL.interrupt] === STOP.none || control[CONTROL.interrupt] === STOP.states;
+      [control[CONTROL.interrupt], control[CONTROL.stoppedBy]].every(
+        (stop) => stop === STOP.none || stop === STOP.states,
+      );
     while (second.openCount > 0 && !second.hasFailed && mayWait()) second.waitBriefly();
-    this.#expectNoFailure();
+    this.expectNoFailure();
     return second.openCount === 0;
   }
 
@@ -66,7 +68,7 @@ export class TestsApart implements TestTaker {
     }
   }
 
-  #expectNoFailure(): void {
+  expectNoFailure(): void {
     if (this.#hasFailedHere || this.#second.hasFailed)
       throw new OwnTestsWanted("a test of numberings has not confirmed what the search assumed");
   }
