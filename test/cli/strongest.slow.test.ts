@@ -14,7 +14,24 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 function commandAfter(spec: string, directory = ROOT): string | undefined {
-  const { code, stdout } = dscheck([spec, "--nodes", "2", "--workers", "1", "--types", "off"], directory);
+  const small = spec.includes("raft") ? ["--set", "maxElections=1"] : ["--faults", "disconnect=0"];
+  const { code, stdout } = dscheck(
+    [
+      spec,
+      "--nodes",
+      "5",
+      ...small,
+      "--set",
+      "requests=1",
+      "--only",
+      "guarantees",
+      "--workers",
+      "1",
+      "--types",
+      "off",
+    ],
+    directory,
+  );
   expect(code).toBe(0);
   return /^Strongest .*?(npx [^\n]*)/ms.exec(stdout)?.[1];
 }
@@ -32,12 +49,19 @@ test("the command names the packaged file from another directory", () => {
 });
 
 test("only a pass of the unchanged protocol has the line", () => {
-  const hasLine = ({ path = inSpecs("raft.ts"), isRecorded = true, verdict = "holds-within", set = {} }) => {
+  const hasLine = ({
+    path = inSpecs("raft.ts"),
+    isRecorded = true,
+    verdict = "holds-within",
+    set = {},
+    nodes = 5,
+  }) => {
     const options = { ...checkOptions({ set }, "program"), printsText: true };
-    const run = { shortcuts: { isRecorded } } as RunInfo;
+    const run = { shortcuts: { isRecorded }, parameters: { nodes } } as unknown as RunInfo;
     return "strongest" in strongestCheck(path, run, { verdict } as SearchResult, options);
   };
   expect(hasLine({ set: { requests: 1 } })).toBe(true);
+  expect(hasLine({ nodes: 3 })).toBe(false);
   expect(hasLine({ isRecorded: false })).toBe(false);
   expect(hasLine({ path: scratch.write("specs/raft.ts", readFileSync(inSpecs("raft.ts"))) })).toBe(false);
   expect(hasLine({ set: { bug: "vote-not-persisted" } })).toBe(false);

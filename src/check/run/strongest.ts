@@ -15,6 +15,9 @@ interface StrongestCheck {
   readonly covers: string;
 }
 
+/** The report of a smaller check, which is often a first try, stays short. */
+const NODES_MIN = 5;
+
 /** README.md has the same commands. */
 export const STRONGEST_CHECKS: readonly StrongestCheck[] = [
   {
@@ -35,12 +38,13 @@ export const STRONGEST_CHECKS: readonly StrongestCheck[] = [
 /** Returns no field for an edited spec, a copy or a variant, because the command would not check the user's changes. */
 export function strongestCheck(
   path: string,
-  { shortcuts, unlimitedRounds }: RunInfo,
+  { shortcuts, unlimitedRounds, parameters }: RunInfo,
   { verdict }: SearchResult,
   options: CheckedOptions,
 ): Pick<RunInfo, "strongest"> {
   if (options.printsText !== true || verdict !== "holds-within" || unlimitedRounds !== undefined) return {};
   if (shortcuts?.isRecorded !== true || !setsOnlyBounds(options)) return {};
+  if (Number(parameters.nodes) < NODES_MIN) return {};
   // The user may have removed a file.
   const isChecked = (spec: string): boolean =>
     orElse(() => isSamePath(realPath(inSpecs(spec)), realPath(path)), false);
