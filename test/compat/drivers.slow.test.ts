@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { ROOT } from "../cli/binary.ts";
+import { dscheck, ROOT } from "../cli/binary.ts";
 import { type CheckOptions, checked } from "../support/check.ts";
 
 const PROGRAMS = join(ROOT, "test/compat/programs/drivers");
@@ -71,14 +71,14 @@ describe("a driver process of 0.3.0", () => {
   });
 });
 
-test("a driver process of 0.4.0 may rely on walks needing no digest", () => {
-  expectViolationInWalk("node hello-driver.mjs needs");
+test("a driver process of 0.4.0 may rely on walks needing no digest", async () => {
+  await expectViolationInWalk("node hello-driver.mjs needs");
 });
 
-test.each([[[]], [["--expect", "nothing-found"]]])(
+test.each([{}, { expect: "nothing-found" } as const])(
   "as in 0.4.0, --simulate --max-states %j takes a sample of a tiny library, which then holds",
-  (more) => {
-    expect(check(["digits.ts", "--simulate", "--max-states", "1000", ...more])).toMatchObject({
+  async (more) => {
+    expect(await check("digits.ts", { simulate: true, maxStates: 1000, ...more })).toMatchObject({
       exitCode: 0,
       verdict: "holds",
       states: { generated: 2407, distinct: 401 },
@@ -89,7 +89,9 @@ test.each([[[]], [["--expect", "nothing-found"]]])(
 describe("a Raft driver of 0.4.0 that needs two voters", () => {
   function started(refusal: string) {
     const settings = [`driver=node two-voters-driver.mjs ${refusal}`, "shapes=1", "removals=1"];
-    return check(["raft-library", ...settings.flatMap((one) => ["--set", one]), "--max-depth", "1"]);
+    const words = ["raft-library", ...settings.flatMap((one) => ["--set", one]), "--max-depth", "1"];
+    // The command finds the spec by its name, and runs the driver in its working directory.
+    return JSON.parse(dscheck([...words, "--workers", "1", "--format", "json"], PROGRAMS).stdout);
   }
 
   test.each([
@@ -98,12 +100,16 @@ describe("a Raft driver of 0.4.0 that needs two voters", () => {
     ["crashed", "needs two voters"],
   ])("may refuse one voter by %s, and starts with two and three", (refusal, reason) => {
     const report = started(refusal);
-    expect(report).toMatchObject({ error: null, violations: [], noteIds: ["spec:shape-1-voter"] });
+    expect(report).toMatchObject({
+      error: null,
+      violations: [],
+      notes: [{ kind: "spec", name: "shape-1-voter" }],
+    });
     expect(report.notes[0].message).toContain(reason);
     expect(report.levels[0]).toBe(2);
   });
 
-  test("gets an error that names the members if its answer is invalid", async () => {
+  test("gets an error that names the members if its answer is invalid", () => {
     expect(started("nonsense").error.message).toContain('"voters":[1]');
   });
 });
