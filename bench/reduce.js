@@ -121,6 +121,7 @@ const ROWS = [
   })),
   { name: "any elections, 7 servers", words: `specs/plain/raft.ts --nodes 7 --set requests=1 ${ENDLESS}` },
   { name: "any elections, paper", words: `specs/raft.ts --only guarantees ${ENDLESS}` },
+  { name: "any elections, paper, 5 servers", words: `specs/raft.ts --nodes 5 --only guarantees ${ENDLESS}` },
   { name: "any elections, paxos", words: "specs/plain/paxos.ts --set ballots=any" },
   { name: "zab-star, 4 epochs", words: star(5, 2, 4), target: inSeconds("holds-within", 60) },
   {
