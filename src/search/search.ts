@@ -322,7 +322,7 @@ class RunningSearch {
       case "finished":
         // A dismissed worker must give its memory back.
         if (this.#workers.indexOf(from) >= (this.#control[WALKS.workersKept] || this.#started))
-          void from.terminate();
+          void from.discard();
         if (this.#finished.add(from).size < this.#taking()) return;
         this.#conclude();
     }

@@ -50,7 +50,7 @@ test("the same files without the announcements are refused, with the errors anno
           immutable: [join(ROOT, "node_modules/immutable/dist/immutable.d.ts")],
         },
       },
-      include: ["*.ts", join(ROOT, "src/search/*.d.ts")],
+      include: ["*.ts", join(ROOT, "src/search/threads/*.d.ts")],
     };
     writeFileSync(join(directory, "package.json"), JSON.stringify({ type: "module" }));
     writeFileSync(join(directory, "tsconfig.json"), JSON.stringify(config));

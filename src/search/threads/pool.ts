@@ -37,6 +37,8 @@ export interface Job {
   post(message: unknown): void;
   /** Call this if the job's `run` has returned, or is about to. The thread becomes idle if it is clean, and ends otherwise. */
   release(): Promise<void>;
+  /** Lets the thread end after the job, even if it is clean. */
+  discard(): Promise<void>;
   /** Ends the job's thread, whatever it is doing. */
   terminate(): Promise<void>;
 }
@@ -165,6 +167,12 @@ class RunningJob implements Job {
     this.#thread.assign(null);
     pool.idle.add(this.#thread);
     this.#thread = null;
+  }
+
+  async discard(): Promise<void> {
+    await this.#settled;
+    // Any other thread exits by itself.
+    if (this.#isClean) await this.terminate();
   }
 
   async terminate(): Promise<void> {
