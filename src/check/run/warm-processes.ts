@@ -6,7 +6,7 @@ import type { CheckedOptions } from "../options/options.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { CheckProcess } from "./process.ts";
 
-/** What an idle process holds counts towards the next check's memory limit, and may take this share of it. */
+/** The memory of an idle process counts towards the next check's limit, and may take this share of that limit. */
 const IDLE_SHARE_MAX = 1 / 8;
 
 class WarmProcess extends CheckProcess {

@@ -31,7 +31,7 @@ export interface ExploredVersion {
   readonly unseen: readonly string[];
 }
 
-/** What the calls so far have made. */
+/** The results of the command's earlier calls to this thread. */
 interface Version {
   loaded: LoadedFile | null;
   values: Record<string, ParameterValue> | null;

@@ -14,7 +14,7 @@ export type Chosen = Pick<
 > &
   Partial<SearchOptions>;
 
-/** What one attempt searches. By default it reserves new memory. */
+/** The model and setup of one attempt. Without `memory`, the search reserves new memory. */
 export interface Attempt extends Partial<Omit<WorkerSetup, "worker" | "options">> {
   readonly model: Model;
 }

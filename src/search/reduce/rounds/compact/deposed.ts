@@ -12,7 +12,7 @@ import { LocalityChanged } from "../../locality.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { LAGGING, OPEN } from "../renumbering/numbers.ts";
 
-/** What a compact search has learned. It starts again when one of these changes. */
+/** The facts about lagging nodes that a compact search has learned. The search starts again when a fact changes. */
 export interface LagFacts {
   hasDistinctDeposed: boolean;
   /** The invariants with an excused failure (lagging-checks.ts). */
