@@ -202,7 +202,14 @@ export interface RunInfo {
   /** The budgets of the faults that may happen any number of times; absent if there is none. */
   readonly unlimitedFaults?: readonly string[];
   /** Set for any number of rounds: the budget that would limit them, and the parameters that are "any". */
-  readonly unlimitedRounds?: { readonly budget: string; readonly parameters: readonly string[] };
+  readonly unlimitedRounds?: {
+    readonly budget: string;
+    readonly parameters: readonly string[];
+    /** The highest number that these parameters allow. */
+    readonly roundsMax: number;
+  };
+  /** After a large search without a verdict: the command for any number of rounds, if the spec seems to allow it. */
+  readonly anyRounds?: string;
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The suspicions about the spec; absent if there are none. Reports read them through `noteFields`. */

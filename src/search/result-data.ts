@@ -18,6 +18,7 @@ import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
 import { sampleOf } from "./kind/search-kind.ts";
 import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
+import type { RelaxedRounds } from "./restart/relaxed.ts";
 import type {
   BoundResult,
   PropertyResult,
@@ -71,6 +72,7 @@ export interface Outcomes extends StateCounts, Copied {
   readonly walkCount?: number;
   /** Set if a reduced search has applied `m.rounds`. */
   readonly hasRounds?: true;
+  readonly relaxed?: RelaxedRounds;
   readonly hasFindings: boolean;
   readonly untraced?: readonly UntracedViolation[];
   readonly failure?: SearchFailure;

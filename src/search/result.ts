@@ -11,6 +11,7 @@ import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
+import type { Relaxed, RoundsResult } from "./restart/relaxed.ts";
 import type { ExplainedFailure } from "./walks/dependencies/dependencies.ts";
 import type { RepairSearch } from "./walks/lowering/needed.ts";
 import type { ProgressObstacle } from "./walks/progress/answers.ts";
@@ -56,6 +57,8 @@ export interface SearchOptions {
   readonly ownTestsMax?: number;
   /** Set if a search for any number of rounds must be the basic one: why the compact search has ended. */
   readonly compactOff?: { readonly because: string; readonly property: string | null };
+  /** Set if a search for any number of rounds must be a relaxed one. */
+  readonly relaxed?: Relaxed;
   /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */
   readonly trustsView?: boolean;
   /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */
@@ -220,7 +223,7 @@ export interface SearchResult {
     readonly because?: string;
     readonly sets?: SetCounts;
     /** Whether the steps were taken in the order of `m.rounds`, or why not. */
-    readonly rounds?: { readonly applied: boolean; readonly because?: string };
+    readonly rounds?: RoundsResult;
     /** Explains why the search was slow, with advice. */
     readonly whySlow?: string;
     readonly deadlockChecked: false;

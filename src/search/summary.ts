@@ -108,13 +108,14 @@ export function resultOf(
 /** The workers of a reduced search count sets of states in the counters of states. */
 function countedAsSets(
   { generated, distinct, queued }: StateCounts,
-  { control, growing = "" }: Ended,
+  { control, outcomes, growing = "" }: Ended,
 ): Pick<SearchResult, "states" | "levels" | "reduce"> {
   const sets = { generated, stored: distinct, queued };
   // If a restart has switched the rounds off, the caller replaces the reason.
   const because =
     control[REDUCE.hasBegun] === 1 ? "the spec does not declare it" : "the search had not begun";
-  const rounds = control[REDUCE.hasRounds] === 1 ? { applied: true } : { applied: false, because };
+  const rounds =
+    control[REDUCE.hasRounds] === 1 ? { applied: true, ...outcomes?.relaxed } : { applied: false, because };
   return {
     states: { generated: 0, distinct: 0, queued: 0, boundTerminal: 0, depth: 0 },
     levels: [],

@@ -19,6 +19,7 @@ import {
 } from "./parameters.ts";
 import { SHORTCUTS_OFF, SHORTCUTS_OFF_PARAMETER, switchedOffIn } from "./shortcuts/switch.ts";
 import { isOptional } from "./source-facts.ts";
+import { expectOnlyLimits, plainIntegers } from "./unlimited/parameters.ts";
 
 /** The parameter definition for a standard fault (faults/index.ts) whose budget the spec does not declare itself. */
 const STANDARD_FAULT = faultBudget({ default: 0, meaning: "" });
@@ -151,10 +152,11 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     reductionsOn: readonly string[] = [],
   ): Model {
     const limits = this.withLimits(values);
+    expectOnlyLimits(this.parameters, limits, (finite) => this.#sealed(finite));
     const sealed = this.#sealed(limits, reductionsOff, reductionsOn);
     for (const [name, parameter] of Object.entries(this.parameters))
       if (limits[name] === UNLIMITED && parameter.default !== UNLIMITED)
-        this.#expectUnlimited(name, sealed, limits);
+        if (parameter.type === "integer" && parameter.allowsAny) this.#expectUnlimited(name, sealed, limits);
     sealed.notes.push(...notesOfAmounts(sealed, limits, this.location));
     this.#amend?.(sealed, limits);
     return sealed;
@@ -174,12 +176,14 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   /** Refuses "any" for a parameter that makes no budget unlimited. The spec may cap the value, or count for itself. */
   #expectUnlimited(
     name: string,
-    { unlimitedBudgets }: Model,
+    { unlimitedBudgets, bounds }: Model,
     values: Readonly<Record<string, ParameterValue>>,
   ): void {
     if (unlimitedBudgets.some((budget) => budget.name === name)) return;
     // The budget may have another name than its parameter.
-    if (this.#sealed({ ...values, [name]: 1 }).unlimitedBudgets.length < unlimitedBudgets.length) return;
+    const finite = this.#sealed({ ...values, [name]: 1 });
+    if (finite.unlimitedBudgets.length < unlimitedBudgets.length || finite.bounds.length > bounds.length)
+      return;
     throw needsNumber(
       name,
       `with these parameters, ${this.name} passes it to neither a budget nor m.faults()`,
@@ -201,6 +205,9 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   ): Model {
     const model = new Model();
     model.lookahead = lookahead;
+    const unlimited = plainIntegers(this.parameters).filter(([name]) => values[name] === UNLIMITED);
+    model.hasUnlimitedParameter = unlimited.length > 0;
+    model.hasUnlimitedBound = unlimited.some(([, { allowsAny }]) => !allowsAny);
     for (const name of reductionsOff) model.reductionsOff.add(name);
     for (const name of switchedOffIn(values)) model.switchedOff.add(name);
     for (const name of reductionsOn) model.replayReductions.set(name, true);

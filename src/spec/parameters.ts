@@ -65,7 +65,7 @@ interface IntegerOptions extends Common<number> {
   readonly simulate?: number;
   /** `simulate` does not apply if the user gives one of these parameters. */
   readonly simulateUnless?: readonly string[];
-  /** Allows the value "any", which the spec gets as Infinity. Use it for the budget of rounds; see `m.rounds`. */
+  /** Whether the value may be "any", which the spec gets as Infinity. By default it may if the parameter only limits the rounds. */
   readonly allowsAny?: boolean;
 }
 
@@ -117,9 +117,10 @@ export function checkParameter(name: string, parameter: Parameter): void {
       `parameter ${name} must be created with integer(), faultBudget(), flag(), choice() or text()`,
     );
   try {
-    readParameter(name, parameter, parameter.default);
-    if (parameter.type === "integer" && parameter.simulate !== undefined)
-      readParameter(name, parameter, parameter.simulate);
+    const declared = parameter.type === "integer" ? { allowsAny: false, ...parameter } : parameter;
+    readParameter(name, declared, declared.default);
+    if (declared.type === "integer" && declared.simulate !== undefined)
+      readParameter(name, declared, declared.simulate);
   } catch (error) {
     if (!(error instanceof ParameterError)) throw error;
     throw new SpecError(`invalid default for ${error.message}`);
@@ -130,7 +131,8 @@ export function checkParameter(name: string, parameter: Parameter): void {
 export function readParameter(name: string, parameter: Parameter, given: ParameterValue): ParameterValue {
   switch (parameter.type) {
     case "integer": {
-      if (parameter.allowsAny && isAny(given)) return ANY;
+      // Only the model shows whether another parameter limits the rounds (unlimited/parameters.ts).
+      if ((parameter.allowsAny ?? !parameter.fault) && isAny(given)) return ANY;
       if (parameter.fault && isAny(given)) {
         throw new ParameterError(
           `parameter ${name}: the spec limits this fault, so it cannot be "any"; choose ${parameter.min} to ${parameter.max}`,

@@ -4,18 +4,14 @@
  */
 import { type Beyond, isOnlyCounted, type RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { errorData } from "../error-data.ts";
-import { EXIT, writeInternalError } from "../errors.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import { commandFor } from "../options/check-words.ts";
 import { type GivenParameter, OPTION_ROWS } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { adviceFrom } from "./advising.ts";
 import type { Candidate, CandidatesRequest } from "./beyond-thread.ts";
 import { hasWorkForWalks } from "./next-commands.ts";
-
-/** The tests take a fraction of a second. The limit ends a spec that is slow or never returns for other parameters. */
-const SECONDS_MAX = 10;
 
 export interface Pass {
   readonly run: RunInfo;
@@ -73,21 +69,9 @@ function decisive(given: CheckedOptions["given"]): CheckedOptions["given"] {
   return Object.fromEntries(Object.entries(given).filter(([name]) => names.includes(name)));
 }
 
-/** This only adds advice, so a failure of the thread must not fail the check. Returns null then. */
-async function firstInThread(request: CandidatesRequest, signal?: AbortSignal): Promise<Candidate | null> {
+function firstInThread(request: CandidatesRequest, signal?: AbortSignal): Promise<Candidate | null> {
   const thread = new SpecThread<typeof import("./beyond-thread.ts")>(
     new URL("./beyond-thread.js", import.meta.url),
   );
-  const timer = setTimeout(thread.interrupt, SECONDS_MAX * 1000);
-  signal?.addEventListener("abort", thread.interrupt);
-  try {
-    return await thread.callOnce("firstAccepted", request);
-  } catch (error) {
-    const { code, stack } = errorData(error);
-    if (code === EXIT.internal) writeInternalError(stack!);
-    return null;
-  } finally {
-    clearTimeout(timer);
-    signal?.removeEventListener("abort", thread.interrupt);
-  }
+  return adviceFrom(thread, () => thread.callOnce("firstAccepted", request), signal);
 }

@@ -39,6 +39,8 @@ import { displayPath } from "../paths.ts";
 import { restartingSearch } from "../restart/restarting-search.ts";
 import { restartingSimulation } from "../restart/restarting-simulation.ts";
 import { splittingSearch } from "../restart/splitting-search.ts";
+import { RoundsAdvice } from "../rounds/advice.ts";
+import { withoutFallback } from "../rounds/refusal.ts";
 import { testingShortcuts } from "../shortcuts/testing-search.ts";
 import type { Traced } from "../simulate/cause-book.ts";
 import type { Tolerated } from "../simulate/findings.ts";
@@ -51,7 +53,6 @@ import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
 import type { CheckRequest } from "./prepare.ts";
 import { strongestCheck } from "./strongest.ts";
-import { withoutFallback } from "./unlimited-rounds.ts";
 import { withoutObstacles } from "./without-obstacles.ts";
 
 export interface FinishedRun
@@ -87,11 +88,15 @@ export async function checkHere(
   const file = displayPath(path);
   const bundling = bundleSpec(path, asked.files);
   const progress = new FailureProgress(hooks);
+  const roundsAdvice = new RoundsAdvice(bundling, asked);
   try {
     const { options, loadedInfo, found, repeating, tolerated, causes, notebook, watched } =
       await selectingReduce(asked, (selected) =>
         testingShortcuts({ bundling, options: selected, signal: hooks.signal }, (now, watch) =>
-          searchOrSimulate({ file, bundling, options: now }, { path, hooks, progress, searchWith, watch }),
+          searchOrSimulate(
+            { file, bundling, options: now },
+            { path, hooks, progress, roundsAdvice, searchWith, watch },
+          ),
         ),
       );
     const bundled = await bundling;
@@ -109,6 +114,7 @@ export async function checkHere(
       command,
       ...(next && { next }),
       ...withoutObstacles(file, found, options),
+      ...(await roundsAdvice.fieldsFor(found)),
       ...strongestCheck(path, info, found, options),
     };
     const findings = causes?.fields((one) => commandOfFinding(file, options, one), hasRunToItsEnd(found));
@@ -137,6 +143,7 @@ export async function checkHere(
     };
   } finally {
     progress.end();
+    await roundsAdvice.end();
     const bundled = await bundling.catch(() => null);
     if (bundled !== null) hooks.onRead?.(variablesRead(bundled));
     bundled?.dispose();
@@ -147,6 +154,7 @@ interface Surroundings {
   readonly path: string;
   readonly hooks: CheckHooks;
   readonly progress: FailureProgress;
+  readonly roundsAdvice: RoundsAdvice;
   readonly searchWith: SearchWith;
   readonly watch: (hooks: SearchHooks) => SearchHooks;
 }
@@ -154,7 +162,7 @@ interface Surroundings {
 /** Runs the search or the simulation that the options ask for, with its checkpoints and restarts. */
 async function searchOrSimulate(
   { file, bundling, options }: SpecToCheck,
-  { path, hooks, progress, searchWith, watch }: Surroundings,
+  { path, hooks, progress, roundsAdvice, searchWith, watch }: Surroundings,
 ) {
   const notebook = new Notebook(path);
   let checkpointing = { options, hooks: {} };
@@ -182,7 +190,7 @@ async function searchOrSimulate(
       ? {
           ...(await search(
             checkpointing.options,
-            watch(withAdvice(withPlacesInProgress(watched, bundling), options)),
+            watch(withAdvice(withPlacesInProgress(roundsAdvice.watching(watched), bundling), options)),
           )),
           repeating: options,
           tolerated: [],

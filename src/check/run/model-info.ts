@@ -15,6 +15,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { LARGE_ROUNDS, unlimitedRoundsOf } from "../../spec/rounds.ts";
 import { filterOf, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import { callsAssert } from "../../spec/source-facts.ts";
+import { plainIntegers } from "../../spec/unlimited/parameters.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
 import { sourcePlace } from "../load/source-map.ts";
@@ -75,7 +76,7 @@ export function runInfo(
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
     ...(unlimitedFaults.length > 0 && { unlimitedFaults }),
     ...(roundsBudget !== null && {
-      unlimitedRounds: { budget: roundsBudget, parameters: unlimitedParameters(spec, parameters) },
+      unlimitedRounds: { budget: roundsBudget, ...unlimitedParameters(spec, parameters) },
     }),
     ...(model.driverHooks && {
       implementation: {
@@ -247,8 +248,10 @@ export function declaredBy(model: Model): Declared {
 }
 
 /** Names the parameters that are "any", apart from faults. */
-function unlimitedParameters({ parameters }: LoadedFile["spec"], values: RunInfo["parameters"]): string[] {
-  return Object.entries(parameters).flatMap(([name, parameter]) =>
-    parameter.type === "integer" && !parameter.fault && values[name] === ANY ? name : [],
-  );
+function unlimitedParameters(
+  spec: LoadedFile["spec"],
+  values: RunInfo["parameters"],
+): { parameters: string[]; roundsMax: number } {
+  const all = plainIntegers(spec.parameters).filter(([name]) => values[name] === ANY);
+  return { parameters: all.map(([name]) => name), roundsMax: Math.min(...all.map(([, { max }]) => max)) };
 }

@@ -88,7 +88,7 @@ export function hasWorkForWalks(
   return properties.length === 0 || properties.some(({ kind }) => !isTemporal(kind));
 }
 
-function simulateCommand({ file }: RunInfo, options: CheckedOptions): string {
+export function simulateCommand({ file }: RunInfo, options: CheckedOptions): string {
   // A simulation has its own limits.
   const { maxDepth, maxStates, maxSeconds, ...unlimited } = options.given;
   const refused = FEATURE_ROWS.filter(([name]) => !accepts("simulate", name)).map(([name]) => [

@@ -3,6 +3,7 @@
 import { watchEnvironment } from "../../guard/patches/environment-reads.ts";
 import type { Variant } from "../../search/walks/variants.ts";
 import type { Prepared } from "../../search/worker-thread.ts";
+import { undeclaredAny } from "../../spec/unlimited/parameters.ts";
 import { errorData } from "../error-data.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { allowWrites } from "../load/data-files.ts";
@@ -27,6 +28,7 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     allowWrites();
     const bundled = openBundle(bundle);
     const loaded = await openSpec(file, bundled);
+    await checkUnlimited(loaded, options);
     const { parameters, model } = variantFor(loaded, options);
     if (needsReduce(model, options)) return { refused: NEEDS_REDUCE };
     const neighbours = options.varies ? neighboursOf(loaded.spec, { parameters, model }, options) : null;
@@ -35,6 +37,14 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
   } catch (error) {
     return { refused: errorData(error) };
   }
+}
+
+async function checkUnlimited(loaded: LoadedFile, options: CheckedOptions): Promise<void> {
+  const { spec } = loaded;
+  const parameters = loaded.resolve(givenParameters(spec, options));
+  if (undeclaredAny(spec.parameters, spec.withLimits(parameters)).length === 0) return;
+  const { expectLimitsRounds } = await import("../rounds/limits-rounds.ts");
+  expectLimitsRounds(loaded, parameters);
 }
 
 /** Declares the model that the options ask for. Throws if the spec refuses them. */

@@ -1,7 +1,7 @@
 /**
  * Finds the places where a user's spec computes with the amount of a fault, as in `p.crash + 1`. With "any", the amount is
  * Infinity, and the result may fit no number of faults. A spec may pass the amount to a budget, and test whether it is 0
- * or Infinity.
+ * or Infinity. The same goes for an integer parameter without `allowsAny`, which may also be passed to `m.bound`.
  *
  * Any field with the name of a fault counts as its amount. The places become notes only if that fault is "any".
  */
@@ -25,6 +25,7 @@ interface Read {
 
 export const faultAmounts: Rule = (module) => {
   const declared = new Set<string | null>();
+  const limits = new Set<string | null>();
   const reads: Read[] = [];
   return {
     MemberExpression(node) {
@@ -34,6 +35,7 @@ export const faultAmounts: Rule = (module) => {
     Property(node) {
       const name = keyName(node.key, node.computed);
       if (declaresBudget(node.value)) declared.add(name);
+      if (declaresLimit(module, node.value)) limits.add(name);
       if (module.parentOf(node)!.type !== "ObjectPattern") return;
       const target = node.value.type === "AssignmentPattern" ? node.value.left : node.value;
       for (const use of readsOf(module, target)) reads.push({ name, node: use });
@@ -44,7 +46,9 @@ export const faultAmounts: Rule = (module) => {
     finish() {
       const { words } = module.found;
       for (const { name, node } of reads) {
-        if (name === null || !(declared.has(name) || isStandardFault(name))) continue;
+        if (name === null || !(declared.has(name) || isStandardFault(name) || limits.has(name))) continue;
+        if (limits.has(name) && ["bound", "budget"].includes(calleeName(module.parentOf(node)!) ?? ""))
+          continue;
         if (!module.isOwn(node) || module.fileOf(node)!.isPackaged || isHarmless(module, node, name))
           continue;
         if (!words.has(computesWith(name))) words.set(computesWith(name), node);
@@ -111,6 +115,10 @@ function nameIn({ arguments: [first] }: NodeOf<"CallExpression">): string | null
 /** Matches the parameter and the method. esbuild may append a number to a name. */
 function declaresBudget(node: Node): boolean {
   return /^faultBudget\d*$/.test(calleeName(node) ?? "");
+}
+
+function declaresLimit(module: ParsedModule, node: Node): boolean {
+  return /^integer\d*$/.test(calleeName(node) ?? "") && !module.textOf(node).includes("allowsAny");
 }
 
 function calleeName(node: Node): string | null {

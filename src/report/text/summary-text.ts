@@ -28,6 +28,7 @@ import {
 } from "./speed-advice.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 import { typesLines } from "./types-text.ts";
+import { ANY_ROUNDS_ADVICE, inferredLines, roundsRows } from "./unlimited-text.ts";
 import { verdictInWords } from "./verdict-text.ts";
 
 /** The stop reasons which mean that the model is too large for the available space or time. */
@@ -73,6 +74,8 @@ export function summaryLines(
     ...row("Outlook", outlook ? [outlook.text] : []),
     // Commands are not wrapped, so that they can be copied.
     ...(outlook?.commands ?? []).map((command, at) => (at === 0 ? "Next" : "  or").padEnd(10) + command),
+    ...row("Unbounded", run.anyRounds === undefined ? [] : [ANY_ROUNDS_ADVICE]),
+    ...(run.anyRounds === undefined ? [] : ["".padEnd(10) + run.anyRounds]),
     ...row("Smaller", [
       ...(isTooLarge || stopped?.by === "interrupt" || (isLarge && run.reductionRemedies)
         ? reductionAdvice(run)
@@ -94,6 +97,7 @@ export function summaryLines(
     ...row("", loweringEndInWords(result)),
     ...row("Learned", learningInWords(result)),
     ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
+    ...(compact ? [] : inferredLines(result)),
     ...row("Faster", [...speedAdvice(result, options.recipes), ...obstaclesInWords(run)]),
     ...(run.obstacles === undefined ? [] : ["".padEnd(10) + run.obstacles.command]),
     ...row("Strongest", run.strongest === undefined ? [] : [`To check ${run.strongest.covers}:`]),
@@ -156,17 +160,6 @@ function countRows(result: SearchResult, compact: boolean): [label: string, text
   ];
   if (splitVariables !== undefined) rows.push(["Split", `${listed(splitVariables)}: stored key by key`]);
   return rows;
-}
-
-function roundsRows({ reduce }: SearchResult): [label: string, text: string][] {
-  if (reduce?.rounds === undefined) return [];
-  const { applied, because } = reduce.rounds;
-  return [
-    [
-      "Rounds",
-      applied ? "steps were taken in the order of m.rounds" : `m.rounds was off, because ${because}`,
-    ],
-  ];
 }
 
 function smallerModel(

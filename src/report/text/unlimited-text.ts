@@ -1,4 +1,6 @@
-/** The sentences that faults and rounds without a limit add to a verdict. */
+/** The sentences that faults and rounds without a limit add to a report. */
+
+import { addedInWords } from "../../search/restart/relaxed.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { listed } from "../layout.ts";
@@ -21,6 +23,8 @@ const PLURALS: ReadonlyMap<string, string> = new Map([
 /** The limits at which the search of an infinite model ends. */
 const LIMITS: readonly (string | undefined)[] = ["states", "seconds", "memory", "capacity", "disk"];
 
+export const ANY_ROUNDS_ADVICE = "The check of safety for any number of rounds is often far smaller:";
+
 export function unlimitedInWords(
   { unlimitedFaults, unlimitedRounds }: RunInfo,
   result: SearchResult,
@@ -41,6 +45,22 @@ export function unlimitedInWords(
   if (result.sampled === undefined && LIMITS.includes(result.stopped?.by))
     return [`With ${faults}, each value that a fault can raise, such as an epoch, needs a low bound.`];
   return [];
+}
+
+export function roundsRows({ reduce, violations }: SearchResult): [label: string, text: string][] {
+  if (reduce?.rounds === undefined) return [];
+  const { applied, because, added = [], inferred } = reduce.rounds;
+  if (!applied) return [["Rounds", `m.rounds was off, because ${because}`]];
+  const order = `steps were taken in the order of ${inferred === undefined ? "m.rounds" : "an inferred m.rounds"}`;
+  // A trace has only real steps.
+  if (added.length === 0 || violations.length > 0) return [["Rounds", order]];
+  return [["Rounds", `${order}. The search also covered behaviours in which ${addedInWords(added)}`]];
+}
+
+/** The lines are not wrapped, so that they can be copied. */
+export function inferredLines({ reduce }: SearchResult): string[] {
+  const lines = reduce?.rounds?.inferred?.split("\n") ?? [];
+  return lines.map((line, at) => (at === 0 ? "Inferred" : "").padEnd(10) + line);
 }
 
 function pluralOf(budget: string): string {

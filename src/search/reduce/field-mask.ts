@@ -43,6 +43,10 @@ export function unionOf(one: FieldMask, other: FieldMask): FieldMask {
   return (one | other) as FieldMask;
 }
 
+export function inBoth(one: FieldMask, other: FieldMask): FieldMask {
+  return (one & other) as FieldMask;
+}
+
 /** Returns the fields that one mask has and the other lacks. That is the whole value if only one has them all. */
 export function inOnlyOne(one: FieldMask, other: FieldMask): FieldMask {
   return maskFromBits(one ^ other);

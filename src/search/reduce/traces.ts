@@ -16,6 +16,7 @@ import { Shrinker } from "../walks/shrink.ts";
 import type { Path, Step } from "../walks/system.ts";
 import { WorkerProgram } from "../worker.ts";
 import type { BoxSearch } from "./box-search.ts";
+import { RealSearch } from "./rounds/confirm/real-search.ts";
 import { ABSENT, PairMap } from "./tables.ts";
 import type { StatePath } from "./witnesses.ts";
 
@@ -33,15 +34,16 @@ export function tracingProgram(
 ): WorkerProgram | null {
   const { engine, options } = context;
   const guided = new Set<number>();
+  const isRelaxed = search.rounds?.relaxation != null;
+  const goals = engine.model.properties.flatMap(({ kind, name }) => (kind === "reachable" ? name : []));
   for (const [name, states] of search.paths) {
-    if (states === null) return null;
     // The guided search checks all initial states, also those that a constraint excludes.
-    if (states.length === 0) continue;
-    const system = systemFor(context, name);
-    const renumbering = search.rounds?.renumbering;
-    // Closing a round is no step. A real node lags by at most one round for each closing.
-    const open = states.filter((state) => !renumbering?.isClosed(renumbering.roundOf(state)));
-    const path = replayed(system, open, matcher(search, system.engine), states.length - open.length);
+    if (states?.length === 0) continue;
+    // Any real failure settles a suspicion that would end the search.
+    const takesAny = isRelaxed && !options.keepGoing;
+    const system = systemFor(context, (other) => other === name || (takesAny && !goals.includes(other)));
+    const path = isRelaxed ? confirmed(system, search, name, context) : replayedIn(system, search, states);
+    if (path === null && isRelaxed) continue;
     if (path === null) return null;
     const shrinker = new Shrinker(system, new Random(SEED, 0), () => context.mustStop);
     // With rounds, the real states may lack the failure.
@@ -58,11 +60,36 @@ export function tracingProgram(
   return program;
 }
 
-/** Returns the model as a system in which only this property, constraint or action can fail. */
-function systemFor({ engine: { model }, options }: WorkerContext, name: string): ModelSystem {
+function replayedIn(system: ModelSystem, search: BoxSearch, states: StatePath | null): Path<Ids> | null {
+  if (states === null) return null;
+  const renumbering = search.rounds?.renumbering;
+  // Closing a round is no step. A real node lags by at most one round for each closing.
+  const open = states.filter((state) => !renumbering?.isClosed(renumbering.roundOf(state)));
+  return replayed(system, open, matcher(search, system.engine), states.length - open.length);
+}
+
+/** Returns a real path to a failure that a relaxed search suspects, or null. */
+function confirmed(
+  system: ModelSystem,
+  search: BoxSearch,
+  name: string,
+  context: WorkerContext,
+): Path<Ids> | null {
+  const { isLasting, waypoints } = search.rounds!.relaxation!;
+  const path = isLasting ? null : replayedIn(system, search, search.paths.get(name) ?? null);
+  if (path?.failure != null) return path;
+  const real = new RealSearch({ system, isGoal: () => false, mustStop: () => context.mustStop });
+  return real.along(waypoints.get(name) ?? []);
+}
+
+/** Returns the model as a system in which only some properties, constraints and actions can fail. */
+export function systemFor(
+  { engine: { model }, options }: WorkerContext,
+  mayFail: (name: string) => boolean,
+): ModelSystem {
   const names = [...model.properties, ...model.constraints].map((one) => one.name);
   const actions = model.actions.map((one) => failureOfAction(model, one.name));
-  const known = [...names, ...actions].filter((other) => other !== name);
+  const known = [...names, ...actions].filter((name) => !mayFail(name));
   const memory = engineMemory(model, options, ENGINE_COUNT);
   return new ModelSystem(model, memory, { properties: options.properties, deadlock: false, known });
 }

@@ -5,7 +5,14 @@ import { RoundRefuted } from "../../engine/ignore/learner.ts";
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { CompactOffWanted, OwnTestsWanted, ReduceOffWanted, RoundsOffWanted } from "../reduce/reduce-off.ts";
+import {
+  CompactOffWanted,
+  OwnTestsWanted,
+  ReduceOffWanted,
+  RelaxWanted,
+  RoundsOffWanted,
+  RoundsRefused,
+} from "../reduce/reduce-off.ts";
 import { type Adjustments, afterRestart, type Restart } from "./restart.ts";
 
 type Reasons = readonly Restart["reason"][];
@@ -23,11 +30,13 @@ export function restartOf(error: unknown): Restart | null {
   if (error instanceof OwnTestsWanted) return { reason: "own-tests" };
   if (error instanceof CompactOffWanted)
     return { reason: "compact-off", because: error.message, property: error.culprit };
+  if (error instanceof RelaxWanted) return { reason: "relax", relaxed: error.relaxed };
   if (error instanceof RoundsOffWanted)
     return {
       reason: "rounds-off",
       because: error.message,
       ...(error.culprit !== null && { property: error.culprit }),
+      ...(error instanceof RoundsRefused && { bounded: error.bounded }),
     };
   return null;
 }

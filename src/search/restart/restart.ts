@@ -8,6 +8,7 @@ import type { Plans } from "../../engine/split/plan.ts";
 import type { IgnoreOff, Learned } from "../../spec/state/ignoring.ts";
 import { LEVELS } from "../kind/search-kind.ts";
 import type { Remark, SearchFailure, SearchOptions, SearchResult } from "../result.ts";
+import type { BoundedCheck, Relaxed } from "./relaxed.ts";
 
 export type Restart =
   /** Sets and Maps are to be stored by these plans (bfs/slow-collections.ts). */
@@ -30,8 +31,15 @@ export type Restart =
   | { readonly reason: "own-tests" }
   /** The compact search for any number of rounds has no verdict (reduce/rounds/compact/fallback.ts). */
   | { readonly reason: "compact-off"; readonly because: string; readonly property: string | null }
+  /** A search for any number of rounds has no verdict, but this relaxed one may have (reduce/rounds/relaxed). */
+  | { readonly reason: "relax"; readonly relaxed: Relaxed }
   /** The spec breaks a condition of `m.rounds` (reduce/rounds), perhaps in a `property`. */
-  | { readonly reason: "rounds-off"; readonly because: string; readonly property?: string };
+  | {
+      readonly reason: "rounds-off";
+      readonly because: string;
+      readonly property?: string;
+      readonly bounded?: BoundedCheck;
+    };
 
 /** The error that has ended a worker's search. If `restart` is set, the spec may be fine. */
 export interface Halt extends SearchFailure {
@@ -65,6 +73,7 @@ export interface Adjustments {
   readonly roundsObstacle?: string | undefined;
   readonly runsOwnTests?: true | undefined;
   readonly compactOff?: SearchOptions["compactOff"];
+  readonly relaxed?: Relaxed | undefined;
   readonly idleOff?: string | undefined;
   readonly symmetryOff?: Remark | undefined;
   readonly ignoreOff?: readonly IgnoreOff[] | undefined;
@@ -108,6 +117,8 @@ export function afterRestart(earlier: Adjustments, restart: Restart): Adjustment
       return { ...kept, runsOwnTests: true };
     case "compact-off":
       return { ...kept, compactOff: { because: restart.because, property: restart.property } };
+    case "relax":
+      return { ...kept, relaxed: restart.relaxed };
     case "rounds-off":
       return { ...kept, roundsOff: restart.because, roundsObstacle: restart.property };
     case "reduce-off":
@@ -122,6 +133,7 @@ export function adjusted(options: SearchOptions, adjustments: Adjustments): Sear
     roundsOff,
     roundsObstacle,
     compactOff,
+    relaxed,
     runsOwnTests,
     idleOff,
     symmetryOff,
@@ -146,6 +158,7 @@ export function adjusted(options: SearchOptions, adjustments: Adjustments): Sear
     ...(roundsObstacle !== undefined && { roundsObstacle }),
     ...(runsOwnTests && { ownTestsMax: Number.POSITIVE_INFINITY }),
     ...(compactOff && { compactOff }),
+    ...(relaxed && { relaxed }),
     ...(idleOff !== undefined && { skipsIdle: false }),
     ...(symmetryOff && { symmetry: false }),
     ...(learned && { learned }),

@@ -123,6 +123,10 @@ export class Declarations {
   readonly appliedFaults: AppliedFault[] = [];
   /** The budgets of the faults that may happen any number of times. They are not among `variables`. @internal */
   readonly unlimitedBudgets: StateVariable[] = [];
+  /** Whether a parameter other than a fault is "any". @internal */
+  hasUnlimitedParameter = false;
+  /** Whether such a parameter lifts an `m.bound`, or may lift a limit that the spec tests itself. @internal */
+  hasUnlimitedBound = false;
   /** Null unless the model has rounds, and crashes, pauses or partitions that a search may erase. @internal */
   outages: Outages | null = null;
   /** @internal */

@@ -221,6 +221,11 @@ export function addBudget(model: Declarations, name: string, limit: number, faul
 
 export function addBound(model: Declarations, name: string, limit: number): Bound {
   expectDeclaring(model, `the bound ${name}`);
+  // Such a bound is never hit, so the model need not list it.
+  if (limit === UNLIMITED && model.hasUnlimitedParameter) {
+    model.hasUnlimitedBound = true;
+    return { name, ordinal: -1, limit };
+  }
   if (!Number.isFinite(limit))
     throw new SpecError(`the limit of the bound ${name} must be a finite number, got ${limitInWords(limit)}`);
   claimBoundName(model, name);

@@ -1,8 +1,9 @@
-/** Validates the calls of `s.spend` and `s.left`. */
+/** The calls `s.spend` and `s.left`. */
 import { RuleError } from "../errors.ts";
 import { UNLIMITED } from "../faults/amounts.ts";
+import { Scoped } from "../scoped.ts";
 import { show } from "../values/show.ts";
-import { expectRole, type Role } from "./state-variable.ts";
+import { expectRole, type Role, type StateVariable } from "./state-variable.ts";
 import type { Budget } from "./variables.ts";
 
 const BUDGETS: readonly Role[] = ["budget"];
@@ -22,10 +23,49 @@ export function expectSpendable(budget: Budget, amount: number): void {
 }
 
 /** Refuses a read of an unlimited budget, because no answer would be right for every number of faults. */
-export function expectReadable(budget: Budget): void {
+function expectReadable(budget: Budget): void {
   expectRole(budget.kind, BUDGETS, "left");
   if (isUnlimited(budget))
     throw new RuleError(
       `reads the budget ${budget.kind.name} with left(), but a budget that is "any" counts nothing; give it a number, or remove the call`,
     );
+}
+
+/**
+ * While this is set, `s.left` does not read a budget. It takes the amount before the step from here, and enters the limit if
+ * there is none (search/reduce/rounds/relaxed/any-amounts.ts).
+ */
+export const supposedAmounts = new Scoped<Map<StateVariable, number> | null>(null);
+
+/** A claim of the amount k is the bit 2^-k of the budget's value. So many bits fit beside the amount that is left. */
+export const CLAIMS_MAX = 30;
+
+/** Returns the claimed amounts in the value of a budget, as bits. */
+export function claimsIn(part: number): number {
+  return (part % 1) * 2 ** CLAIMS_MAX;
+}
+
+interface Spend {
+  readonly kind: StateVariable;
+  readonly operand: unknown;
+}
+
+export function spentOf(budget: StateVariable, operations: readonly Spend[]): number {
+  return operations.reduce(
+    (sum, { kind, operand }) => (kind === budget ? sum + (operand as number) : sum),
+    0,
+  );
+}
+
+/** Implements `s.left`. `operations` returns those of the step so far. */
+export function amountLeft(budget: Budget, read: () => unknown, operations: () => readonly Spend[]): number {
+  expectReadable(budget);
+  const { kind } = budget;
+  const amounts = supposedAmounts.value;
+  if (amounts === null) return Math.floor(read() as number);
+  if (!amounts.has(kind)) amounts.set(kind, kind.limit);
+  // As in a real read, a spend of too much changes nothing until the outcome is dropped.
+  return operations()
+    .map((one) => spentOf(kind, [one]))
+    .reduce((left, spent) => (spent > left ? left : left - spent), amounts.get(kind)!);
 }

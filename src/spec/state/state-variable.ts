@@ -249,6 +249,7 @@ export class StateVariable {
       case "assign":
         return operand;
       case "spend": {
+        if ((operand as number) < 0) return claimed(part as number, 2 ** (operand as number));
         const left = (part as number) - (operand as number);
         return left < 0 && !this.isLifted ? new Disabled(this) : left;
       }
@@ -265,6 +266,11 @@ export class StateVariable {
           : applyToMailbox(part as Mailbox, code, operand, this.rules as UnorderedRules);
     }
   }
+}
+
+/** A negative spend claims an amount, which is possible only once; see budgets.ts. */
+function claimed(part: number, bit: number): number | Disabled {
+  return Math.floor(part / bit) % 2 === 0 ? part + bit : NOT_POSSIBLE;
 }
 
 function applyToMailbox(

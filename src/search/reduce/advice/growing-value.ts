@@ -1,10 +1,10 @@
 /** Follows one behaviour through many rounds, to find a field or a history that grows with them. */
-import { isCollection, isRecord } from "immutable";
+import { isCollection } from "immutable";
 import type { ActionDefinition, RoundsDefinition } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import { isValueObject } from "../../../spec/values/value.ts";
 import type { Successor } from "../../../step/stepper.ts";
 import { cached } from "../../../util/maps.ts";
+import { fieldsOf } from "../rounds/fields.ts";
 import { CLOSED_MAX } from "../rounds/renumbering/numbers.ts";
 import { RoundWalk } from "./round-walk.ts";
 
@@ -99,9 +99,4 @@ function measure({ field, values }: Kept, roundFields: ReadonlySet<string>, init
   };
   for (const value of values) visit(value, field);
   return found;
-}
-
-function fieldsOf(value: unknown): [string, unknown][] {
-  if (isRecord(value)) return Object.entries(value.toObject());
-  return isValueObject(value) ? Object.entries(value) : [];
 }

@@ -6,12 +6,11 @@
  * never replaces a pass. Any other growth may stop at a bound, and only gets advice.
  */
 
-import { attempted } from "../../../engine/evaluation/attempted.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import { holdingObservations } from "../../../spec/notes.ts";
 import { unlimitedRoundsOf } from "../../../spec/rounds.ts";
 import type { SearchOptions } from "../../result.ts";
-import { type RoundsOffWanted, RoundsRefuted } from "../reduce-off.ts";
+import { type RoundsOffWanted, RoundsRefused } from "../reduce-off.ts";
+import { unnoticed } from "../rounds/infer/sample-walk.ts";
 import { CLOSED_MAX } from "../rounds/renumbering/numbers.ts";
 import { findGrowingValue, GROWING_ROUNDS, type GrowingValue } from "./growing-value.ts";
 import { atPlace } from "./place.ts";
@@ -45,7 +44,7 @@ export class Growth {
     const growing = this.#find();
     if (!growing?.hasTooManyRounds || boxCount < REFUSAL_BOXES || hasViolation || this.#runsOn) return;
     const searched = `The first ${REFUSAL_BOXES.toLocaleString("en-US")} sets showed no violation`;
-    throw new RoundsRefuted(
+    throw this.#refusal(
       `${collecting(growing)}. ${searched}; --max-seconds continues the search up to that limit. ${REMEDY}`,
     );
   }
@@ -53,7 +52,7 @@ export class Growth {
   /** Adds the name and the place of the value to the search's own refusal, if the walk finds them. */
   placed(refusal: RoundsOffWanted): RoundsOffWanted {
     const growing = this.#find();
-    return growing?.hasTooManyRounds ? new RoundsRefuted(`${collecting(growing)}. ${REMEDY}`) : refusal;
+    return growing?.hasTooManyRounds ? this.#refusal(`${collecting(growing)}. ${REMEDY}`) : refusal;
   }
 
   /** Returns one explanation, or none. */
@@ -70,6 +69,11 @@ export class Growth {
     ];
   }
 
+  #refusal(because: string): RoundsRefused {
+    const { network, isInferred } = this.#model.roundsDefinition!;
+    return new RoundsRefused(because, null, { hasRounds: network.network === "bag" && isInferred !== true });
+  }
+
   #find(): GrowingValue | null {
     if (this.#needsWalk) this.#growing = this.#walk();
     this.#needsWalk = false;
@@ -79,10 +83,7 @@ export class Growth {
   /** The walk must leave no note, no error and no remark on outages. The search reports those that it meets itself. */
   #walk(): GrowingValue | null {
     const model = this.#model;
-    const attempt = () => attempted(() => findGrowingValue(model, model.roundsDefinition!));
-    const find = () => holdingObservations({ known: new Set(), hold: () => {} }, attempt);
-    if (model.outages === null) return find();
-    return model.outages.erasure.during({ objection: null, idleActions: new Set() }, find);
+    return unnoticed(model, () => findGrowingValue(model, model.roundsDefinition!));
   }
 }
 

@@ -34,16 +34,20 @@ function keptNetworks({ ignoreOff }: Model): string[] {
   return ignoreOff.filter(({ because }) => because === BECAUSE).map(({ network }) => network);
 }
 
-/** Ends the reduced search if `part`, a new value of `variable`, is a link on which kept messages pile up. */
-export function expectFewCopies({ model, parts }: Engine, variable: StateVariable, part: number): void {
-  if (model.ignoreOff.length === 0 || !keptNetworks(model).includes(variable.name)) return;
+/** Returns the number of copies of each message on a link. */
+export function copiesIn({ parts }: Engine, variable: StateVariable, part: number): number[] {
   const words = parts.content(parts.kinds[variable.ordinal], part);
   // A queue lists its messages. Any other link has pairs of a message and its number of copies.
-  const copies =
-    variable.role === "channel"
-      ? words.map((message) => words.filter((other) => other === message).length)
-      : words.filter((_, at) => at % 2 === 1);
-  if (copies.some((count) => count > COPIES_MAX))
+  return variable.role === "channel"
+    ? words.map((message) => words.filter((other) => other === message).length)
+    : words.filter((_, at) => at % 2 === 1);
+}
+
+/** Ends the reduced search if `part`, a new value of `variable`, is a link on which kept messages pile up. */
+export function expectFewCopies(engine: Engine, variable: StateVariable, part: number): void {
+  const { model } = engine;
+  if (model.ignoreOff.length === 0 || !keptNetworks(model).includes(variable.name)) return;
+  if (copiesIn(engine, variable, part).some((count) => count > COPIES_MAX))
     throw new ReduceOffWanted(`copies of a message pile up, and m.ignore(${variable.name}) has no test`);
 }
 

@@ -15,7 +15,7 @@ import type { Effect } from "../calls.ts";
 import type { Closure } from "../closure.ts";
 import type { Box, View } from "../local-sets.ts";
 import { PairMap } from "../tables.ts";
-import type { OnFailure, Question, StateChecks } from "./state-checks.ts";
+import type { OnFinding, Question, StateChecks } from "./state-checks.ts";
 
 /** The questions about one effect. A leaf has FOUND bits. */
 interface Concerned {
@@ -27,9 +27,8 @@ interface Concerned {
 
 export class StepChecks {
   readonly #space: BoxSpace;
-  readonly #closure: Closure;
   readonly #states: StateChecks;
-  readonly #onFailure: OnFailure;
+  readonly #onFinding: OnFinding;
   readonly #questions: readonly Question[];
   /** By the id of an effect. */
   readonly #concerned: Concerned[] = [];
@@ -38,17 +37,20 @@ export class StepChecks {
   readonly #passedSets = new PairMap();
   #failureCount = 0;
 
-  constructor(space: BoxSpace, closure: Closure, states: StateChecks, onFailure: OnFailure) {
+  constructor(space: BoxSpace, states: StateChecks, onFinding: OnFinding) {
     this.#space = space;
-    this.#closure = closure;
     this.#states = states;
-    this.#onFailure = onFailure;
+    this.#onFinding = onFinding;
     this.#questions = states.questions.filter(({ check }) => check.kind === "step");
+  }
+
+  get hasQuestions(): boolean {
+    return this.#questions.length > 0;
   }
 
   /** Checks the step with this effect from each state of a box. */
   check(box: Box, effect: Effect): void {
-    if (this.#questions.length === 0) return;
+    if (!this.hasQuestions) return;
     const { engine, trees } = this.#space;
     const concerned = this.#concernedBy(effect);
     for (const question of concerned.questions) {
@@ -61,24 +63,24 @@ export class StepChecks {
         if (found === 0) return;
         engine.findings.noteFound(check, found);
         this.#failureCount++;
-        this.#onFailure(check.name);
+        this.#onFinding(check.name);
       });
     }
   }
 
   /** Checks the local steps of one component from each state of a box. */
-  checkLocal(box: Box, component: number): void {
-    if (this.#questions.length === 0) return;
+  checkLocal(box: Box, component: number, closure: Closure): void {
+    if (!this.hasQuestions) return;
     const { sets } = this.#space;
     const set = box[component];
-    const context = this.#closure.contextOf(box);
+    const context = closure.contextOf(box);
     const version = this.#states.stepVersion;
     if (this.#passedSets.get(set, context) === version) return;
     let hasPassed = true;
     for (const local of sets.sets.list(set)) {
       if (this.#passedLocals.get(local, context) === version) continue;
       box[component] = sets.singleton(local);
-      if (this.#passesAlone(box, component, local)) this.#passedLocals.set(local, context, version);
+      if (this.#passesAlone(box, component, local, closure)) this.#passedLocals.set(local, context, version);
       else hasPassed = false;
     }
     box[component] = set;
@@ -86,10 +88,10 @@ export class StepChecks {
   }
 
   /** Checks the steps of a local state. Returns whether they pass whatever the other components hold. */
-  #passesAlone(box: Box, component: number, local: number): boolean {
+  #passesAlone(box: Box, component: number, local: number, closure: Closure): boolean {
     const { trees } = this.#space;
     const before = trees.readsOutside(component) + this.#failureCount;
-    for (const effect of this.#closure.stepsOf(local, box).effects) this.check(box, effect);
+    for (const effect of closure.stepsOf(local, box).effects) this.check(box, effect);
     return trees.readsOutside(component) + this.#failureCount === before;
   }
 

@@ -4,6 +4,7 @@
  * compares the amounts. A budget that the spec reads is compared like any other variable (locality.ts).
  */
 import type { PartStore } from "../../../engine/parts/part-store.ts";
+import { claimsIn } from "../../../spec/state/budgets.ts";
 import { cached } from "../../../util/maps.ts";
 import type { BoxSpace } from "../box-space.ts";
 import { CENTRE, type Cell } from "../components.ts";
@@ -35,18 +36,20 @@ export class Budgets {
     return this.#sets.image(centre, this.#refilling);
   }
 
-  /** Whether one centre has at least as much of each unread budget as another. */
+  /** Whether one centre has at least as much of each unread budget as another, and no further claim on it. */
   covers(centre: number, other: number): boolean {
     if (centre === other) return true;
     const ours = this.#amountsIn(centre);
-    return this.#amountsIn(other).every((amount, at) => amount <= ours[at]);
+    return this.#amountsIn(other).every(
+      (amount, at) => Math.floor(amount) <= ours[at] && (claimsIn(ours[at]) & ~claimsIn(amount)) === 0,
+    );
   }
 
   /** Returns the sum of the limited amounts. */
   totalIn(centre: number): number {
     return this.#amountsIn(centre)
       .filter(Number.isFinite)
-      .reduce((sum, amount) => sum + amount, 0);
+      .reduce((sum, amount) => sum + Math.floor(amount), 0);
   }
 
   #amountsIn(centre: number): readonly number[] {

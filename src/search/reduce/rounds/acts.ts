@@ -6,6 +6,8 @@
  */
 import type { Engine } from "../../../engine/engine.ts";
 import { writesOf } from "../../../engine/transitions/action-evaluations.ts";
+import { SENDING } from "../../../spec/state/state-variable.ts";
+import type { BoxSpace } from "../box-space.ts";
 import type { Call, Effect } from "../calls.ts";
 import type { Changes } from "../changes.ts";
 import type { Cell, Components } from "../components.ts";
@@ -13,6 +15,8 @@ import type { View } from "../local-sets.ts";
 import { RoundsOffWanted } from "../reduce-off.ts";
 import { ABSENT, PairMap } from "../tables.ts";
 import type { Clock } from "./clock.ts";
+import type { Relaxation } from "./relaxed/relaxation.ts";
+import { OPEN } from "./renumbering/numbers.ts";
 
 /** The round of a step that may be taken in any round, because it has no effect on a node or a message. */
 export const ANY_ROUND = -1;
@@ -34,6 +38,9 @@ export class Acts {
   readonly all: Act[] = [];
   /** The messages that steps have sent. */
   readonly sent = new Set<number>();
+  /** An action that can send again and again, because it changes nothing else; null if none is known. */
+  freeSender: string | null = null;
+  readonly #relaxation: Relaxation | null;
   readonly #engine: Engine;
   readonly #clock: Clock;
   readonly #changes: Changes;
@@ -41,7 +48,12 @@ export class Acts {
   /** By effect and record. */
   readonly #rounds = new PairMap();
 
-  constructor(engine: Engine, clock: Clock, changes: Changes, components: Components) {
+  constructor(
+    { engine, changes, sets: { components } }: BoxSpace,
+    clock: Clock,
+    relaxation: Relaxation | null,
+  ) {
+    this.#relaxation = relaxation;
     this.#engine = engine;
     this.#clock = clock;
     this.#changes = changes;
@@ -78,7 +90,11 @@ export class Acts {
     const after = codes.reduce((part, code) => this.#changes.operate(code, actor.slot, part), record);
     const [from, to] = [clock.ofRecord(record), clock.ofRecord(after)];
     if (to < from) throw off(call, `lowers the round of a node from ${from} to ${to}`);
+    const onlySends = after === record && sent.length > 0 && events.size + spends.length === 0;
+    if (onlySends && call.message < 0 && to === OPEN) this.freeSender ??= call.instance.action.name;
     if (given === ANY_ROUND || given === to) return to;
+    // relaxed/entrances.ts has kept the message.
+    if (this.#relaxation !== null && given === from && to === from + 1) return to;
     if (after === record && sent.length + events.size + spends.length === 0) return given;
     throw off(call, `ends in round ${to} when it receives ${clock.showMessage(call.message)}`);
   }
@@ -92,7 +108,7 @@ export class Acts {
     for (const { slot, code } of writesOf(effect)) {
       const cell = this.#components.cellAt[slot];
       const operation = code < 0 ? null : operations.operationOf(code);
-      if (cell.variable === this.#clock.network && operation?.code === "send")
+      if (cell.variable === this.#clock.network && operation !== null && this.#isSend(call, operation.code))
         act.sent.push(operation.operand);
       else if (
         mayTake &&
@@ -112,8 +128,17 @@ export class Acts {
     return { call, actor, spends, ...act };
   }
 
+  /** The other ways to send depend on the messages in flight, unless these last. */
+  #isSend(call: Call, code: string): boolean {
+    if (code === "send" || !SENDING.has(code)) return code === "send";
+    if (this.#relaxation === null) throw off(call, `calls ${code}, which depends on the messages in flight`);
+    this.#relaxation.needLasting();
+    return true;
+  }
+
   /** Returns the cell that a step uses, which must be the record of the one node that acts. */
   #actor(call: Call, earlier: Cell | null, cell: Cell, verb: string): Cell {
+    if (cell.variable.role === "budget") throw off(call, `reads ${cell.variable.name} with s.left`);
     if (cell.variable !== this.#clock.variable) throw off(call, `${verb} ${cell.variable.name}`);
     const { slot } = call.instance;
     const expected = slot < 0 ? (earlier ?? cell) : this.#components.cellAt[slot];
@@ -129,5 +154,6 @@ export function isOfAction({ cell }: View): boolean {
 }
 
 export function off({ instance }: Pick<Call, "instance">, what: string): RoundsOffWanted {
-  return new RoundsOffWanted(`action ${instance.action.name} ${what}`);
+  const { name, location, isStandardFault } = instance.action;
+  return new RoundsOffWanted(`action ${name} ${what}`, null, isStandardFault ? null : location);
 }

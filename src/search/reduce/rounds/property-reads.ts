@@ -56,6 +56,10 @@ export class PropertyReads {
       this.#fields.set(check, unionOf(known, isAll(fields) ? this.#fieldsUsed(asked) : fields));
   }
 
+  fieldsOf(check: Check): FieldMask {
+    return this.#fields.get(check) ?? NO_FIELDS;
+  }
+
   /** Like `broken`, but also has the conditions that depend on the whole search so far. */
   obstacles(fieldsForgotten: FieldMask): Map<string, string> {
     const found = new Map(this.broken);

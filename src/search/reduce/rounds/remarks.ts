@@ -102,6 +102,11 @@ export class Remarks {
     else this.#doubtful.add(remark);
   }
 
+  /** A relaxed search reports a note or bound if it might apply. */
+  confirmDoubtful(): void {
+    for (const remark of this.#doubtful) this.confirm(remark);
+  }
+
   expectNoDoubt(): void {
     const [remark] = this.#doubtful;
     if (remark !== undefined)

@@ -13,6 +13,7 @@ import { isAll, maskOf, overlaps } from "../../field-mask.ts";
 import type { View } from "../../local-sets.ts";
 import { LocalityChanged } from "../../locality.ts";
 import { RoundsOffWanted } from "../../reduce-off.ts";
+import type { Relaxation } from "../relaxed/relaxation.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { ascending, LAGGING, LAGGING_REMEDY } from "../renumbering/numbers.ts";
 import { usedReads } from "../renumbering/property-tests.ts";
@@ -37,8 +38,10 @@ export class LaggingChecks {
   readonly deposed: Deposed;
   readonly facts: LagFacts;
   readonly #frame: Frame;
+  readonly #relaxation: Relaxation | null;
 
-  constructor(frame: Frame, facts: LagFacts) {
+  constructor(frame: Frame, facts: LagFacts, relaxation: Relaxation | null) {
+    this.#relaxation = relaxation;
     this.#frame = frame;
     this.facts = facts;
     this.deposed = new Deposed(frame, facts);
@@ -50,7 +53,7 @@ export class LaggingChecks {
     const all = this.#answers(inquiry, [state]).flat();
     if (agree(all)) return all[0].answer;
     const passes = (one: Answered): boolean => one.answer === true || this.#isExcused(inquiry, one, state);
-    if (check.kind !== "invariant" || !all.every(passes)) throw dependsOnLag(check);
+    if (check.kind !== "invariant" || !all.every(passes)) return this.#suspected(check, all);
     if (this.facts.excused.has(check)) return true;
     // The events so far have not been tested for this invariant.
     this.facts.excused.add(check);
@@ -62,7 +65,16 @@ export class LaggingChecks {
     const all = this.#answers(inquiry, [state, earlier]);
     if (agree(all.map(([now]) => now))) return all[0][0].answer;
     if (all.every(([now, old]) => now.answer === true || this.#isExcused(inquiry, old, state))) return true;
-    throw dependsOnLag(inquiry.check);
+    return this.#suspected(inquiry.check, []);
+  }
+
+  /** The placements disagree. A relaxed search takes the answer that needs a real trace. */
+  #suspected(check: Check, all: readonly Answered[]): boolean {
+    const isGoal = check.kind !== "invariant";
+    if (this.#relaxation === null || (isGoal && all.some(({ answer }) => typeof answer !== "boolean")))
+      throw dependsOnLag(check);
+    this.#relaxation.rules.add("placements");
+    return isGoal;
   }
 
   /** Whether an evaluation has read the round of a placed node. No behaviour may then have that evaluation. */

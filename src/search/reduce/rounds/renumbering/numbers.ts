@@ -63,6 +63,8 @@ export function closedNumbering(
 
 export const LAGGING_REMEDY = "let `keepsRound` be true for such a node, or do not read its round";
 
+/** The part of ONLY_ORDER that concerns only a written declaration. */
+export const NAMED_FIELDS = ", and `renumber.fields` must name each field that holds one";
+
 /** Ends the sentence of a failed test. */
-export const ONLY_ORDER =
-  "a spec may only copy and compare rounds, and `renumber.fields` must name each field that holds one";
+export const ONLY_ORDER = `a spec may only copy and compare rounds${NAMED_FIELDS}`;

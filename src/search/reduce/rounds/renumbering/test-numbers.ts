@@ -13,8 +13,10 @@ const MIXED_GAP = 1300;
 /** Only one numbering has this gap, because a spec may loop over all earlier rounds. A short counter wraps to 0 in it. */
 export const WIDEST_GAP = 2 ** 21;
 
+export const LEAST_WIDE_GAP = 13;
+
 /** The lesser gaps find a rule for a range of distances, such as 10 to 100. No round gets the number LAGGING or OPEN. */
-const WIDE_GAPS = [13, 130, MIXED_GAP, WIDEST_GAP];
+const WIDE_GAPS = [LEAST_WIDE_GAP, 130, MIXED_GAP, WIDEST_GAP];
 
 /** Ascending distances from the initial round. */
 type Choice = readonly number[];

@@ -3,6 +3,7 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchOutcome } from "../../search/restart/restart.ts";
 import { wordsFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { simulateCommand } from "../run/next-commands.ts";
 import { shellCommand } from "../system/shell.ts";
 
 /** The number of rounds in the command that replaces a refused check. Most bugs of Raft need no more. */
@@ -20,13 +21,18 @@ export function withoutFallback(
   if (run?.unlimitedRounds === undefined || !("restart" in outcome)) return outcome;
   const { restart, abandoned } = outcome;
   if (restart.reason !== "rounds-off" && restart.reason !== "reduce-off") return outcome;
-  const { budget, parameters: names } = run.unlimitedRounds;
+  const { budget, parameters: names, roundsMax } = run.unlimitedRounds;
+  const { property, bounded } = restart.reason === "rounds-off" ? restart : {};
+  const value = Math.min(roundsMax, Math.max(BOUNDED_ROUNDS, bounded?.rounds ?? 0));
   const parameters = [
     ...options.parameters.filter(({ name }) => !names.includes(name)),
-    ...names.map((name) => ({ name, value: BOUNDED_ROUNDS, by: "set" as const })),
+    ...names.map((name) => ({ name, value, by: "set" as const })),
   ];
-  const command = shellCommand([run.file, ...wordsFor({ ...options, parameters }, false)]);
-  const property = restart.reason === "rounds-off" ? restart.property : undefined;
+  // Without `m.rounds`, an exhaustive search of so many rounds seldom ends. A simulation does, and covers a small model whole.
+  const command =
+    bounded?.hasRounds === false
+      ? simulateCommand(run, { ...options, parameters })
+      : shellCommand([run.file, ...wordsFor({ ...options, parameters }, false)]);
   const remedy =
     property === undefined ? "Check" : `Leave out ${property} with --skip-property or --only, or check`;
   const legend = /\b(999|1000)\b/.test(restart.because) ? LEGEND : "";

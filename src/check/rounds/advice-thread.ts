@@ -1,0 +1,48 @@
+/** The thread program of advice.ts. It declares the model with other parameters, which must not happen in a worker of the search. */
+import { mute } from "../../guard/patches/spec-console.ts";
+import { findGrowingValue } from "../../search/reduce/advice/growing-value.ts";
+import { whyNotReduced } from "../../search/reduce/reduce-off.ts";
+import { inferRounds } from "../../search/reduce/rounds/infer/inferred-rounds.ts";
+import { obstaclesOf } from "../../search/reduce/rounds/infer/refusal.ts";
+import { unnoticed } from "../../search/reduce/rounds/infer/sample-walk.ts";
+import { takeSpecError } from "../../spec/errors.ts";
+import { ANY } from "../../spec/faults/amounts.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { ParameterValue } from "../../spec/parameters.ts";
+import type { PropertySelection } from "../../spec/selection.ts";
+import { plainIntegers } from "../../spec/unlimited/parameters.ts";
+import { orElse } from "../errors.ts";
+import { type BundleFile, openBundle } from "../load/bundle.ts";
+import { type LoadedFile, openSpec } from "../load/load-spec.ts";
+
+/** A walk for a wrong parameter takes seconds, so only those are tried whose name or meaning has such a word. */
+const OF_ROUNDS = /term|round|ballot|epoch|view|election|timeout|generation/i;
+
+export interface AdviceRequest {
+  readonly file: string;
+  readonly bundle: BundleFile;
+  readonly parameters: Readonly<Record<string, ParameterValue>>;
+  readonly properties: PropertySelection;
+}
+
+/** Returns a parameter that may be "any", if walks then show no obstacle; else null. */
+export async function parameterOfRounds(request: AdviceRequest): Promise<string | null> {
+  mute(true);
+  const loaded = await openSpec(request.file, openBundle(request.bundle));
+  const found = plainIntegers(loaded.spec.parameters)
+    .filter(([name, { allowsAny, meaning }]) => allowsAny ?? OF_ROUNDS.test(`${name} ${meaning}`))
+    .find(([name]) => orElse(() => suits(loaded, name, request), false));
+  return found?.[0] ?? null;
+}
+
+function suits(loaded: LoadedFile, name: string, { parameters, properties }: AdviceRequest): boolean {
+  takeSpecError();
+  const model = loaded.instantiate(loaded.resolve({ ...parameters, [name]: ANY }));
+  if (whyNotReduced(model, { properties }) !== null) return false;
+  if (model.roundsDefinition?.renumber == null) inferRounds(model);
+  return obstaclesOf(model, properties).length === 0 && !growsForever(model);
+}
+
+function growsForever(model: Model): boolean {
+  return unnoticed(model, () => findGrowingValue(model, model.roundsDefinition!))?.hasTooManyRounds === true;
+}

@@ -1,0 +1,39 @@
+/** Tests with a walk that each parameter which is "any" without `allowsAny` is one that limits the rounds. */
+import { fieldOf } from "../../search/reduce/rounds/fields.ts";
+import { guessClock } from "../../search/reduce/rounds/infer/clock-guess.ts";
+import { unnoticed } from "../../search/reduce/rounds/infer/sample-walk.ts";
+import { needsNumber } from "../../spec/faults/amounts.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { ParameterValue } from "../../spec/parameters.ts";
+import { undeclaredAny } from "../../spec/unlimited/parameters.ts";
+import { wrongOption } from "../errors.ts";
+import type { LoadedFile } from "../load/load-spec.ts";
+
+const BECAUSE =
+  "only a limit on rounds, such as terms or ballots, may be lifted, and a random walk did not show that this parameter is one (allowsAny: true declares it)";
+
+export function expectLimitsRounds(
+  loaded: LoadedFile,
+  parameters: Readonly<Record<string, ParameterValue>>,
+): void {
+  const all = undeclaredAny(loaded.spec.parameters, loaded.spec.withLimits(parameters));
+  const grows = (changes: object): boolean =>
+    hasEndlessRounds(loaded.instantiate({ ...parameters, ...changes }));
+  const isNeedless = ([name, { min }]: (typeof all)[number]): boolean =>
+    all.length > 1 && grows({ [name]: Math.max(1, min) });
+  const [wrong] = (grows({}) ? all.find(isNeedless) : all.at(-1)) ?? [];
+  if (wrong !== undefined) throw wrongOption(needsNumber(wrong, BECAUSE).message);
+}
+
+function hasEndlessRounds(model: Model): boolean {
+  const declared = model.roundsDefinition;
+  const isEndless = unnoticed(model, () => {
+    const guess = model.driverHooks === null ? guessClock(model) : null;
+    if (guess === null || declared === null) return guess !== null;
+    const last = guess.steps.at(-1)!.parts;
+    const isDeclared = (slot: number): boolean =>
+      declared.of(last[slot]) === fieldOf(last[slot], guess.path[0]);
+    return guess.path.length > 1 || declared.variable.kind.slots.every(isDeclared);
+  });
+  return isEndless === true;
+}

@@ -1,0 +1,125 @@
+/**
+ * Looks for a real path to a failure or a goal that a relaxed search has met. It takes the steps of the unchanged model, with
+ * real numbers and all old messages. It may miss a path, but never invents one. Its limits count states, so every run agrees.
+ */
+import { CapacityError } from "../../../../engine/parts/capacity-error.ts";
+import { cached } from "../../../../util/maps.ts";
+import type { Ids } from "../../../walks/model-steps.ts";
+import type { ModelSystem } from "../../../walks/model-system.ts";
+import type { Path, Step } from "../../../walks/system.ts";
+import { type Reached, Stage } from "./stage.ts";
+import type { Waypoint } from "./waypoint.ts";
+
+/** The states that a stage expands in the first and in the second attempt. */
+const EXPANSIONS = [600, 6000];
+
+/** A search without waypoints gets this many more rounds, because a stale message must come from somewhere. */
+const EXTRA_ROUNDS = 2;
+
+export interface Quest {
+  readonly system: ModelSystem;
+  /** Whether a state ends the search, although nothing fails in it. */
+  readonly isGoal: (state: Ids) => boolean;
+  readonly mustStop: () => boolean;
+}
+
+export class RealSearch {
+  readonly #quest: Quest;
+  readonly #roundsOfRecords = new Map<number, number>();
+  readonly #starts: readonly Reached[];
+
+  constructor(quest: Quest) {
+    this.#quest = quest;
+    this.#starts = quest.system.starts.map((state, start) => ({
+      state,
+      round: this.#roundOf(state),
+      start,
+      last: null,
+    }));
+  }
+
+  /** Returns a path that ends with a failure of the system, or in a goal; null if it finds none. */
+  along(waypoints: readonly Waypoint[]): Path<Ids> | null {
+    const { system, isGoal } = this.#quest;
+    const first = this.#starts.find(
+      ({ state, start }) => system.startFailures[start] !== null || isGoal(state),
+    );
+    if (first !== undefined) return pathTo(first, system.startFailures[first.start]);
+    const anywhere = { round: (waypoints.at(-1) ?? this.#starts[0]).round + EXTRA_ROUNDS, wishes: new Map() };
+    try {
+      for (const expansions of EXPANSIONS) {
+        const path = this.#attempt(waypoints, expansions) ?? this.#attempt([anywhere], expansions);
+        if (path !== null) return path;
+      }
+    } catch (error) {
+      if (!(error instanceof CapacityError)) throw error;
+    }
+    return null;
+  }
+
+  #attempt(waypoints: readonly Waypoint[], expansions: number): Path<Ids> | null {
+    let starts = this.#starts;
+    for (const waypoint of waypoints) {
+      const stage = new Stage(this.#quest.system.engine, waypoint);
+      const isDone = (): boolean => stage.leastLack === 0 && waypoint !== waypoints.at(-1);
+      for (const start of starts) stage.add(start, null);
+      for (let count = 0; count < expansions && !isDone() && !this.#quest.mustStop(); count++) {
+        const from = stage.take();
+        if (from === null) break;
+        const path = this.#expand(from, stage, waypoint.round);
+        if (path !== null) return path;
+      }
+      starts = [...stage.nearest.values()];
+    }
+    return null;
+  }
+
+  #expand(from: Reached, stage: Stage, roundMax: number): Path<Ids> | null {
+    const { system, isGoal } = this.#quest;
+    for (const step of this.#stepsFrom(from.state)) {
+      const reached = {
+        state: step.to,
+        round: this.#roundOf(step.to),
+        start: from.start,
+        last: { from, step },
+      };
+      const checked = system.check(from.state, step);
+      if (typeof checked === "object") return pathTo(reached, checked.failure);
+      if (checked === "outside" || reached.round > roundMax) continue;
+      if (isGoal(step.to)) return pathTo(reached, null);
+      const made = stage.madeBy(from.state, step.to);
+      // A step without a message may have sent a second copy.
+      if (made.length > 0 || step.offer.message < 0) stage.add(reached, made);
+    }
+    return null;
+  }
+
+  /** Omits crashes, pauses and partitions, because they only disable steps. */
+  #stepsFrom(state: Ids): Step<Ids>[] {
+    const { system } = this.#quest;
+    const outages = system.engine.model.outages?.actions ?? [];
+    return system.offers(state).flatMap((offer) => {
+      system.makeRoom();
+      return outages.includes(offer.move.kind) ? [] : system.steps(state, offer);
+    });
+  }
+
+  #roundOf(state: Ids): number {
+    const { model, parts } = this.#quest.system.engine;
+    const { variable, of } = model.roundsDefinition!;
+    const { ordinal, firstSlot, slotCount } = variable.kind;
+    let round = 0;
+    for (const record of state.subarray(firstSlot, firstSlot + slotCount))
+      round = Math.max(
+        round,
+        cached(this.#roundsOfRecords, record, () => Number(of(parts.value(ordinal, record)))),
+      );
+    return round;
+  }
+}
+
+function pathTo(end: Reached, failure: string | null): Path<Ids> {
+  const steps: Step<Ids>[] = [];
+  for (let { last } = end; last !== null; last = last.from.last) steps.unshift(last.step);
+  return { start: end.start, steps, failure };
+}

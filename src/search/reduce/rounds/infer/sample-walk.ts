@@ -1,0 +1,90 @@
+/**
+ * Seeded random steps of a model, for guesses and advice. No verdict rests on them. The walk keeps the messages in a list of
+ * its own, so a step stays cheap however many are in flight. It ignores the order of a FIFO network.
+ */
+import { attempted } from "../../../../engine/evaluation/attempted.ts";
+import type { Instance } from "../../../../engine/evaluation/instances.ts";
+import type { Model } from "../../../../spec/model/model.ts";
+import { holdingObservations } from "../../../../spec/notes.ts";
+import type { Operation } from "../../../../spec/state/state.ts";
+import { SENDING } from "../../../../spec/state/state-variable.ts";
+import { type Parts, Stepper, type Successor } from "../../../../step/stepper.ts";
+import { cached } from "../../../../util/maps.ts";
+import { Random } from "../../../walks/random.ts";
+import { fieldOf } from "../fields.ts";
+
+/** The walk draws a new chance for each action after this many tries. So timeouts come in bursts, between calm phases. */
+const PHASE_TRIES = 80;
+const CHANCES = [1, 1, 0.2, 0.05];
+
+const DELIVERY_CHANCE = 0.6;
+
+/** Most deliveries take one of the latest messages. */
+const RECENT = { count: 6, chance: 0.8 };
+
+/** Calls `run` so that it leaves no note, no error and no remark on outages. Returns null if it throws. */
+export function unnoticed<Result>({ outages }: Model, run: () => Result): Result | null {
+  const quietly = () => holdingObservations({ known: new Set(), hold: () => {} }, () => attempted(run));
+  return outages === null
+    ? quietly()
+    : outages.erasure.during({ objection: null, idleActions: new Set() }, quietly);
+}
+
+export function sendsOf({ operations }: Pick<Successor, "operations">): Operation[] {
+  return operations.filter(({ code }) => SENDING.has(code));
+}
+
+export class SampleWalk {
+  readonly stepper: Stepper;
+  readonly start: Parts;
+  readonly #random: Random;
+  readonly #chances = new Map<number, number>();
+  readonly #inFlight: Operation[] = [];
+
+  constructor(model: Model, seed: number) {
+    this.stepper = new Stepper(model, { keepsIgnored: true });
+    this.#random = new Random(seed, 0);
+    this.start = this.#random.pick(this.stepper.initialStates());
+  }
+
+  /** Yields the steps. The caller may stop at any time. */
+  *steps(tries: number, takesFaults: boolean): Generator<Successor> {
+    const { stepper } = this;
+    const instances = stepper.instances.filter(({ action }) => takesFaults || action.fault === null);
+    const actions = instances.filter(({ slot }) => slot < 0);
+    let state = this.start;
+    for (let count = 0; count < tries && actions.length > 0; count++) {
+      if (count % PHASE_TRIES === 0) this.#chances.clear();
+      const delivers = this.#inFlight.length > 0 && this.#random.chance(DELIVERY_CHANCE);
+      const step = delivers ? this.#deliver(state, instances) : this.#act(state, this.#random.pick(actions));
+      if (step === undefined) continue;
+      yield step;
+      this.#inFlight.push(...sendsOf(step));
+      state = step.parts.map((part, slot) =>
+        stepper.variableAt(slot).network === null ? part : this.start[slot],
+      );
+    }
+  }
+
+  #act(state: Parts, instance: Instance): Successor | undefined {
+    const chance = cached(this.#chances, instance.action.ordinal, () => this.#random.pick(CHANCES));
+    if (!this.#random.chance(chance)) return undefined;
+    return this.#random.pick(this.stepper.expandBy(instance, null, state).successors);
+  }
+
+  #deliver(state: Parts, instances: readonly Instance[]): Successor | undefined {
+    const random = this.#random;
+    const { length } = this.#inFlight;
+    const age = random.below(random.chance(RECENT.chance) ? Math.min(RECENT.count, length) : length);
+    const [send] = this.#inFlight.splice(length - 1 - age, 1);
+    const type = fieldOf(send.operand, "type");
+    const holding = state.with(send.slot, this.stepper.applied(state[send.slot], { ...send, code: "send" }));
+    const steps = instances
+      .filter(({ slot, action }) => slot === send.slot && (action.receive!.type ?? type) === type)
+      .flatMap((instance) => this.stepper.expandBy(instance, send.operand, holding).successors);
+    const step: Successor | undefined = random.pick(steps);
+    if (step === undefined) this.#inFlight.unshift(send);
+    else if (step.operations.every(({ code }) => code !== "remove")) this.#inFlight.push(send);
+    return step;
+  }
+}
