@@ -18,6 +18,7 @@ const GUARANTEES = [
 const PLAIN = "specs/plain/raft.ts --nodes 5";
 const PAPER = `specs/raft.ts --nodes 5 --set maxElections=4 ${GUARANTEES.map((name) => `--property ${name}`).join(" ")}`;
 const ENDLESS = "--set maxElections=any --faults restart=any";
+const AS_WRITTEN = "examples/paper/raft.ts --set maxTerm=any --faults restart=any";
 const STAR = "specs/plain/zab-star.ts";
 
 /** @type {(nodes: number, requests: number, epochs: number) => string} */
@@ -123,6 +124,13 @@ const ROWS = [
   { name: "any elections, paper", words: `specs/raft.ts --only guarantees ${ENDLESS}` },
   { name: "any elections, paper, 5 servers", words: `specs/raft.ts --nodes 5 --only guarantees ${ENDLESS}` },
   { name: "any elections, paxos", words: "specs/plain/paxos.ts --set ballots=any" },
+  { name: "as written, 3 servers", words: AS_WRITTEN, target: inSeconds("holds-within", 60) },
+  {
+    name: "as written, 5 servers",
+    words: `${AS_WRITTEN} --nodes 5 --set requests=1`,
+    target: inSeconds("holds-within", 60),
+  },
+  { name: "as written, figure 8", words: `${AS_WRITTEN} --set bug=true`, target: inSeconds("violated", 60) },
   { name: "zab-star, 4 epochs", words: star(5, 2, 4), target: inSeconds("holds-within", 60) },
   {
     name: "zab-star, free election",

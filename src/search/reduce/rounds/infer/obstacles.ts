@@ -41,14 +41,19 @@ export function sampleObstacles(model: Model, properties: readonly PropertyDefin
           found.push(...properties.flatMap((property) => obstaclesIn(property, step, walk.stepper)));
       }
     });
-  return firstByKey(found, ({ kind, subject }) => `${kind} ${subject}`);
+  // A node with several variables may have several clocks, so the order of its steps is unknown.
+  const hasSeveral = found.some(({ kind }) => kind === "variables");
+  const sure = found.filter(({ kind }) => !hasSeveral || !["stale", "early", "unstamped"].includes(kind));
+  return firstByKey(sure, ({ kind, subject }) => `${kind} ${subject}`);
 }
 
 /** Returns a text for each kind, with all its places and one remedy. It can follow the word "because". */
 export function obstaclesInWords(obstacles: readonly Obstacle[]): string[] {
   return groups(obstacles, ({ kind }) => kind).map((all) => {
-    const causes = all.map(({ subject, place, does }) => `${subject}${atPlace(place)} ${does}`);
-    return `${causes.join(", and ")}. ${REMEDIES[all[0].kind]}`;
+    // One example of each kind suffices.
+    const [{ subject, place, does }, ...others] = all;
+    const also = others.map((one) => one.subject + atPlace(one.place)).join(", ");
+    return `${subject}${atPlace(place)} ${does}${also === "" ? "" : ` (also ${also})`}. ${REMEDIES[all[0].kind]}`;
   });
 }
 
@@ -93,7 +98,8 @@ function obstaclesIn(property: PropertyDefinition, { from, parts }: Successor, s
     const slots = [...new Set(recorder.reads.map(({ slot }) => slot))];
     if (slots.some((slot) => stepper.variableAt(slot).network !== null))
       return [{ kind: "watching", subject, place, does: "reads the network" }];
-    const isWide = kind === "step" && slots.length > 1;
+    const isWide =
+      kind === "step" && slots.some((slot, at) => at > 0 || stepper.variableAt(slot).role !== "perNode");
     return isWide ? [{ kind: "step", subject, place, does: "reads more than the variable of one node" }] : [];
   });
 }

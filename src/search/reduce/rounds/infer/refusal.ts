@@ -30,6 +30,7 @@ export function wholeRefusal(
   const isListed = obstacles.some(
     (one) =>
       error.message.startsWith(`${one.subject} `) ||
+      (one.kind === "unstamped" && error.message.startsWith("`ofMessage`")) ||
       (place !== null && atPlace(one.place) === atPlace(place)),
   );
   const isWritten = model.roundsDefinition !== null && model.roundsDefinition.isInferred !== true;

@@ -1,0 +1,77 @@
+/** Whole checks of the paper's Raft for any number of terms. test/nightly/paper-raft.test.ts has the larger ones. */
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { EXIT } from "../../../../src/check/errors.ts";
+import { dscheck, Scratch } from "../../../cli/binary.ts";
+import { checked } from "../../../support/check.ts";
+import { declaring, type Edit, paperRaft } from "./paper.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+const SMALL = { nodes: 2, maxTerm: "any", requests: 1 };
+
+function check(edits: readonly Edit[], parameters: Record<string, number | string> = {}) {
+  scratch.write("raft.ts", paperRaft(...edits));
+  return checked(join(scratch.directory, "raft.ts"), { parameters: { ...SMALL, ...parameters } });
+}
+
+function command(edits: readonly Edit[], words: string) {
+  scratch.write("raft.ts", paperRaft(...edits));
+  const { code, stdout, stderr } = dscheck(
+    ["raft.ts", "--workers", "1", ...words.split(" ")],
+    scratch.directory,
+  );
+  return { code, text: (stdout + stderr).replaceAll(/\s+/g, " ") };
+}
+
+test("the spec holds without a note, and also on a bag with the declaration that dscheck has printed", async () => {
+  const report = await check([]);
+  expect(report).toMatchObject({
+    exitCode: EXIT.ok,
+    properties: expect.arrayContaining([expect.objectContaining({ verdict: "reached" })]),
+  });
+  expect(report.notes ?? []).toEqual([]);
+  const { added, inferred } = report.reduce!.rounds!;
+  expect(added).toEqual(["any-amounts", "early-sends", "lasting-messages", "stale-answers"]);
+  const written = await check([declaring(inferred!), ['kind: "set"', 'kind: "bag"']]);
+  expect(written.exitCode).toBe(EXIT.ok);
+  expect(written.reduce!.rounds).toEqual({ applied: true, added });
+});
+
+test("a mistake in the election has a real trace", async () => {
+  const report = await check([[" && (me.votedFor ?? from) === from", ""]], { nodes: 3 });
+  expect(report).toMatchObject({ exitCode: EXIT.invariant, violations: [{ property: "ElectionSafety" }] });
+});
+
+test("a spec that compares the parameter itself gets a note", async () => {
+  const report = await check([["!s.within(maxTerm, term)", "term > p.maxTerm"]], { requests: 0 });
+  expect(report).toMatchObject({ exitCode: EXIT.ok, notes: [{ kind: "any", name: "maxTerm" }] });
+});
+
+test.for([
+  ["nodes", "it gives the size of an id set"],
+  ["requests", "only a limit on rounds"],
+])("%s cannot be any", ([name, reason]) => {
+  const { code, text } = command([], `--set ${name}=any`);
+  expect(text).toContain(`${name}=any is not possible: ${reason}`);
+  expect(code).toBe(EXIT.option);
+});
+
+test("a refusal names each obstacle with its line, and its command finds the bug", () => {
+  const edits: Edit[] = [
+    ['"candidate" || term !== me.currentTerm ||', '"candidate" ||'],
+    declaring('m.invariant("Quiet", { i: nodes }, (s, { i }) => s.mailbox(net, i).size < 99);'),
+  ];
+  const { code, text } = command(edits, "--set requests=0 --set maxTerm=any");
+  expect(code).toBe(EXIT.rule);
+  expect(text).toMatch(/OnVoteReply at raft\.ts:\d+:\d+ has an effect/);
+  expect(text).toMatch(/Quiet at raft\.ts:\d+:\d+ reads the network/);
+  const [, words] = /bounded model: npx dscheck raft\.ts (.*? --simulate)/.exec(text)!;
+  expect(command(edits, `${words} --seed 1`).code).toBe(EXIT.invariant);
+});
+
+test("a large bounded search prints the command for any number of terms", () => {
+  const { text } = command([], "--max-states 120000");
+  expect(text).toMatch(/Unbounded .*: npx dscheck raft\.ts --set maxTerm=any /);
+});
