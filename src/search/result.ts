@@ -11,7 +11,7 @@ import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
-import type { Relaxed, RoundsResult } from "./restart/relaxed.ts";
+import type { PileUp, Relaxed, RoundsResult } from "./restart/relaxed.ts";
 import type { ExplainedFailure } from "./walks/dependencies/dependencies.ts";
 import type { RepairSearch } from "./walks/lowering/needed.ts";
 import type { ProgressObstacle } from "./walks/progress/answers.ts";
@@ -59,6 +59,7 @@ export interface SearchOptions {
   readonly compactOff?: { readonly because: string; readonly property: string | null };
   /** Set if a search for any number of rounds must be a relaxed one. */
   readonly relaxed?: Relaxed;
+  readonly pileUp?: PileUp;
   /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */
   readonly trustsView?: boolean;
   /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */

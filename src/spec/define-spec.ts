@@ -152,7 +152,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     reductionsOn: readonly string[] = [],
   ): Model {
     const limits = this.withLimits(values);
-    expectOnlyLimits(this.parameters, limits, (finite) => this.#sealed(finite));
+    expectOnlyLimits(this, limits, (finite) => this.#sealed(finite));
     const sealed = this.#sealed(limits, reductionsOff, reductionsOn);
     for (const [name, parameter] of Object.entries(this.parameters))
       if (limits[name] === UNLIMITED && parameter.default !== UNLIMITED)

@@ -37,7 +37,7 @@ const MISTAKES: [name: string, size: typeof FIVE, edit: Edit][] = [
 
 test.for(MISTAKES)("the mistake %s has a real trace", async ([name, size, edit]) => {
   const report = await checked(written(name, paperRaft(edit)), {
-    parameters: { ...size, maxTerm: "any" },
+    set: { ...size, maxTerm: "any" },
     faults: { restart: "any" },
     audit: false,
   });

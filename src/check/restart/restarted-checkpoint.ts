@@ -18,6 +18,7 @@ const WHY_UNUSABLE: Readonly<Record<Restart["reason"], string>> = {
   "reduce-off": OTHER_FORMAT,
   "own-tests": OTHER_FORMAT,
   "compact-off": OTHER_FORMAT,
+  "pile-up": OTHER_FORMAT,
   relax: OTHER_FORMAT,
   "rounds-off": OTHER_FORMAT,
 };

@@ -1,13 +1,10 @@
 /** The thread program of advice.ts. It declares the model with other parameters, which must not happen in a worker of the search. */
 import { mute } from "../../guard/patches/spec-console.ts";
-import { findGrowingValue } from "../../search/reduce/advice/growing-value.ts";
 import { whyNotReduced } from "../../search/reduce/reduce-off.ts";
 import { inferRounds } from "../../search/reduce/rounds/infer/inferred-rounds.ts";
 import { obstaclesOf } from "../../search/reduce/rounds/infer/refusal.ts";
-import { unnoticed } from "../../search/reduce/rounds/infer/sample-walk.ts";
 import { takeSpecError } from "../../spec/errors.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
-import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
 import { plainIntegers } from "../../spec/unlimited/parameters.ts";
@@ -40,9 +37,5 @@ function suits(loaded: LoadedFile, name: string, { parameters, properties }: Adv
   const model = loaded.instantiate(loaded.resolve({ ...parameters, [name]: ANY }));
   if (whyNotReduced(model, { properties }) !== null) return false;
   if (model.roundsDefinition?.renumber == null) inferRounds(model);
-  return obstaclesOf(model, properties).length === 0 && !growsForever(model);
-}
-
-function growsForever(model: Model): boolean {
-  return unnoticed(model, () => findGrowingValue(model, model.roundsDefinition!))?.hasTooManyRounds === true;
+  return obstaclesOf(model, properties).length === 0;
 }

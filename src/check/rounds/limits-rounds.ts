@@ -17,17 +17,18 @@ export function expectLimitsRounds(
   parameters: Readonly<Record<string, ParameterValue>>,
 ): void {
   const all = undeclaredAny(loaded.spec.parameters, loaded.spec.withLimits(parameters));
-  const grows = (changes: object): boolean =>
+  const grows = (changes: object): boolean | null =>
     hasEndlessRounds(loaded.instantiate({ ...parameters, ...changes }));
   const isNeedless = ([name, { min }]: (typeof all)[number]): boolean =>
-    all.length > 1 && grows({ [name]: Math.max(1, min) });
-  const [wrong] = (grows({}) ? all.find(isNeedless) : all.at(-1)) ?? [];
+    all.length > 1 && grows({ [name]: Math.max(1, min) }) === true;
+  const [wrong] = (grows({}) !== false ? all.find(isNeedless) : all.at(-1)) ?? [];
   if (wrong !== undefined) throw wrongOption(needsNumber(wrong, BECAUSE).message);
 }
 
-function hasEndlessRounds(model: Model): boolean {
+/** Returns null if the spec fails in the walk. The search reports that failure. */
+function hasEndlessRounds(model: Model): boolean | null {
   const declared = model.roundsDefinition;
-  const isEndless = unnoticed(model, () => {
+  return unnoticed(model, () => {
     const guess = model.driverHooks === null ? guessClock(model) : null;
     if (guess === null || declared === null) return guess !== null;
     const last = guess.steps.at(-1)!.parts;
@@ -35,5 +36,4 @@ function hasEndlessRounds(model: Model): boolean {
       declared.of(last[slot]) === fieldOf(last[slot], guess.path[0]);
     return guess.path.length > 1 || declared.variable.kind.slots.every(isDeclared);
   });
-  return isEndless === true;
 }

@@ -11,6 +11,7 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import { readsStoredLinks } from "../../spec/state/messages.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
+import { undeclaredAny } from "../../spec/unlimited/parameters.ts";
 import { type IdSet, indexOfId, membersOf, nameOfId } from "../../spec/values/ids.ts";
 import { show } from "../../spec/values/show.ts";
 import { isFields } from "../../step/pattern.ts";
@@ -154,7 +155,11 @@ function abstractParameters(
 
 function resolvedFor(abstract: Spec, given: Values, unlimited: readonly string[]): Values {
   try {
-    return abstract.resolve(given);
+    const values = abstract.resolve(given);
+    // No walk tests the abstract spec, so it must allow "any" itself.
+    const [[name] = []] = undeclaredAny(abstract.parameters, abstract.withLimits(values));
+    if (name !== undefined) throw new ParameterError(`parameter ${name} needs a whole number`);
+    return values;
   } catch (error) {
     if (!(error instanceof ParameterError) || unlimited.length === 0) throw error;
     const names = unlimited.join(" and ");

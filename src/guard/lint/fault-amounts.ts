@@ -6,7 +6,7 @@
  * Any field with the name of a fault counts as its amount. The places become notes only if that fault is "any".
  */
 import { isStandardFault } from "../../spec/faults/index.ts";
-import { computesWith } from "../../spec/source-facts.ts";
+import { computesWith, usedByProperty } from "../../spec/source-facts.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import type { Node, NodeOf } from "./syntax.ts";
@@ -52,6 +52,7 @@ export const faultAmounts: Rule = (module) => {
         if (!module.isOwn(node) || module.fileOf(node)!.isPackaged || isHarmless(module, node, name))
           continue;
         if (!words.has(computesWith(name))) words.set(computesWith(name), node);
+        if (limits.has(name) && isInProperty(module, node)) words.set(usedByProperty(name), node);
       }
     },
   };
@@ -102,10 +103,11 @@ function readsOf(module: ParsedModule, target: Node): Node[] {
   return references.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node);
 }
 
-/** Returns "loss" for a variable that holds `m.faultBudget("loss", ...)`. */
+/** Returns "loss" for a variable that holds `m.faultBudget("loss", ...)`, and likewise the name of an `m.bound`. */
 function budgetNameOf(module: ParsedModule, variable: Node): string | null {
   const value = module.declaredValueOf(variable);
-  return value?.type === "CallExpression" && declaresBudget(value) ? nameIn(value) : null;
+  if (value?.type !== "CallExpression") return null;
+  return declaresBudget(value) || calleeName(value) === "bound" ? nameIn(value) : null;
 }
 
 function nameIn({ arguments: [first] }: NodeOf<"CallExpression">): string | null {
@@ -115,6 +117,14 @@ function nameIn({ arguments: [first] }: NodeOf<"CallExpression">): string | null
 /** Matches the parameter and the method. esbuild may append a number to a name. */
 function declaresBudget(node: Node): boolean {
   return /^faultBudget\d*$/.test(calleeName(node) ?? "");
+}
+
+/** The option `expected` only decides whether a goal is checked. */
+function isInProperty(module: ParsedModule, node: Node): boolean {
+  const around = module.ancestorsOf(node);
+  if (around.some((one) => one.type === "Property" && keyName(one.key, one.computed) === "expected"))
+    return false;
+  return around.some((one) => ["invariant", "stepProperty", "reachable"].includes(calleeName(one) ?? ""));
 }
 
 function declaresLimit(module: ParsedModule, node: Node): boolean {

@@ -7,6 +7,7 @@ import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import {
   CompactOffWanted,
+  MessagesPileUp,
   OwnTestsWanted,
   ReduceOffWanted,
   RelaxWanted,
@@ -30,6 +31,7 @@ export function restartOf(error: unknown): Restart | null {
   if (error instanceof OwnTestsWanted) return { reason: "own-tests" };
   if (error instanceof CompactOffWanted)
     return { reason: "compact-off", because: error.message, property: error.culprit };
+  if (error instanceof MessagesPileUp) return { reason: "pile-up" };
   if (error instanceof RelaxWanted) return { reason: "relax", relaxed: error.relaxed };
   if (error instanceof RoundsOffWanted)
     return {

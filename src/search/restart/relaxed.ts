@@ -3,6 +3,12 @@
 /** Whether a relaxed search may take a step that only sends before the steps that lead to it. */
 export type Relaxed = "with-early-sends" | "without-early-sends";
 
+/**
+ * "found": an exact search has given way only because messages pile up. "ignored": the relaxed search then had no verdict, so the
+ * exact one runs until a limit, and may still find a violation.
+ */
+export type PileUp = "found" | "ignored";
+
 /** A rule by which a search for any number of rounds adds behaviours to those of the spec. */
 export type AddedBehaviour =
   | "lasting-messages"

@@ -8,7 +8,7 @@ import type { Plans } from "../../engine/split/plan.ts";
 import type { IgnoreOff, Learned } from "../../spec/state/ignoring.ts";
 import { LEVELS } from "../kind/search-kind.ts";
 import type { Remark, SearchFailure, SearchOptions, SearchResult } from "../result.ts";
-import type { BoundedCheck, Relaxed } from "./relaxed.ts";
+import type { BoundedCheck, PileUp, Relaxed } from "./relaxed.ts";
 
 export type Restart =
   /** Sets and Maps are to be stored by these plans (bfs/slow-collections.ts). */
@@ -33,6 +33,8 @@ export type Restart =
   | { readonly reason: "compact-off"; readonly because: string; readonly property: string | null }
   /** A search for any number of rounds has no verdict, but this relaxed one may have (reduce/rounds/relaxed). */
   | { readonly reason: "relax"; readonly relaxed: Relaxed }
+  /** Messages pile up in an exact search for any number of rounds (reduce/rounds/relaxed/pile-up.ts). */
+  | { readonly reason: "pile-up" }
   /** The spec breaks a condition of `m.rounds` (reduce/rounds), perhaps in a `property`. */
   | {
       readonly reason: "rounds-off";
@@ -74,6 +76,7 @@ export interface Adjustments {
   readonly runsOwnTests?: true | undefined;
   readonly compactOff?: SearchOptions["compactOff"];
   readonly relaxed?: Relaxed | undefined;
+  readonly pileUp?: PileUp | undefined;
   readonly idleOff?: string | undefined;
   readonly symmetryOff?: Remark | undefined;
   readonly ignoreOff?: readonly IgnoreOff[] | undefined;
@@ -119,6 +122,10 @@ export function afterRestart(earlier: Adjustments, restart: Restart): Adjustment
       return { ...kept, compactOff: { because: restart.because, property: restart.property } };
     case "relax":
       return { ...kept, relaxed: restart.relaxed };
+    case "pile-up":
+      return kept.pileUp === undefined
+        ? { ...kept, pileUp: "found", relaxed: "with-early-sends" }
+        : { pileUp: "ignored" };
     case "rounds-off":
       return { ...kept, roundsOff: restart.because, roundsObstacle: restart.property };
     case "reduce-off":
@@ -134,6 +141,7 @@ export function adjusted(options: SearchOptions, adjustments: Adjustments): Sear
     roundsObstacle,
     compactOff,
     relaxed,
+    pileUp,
     runsOwnTests,
     idleOff,
     symmetryOff,
@@ -159,6 +167,7 @@ export function adjusted(options: SearchOptions, adjustments: Adjustments): Sear
     ...(runsOwnTests && { ownTestsMax: Number.POSITIVE_INFINITY }),
     ...(compactOff && { compactOff }),
     ...(relaxed && { relaxed }),
+    ...(pileUp && { pileUp }),
     ...(idleOff !== undefined && { skipsIdle: false }),
     ...(symmetryOff && { symmetry: false }),
     ...(learned && { learned }),

@@ -85,12 +85,12 @@ export class Outages {
 }
 
 /** Returns the operations of the states that `outcome` has and `usual` lacks. */
-function addedSteps(outcome: Outcome, usual: Outcome): Operation[][] {
+export function addedSteps(outcome: Outcome, usual: Outcome): Operation[][] {
   const stepsOf = (some: Outcome): Operation[][] => everyStateIn(some).map(State.operationsOf);
   return stepsOf(outcome).filter((step) => !stepsOf(usual).some((known) => areSameOperations(step, known)));
 }
 
-function isIdle({ code, kind, slot, operand }: Operation, s: State): boolean {
+export function isIdle({ code, kind, slot, operand }: Operation, s: State): boolean {
   if (code === "spend") return kind.fault;
   return code === "assign" && is(operand, s.get(partOf(kind), ...at(kind.ownerIds(slot))));
 }

@@ -9,6 +9,7 @@ import { notesOfRestarts } from "../faults/own-faults.ts";
 import { checkUnlimited } from "../faults/unlimited.ts";
 import { checkUnlimitedRounds } from "../rounds.ts";
 import type { StateVariable } from "../state/state-variable.ts";
+import { watchLiftedBounds } from "../unlimited/lifted-bounds.ts";
 import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring } from "../values/unordered.ts";
 import type { Declarations } from "./declarations.ts";
@@ -23,6 +24,7 @@ export function seal(model: Declarations): void {
   noteDeclaring(false);
   addFairHandlers(model);
   dropImpliedFairness(model);
+  watchLiftedBounds(model);
   declareFaults(model);
   checkUnlimited(model);
   checkUnlimitedRounds(model);

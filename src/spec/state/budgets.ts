@@ -1,10 +1,10 @@
-/** The calls `s.spend` and `s.left`. */
+/** The calls `s.spend` and `s.left`, and `s.within` on a lifted bound. */
 import { RuleError } from "../errors.ts";
 import { UNLIMITED } from "../faults/amounts.ts";
 import { Scoped } from "../scoped.ts";
 import { show } from "../values/show.ts";
 import { expectRole, type Role, type StateVariable } from "./state-variable.ts";
-import type { Budget } from "./variables.ts";
+import type { Bound, Budget } from "./variables.ts";
 
 const BUDGETS: readonly Role[] = ["budget"];
 const AMOUNT_MAX = 1_000_000;
@@ -68,4 +68,19 @@ export function amountLeft(budget: Budget, read: () => unknown, operations: () =
   return operations()
     .map((one) => spentOf(kind, [one]))
     .reduce((left, spent) => (spent > left ? left : left - spent), amounts.get(kind)!);
+}
+
+export interface BoundTest {
+  readonly bound: Bound;
+  readonly amount: number;
+}
+
+/** Collects an action's tests of lifted bounds. The amount of `failing`, and any higher one, exceeds its bound. */
+export const liftedTests = new Scoped<{ made: BoundTest[]; failing: BoundTest | null } | null>(null);
+
+/** See unlimited/lifted-bounds.ts. */
+export function isWithinLifted(bound: Bound, amount: number): boolean {
+  const { made, failing } = liftedTests.value ?? {};
+  made?.push({ bound, amount });
+  return failing?.bound !== bound || amount < failing.amount;
 }

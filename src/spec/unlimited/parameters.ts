@@ -1,7 +1,10 @@
 /** Decides from the declarations whether a parameter may be "any". check/rounds/limits-rounds.ts then tries the model. */
+
+import type { SourceLocation } from "../call-site.ts";
 import { needsNumber, UNLIMITED } from "../faults/amounts.ts";
 import type { Declarations } from "../model/declarations.ts";
 import type { IntegerParameter, Parameters, ParameterValue } from "../parameters.ts";
+import { placeOfWord, usedByProperty } from "../source-facts.ts";
 
 type Values = Readonly<Record<string, ParameterValue>>;
 
@@ -18,11 +21,11 @@ export function undeclaredAny(parameters: Parameters, limits: Values): [string, 
 }
 
 /**
- * Refuses "any" for a parameter that gives the size of an id set or a range. It compares two finite models, because a loop
- * up to Infinity would not end.
+ * Refuses "any" for a parameter that a property uses, or that gives the size of an id set or a range. It compares two finite
+ * models, because a loop up to Infinity would not end.
  */
 export function expectOnlyLimits(
-  parameters: Parameters,
+  { parameters, location }: { readonly parameters: Parameters; readonly location: SourceLocation | null },
   limits: Values,
   declare: (values: Values) => Declarations,
 ): void {
@@ -38,11 +41,14 @@ export function expectOnlyLimits(
         name,
         "it gives the size of an id set or of a range, and does not only limit the rounds",
       );
+    if (placeOfWord(usedByProperty(name), location) !== location)
+      throw needsNumber(name, "a property uses it, so it does not only limit the rounds");
   }
 }
 
 function sizesOf({ idSets, slotCount, actions, properties }: Declarations): string {
-  const checked = properties.filter(({ kind }) => kind !== "reachable");
+  // A spec may declare a plain goal only if the bound allows it.
+  const checked = properties.filter(({ kind, bindings }) => kind !== "reachable" || bindings.length > 0);
   const ranges = [...actions, ...checked].map(({ bindings }) => bindings.map(({ values }) => values.length));
   return JSON.stringify([idSets.map(({ size }) => size), slotCount, ranges]);
 }

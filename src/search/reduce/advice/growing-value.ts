@@ -17,6 +17,7 @@ const CALM_ROUNDS = 15;
 export interface GrowingValue {
   /** Such as `server.log`. */
   readonly name: string;
+  readonly kind: "growingField" | "growingHistory";
   /** The action of the last growth. */
   readonly action: ActionDefinition;
   /** Whether the value has more rounds than a closed box can store. Otherwise it may have a bound, and the search may end. */
@@ -26,6 +27,7 @@ export interface GrowingValue {
 /** A value that outlasts its round. `field` is the name that `renumber.fields` may have. */
 interface Kept {
   readonly name: string;
+  readonly kind: GrowingValue["kind"];
   readonly field: string;
   readonly values: readonly unknown[];
 }
@@ -48,15 +50,15 @@ export function findGrowingValue(model: Model, definition: RoundsDefinition): Gr
     if (round > lastGrowth + CALM_ROUNDS) break;
     const { action } = step.instance;
     for (const kept of changedBy(step, definition)) {
-      const { name } = kept;
+      const { name, kind } = kept;
       const { rounds, size } = measure(kept, definition.renumber!.fields, initial);
-      if (rounds.size > CLOSED_MAX) return { name, action, hasTooManyRounds: true };
+      if (rounds.size > CLOSED_MAX) return { name, kind, action, hasTooManyRounds: true };
       const peak = cached(peaks, name, () => ({ size: 0, grewIn: new Set<number>() }));
       if (size <= peak.size) continue;
       peak.size = size;
       peak.grewIn.add(round);
       lastGrowth = round;
-      if (peak.grewIn.size === GROWING_ROUNDS) return { name, action, hasTooManyRounds: false };
+      if (peak.grewIn.size === GROWING_ROUNDS) return { name, kind, action, hasTooManyRounds: false };
     }
   }
   return null;
@@ -73,6 +75,7 @@ function changedBy(
       const record = forget === null ? part : forget(part, kind.ownerIds(slot)[0]);
       return fieldsOf(record).map(([field, value]) => ({
         name: `${kind.name}.${field}`,
+        kind: "growingField",
         field,
         values: [value],
       }));
@@ -81,7 +84,7 @@ function changedBy(
     // The search merges the entries of such a history, so their number does not matter.
     const isByRound = renumber!.byRound.includes(kind);
     const values = isByRound && isCollection(part) ? [...part.values()] : [part];
-    return [{ name: `the history ${kind.name}`, field: kind.name, values }];
+    return [{ name: `the history ${kind.name}`, kind: "growingHistory", field: kind.name, values }];
   });
 }
 

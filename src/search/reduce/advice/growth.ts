@@ -10,6 +10,7 @@ import type { Model } from "../../../spec/model/model.ts";
 import { unlimitedRoundsOf } from "../../../spec/rounds.ts";
 import type { SearchOptions } from "../../result.ts";
 import { type RoundsOffWanted, RoundsRefused } from "../reduce-off.ts";
+import { REMEDIES } from "../rounds/infer/remedies.ts";
 import { unnoticed } from "../rounds/infer/sample-walk.ts";
 import { CLOSED_MAX } from "../rounds/renumbering/numbers.ts";
 import { findGrowingValue, GROWING_ROUNDS, type GrowingValue } from "./growing-value.ts";
@@ -21,7 +22,8 @@ const WALK_BOXES = 500;
 /** A search that cannot pass can still find a violation. It looks for one until it has this many boxes. */
 export const REFUSAL_BOXES = 10_000;
 
-const REMEDY = "Limit that growth with a budget";
+/** The boxes of a relaxed search are larger, and each takes longer. */
+const RELAXED_REFUSAL_BOXES = 1000;
 
 type Asked = Pick<SearchOptions, "statesMax" | "secondsMax" | "expectedFailure">;
 
@@ -29,10 +31,12 @@ export class Growth {
   readonly #model: Model;
   /** Whether the user has chosen how long the search runs, or expects a violation. */
   readonly #runsOn: boolean;
+  readonly #boxesMax: number;
   #needsWalk: boolean;
   #growing: GrowingValue | null = null;
 
-  constructor(model: Model, { statesMax, secondsMax, expectedFailure }: Asked) {
+  constructor(model: Model, { statesMax, secondsMax, expectedFailure }: Asked, isRelaxed = false) {
+    this.#boxesMax = isRelaxed ? RELAXED_REFUSAL_BOXES : REFUSAL_BOXES;
     this.#model = model;
     this.#runsOn = statesMax !== null || secondsMax !== null || expectedFailure !== undefined;
     this.#needsWalk = unlimitedRoundsOf(model) !== null;
@@ -42,17 +46,19 @@ export class Growth {
   expectEnd(boxCount: number, hasViolation: boolean): void {
     if (boxCount < WALK_BOXES) return;
     const growing = this.#find();
-    if (!growing?.hasTooManyRounds || boxCount < REFUSAL_BOXES || hasViolation || this.#runsOn) return;
-    const searched = `The first ${REFUSAL_BOXES.toLocaleString("en-US")} sets showed no violation`;
+    if (!growing?.hasTooManyRounds || boxCount < this.#boxesMax || hasViolation || this.#runsOn) return;
+    const searched = `The first ${this.#boxesMax.toLocaleString("en-US")} sets showed no violation`;
     throw this.#refusal(
-      `${collecting(growing)}. ${searched}; --max-seconds continues the search up to that limit. ${REMEDY}`,
+      `${collecting(growing)}. ${searched}; --max-seconds continues the search up to that limit. ${REMEDIES[growing.kind]}`,
     );
   }
 
   /** Adds the name and the place of the value to the search's own refusal, if the walk finds them. */
   placed(refusal: RoundsOffWanted): RoundsOffWanted {
     const growing = this.#find();
-    return growing?.hasTooManyRounds ? this.#refusal(`${collecting(growing)}. ${REMEDY}`) : refusal;
+    return growing?.hasTooManyRounds
+      ? this.#refusal(`${collecting(growing)}. ${REMEDIES[growing.kind]}`)
+      : refusal;
   }
 
   /** Returns one explanation, or none. */
@@ -61,11 +67,11 @@ export class Growth {
     if (growing === null) return [];
     if (growing.hasTooManyRounds)
       return [
-        `This search can find a violation, but cannot pass, because ${collecting(growing)}. ${REMEDY}.`,
+        `This search can find a violation, but cannot pass, because ${collecting(growing)}. ${REMEDIES[growing.kind]}.`,
       ];
     const { name, action } = growing;
     return [
-      `Action ${action.name}${atPlace(action.location)} lets ${name} grow for at least ${GROWING_ROUNDS} rounds. If it has no bound, the search never ends. ${REMEDY}.`,
+      `Action ${action.name}${atPlace(action.location)} lets ${name} grow for at least ${GROWING_ROUNDS} rounds. If it has no bound, the search never ends. ${REMEDIES[growing.kind]}.`,
     ];
   }
 

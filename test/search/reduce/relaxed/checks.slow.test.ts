@@ -13,7 +13,7 @@ const SMALL = { nodes: 2, maxTerm: "any", requests: 1 };
 
 function check(edits: readonly Edit[], parameters: Record<string, number | string> = {}) {
   scratch.write("raft.ts", paperRaft(...edits));
-  return checked(join(scratch.directory, "raft.ts"), { parameters: { ...SMALL, ...parameters } });
+  return checked(join(scratch.directory, "raft.ts"), { set: { ...SMALL, ...parameters } });
 }
 
 function command(edits: readonly Edit[], words: string) {
@@ -51,9 +51,11 @@ test("a spec that compares the parameter itself gets a note", async () => {
 
 test.for([
   ["nodes", "it gives the size of an id set"],
-  ["requests", "only a limit on rounds"],
+  ["requests", "a property uses it"],
+  ["retries", "only a limit on rounds"],
 ])("%s cannot be any", ([name, reason]) => {
-  const { code, text } = command([], `--set ${name}=any`);
+  const retries: Edit = ["bug: flag(", 'retries: integer({ default: 1, meaning: "" }), bug: flag('];
+  const { code, text } = command([retries], `--set ${name}=any`);
   expect(text).toContain(`${name}=any is not possible: ${reason}`);
   expect(code).toBe(EXIT.option);
 });

@@ -60,7 +60,7 @@ function declare(m: Model, epochs: number, { kind = "bag", nodeCount = 2 }: Vari
     const [a, b] = [s.get(server, i), s.get(server, j)];
     return i === j || a.role !== "holder" || b.role !== "holder" || a.epoch !== b.epoch;
   });
-  return { nodes, server, net, tokens, toOthers };
+  return { nodes, server, net, maxEpoch, tokens, toOthers };
 }
 
 type Declared = ReturnType<typeof declare>;

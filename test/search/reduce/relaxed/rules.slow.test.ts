@@ -246,7 +246,47 @@ test("the inferred declaration has the fields and histories with epochs, and for
   expect(inferred).toContain('keepsRound: (me) => me.role === "holder"');
 });
 
+test("an action that throws for one amount of a budget leaves the properties undecided", () => {
+  const asserting = acting("Take", ({ s, tokens, become }) => {
+    if (s.left(tokens) === 0) throw new Error("no token is left");
+    return become({ data: 1 }).spend(tokens);
+  });
+  const found = outcomeOf(lease([asserting, noData], SET), { keepGoing: true }) as Reduced;
+  expect(tracedIn(found)).toContain("Take");
+  expect(found.properties.map(({ verdict }) => verdict)).not.toContain("holds");
+});
+
 const REFUSED: [name: string, more: More[], reason: RegExp, variant?: Variant][] = [
+  [
+    "a step happens only at the bound",
+    [
+      acting(
+        "Last",
+        ({ s, me, maxEpoch, become }) => !s.within(maxEpoch, me.epoch + 1) && become({ role: "holder" }),
+      ),
+    ],
+    /Last.* has a step only when it reaches the bound epochs/,
+  ],
+  [
+    "replies go to clients",
+    [
+      (m, declared) => {
+        const clients = m.scalarset("client", 1);
+        const replies = m.network("replies", clients, { kind: "set", from: declared.nodes });
+        acting(
+          "Reply",
+          ({ s, i, me }) =>
+            me.role === "holder" &&
+            s.send(
+              replies,
+              clients.map((to) => ({ from: i, to })),
+            ),
+        )(m, declared);
+      },
+    ],
+    /replies .*is a further network/,
+    SET,
+  ],
   [
     "a stale message changes a node",
     [

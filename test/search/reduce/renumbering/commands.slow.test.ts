@@ -37,7 +37,9 @@ test("a stale message with an effect gives no verdict, but a bounded command", (
     "--nodes 2 --set ballots=any --set bug=promise-broken --reduce",
   );
   expect(code).toBe(EXIT.rule);
-  expect(text).toMatch(/action HandleAccept has an effect .* --set ballots=3 --reduce/);
+  expect(text).toMatch(
+    /action HandleAccept at \S+ has an effect .* --set ballots=3 --no-deadlock --simulate/,
+  );
 });
 
 test("a refinement whose abstract spec needs the number of rounds is refused before the search", () => {

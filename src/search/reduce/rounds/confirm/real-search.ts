@@ -13,8 +13,8 @@ import type { Waypoint } from "./waypoint.ts";
 /** The states that a stage expands in the first and in the second attempt. */
 const EXPANSIONS = [600, 6000];
 
-/** A search without waypoints gets this many more rounds, because a stale message must come from somewhere. */
-const EXTRA_ROUNDS = 2;
+/** The searches without waypoints get this many more rounds, because a stale message or an entrance must come from somewhere. */
+const EXTRA_ROUNDS = [1, 2];
 
 export interface Quest {
   readonly system: ModelSystem;
@@ -45,12 +45,14 @@ export class RealSearch {
       ({ state, start }) => system.startFailures[start] !== null || isGoal(state),
     );
     if (first !== undefined) return pathTo(first, system.startFailures[first.start]);
-    const anywhere = { round: (waypoints.at(-1) ?? this.#starts[0]).round + EXTRA_ROUNDS, wishes: new Map() };
+    const { round } = waypoints.at(-1) ?? this.#starts[0];
+    const ways = [waypoints, ...EXTRA_ROUNDS.map((extra) => [{ round: round + extra, wishes: new Map() }])];
     try {
-      for (const expansions of EXPANSIONS) {
-        const path = this.#attempt(waypoints, expansions) ?? this.#attempt([anywhere], expansions);
-        if (path !== null) return path;
-      }
+      for (const expansions of EXPANSIONS)
+        for (const way of ways) {
+          const path = this.#attempt(way, expansions);
+          if (path !== null) return path;
+        }
     } catch (error) {
       if (!(error instanceof CapacityError)) throw error;
     }

@@ -1,6 +1,7 @@
 /** A declaration of `m.rounds` that dscheck has guessed. The search completes it (round-fields.ts), and tests it like a written one. */
 
 import { isRecord } from "immutable";
+import { EvaluationError, messageOf, SpecError } from "../../../../spec/errors.ts";
 import { partOf } from "../../../../spec/faults/restart.ts";
 import type { RoundsDefinition } from "../../../../spec/model/definitions.ts";
 import type { Model } from "../../../../spec/model/model.ts";
@@ -9,14 +10,14 @@ import { cached, groups } from "../../../../util/maps.ts";
 import { RoundsOffWanted } from "../../reduce-off.ts";
 import { fieldOf, fieldsOf, isControl } from "../fields.ts";
 import { type ClockGuess, carriersOf, guessClock } from "./clock-guess.ts";
-import { unnoticed } from "./sample-walk.ts";
+import { quietly } from "./sample-walk.ts";
 
 type Role = readonly [field: string, value: string | boolean];
 
 /** Gives the model a guessed declaration, in place of one without `renumber`. Throws a RoundsOffWanted if there is none. */
 export function inferRounds(model: Model): InferredRounds {
   model.roundsDefinition = null;
-  const guess = unnoticed(model, () => guessClock(model));
+  const guess = guessOrRefuse(model);
   if (guess === null)
     throw new RoundsOffWanted(
       "a random walk showed no growing number that the nodes keep and their messages carry; declare it with m.rounds and its option renumber",
@@ -24,6 +25,15 @@ export function inferRounds(model: Model): InferredRounds {
   const inferred = new InferredRounds(guess);
   model.roundsDefinition = inferred.definition;
   return inferred;
+}
+
+function guessOrRefuse(model: Model): ClockGuess | null {
+  try {
+    return quietly(model, () => guessClock(model));
+  } catch (error) {
+    if (!(error instanceof SpecError || error instanceof EvaluationError)) throw error;
+    throw new RoundsOffWanted(`the spec failed in a random walk: ${messageOf(error).split("\n", 1)[0]}`);
+  }
 }
 
 export class InferredRounds {

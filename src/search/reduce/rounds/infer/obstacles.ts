@@ -6,6 +6,7 @@ import type { PropertyDefinition } from "../../../../spec/model/definitions.ts";
 import type { Model } from "../../../../spec/model/model.ts";
 import { readerOf, type Stepper, type Successor } from "../../../../step/stepper.ts";
 import { firstByKey, groups } from "../../../../util/maps.ts";
+import { findGrowingValue } from "../../advice/growing-value.ts";
 import { atPlace } from "../../advice/place.ts";
 import { guessClock } from "./clock-guess.ts";
 import { type Obstacle, REMEDIES } from "./remedies.ts";
@@ -41,6 +42,7 @@ export function sampleObstacles(model: Model, properties: readonly PropertyDefin
           found.push(...properties.flatMap((property) => obstaclesIn(property, step, walk.stepper)));
       }
     });
+  found.push(...growthIn(model));
   // A node with several variables may have several clocks, so the order of its steps is unknown.
   const hasSeveral = found.some(({ kind }) => kind === "variables");
   const sure = found.filter(({ kind }) => !hasSeveral || !["stale", "early", "unstamped"].includes(kind));
@@ -55,6 +57,21 @@ export function obstaclesInWords(obstacles: readonly Obstacle[]): string[] {
     const also = others.map((one) => one.subject + atPlace(one.place)).join(", ");
     return `${subject}${atPlace(place)} ${does}${also === "" ? "" : ` (also ${also})`}. ${REMEDIES[all[0].kind]}`;
   });
+}
+
+function growthIn(model: Model): Obstacle[] {
+  const definition = model.roundsDefinition;
+  const growing = definition && unnoticed(model, () => findGrowingValue(model, definition));
+  if (!growing?.hasTooManyRounds) return [];
+  const { kind, name, action } = growing;
+  return [
+    {
+      kind,
+      subject: `action ${action.name}`,
+      place: action.location,
+      does: `lets ${name} grow with every round`,
+    },
+  ];
 }
 
 function declaredObstacles({ variables, constraints }: Model): Obstacle[] {

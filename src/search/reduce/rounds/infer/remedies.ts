@@ -19,6 +19,9 @@ export const REMEDIES = {
   stale:
     "A stale message may only be answered. Unless a test of the round is missing there, the protocol needs a bound",
   early: "Unless the node should adopt the round of that message, the protocol needs a bound",
+  growingField: "Limit that growth with a budget",
+  growingHistory:
+    "Make it a Map with the round as its key and no round in its entries, or let the property compare two nodes",
   watching: "Let the property read an m.history, or leave it out with --skip-property",
   step: "Let each instance of a step property read one node, or leave it out with --skip-property",
 } as const;
@@ -34,5 +37,5 @@ export interface Obstacle {
 
 /** Whether an obstacle also switches `m.rounds` off in a bounded search. */
 export function preventsRounds({ kind }: Obstacle): boolean {
-  return !["owned", "remainder", "apply"].includes(kind);
+  return !["owned", "remainder", "apply", "growingField", "growingHistory"].includes(kind);
 }

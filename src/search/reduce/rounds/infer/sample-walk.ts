@@ -22,12 +22,17 @@ const DELIVERY_CHANCE = 0.6;
 /** Most deliveries take one of the latest messages. */
 const RECENT = { count: 6, chance: 0.8 };
 
-/** Calls `run` so that it leaves no note, no error and no remark on outages. Returns null if it throws. */
-export function unnoticed<Result>({ outages }: Model, run: () => Result): Result | null {
-  const quietly = () => holdingObservations({ known: new Set(), hold: () => {} }, () => attempted(run));
+/** Calls `run` so that it leaves no note and no remark on outages. */
+export function quietly<Result>({ outages }: Model, run: () => Result): Result {
+  const held = (): Result => holdingObservations({ known: new Set(), hold: () => {} }, run);
   return outages === null
-    ? quietly()
-    : outages.erasure.during({ objection: null, idleActions: new Set() }, quietly);
+    ? held()
+    : outages.erasure.during({ objection: null, idleActions: new Set() }, held);
+}
+
+/** Like `quietly`, but returns null if `run` throws. */
+export function unnoticed<Result>(model: Model, run: () => Result): Result | null {
+  return quietly(model, () => attempted(run));
 }
 
 export function sendsOf({ operations }: Pick<Successor, "operations">): Operation[] {

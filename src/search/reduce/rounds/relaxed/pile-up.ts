@@ -1,6 +1,6 @@
 /** Notices that copies of a message pile up on a `bag`, as with free heartbeats. Only lasting messages make such a search end. */
 
-import { RoundsRefuted } from "../../reduce-off.ts";
+import { MessagesPileUp } from "../../reduce-off.ts";
 import type { Rounds } from "../rounds.ts";
 
 /** Retries and equal replies put a few copies on a link of a finite model. */
@@ -20,5 +20,5 @@ export function expectNoPileUp(
   if (relaxation !== null && (sender !== null || copies > COPIES_MAX)) relaxation.needLasting();
   // With a second copy, `m.ignore` does not drop every such message at once.
   if (relaxation === null && sender !== null && copies > 1 && boxCount >= EXACT_BOXES)
-    throw new RoundsRefuted(`action ${sender} sends ever more copies of a message`);
+    throw new MessagesPileUp(`action ${sender} sends ever more copies of a message`);
 }

@@ -56,6 +56,12 @@ export class RelaxedRun {
     return this.#amounts.during(search);
   }
 
+  /** An action that throws for one amount of a budget loses its steps for all others. */
+  mayLackSteps({ engine }: WorkerContext): boolean {
+    const hasThrown = engine.findings.violations().some(({ kind }) => kind === "action-error");
+    return hasThrown && this.relaxation.rules.has("any-amounts");
+  }
+
   /** Returns the goals and premises that the search has met, but to which no real path was found. */
   unconfirmedGoals(context: WorkerContext): Check[] {
     const { checks, findings } = context.engine;

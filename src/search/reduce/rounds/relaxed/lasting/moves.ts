@@ -41,6 +41,8 @@ export class Moves {
   readonly #post: Post;
   /** Gives an evaluation the values of the other components. No step depends on them. */
   readonly #start: Box;
+  /** By component: its record. */
+  readonly #cells: ReadonlyMap<number, Cell>;
   readonly #own = new Map<number, readonly Move[]>();
   /** By local state and message: an index of `#deliveries`. */
   readonly #deliveryIds = new PairMap();
@@ -54,6 +56,8 @@ export class Moves {
     this.#relaxation = rounds.relaxation!;
     this.#post = post;
     this.#start = this.#space.outboxes.boxOf(start);
+    const cells = this.#frame.clock.variable.slots.map((slot) => this.#space.sets.components.cellAt[slot]);
+    this.#cells = new Map(cells.map((cell) => [cell.component, cell]));
     this.calls = new Calls(this.#space, rounds);
   }
 
@@ -72,6 +76,8 @@ export class Moves {
 
   #findOwn(local: number): Move[] {
     const { spontaneous } = this.calls;
+    // The end of another network, such as a client, has no record. acts.ts refuses any step that involves it.
+    if (!this.#cells.has(this.#space.sets.componentOf(local))) return [];
     if (this.#roundOf(local) !== LAGGING)
       return spontaneous.flatMap((call) => this.#movesOf(call, local, local, false));
     const { engine, changes } = this.#space;
@@ -148,9 +154,7 @@ export class Moves {
   }
 
   #cellOf(local: number): Cell {
-    const { sets } = this.#space;
-    const cells = sets.components.cellsOf[sets.componentOf(local)];
-    return cells.find(({ variable }) => variable === this.#frame.clock.variable)!;
+    return this.#cells.get(this.#space.sets.componentOf(local))!;
   }
 
   #roundOf(local: number): number {
