@@ -18,6 +18,7 @@ import type { ProgressObstacle } from "./walks/progress/answers.ts";
 import type { FixedSizes, WalkReport } from "./walks/round.ts";
 
 // Reports may import types from this file, but not from the spec layer.
+export { addedInWords } from "./restart/relaxed.ts";
 export type { AppliedFault, Note, Remark, Sample };
 
 export interface SearchOptions {

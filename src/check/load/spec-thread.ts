@@ -6,8 +6,8 @@
 import { CallReader, callMemory } from "../../search/spec-calls.ts";
 import { type Job, startJob } from "../../search/threads/pool.ts";
 import type { Note } from "../../spec/notes.ts";
-import { type ErrorData, thrownFrom } from "../error-data.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { type ErrorData, errorData, thrownFrom } from "../error-data.ts";
+import { EXIT, UserError, writeInternalError } from "../errors.ts";
 import { interrupted } from "../system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 
@@ -132,4 +132,27 @@ export class SpecThread<Module> {
     const why = unended === null ? "" : `; ${unended} had not returned`;
     this.#fail(new UserError(EXIT.interrupted, `interrupted${why}`));
   };
+}
+
+/** This limit ends a spec that is slow or never returns for other parameters. */
+const ADVICE_SECONDS_MAX = 10;
+
+/** Calls a thread that only adds advice, so its failure must not fail the check. Returns null then. */
+export async function adviceFrom<Advice>(
+  thread: { readonly interrupt: () => void },
+  call: () => Promise<Advice>,
+  signal?: AbortSignal,
+): Promise<Advice | null> {
+  const timer = setTimeout(thread.interrupt, ADVICE_SECONDS_MAX * 1000);
+  signal?.addEventListener("abort", thread.interrupt);
+  try {
+    return await call();
+  } catch (error) {
+    const { code, stack } = errorData(error);
+    if (code === EXIT.internal) writeInternalError(stack!);
+    return null;
+  } finally {
+    clearTimeout(timer);
+    signal?.removeEventListener("abort", thread.interrupt);
+  }
 }

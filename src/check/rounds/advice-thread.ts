@@ -1,9 +1,10 @@
 /** The thread program of advice.ts. It declares the model with other parameters, which must not happen in a worker of the search. */
+
+import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
 import { whyNotReduced } from "../../search/reduce/reduce-off.ts";
 import { inferRounds } from "../../search/reduce/rounds/infer/inferred-rounds.ts";
 import { obstaclesOf } from "../../search/reduce/rounds/infer/refusal.ts";
-import { takeSpecError } from "../../spec/errors.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
@@ -33,7 +34,7 @@ export async function parameterOfRounds(request: AdviceRequest): Promise<string 
 }
 
 function suits(loaded: LoadedFile, name: string, { parameters, properties }: AdviceRequest): boolean {
-  takeSpecError();
+  dismissSpecError();
   const model = loaded.instantiate(loaded.resolve({ ...parameters, [name]: ANY }));
   if (whyNotReduced(model, { properties }) !== null) return false;
   if (model.roundsDefinition?.renumber == null) inferRounds(model);

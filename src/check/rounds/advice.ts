@@ -4,10 +4,9 @@ import { ANY_ROUNDS_ADVICE } from "../../report/text/unlimited-text.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
-import { SpecThread } from "../load/spec-thread.ts";
+import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { adviceFrom } from "../run/advising.ts";
 
 /** The walks take about two CPU seconds. A running search starts them at this size, and a stopped one at a tenth of it. */
 const LARGE = { states: 1_000_000, sets: 100_000 };

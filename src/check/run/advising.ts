@@ -3,8 +3,6 @@ import type { RunInfo } from "../../report/run-info.ts";
 import { switchedOffInWords } from "../../report/shortcuts/shortcuts.ts";
 import { reductionAdvice } from "../../report/text/speed-advice.ts";
 import type { Progress, SearchHooks } from "../../search/result.ts";
-import { errorData } from "../error-data.ts";
-import { EXIT, writeInternalError } from "../errors.ts";
 import type { Locator } from "../load/source-map.ts";
 import type { CheckedOptions } from "../options/options.ts";
 
@@ -51,27 +49,4 @@ export function withPlacesInProgress(
     ...hooks,
     onProgress: (progress) => hooks.onProgress?.({ ...progress, growing: rewrite(progress.growing) }),
   };
-}
-
-/** This limit ends a spec that is slow or never returns for other parameters. */
-const ADVICE_SECONDS_MAX = 10;
-
-/** Calls a thread that only adds advice, so its failure must not fail the check. Returns null then. */
-export async function adviceFrom<Advice>(
-  thread: { readonly interrupt: () => void },
-  call: () => Promise<Advice>,
-  signal?: AbortSignal,
-): Promise<Advice | null> {
-  const timer = setTimeout(thread.interrupt, ADVICE_SECONDS_MAX * 1000);
-  signal?.addEventListener("abort", thread.interrupt);
-  try {
-    return await call();
-  } catch (error) {
-    const { code, stack } = errorData(error);
-    if (code === EXIT.internal) writeInternalError(stack!);
-    return null;
-  } finally {
-    clearTimeout(timer);
-    signal?.removeEventListener("abort", thread.interrupt);
-  }
 }

@@ -5,11 +5,10 @@
 import { type Beyond, isOnlyCounted, type RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { BundleFile } from "../load/bundle.ts";
-import { SpecThread } from "../load/spec-thread.ts";
+import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
 import { commandFor } from "../options/check-words.ts";
 import { type GivenParameter, OPTION_ROWS } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { adviceFrom } from "./advising.ts";
 import type { Candidate, CandidatesRequest } from "./beyond-thread.ts";
 import { hasWorkForWalks } from "./next-commands.ts";
 

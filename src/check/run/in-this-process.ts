@@ -40,7 +40,6 @@ import { restartingSearch } from "../restart/restarting-search.ts";
 import { restartingSimulation } from "../restart/restarting-simulation.ts";
 import { splittingSearch } from "../restart/splitting-search.ts";
 import { RoundsAdvice } from "../rounds/advice.ts";
-import { withoutFallback } from "../rounds/refusal.ts";
 import { testingShortcuts } from "../shortcuts/testing-search.ts";
 import type { Traced } from "../simulate/cause-book.ts";
 import type { Tolerated } from "../simulate/findings.ts";
@@ -53,6 +52,7 @@ import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
 import type { CheckRequest } from "./prepare.ts";
 import { strongestCheck } from "./strongest.ts";
+import { withoutFallback } from "./unlimited-rounds.ts";
 import { withoutObstacles } from "./without-obstacles.ts";
 
 export interface FinishedRun

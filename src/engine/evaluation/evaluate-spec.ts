@@ -79,6 +79,11 @@ export function specErrorWhileLoading(): RuleError | null {
   return takeSpecError();
 }
 
+/** Call this after catching a RuleError. The next evaluation would otherwise throw it again. */
+export function dismissSpecError(): void {
+  takeSpecError();
+}
+
 export interface ActionResult<Stored = ActionOutcome> {
   /** In the order in which the action returned them. Empty if the action threw. */
   readonly outcomes: readonly Stored[];

@@ -1,7 +1,6 @@
 /** The sentences that faults and rounds without a limit add to a report. */
 
-import { addedInWords } from "../../search/restart/relaxed.ts";
-import type { SearchResult } from "../../search/result.ts";
+import { addedInWords, type SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { listed } from "../layout.ts";
 import { isComplete, type RunInfo } from "../run-info.ts";

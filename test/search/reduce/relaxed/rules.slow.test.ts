@@ -256,6 +256,14 @@ test("an action that throws for one amount of a budget leaves the properties und
   expect(found.properties.map(({ verdict }) => verdict)).not.toContain("holds");
 });
 
+test.for(["current", "stale"])("the audit names an asymmetric handler of %s messages", (age) => {
+  const picking = hearing("Ask", ({ s, i, me, net, nodes }, { from, epoch }) => {
+    if (Math.sign(me.epoch - epoch) !== Number(age === "stale") || Set(nodes).last() !== i) return;
+    return s.send(net, { type: "Refuse", from: i, to: from, epoch });
+  });
+  expect(outcomeOf(lease([picking], SET), { audit: "full" })).toContain("HearAsk is not symmetric");
+});
+
 const REFUSED: [name: string, more: More[], reason: RegExp, variant?: Variant][] = [
   [
     "a step happens only at the bound",

@@ -43,6 +43,8 @@ export class InferredRounds {
   readonly #roundField: string;
   /** A message's round is in the first of these fields that it has. */
   readonly #stamps: readonly string[];
+  /** The initial record of a node. */
+  readonly #initial: unknown;
   readonly #leading: Role | null;
 
   /** Throws a RoundsOffWanted if no declaration can describe the clock. */
@@ -57,6 +59,7 @@ export class InferredRounds {
     const stamps = stampsOf(guess);
     const leading = leadingRole(guess);
     this.#roundField = roundField;
+    this.#initial = guess.steps[0].from[variable.firstSlot];
     this.#stamps = stamps;
     this.#leading = leading;
     this.fields = new Set([roundField, ...stamps]);
@@ -81,7 +84,7 @@ export class InferredRounds {
     const { variable, network } = this.definition;
     const { kind } = variable;
     const leading = this.#leading;
-    const forgotten = fieldsOf(kind.initial(kind.ownerIds(kind.firstSlot)))
+    const forgotten = fieldsOf(this.#initial)
       .filter(([name]) => !keptFields.has(name))
       .map(([name]) => `${name}: ${kind.name}.initialOf(i).${name}`);
     const stamp = this.#stamps
@@ -106,8 +109,7 @@ export class InferredRounds {
   }
 
   #forgetLines(resets: readonly string[]): string[] {
-    const { kind } = this.definition.variable;
-    const opening = isRecord(kind.initial(kind.ownerIds(kind.firstSlot))) ? "me.merge({" : "value({ ...me,";
+    const opening = isRecord(this.#initial) ? "me.merge({" : "value({ ...me,";
     return [`  forget: (me, i) => ${opening}`, ...resets.map((reset) => `    ${reset},`), "  }),"];
   }
 }

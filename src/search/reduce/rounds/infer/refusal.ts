@@ -1,5 +1,7 @@
 /** Words the last refusal of a check for any number of rounds. */
-import { type RuleError, takeSpecError } from "../../../../spec/errors.ts";
+
+import { dismissSpecError } from "../../../../engine/evaluation/evaluate-spec.ts";
+import type { RuleError } from "../../../../spec/errors.ts";
 import { isTemporal } from "../../../../spec/model/definitions.ts";
 import type { Model } from "../../../../spec/model/model.ts";
 import type { PropertySelection } from "../../../../spec/selection.ts";
@@ -10,8 +12,7 @@ import { obstaclesInWords, sampleObstacles } from "./obstacles.ts";
 import { type Obstacle, preventsRounds } from "./remedies.ts";
 
 export function obstaclesOf(model: Model, selection: PropertySelection): Obstacle[] {
-  // The refusal is a RuleError, which the next evaluation would throw again.
-  takeSpecError();
+  dismissSpecError();
   const checked = model
     .checkedProperties(selection)
     .filter(({ kind, isRequired }) => !isTemporal(kind) && !isRequired);

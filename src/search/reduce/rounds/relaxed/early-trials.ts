@@ -1,5 +1,6 @@
 /** Runs the trials of stale messages during a relaxed search, because a new answer starts the search again. */
-import { takeSpecError } from "../../../../spec/errors.ts";
+
+import { dismissSpecError } from "../../../../engine/evaluation/evaluate-spec.ts";
 import { RoundsOffWanted } from "../../reduce-off.ts";
 import type { Rounds } from "../rounds.ts";
 
@@ -29,7 +30,7 @@ export class EarlyTrials {
       this.#rounds.runTrials(this.#mustEnd);
     } catch (error) {
       if (!hasFailure || !(error instanceof RoundsOffWanted)) throw error;
-      takeSpecError();
+      dismissSpecError();
     }
   }
 }

@@ -5,6 +5,8 @@
  * Records are grouped by their strings and booleans, which no renaming or renumbering changes. Any grouping would be sound.
  * This one shows that a follower never reads the `nextIndex` that it has left over as a leader.
  */
+
+import { initialPart } from "../../../../engine/evaluation/evaluate-spec.ts";
 import type { ActionDefinition, RoundsDefinition } from "../../../../spec/model/definitions.ts";
 import { cached } from "../../../../util/maps.ts";
 import {
@@ -29,7 +31,7 @@ export function learnedForget(
   { keptFields }: Relaxation,
 ): RoundsDefinition["forget"] {
   return (me, node) => {
-    const initial = new Map(fieldsOf(variable.kind.initial([node])));
+    const initial = new Map(fieldsOf(initialPart(variable.kind, variable.kind.locate([node]))));
     const forgotten = fieldsOf(me).filter(([name]) => !keptFields.has(name));
     return withFields(
       me,

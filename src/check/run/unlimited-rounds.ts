@@ -3,8 +3,8 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchOutcome } from "../../search/restart/restart.ts";
 import { wordsFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { simulateCommand } from "../run/next-commands.ts";
 import { shellCommand } from "../system/shell.ts";
+import { simulateCommand } from "./next-commands.ts";
 
 /** The number of rounds in the command that replaces a refused check. Most bugs of Raft need no more. */
 const BOUNDED_ROUNDS = 3;
