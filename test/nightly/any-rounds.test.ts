@@ -8,6 +8,9 @@ import manifest from "../../specs/manifest.ts";
 import { RoundsOffWanted } from "../../src/search/reduce/reduce-off.ts";
 import { seedsFrom } from "../search/reduce/compare.ts";
 import { reduced } from "../search/reduce/reduced.ts";
+import { expectRelaxedAgreement } from "../search/reduce/relaxed/random.ts";
+import { planOf } from "../search/reduce/relaxed/random-protocol.ts";
+import { FIRST_SAMPLES, FURTHER_SAMPLES } from "../search/reduce/relaxed/random-samples.ts";
 import { compareEndless, expectNoWrongExcuse } from "../search/reduce/renumbering/random.ts";
 import { modelOfRow } from "../search/reduce/rows.ts";
 import { explore, memoryFor } from "../support/engine.ts";
@@ -105,4 +108,9 @@ test("no real violation of a random protocol is excused", () => {
 test("random protocols agree", () => {
   const seeds = seedsFrom(100, MORE || 40);
   expect(seeds.filter(compareEndless).length).toBeGreaterThan(seeds.length / 2);
+});
+
+test("the relaxed search covers random protocols", () => {
+  const plans = [...FIRST_SAMPLES, ...FURTHER_SAMPLES, ...seedsFrom(100, MORE || 12).map(planOf)];
+  console.log(expectRelaxedAgreement(plans, 3));
 });
