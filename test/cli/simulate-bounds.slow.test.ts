@@ -15,8 +15,8 @@ export default defineSpec({ name: "${name}", parameters: { ${parameters} }, mode
   );
 }
 
-const reportOf = (...words: string[]) => JSON.parse(dscheck([...words, "--format", "json"]).stdout);
-const reportOfCommand = (command: string) => reportOf(...command.split(" ").slice(2));
+const reportOfCommand = (command: string) =>
+  JSON.parse(dscheck([...command.split(" ").slice(2), "--format", "json"]).stdout);
 
 /** A lock opens after 12 right digits and two tries, which walks do not guess. With `wide=2`, the model is endless. */
 const lock = (property: string) =>
@@ -36,41 +36,42 @@ const lock = (property: string) =>
     ${property}`,
   );
 
+const VARYING = { simulate: true, vary: true, deadlock: false, maxStates: 500 };
 const VARY = ["--simulate", "--vary", "--no-deadlock", "--max-states", "500"];
 
-test("--vary finds a bug in a neighbour after a huge one, and both printed commands show it", () => {
-  const report = reportOf(lock(`m.invariant("Shut", (s) => s.get(right) < 14);`), ...VARY);
+test("--vary finds a bug in a neighbour after a huge one, and both printed commands show it", async () => {
+  const report = await checked(lock(`m.invariant("Shut", (s) => s.get(right) < 14);`), VARYING);
   expect(report.violations).toMatchObject([{ property: "Shut", steps: 14 }]);
-  const { neighbours, exhaustive } = report.simulation;
+  const { neighbours, exhaustive } = report.simulation!;
   expect(neighbours).toMatchObject([
     { parameter: "wide", value: 2, outcome: "states" },
     { parameter: "tries", value: 2, outcome: "failed" },
   ]);
-  expect(reportOfCommand(report.command).violations).toEqual(report.violations);
-  expect(exhaustive.parameters).toEqual({ wide: 0, tries: 2 });
-  expect(reportOfCommand(exhaustive.command).violations).toMatchObject([{ property: "Shut", steps: 14 }]);
+  expect(reportOfCommand(report.command!).violations).toEqual(report.violations);
+  expect(exhaustive!.parameters).toEqual({ wide: 0, tries: 2 });
+  expect(reportOfCommand(exhaustive!.command).violations).toMatchObject([{ property: "Shut", steps: 14 }]);
 });
 
-test("--vary finds a lasso in a neighbour, and keeps an unspent parameter that the property needs", () => {
+test("--vary finds a lasso in a neighbour, and keeps an unspent parameter that the property needs", async () => {
   const file = lock(
     `m.fair("weak", "Try"); m.leadsTo("Shuts", (s) => p.wide > 0 && s.get(right) === 14, (s) => s.get(right) < 14);`,
   );
-  const report = reportOf(file, ...VARY);
+  const report = await checked(file, VARYING);
   expect(report.violations).toMatchObject([{ property: "Shuts", kind: "temporal" }]);
-  expect(reportOfCommand(report.command).violations).toEqual(report.violations);
-  expect(reportOfCommand(report.simulation.exhaustive.command).violations).toMatchObject([
+  expect(reportOfCommand(report.command!).violations).toEqual(report.violations);
+  expect(reportOfCommand(report.simulation!.exhaustive!.command).violations).toMatchObject([
     { property: "Shuts" },
   ]);
 });
 
-test("the report says which neighbours were searched completely, with any number of workers", () => {
+test("the report says which neighbours were searched completely, with any number of workers", async () => {
   const file = lock(`m.invariant("Shut", (s) => s.get(right) < 15);`);
-  const { neighbours, walks, steps } = reportOf(file, ...VARY, "--workers", "3").simulation;
+  const { neighbours, walks, steps } = (await checked(file, { ...VARYING, workers: 3 })).simulation!;
   expect(walks + steps).toBeGreaterThanOrEqual(500);
   const { code, stdout } = dscheck([file, ...VARY, "--workers", "1", "--expect", "nothing-found"]);
   // The lock has 23 positions, and `wide` two values.
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    `Nearby searched completely: tries=2 (46 states) not searched completely: wide=2 (${neighbours[0].states} states to depth ${neighbours[0].depth}, until --max-states)`,
+    `Nearby searched completely: tries=2 (46 states) not searched completely: wide=2 (${neighbours![0].states} states to depth ${neighbours![0].depth}, until --max-states)`,
   );
   expect(code).toBe(0);
 });
@@ -89,10 +90,10 @@ const shortcut = written(
   m.invariant("Low", (s) => s.get(at) < (s.get(right) === 12 ? 3 : 7));`,
 );
 
-test("the printed search has fewer nodes and a lower bound than the trace needs", () => {
-  const { exhaustive } = reportOf(shortcut, "--simulate", "--nodes", "5", "--max-states", "2000").simulation;
+test("the printed search has fewer nodes and a lower bound than the trace needs", async () => {
+  const { exhaustive } = (await checked(shortcut, { simulate: true, nodes: 5, maxStates: 2000 })).simulation!;
   expect(exhaustive).toMatchObject({ parameters: { nodes: 3, most: 3 }, ofTrace: { nodes: 5, most: 7 } });
-  expect(reportOfCommand(exhaustive.command).violations).toMatchObject([{ property: "Low", steps: 15 }]);
+  expect(reportOfCommand(exhaustive!.command).violations).toMatchObject([{ property: "Low", steps: 15 }]);
 });
 
 test("an interrupt during the search for lower bounds keeps the violation", async () => {
@@ -108,7 +109,7 @@ test("an interrupt during the search for lower bounds keeps the violation", asyn
   expect(report).toMatchObject({ verdict: "violated", violations: [{ property: "Low" }] });
 });
 
-test("the printed search is a neighbour of the defaults, although the walk needs more nodes and no try", () => {
+test("the printed search is a neighbour of the defaults, although the walk needs more nodes and no try", async () => {
   const file = written(
     "crowd",
     "nodes: count(3), tries: count(1)",
@@ -120,10 +121,10 @@ test("the printed search is a neighbour of the defaults, although the walk needs
     m.action("Try", (s) => (s.get(right) >= 12 ? s.spend(tries).update(right, (n) => n + 1) : undefined));
     m.invariant("Shut", (s) => s.get(right) < 14 && nodes.count((i) => s.get(noise, i) === 1) < 5);`,
   );
-  const { exhaustive } = reportOf(file, ...VARY, "--workers", "1").simulation;
+  const { exhaustive } = (await checked(file, VARYING)).simulation!;
   expect(exhaustive).toMatchObject({ parameters: { nodes: 3, tries: 2 }, ofTrace: { nodes: 5, tries: 0 } });
-  expect(exhaustive.cutShortBy).toBeUndefined();
-  expect(reportOfCommand(exhaustive.command).violations).toMatchObject([{ property: "Shut", steps: 14 }]);
+  expect(exhaustive!.cutShortBy).toBeUndefined();
+  expect(reportOfCommand(exhaustive!.command).violations).toMatchObject([{ property: "Shut", steps: 14 }]);
 });
 
 test("the report says that the search for lower bounds was cut short", () => {

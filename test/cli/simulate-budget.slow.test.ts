@@ -1,5 +1,6 @@
 /** Simulations with a budget of states: their findings, and the conditions for a pass. */
 import { afterAll, expect, test } from "vitest";
+import { type CheckOptions, type CheckReport, checked } from "../support/check.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -17,18 +18,8 @@ export default defineSpec({ name: "${name}", parameters: { ${parameters} }, mode
 
 const reportOf = (words: string[]) => JSON.parse(dscheck([...words, "--format", "json"]).stdout);
 const wordsOf = (command: string) => command.split(" ").slice(2);
-const simulated = (file: string, ...more: string[]) =>
-  reportOf([
-    file,
-    "--simulate",
-    "--max-states",
-    "8000",
-    "--types",
-    "off",
-    "--expect",
-    "nothing-found",
-    ...more,
-  ]);
+const simulated = (file: string, options: CheckOptions): Promise<CheckReport> =>
+  checked(file, { simulate: true, maxStates: 8000, expect: "nothing-found", ...options });
 
 const counters = written(
   "counters",
@@ -46,12 +37,14 @@ const counters = written(
 test.each([
   ["nothing is found", "99", 0],
   ["a walk fails", "19", 1],
-])("a budget gives the same counts with one and three workers if %s", (_, most, exitCode) => {
-  const [one, three] = ["1", "3"].map((workers) => {
-    const report = simulated(counters, "--set", `most=${most}`, "--workers", workers);
-    const { lastNew, ...simulation } = report.simulation;
+])("a budget gives the same counts with one and three workers if %s", async (_, most, exitCode) => {
+  const countsWith = async (workers: number) => {
+    const report = await simulated(counters, { set: { most }, workers });
+    const { lastNew, ...simulation } = report.simulation!;
     return { exitCode: report.exitCode, states: report.states, violations: report.violations, simulation };
-  });
+  };
+  const one = await countsWith(1);
+  const three = await countsWith(3);
   expect(one.exitCode).toBe(exitCode);
   expect(one.simulation.walks).toBeGreaterThan(1);
   expect(three).toEqual(one);
@@ -78,7 +71,7 @@ test("the time limit of ci does not let a simulation pass before its budget is s
   expect(code).toBe(1);
 });
 
-test("--vary skips budgets that m.startAfter exceeds, and the printed search finds the violation", () => {
+test("--vary skips budgets that m.startAfter exceeds, and the printed search finds the violation", async () => {
   const file = written(
     "prefix",
     "maxElections: count(2), requests: count(2)",
@@ -89,9 +82,9 @@ test("--vary skips budgets that m.startAfter exceeds, and the printed search fin
     m.invariant("LogFits", (s) => s.get(log) < 6);
     m.startAfter(["Elect"]);`,
   );
-  const { exhaustive } = simulated(file, "--vary", "--workers", "1").simulation;
-  expect(exhaustive.parameters).toEqual({ maxElections: 1, requests: 3 });
-  const searched = reportOf(wordsOf(exhaustive.command));
+  const { exhaustive } = (await simulated(file, { vary: true })).simulation!;
+  expect(exhaustive!.parameters).toEqual({ maxElections: 1, requests: 3 });
+  const searched = reportOf(wordsOf(exhaustive!.command));
   expect(searched.violations).toMatchObject([{ property: "LogFits", steps: 6 }]);
   expect(searched.sampled).toBeUndefined();
 });
@@ -106,8 +99,8 @@ const atEnd = (kept: number) =>
     m.invariant("AllKept", (s) => s.left(requests) > 0 || s.get(log).size === p.requests);`,
   );
 
-test("--vary also walks on the given budgets, which a walk is long enough to spend", () => {
-  const { parameters, violations } = simulated(atEnd(16), "--vary", "--max-depth", "30", "--workers", "1");
+test("--vary also walks on the given budgets, which a walk is long enough to spend", async () => {
+  const { parameters, violations } = await simulated(atEnd(16), { vary: true, maxDepth: 30 });
   expect(violations).toMatchObject([{ property: "AllKept", steps: 17 }]);
   expect(parameters).toEqual({ requests: 17 });
 });
@@ -135,11 +128,11 @@ const ignoring = (remembered: number) =>
     m.invariant("AtMostOnce", (s) => s.get(applied) <= p.requests - s.left(requests));`,
   );
 
-test("some walks keep the messages that a wrong m.ignore test drops", () => {
-  const report = simulated(ignoring(4), "--vary", "--workers", "1");
+test("some walks keep the messages that a wrong m.ignore test drops", async () => {
+  const report = await simulated(ignoring(4), { vary: true });
   expect(report.violations).toMatchObject([{ property: "AtMostOnce" }]);
-  expect(report.simulation.keepsIgnored).toBe(true);
-  expect(reportOf(wordsOf(report.command)).violations).toEqual(report.violations);
+  expect(report.simulation!.keepsIgnored).toBe(true);
+  expect(reportOf(wordsOf(report.command!)).violations).toEqual(report.violations);
 });
 
 test("a simulation that finds nothing names m.ignore as an assumption", () => {
@@ -159,7 +152,7 @@ test.each([
   ["no assertion", "", 152],
 ])(
   "a simulation without properties and deadlock check passes only with assertions: %s",
-  (name, test, code) => {
+  async (name, test, code) => {
     const file = scratch.write(
       `${name.replace(" ", "-")}.ts`,
       `import { assert, defineSpec } from "dscheck";
@@ -169,12 +162,12 @@ test.each([
       m.action("Step", { i: nodes }, (s, { i }) => s.update(at, i, (n) => (${test}(n + 1) % 50)));
     } });`,
     );
-    const options = ["--simulate", "--max-states", "1000", "--no-deadlock", "--expect", "nothing-found"];
-    expect(dscheck([file, ...options]).code).toBe(code);
+    const report = await simulated(file, { maxStates: 1000, deadlock: false });
+    expect(report.exitCode).toBe(code);
   },
 );
 
-test("assertions are evidence beside a goal, unless only that goal is selected", () => {
+test("assertions are evidence beside a goal, unless only that goal is selected", async () => {
   const file = scratch.write(
     "asserted.ts",
     `import { assert, defineSpec } from "dscheck";
@@ -185,8 +178,9 @@ test("assertions are evidence beside a goal, unless only that goal is selected",
       m.reachable("Never", (s) => nodes.some((i) => s.get(at, i) === 50));
     } });`,
   );
-  const words = [file, "--simulate", "--max-states", "300", "--expect", "nothing-found"];
-  expect([dscheck(words).code, dscheck([...words, "--property", "Never"]).code]).toEqual([0, 152]);
+  const all = await simulated(file, { maxStates: 300 });
+  const goal = await simulated(file, { maxStates: 300, properties: ["Never"] });
+  expect([all.exitCode, goal.exitCode]).toEqual([0, 152]);
 });
 
 test("--vary reports the error of a spec that cannot start", () => {

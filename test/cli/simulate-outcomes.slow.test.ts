@@ -1,6 +1,7 @@
 /** The outcomes of random walks on a TLA+ spec whose violations are too deep for the samples. */
 import { afterAll, expect, test } from "vitest";
-import { dscheck, Scratch } from "./binary.ts";
+import { type CheckOptions, type CheckReport, checked } from "../support/check.ts";
+import { Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -19,34 +20,33 @@ StaysOpen == Full' = 0
 ====
 `;
 
-function simulated(config: string, ...more: string[]) {
+function simulated(config: string, options: CheckOptions = {}): Promise<CheckReport> {
   scratch.write("Counters.cfg", `INIT Init NEXT Next CHECK_DEADLOCK FALSE ${config}`);
   const file = scratch.write("Counters.tla", COUNTERS);
-  const { code, stdout } = dscheck([file, "--simulate", "--max-states", "1000", "--format", "json", ...more]);
-  return { code, report: JSON.parse(stdout) };
+  return checked(file, { simulate: true, maxStates: 1000, ...options });
 }
 
-test("--continue finds each violation, and its key repeats all of them with more workers", () => {
+test("--continue finds each violation, and its key repeats all of them with more workers", async () => {
   const config = "INVARIANTS NoneFull FewFull";
-  const { code, report } = simulated(config, "--continue", "--workers", "1");
-  expect(code).toBe(12);
+  const report = await simulated(config, { continue: true });
+  expect(report.exitCode).toBe(12);
   expect(report.violations).toMatchObject([
     { property: "NoneFull", trace: { length: 10 } },
     { property: "FewFull", trace: { length: 19 } },
   ]);
-  const again = simulated(config, "--continue", "--workers", "2", "--repeat", report.simulation.repeat);
-  expect(again.report.violations).toEqual(report.violations);
-  expect(again.report.simulation.walks).toBe(0);
+  const again = await simulated(config, { continue: true, workers: 2, repeat: report.simulation!.repeat! });
+  expect(again.violations).toEqual(report.violations);
+  expect(again.simulation!.walks).toBe(0);
 });
 
-test("walks obey an action constraint, and finding nothing gives no verdict", () => {
-  const { code, report } = simulated("INVARIANT FewFull ACTION_CONSTRAINT StaysOpen", "--workers", "1");
-  expect(code).toBe(152);
+test("walks obey an action constraint, and finding nothing gives no verdict", async () => {
+  const report = await simulated("INVARIANT FewFull ACTION_CONSTRAINT StaysOpen");
+  expect(report.exitCode).toBe(152);
   expect(report.properties).toMatchObject([{ name: "FewFull", verdict: "undecided" }]);
-  expect(report.simulation.walks).toBeGreaterThan(0);
+  expect(report.simulation!.walks).toBeGreaterThan(0);
 });
 
-test("a stop names the given time limit, not the share of one search", () => {
-  const { report } = simulated("INVARIANT FewFull", "--max-seconds", "0.01");
-  expect(report.stopped.message).toContain("--max-seconds 0.01:");
+test("a stop names the given time limit, not the share of one search", async () => {
+  const report = await simulated("INVARIANT FewFull", { maxSeconds: 0.01 });
+  expect(report.stopped!.message).toContain("--max-seconds 0.01:");
 });

@@ -1,6 +1,7 @@
 /** Simulations of temporal properties: their verdicts, exit codes and reports. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
+import { type CheckOptions, type CheckReport, checked } from "../support/check.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -49,29 +50,28 @@ export default defineSpec({
 });`,
 );
 
-const BUDGET = ["--max-states", "3000"];
 const QUICK = ["--types", "off", "--workers", "1"];
 const reportOf = (words: string[]) => JSON.parse(dscheck([...words, "--format", "json"]).stdout);
-const wordsFor = (defect: string) => [spec, "--set", `defect=${defect}`, "--simulate"];
-const simulated = (defect: string, ...more: string[]) =>
-  reportOf([...wordsFor(defect), ...QUICK, ...more, ...(more.includes("--max-states") ? [] : BUDGET)]);
+const simulated = (defect: string, options: CheckOptions = {}): Promise<CheckReport> =>
+  checked(spec, { simulate: true, maxStates: 3000, ...options, set: { defect, ...options.set } });
 const repeated = (command: string, ...more: string[]) =>
   reportOf([...command.split(" ").slice(2), ...QUICK, ...more]);
 
 test.each([
   ["stops", 0],
   ["spins", 2],
-])("a system that %s is a violation, which its command repeats", (defect, loopLength) => {
-  const report = simulated(defect, "--max-states", "30000");
+])("a system that %s is a violation, which its command repeats", async (defect, loopLength) => {
+  const report = await simulated(defect, { maxStates: 30000 });
   const [{ kind, steps, loopTo }] = report.violations;
   expect([report.verdict, report.exitCode, kind]).toEqual(["violated", 13, "temporal"]);
-  expect([loopTo, steps - loopTo]).toEqual([8, loopLength]);
-  expect(repeated(report.command).violations).toEqual(report.violations);
+  expect([loopTo, steps - loopTo!]).toEqual([8, loopLength]);
+  expect(repeated(report.command!).violations).toEqual(report.violations);
 });
 
 test("a system that retries up to a bound makes no progress, and is not called violated", () => {
   const scenario = `${scratch.directory}/stall.yaml`;
-  const report = simulated("retries", "--property", "Done", "--report", `scenario=${scenario}`);
+  const words = "--set defect=retries --simulate --max-states 3000 --property Done".split(" ");
+  const report = reportOf([spec, ...words, ...QUICK, "--report", `scenario=${scenario}`]);
   expect(report).toMatchObject({
     verdict: "no-progress",
     exitCode: 17,
@@ -85,19 +85,9 @@ test("a system that retries up to a bound makes no progress, and is not called v
   expect(repeated(report.command, "--expect", "violated").exitCode).toBe(1);
 });
 
-test("without a selection, no progress is reported but passes, with any number of workers", () => {
-  const [one, three] = ["1", "3"].map((workers) =>
-    reportOf([
-      ...wordsFor("retries"),
-      ...BUDGET,
-      "--types",
-      "off",
-      "--workers",
-      workers,
-      "--expect",
-      "nothing-found",
-    ]),
-  );
+test("without a selection, no progress is reported but passes, with any number of workers", async () => {
+  const one = await simulated("retries", { expect: "nothing-found" });
+  const three = await simulated("retries", { expect: "nothing-found", workers: 3 });
   expect(one).toMatchObject({
     verdict: "stopped",
     exitCode: 0,
@@ -105,32 +95,35 @@ test("without a selection, no progress is reported but passes, with any number o
     noProgress: [{ property: "Done" }],
   });
   expect(three.noProgress).toEqual(one.noProgress);
-  expect(three.simulation.progress).toEqual(one.simulation.progress);
-  expect(repeated(one.noProgress[0].command)).toMatchObject({ exitCode: 17, violations: [{ steps: 8 }] });
+  expect(three.simulation!.progress).toEqual(one.simulation!.progress);
+  expect(repeated(one.noProgress![0].command)).toMatchObject({ exitCode: 17, violations: [{ steps: 8 }] });
 });
 
-test("a stall hides no violation of an invariant", () => {
-  const words = ["--set", "most=19", "--max-states", "20000"];
-  expect(simulated("begins", ...words)).toMatchObject({ exitCode: 12, noProgress: [{ property: "Done" }] });
-  expect(simulated("begins", ...words, "--require-progress", "--continue")).toMatchObject({
+test("a stall hides no violation of an invariant", async () => {
+  const options = { set: { most: 19 }, maxStates: 20000 };
+  expect(await simulated("begins", options)).toMatchObject({
+    exitCode: 12,
+    noProgress: [{ property: "Done" }],
+  });
+  expect(await simulated("begins", { ...options, requireProgress: true, continue: true })).toMatchObject({
     exitCode: 12,
     violations: [{ kind: "invariant" }, { kind: "no-progress" }],
   });
 });
 
-test("a temporal property that throws in a walk is an error", () => {
-  expect(simulated("throws")).toMatchObject({ exitCode: 77, violations: [{ kind: "property-error" }] });
+test("a temporal property that throws in a walk is an error", async () => {
+  expect(await simulated("throws")).toMatchObject({ exitCode: 77, violations: [{ kind: "property-error" }] });
 });
 
-test("slow progress raises no alarm, changes no walk, and takes a bounded share of the steps", () => {
-  const slow = ["--set", "work=900", "--max-states", "12000"];
-  const report = simulated("none", ...slow, "--require-progress", "--expect", "nothing-found");
-  const without = simulated("none", ...slow, "--property", "Low");
+test("slow progress raises no alarm, changes no walk, and takes a bounded share of the steps", async () => {
+  const slow = { set: { work: 900 }, maxStates: 12000 };
+  const report = await simulated("none", { ...slow, requireProgress: true, expect: "nothing-found" });
+  const without = await simulated("none", { ...slow, properties: ["Low"] });
   expect(report.exitCode).toBe(0);
-  expect(without.simulation.progress).toBeUndefined();
-  expect(report.simulation.steps).toBe(without.simulation.steps);
-  expect(report.simulation.progress.steps).toBeGreaterThan(900);
-  expect(report.simulation.progress.steps).toBeLessThan(report.simulation.steps / 2);
+  expect(without.simulation!.progress).toBeUndefined();
+  expect(report.simulation!.steps).toBe(without.simulation!.steps);
+  expect(report.simulation!.progress!.steps).toBeGreaterThan(900);
+  expect(report.simulation!.progress!.steps).toBeLessThan(report.simulation!.steps / 2);
 });
 
 test("ci fails a stall only with requireProgress", () => {
@@ -145,9 +138,9 @@ test("ci fails a stall only with requireProgress", () => {
   expect(code).toBe(1);
 });
 
-test("walks look beyond the bounds of a model that a search has left undecided", () => {
-  const words = ["bench/find/specs/ibft-305.ts", "--simulate", "--property", "Decides", ...QUICK];
-  expect(reportOf(words).verdict).toBe("no-progress");
+test("walks look beyond the bounds of a model that a search has left undecided", async () => {
+  const report = await checked("bench/find/specs/ibft-305.ts", { simulate: true, properties: ["Decides"] });
+  expect(report.verdict).toBe("no-progress");
 });
 
 /** A write reaches a majority unless a majority has crashed. */
@@ -173,16 +166,16 @@ export default defineSpec({
 });`,
 );
 
-test.each([
-  ["--nodes 3 --faults crash=1", 0],
-  ["--nodes 5 --faults crash=2 --property Stored", 0],
-  ["--nodes 3 --faults crash=2", 13],
-])("--vary tests progress with no more faults and no fewer nodes than %s", (given, exitCode) => {
-  const words = `${given} --simulate --vary --require-progress --no-deadlock --max-states 2000`.split(" ");
-  const expecting = exitCode === 0 ? ["--expect", "nothing-found"] : [];
-  const report = reportOf([quorum, ...words, ...expecting, ...QUICK]);
+const REQUIRING = { simulate: true, requireProgress: true, deadlock: false };
+
+test.each<[CheckOptions, number]>([
+  [{ nodes: 3, faults: { crash: 1 }, expect: "nothing-found" }, 0],
+  [{ nodes: 5, faults: { crash: 2 }, properties: ["Stored"], expect: "nothing-found" }, 0],
+  [{ nodes: 3, faults: { crash: 2 } }, 13],
+])("--vary tests progress with no more faults and no fewer nodes than %j", async (given, exitCode) => {
+  const report = await checked(quorum, { ...given, ...REQUIRING, vary: true, maxStates: 2000 });
   expect(report.exitCode).toBe(exitCode);
-  if (exitCode === 0) expect(report.simulation.progress.walks).toBeGreaterThan(10);
+  if (exitCode === 0) expect(report.simulation!.progress!.walks).toBeGreaterThan(10);
 });
 
 /** Each model is correct. The cell "pad" makes it too wide for the first search, so that walks run. */
@@ -219,7 +212,7 @@ const CORRECT = {
     m.eventually("Done", (s) => s.get(stage) === 20);`,
 };
 
-test.each(Object.entries(CORRECT))("the progress test raises no alarm if %s", (_, model) => {
+test.each(Object.entries(CORRECT))("the progress test raises no alarm if %s", async (_, model) => {
   const file = scratch.write(
     "correct.ts",
     `import { anyOf, defineSpec } from "dscheck";
@@ -229,8 +222,8 @@ test.each(Object.entries(CORRECT))("the progress test raises no alarm if %s", (_
       ${model}
     } });`,
   );
-  const words = "--simulate --require-progress --no-deadlock --max-states 300 --expect nothing-found";
-  const { error, violations, exitCode, simulation } = reportOf([file, ...words.split(" "), ...QUICK]);
+  const options = { ...REQUIRING, maxStates: 300, expect: "nothing-found" };
+  const { error, violations, exitCode, simulation } = await checked(file, options);
   expect({ error, violations, exitCode }).toEqual({ error: null, violations: [], exitCode: 0 });
-  expect(simulation.walks).toBeGreaterThan(0);
+  expect(simulation!.walks).toBeGreaterThan(0);
 });

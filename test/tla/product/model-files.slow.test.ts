@@ -1,6 +1,8 @@
 /** Configurations that are not in a `.cfg` file. Counts are those of TLC. */
+import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
+import { type CheckOptions, checked } from "../../support/check.ts";
 import { LAUNCHED, launchOf } from "../launches.ts";
 
 const { raw } = String;
@@ -8,7 +10,9 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 const run = (words: string): Ran => dscheck([...words.split(" "), "--workers", "1"], scratch.directory);
-const statesOf = (words: string): unknown => JSON.parse(run(`${words} --format json`).stdout).states;
+const pathOf = (name: string): string => join(scratch.directory, name);
+const statesOf = async (name: string, options: CheckOptions = {}) =>
+  (await checked(pathOf(name), options)).states;
 
 describe("a configuration in the file of the module", () => {
   const write = (name: string, below: string): void =>
@@ -25,27 +29,27 @@ ${below}`.replaceAll("\n", "\r\n"),
     );
   const section = (name: string, text: string): string => `---- CONFIG ${name} ----\n${text}\n====\n`;
 
-  test("is used unless there is a .cfg, or if --config names the file", () => {
+  test("is used unless there is a .cfg, or if --config names the file", async () => {
     write("One", `${section("Other", "N")}${section("One", "CONSTANT N = 4 INIT Init NEXT Next")}Notes?`);
-    expect(statesOf("One.tla")).toMatchObject({ generated: 5, distinct: 4 });
+    expect(await statesOf("One.tla")).toMatchObject({ generated: 5, distinct: 4 });
     scratch.write("One.cfg", "CONSTANT N = 2 INIT Init NEXT Next");
-    expect(statesOf("One.tla")).toMatchObject({ distinct: 2 });
-    expect(statesOf("One.tla --config One.tla")).toMatchObject({ distinct: 4 });
+    expect(await statesOf("One.tla")).toMatchObject({ distinct: 2 });
+    expect(await statesOf("One.tla", { config: pathOf("One.tla") })).toMatchObject({ distinct: 4 });
   });
 
-  test("has errors with the lines of the file", () => {
+  test("has errors with the lines of the file", async () => {
     write("Wrong", section("Wrong", "CONSTANT N = 4\nINIT Start NEXT Next"));
-    expect(run("Wrong.tla")).toMatchObject({
+    await expect(statesOf("Wrong.tla")).rejects.toMatchObject({
       code: 150,
-      stderr: expect.stringContaining("Wrong.tla:10:6: Start is"),
+      message: expect.stringContaining("Wrong.tla:10:6: Start is"),
     });
   });
 
-  test("is refused if it has another name", () => {
+  test("is refused if it has another name", async () => {
     write("Named", section("Other", "CONSTANT N = 4 INIT Init NEXT Next"));
-    expect(run("Named.tla --config Named.tla")).toMatchObject({
+    await expect(statesOf("Named.tla", { config: pathOf("Named.tla") })).rejects.toMatchObject({
       code: 150,
-      stderr: expect.stringContaining("between the lines ---- CONFIG Named ---- and ===="),
+      message: expect.stringContaining("between the lines ---- CONFIG Named ---- and ===="),
     });
   });
 });

@@ -1,13 +1,19 @@
 /** A SYMMETRY that the spec does not have. */
-import { afterAll, expect, test } from "vitest";
-import { dscheck, Scratch } from "../../cli/binary.ts";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { dscheck, ROOT, Scratch } from "../../cli/binary.ts";
+import { type CheckOptions, type CheckReport, checked } from "../../support/check.ts";
 
 const { raw } = String;
 const scratch = new Scratch();
-afterAll(() => scratch.remove());
+// A report names files relative to the working directory.
+beforeAll(() => process.chdir(scratch.directory));
+afterAll(() => {
+  process.chdir(ROOT);
+  scratch.remove();
+});
 
 /** The definitions begin in line 6. */
-function check(definitions: string, words: string[] = []) {
+function check(definitions: string, options: CheckOptions = {}): Promise<CheckReport> {
   const head =
     "---- MODULE M ----\nEXTENDS Naturals, Sequences, SequencesExt, TLC\nCONSTANTS S, a\nVARIABLE x";
   scratch.write("M.tla", `${head}\nAlike == Permutations(S)\n${definitions}\n====\n`);
@@ -15,8 +21,7 @@ function check(definitions: string, words: string[] = []) {
     "M.cfg",
     "INIT Init NEXT Next INVARIANT Safe SYMMETRY Alike CONSTANTS a = a S = {a, b, c} CHECK_DEADLOCK FALSE",
   );
-  const { code, stdout } = dscheck(["M.tla", "--format", "json", ...words], scratch.directory);
-  return { code, ...JSON.parse(stdout) };
+  return checked("M.tla", options);
 }
 
 const TAKING = raw`Init == x = S
@@ -36,32 +41,32 @@ Safe == x \in S`,
     7,
     3,
   ],
-])("the warning names the %s, and the search keeps all states", (construct, text, line, distinct) => {
-  const report = check(text);
-  expect(report).toMatchObject({ code: 0, symmetry: [], states: { distinct } });
+])("the warning names the %s, and the search keeps all states", async (construct, text, line, distinct) => {
+  const report = await check(text);
+  expect(report).toMatchObject({ exitCode: 0, symmetry: [], states: { distinct } });
   expect(report.warnings).toMatchObject([{ name: "SYMMETRY", location: { file: "M.tla", line } }]);
   expect(report.warnings[0].message).toContain(`because of ${construct} at M.tla:${line}.`);
 });
 
-test.each(["a", raw`CHOOSE s \in S : s # a`])("a violation only at %s is found", (member) => {
-  const report = check(raw`Init == x = {}
+test.each(["a", raw`CHOOSE s \in S : s # a`])("a violation only at %s is found", async (member) => {
+  const report = await check(raw`Init == x = {}
 Next == x = {} /\ \E s \in S : x' = {s}
 Safe == x # {${member}}`);
-  expect(report).toMatchObject({ code: 12, symmetry: [] });
+  expect(report).toMatchObject({ exitCode: 12, symmetry: [] });
   expect(report.warnings[0].name).toBe("SYMMETRY");
 });
 
-test("--trust-symmetry applies it, and the report names the assumption", () => {
-  expect(check(TAKING, ["--trust-symmetry"])).toMatchObject({
-    code: 0,
+test("--trust-symmetry applies it, and the report names the assumption", async () => {
+  expect(await check(TAKING, { trustSymmetry: true })).toMatchObject({
+    exitCode: 0,
     symmetry: ["{a, b, c}"],
     warnings: [],
     assumed: ["the spec is symmetric (--trust-symmetry)"],
   });
 });
 
-test("a resumed search continues without symmetry, and repeats the warning", () => {
-  const stopped = check(TAKING, ["--checkpoint", "kept", "--max-states", "2"]);
+test("a resumed search continues without symmetry, and repeats the warning", async () => {
+  const stopped = await check(TAKING, { checkpoint: "kept", maxStates: 2 });
   expect(stopped).toMatchObject({ verdict: "stopped", warnings: [{ name: "SYMMETRY" }] });
   const { code, stdout, stderr } = dscheck(
     ["resume", "kept", "--max-states", "99", "--format", "json"],
