@@ -23,7 +23,7 @@ describe("programs of earlier releases have the outcome that these gave", () => 
   const programs = recorded.filter(({ program }) => !program.includes("/reports/"));
   test.each(programs)("$program", async ({ program, set = {}, ...outcome }) => {
     const expected = { ...outcome, ...CORRECTIONS.find((one) => one.program === program)?.now };
-    expect(await outcomeOf(join(HERE, program), set)).toEqual(expected);
+    expect(await outcomeOf(join(HERE, program), set, outcome)).toEqual(expected);
   });
 });
 

@@ -47,6 +47,6 @@ describe("they have the outcome that their release gave", () => {
   const rows = recorded.filter(({ program }) => isOnModules(program));
   test.each(rows)("$program", async ({ program, set = {}, ...outcome }) => {
     const expected = { ...outcome, ...CORRECTIONS_OF_MODULES.find((one) => one.program === program)?.now };
-    expect(await outcomeOf(join(scratch.directory, program), set)).toEqual(expected);
+    expect(await outcomeOf(join(scratch.directory, program), set, outcome)).toEqual(expected);
   });
 });

@@ -3,8 +3,9 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../cli/binary.ts";
-import { checked } from "../support/check.ts";
+import { checked, checkedWithoutShortcutTest } from "../support/check.ts";
 import { COMPILER } from "../support/compiler.ts";
+import { smallOrLarge } from "../support/full.ts";
 
 export const HERE = join(ROOT, "test/compat");
 export const COMPILING_MS = 300_000;
@@ -25,8 +26,15 @@ export interface Recorded extends Outcome {
 
 export const recorded = JSON.parse(readFileSync(join(HERE, "recorded.json"), "utf8")) as readonly Recorded[];
 
-export async function outcomeOf(file: string, set: Values): Promise<Outcome> {
-  const { verdict, states } = await checked(file, { set });
+/**
+ * The record of tested sources has none of these programs, so a pass is followed by a search without each shortcut. For Raft,
+ * these searches have 60 times the states of the check. The usual form therefore runs them only after a small check.
+ */
+const SHORTCUT_TEST_STATES_MAX = smallOrLarge(150, Infinity);
+
+export async function outcomeOf(file: string, set: Values, released: Outcome): Promise<Outcome> {
+  const isLargePass = released.verdict.startsWith("holds") && released.states > SHORTCUT_TEST_STATES_MAX;
+  const { verdict, states } = await (isLargePass ? checkedWithoutShortcutTest : checked)(file, { set });
   return { verdict, states: states.distinct, depth: states.depth };
 }
 

@@ -15,3 +15,14 @@ export type { CheckOptions, CheckReport };
 export function checked(file: string, options: CheckOptions = {}): Promise<CheckReport> {
   return built.check(file, { workers: 1, ...options });
 }
+
+/** Like `checked`, but omits the test of shortcuts that follows a pass. No public option does that. */
+export async function checkedWithoutShortcutTest(file: string, options: CheckOptions): Promise<CheckReport> {
+  const {
+    runCheck,
+  }: typeof import("../../src/check/run/check.ts") = require("../../dist/check/run/check.js");
+  const { report } = await runCheck(file, { workers: 1, ...options }, "program", null, {
+    adjust: (given) => ({ ...given, keepsShortcuts: true }),
+  });
+  return report;
+}

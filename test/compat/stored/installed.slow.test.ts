@@ -3,9 +3,11 @@
  * the packaged specs, so these tests fail after a change of their code until `npm run revisions` has recorded it.
  */
 import { spawnSync } from "node:child_process";
-import { appendFileSync, cpSync, existsSync, readFileSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { bundle } from "../../../src/check/load/bundle.ts";
+import { readRecord, sourcesHash } from "../../../src/check/shortcuts/record.ts";
 import { cleanEnvironment, ROOT, Scratch } from "../../cli/binary.ts";
 import { smallOrLarge, sweepOf } from "../../support/full.ts";
 import { install } from "../../support/install.mjs";
@@ -18,6 +20,14 @@ const RELEASES = ["fbedefea", "c6424319", "0b0824da", "2254af55"];
 /** A search continues after an edit of a comment. But it then tests Raft's shortcuts, which takes most of its time. */
 const WITH_COMMENT = smallOrLarge(RELEASES.slice(-1), RELEASES);
 
+/** Returns the record of tested sources with the variant added, so that its check does not test the shortcuts. */
+async function recordWithVariant(): Promise<string> {
+  const bundled = await bundle(join(HERE, "spec/variant.ts"));
+  const text = sourcesHash(bundled.inputs);
+  bundled.dispose();
+  return JSON.stringify({ ...readRecord(), "variant.ts": { text } });
+}
+
 describe.each(RELEASES)("%s", (release) => {
   const stored = join(HERE, release, "installed");
   const scratch = new Scratch();
@@ -27,8 +37,13 @@ describe.each(RELEASES)("%s", (release) => {
   const command = install(ROOT, scratch.directory);
   const searches = INSTALLED_SEARCHES.filter(({ name }) => existsSync(join(stored, `${name}.json`)));
 
-  if (WITH_COMMENT.includes(release))
-    appendFileSync(join(command, "../../specs/raft/protocol.ts"), "// No command has recorded this comment.\n");
+  beforeAll(async () => {
+    const specs = join(command, "../../specs");
+    if (WITH_COMMENT.includes(release))
+      appendFileSync(join(specs, "raft/protocol.ts"), "// No command has recorded this comment.\n");
+    // The test of the variant's shortcuts is the same for each release, and the release with the comment runs it.
+    else writeFileSync(join(specs, "tested-sources.json"), await recordWithVariant());
+  });
 
   describe.each(searches)("$name", (search) => {
     const { name } = search;
