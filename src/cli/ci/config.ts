@@ -57,7 +57,9 @@ export interface CheckConfig
 }
 
 export interface ExpectedCounts {
+  /** The number of different states. */
   readonly distinct?: number;
+  /** The number of states that the search computed, including repeated ones. */
   readonly generated?: number;
   /** The depth of the search, in steps from an initial state. */
   readonly depth?: number;
@@ -97,6 +99,7 @@ export interface Allowances {
 export type CiReport = "junit" | "sarif" | "markdown" | "html" | "itf" | "scenario";
 
 export interface CiConfig {
+  /** The checks to run. */
   readonly checks: readonly CheckConfig[];
   /**
    * As for `--types`, which overrides it. It applies to each check of a TypeScript spec that has no such field.
@@ -111,7 +114,7 @@ export interface CiConfig {
   readonly strict?: boolean;
   /** The directory for reports, relative to the configuration file. Default: "dscheck-report". */
   readonly reportDirectory?: string;
-  /** The reports to write. Default: all. */
+  /** The reports to write, of "junit", "sarif", "markdown", "html", "itf" and "scenario". Default: all. */
   readonly reports?: readonly CiReport[];
 }
 
