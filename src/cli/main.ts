@@ -47,9 +47,10 @@ function exitCodeOf(words: readonly string[]): Promise<number> {
 async function run(words: readonly string[]): Promise<number> {
   const { parseArguments } = await import("./arguments.ts");
   const isTlc = words[0] === "tlc";
-  if (isTlc && !words.some((word) => /^--?h(elp)?$/.test(word)))
+  const asksHelp = words.some((word) => /^--?h(elp)?$/.test(word));
+  if (isTlc && !asksHelp && !words.includes("--version"))
     return (await import("./tlc/tlc-command.ts")).tlcCommand(words.slice(1));
-  const given = parseArguments(isTlc ? ["tlc", "--help"] : words);
+  const given = parseArguments(isTlc ? ["tlc", asksHelp ? "--help" : "--version"] : words);
   if (given.flags.has("help")) {
     const { helpText } = await import("./help/help.ts");
     await print(helpText(given.named || given.specs.length > 0 ? given.command : null));

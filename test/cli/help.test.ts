@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { EXIT } from "../../src/check/errors.ts";
 import { COMMANDS } from "../../src/check/options/option-table.ts";
+import { packageVersion } from "../../src/check/version.ts";
 import { OPTIONS, parseArguments } from "../../src/cli/arguments.ts";
 import { FORMATS } from "../../src/cli/conform/conform-formats.ts";
 import { EXAMPLES, FIRST_EXAMPLES } from "../../src/cli/help/examples.ts";
@@ -59,4 +60,12 @@ test.each([
   ["replay", ["html", ...Object.keys(REPORT_KINDS).filter((kind) => REPORT_KINDS[kind].of === "trace")]],
 ] as const)("the help of %s offers the reports that it can write", (command, kinds) => {
   expect(helpText(command).replaceAll(/\s+/g, " ")).toContain(`KIND is one of ${kinds.join(", ")} (`);
+});
+
+test.each(COMMANDS)("%s accepts --version, which its help offers", (command) => {
+  expect(dscheck([command, "--version"])).toEqual({ code: 0, stdout: `${packageVersion()}\n`, stderr: "" });
+});
+
+test("the help of spark offers no simulation and no check of temporal properties", () => {
+  expect(helpText("spark")).not.toMatch(/nothing-found|no-progress|simulat|'temporal'/);
 });

@@ -36,6 +36,9 @@ const UNTYPED_GATES = ["conform", "replay", "diff", "drive", "mutate"] as const;
 
 const STRICT_HELP = "fail on notes, which report likely mistakes in the spec";
 
+const EXPECT_HELP =
+  "exit with 0 if the verdict is OUTCOME, and with 1 on any other verdict; OUTCOME is holds, holds-without-warnings, deadlock, violated[:NAME], unreached[:NAME] or stopped";
+
 export interface Flag {
   readonly of: readonly Command[];
   /** The placeholder for the flag's value in the help. A flag without a value is a switch. */
@@ -108,7 +111,7 @@ export const OPTION_TABLE = {
     of: SPEC_COMMANDS,
     value: "NAME=N,...",
     repeatable: true,
-    help: "set the spec's fault budgets, such as restart=1,loss=2",
+    help: "set the spec's fault budgets, such as restart=1,loss=2; restart=any allows any number of restarts",
   },
   config: {
     of: [...TLA_COMMANDS, "ci"],
@@ -176,6 +179,10 @@ export const OPTION_TABLE = {
     of: ["check", "mutate", "spark"],
     value: "KIND",
     help: "'temporal' checks only the temporal properties, 'safety' only the others, and 'guarantees' only those that the spec names in m.guarantees",
+    helpOf: {
+      spark:
+        "'safety' omits the temporal properties, and 'guarantees' checks only those that the spec names in m.guarantees",
+    },
   },
   symmetry: {
     off: {
@@ -279,7 +286,8 @@ export const OPTION_TABLE = {
   expect: {
     of: ["check", "spark"],
     value: "OUTCOME",
-    help: "exit with 0 if the verdict is OUTCOME, and with 1 on any other verdict; OUTCOME is holds, holds-without-warnings, deadlock, violated[:NAME], no-progress[:NAME], unreached[:NAME], nothing-found or stopped",
+    help: `${EXPECT_HELP}; with --simulate, also nothing-found or no-progress[:NAME]`,
+    helpOf: { spark: EXPECT_HELP },
     decides: "ending",
   },
   types: {

@@ -81,8 +81,15 @@ const CODES: Readonly<Record<Command, Codes>> = {
     [`${EXIT.different}`, "the outcome does not match --expect, or --minimal-faults found a violation"],
     [`${EXIT.noProgress}`, "a simulation found no progress towards a temporal property"],
   ],
-  resume: CODES_OF_CHECK,
-  spark: CODES_OF_CHECK,
+  resume: [
+    ...CODES_OF_CHECK,
+    [`${EXIT.stopped}`, "no verdict: the search hit a limit, or liveness is undecided"],
+  ],
+  spark: [
+    ...CODES_OF_CHECK,
+    [`${EXIT.step}`, "a step property is violated"],
+    [`${EXIT.stopped}`, "no verdict: the search hit a limit"],
+  ],
   ci: [
     [`${EXIT.ok}`, "every check that ran had the expected result"],
     [`${EXIT.different}`, "a check had an unexpected result, passed vacuously or did not finish"],

@@ -12,7 +12,7 @@ const WIDTH = 80;
 const NAME_COLUMNS = 22;
 const EXAMPLE_COLUMNS = 50;
 
-const TLC_OPTIONS =
+export const TLC_OPTIONS =
   "This command accepts most options of dscheck check, and these TLC options: -config, -workers, -deadlock, -continue, -coverage, -difftrace, -tool, -dump, -dumpTrace, -checkpoint, -metadir, -recover, -simulate, -depth, -seed, -DTLA-Library, -Dtlc2.TLC.stopAfter, -Dtlc2.tool.queue.IStateQueue=StateDeque. JVM options and fingerprint options are ignored. See";
 
 const PURPOSE =
@@ -60,23 +60,31 @@ function commandHelp(command: Command): Section[] {
   ];
 }
 
-function optionGroups(command: Command): Section[] {
+interface OptionGroup {
+  readonly title: string;
+  readonly options: readonly { readonly flag: string; readonly help: string }[];
+}
+
+/** Returns the options that a command accepts. The site lists them too. */
+export function optionsOf(command: Command): OptionGroup[] {
   return Object.entries(OPTION_GROUPS).flatMap(([title, names]) => {
-    const own = names.filter((name) => OPTIONS[name].of.includes(command));
-    return own.length === 0
-      ? []
-      : [
-          table(
-            title,
-            own.map((name) => optionRow(name, command)),
-          ),
-        ];
+    const options = names.flatMap((name) => {
+      const { of, value = "", help, helpOf } = OPTIONS[name];
+      return of.includes(command)
+        ? { flag: `--${name} ${value}`.trimEnd(), help: helpOf?.[command] ?? help }
+        : [];
+    });
+    return options.length === 0 ? [] : { title, options };
   });
 }
 
-function optionRow(name: string, command: Command): string[] {
-  const { value = "", help, helpOf } = OPTIONS[name];
-  return [`--${name} ${value}`.padEnd(NAME_COLUMNS), helpOf?.[command] ?? help];
+function optionGroups(command: Command): Section[] {
+  return optionsOf(command).map(({ title, options }) =>
+    table(
+      title,
+      options.map(({ flag, help }) => [flag.padEnd(NAME_COLUMNS), help]),
+    ),
+  );
 }
 
 function examples(rows: readonly (readonly [string, string])[]): Section {
