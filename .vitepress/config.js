@@ -4,6 +4,15 @@ import { defineConfig } from "vitepress";
 import { anchorOf } from "./links.js";
 import { sidebarOf } from "./sidebar.js";
 
+/** Source pages are static files, which the router of VitePress does not know. It ignores a link that has a target. */
+function linkSourcePages(markdown) {
+  const render = markdown.renderer.rules.link_open;
+  markdown.renderer.rules.link_open = (tokens, at, ...rest) => {
+    if (/^\.\/.*\.html$/.test(tokens[at].attrGet("href"))) tokens[at].attrSet("target", "_self");
+    return render(tokens, at, ...rest);
+  };
+}
+
 export default defineConfig({
   title: "dscheck",
   description: "A model checker for consensus protocols such as Raft and Zab",
@@ -17,11 +26,13 @@ export default defineConfig({
     anchor: { slugify: anchorOf },
     // This extension would swallow text such as {n1, n2}.
     attrs: { disable: true },
+    config: linkSourcePages,
   },
   themeConfig: {
     search: { provider: "local", options: { detailedView: true } },
     nav: [
       { text: "Manual", link: "/docs/" },
+      { text: "Reference", link: "/reference/commands" },
       { text: "Specs", link: "/specs/" },
       { text: "Changelog", link: "/CHANGELOG" },
       { text: "Contributing", link: "/CONTRIBUTING" },

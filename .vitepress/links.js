@@ -34,12 +34,13 @@ export function withTargets(text, file, targetFor) {
  * Returns the links of a Markdown file that lead to no file, or to no heading.
  * @param {string} root
  * @param {string} file
+ * @param {string} text
  * @returns {string[]}
  */
-export function deadLinksOf(root, file) {
+export function deadLinksOf(root, file, text = readText(root, file)) {
   /** @type {string[]} */
   const dead = [];
-  withTargets(readText(root, file), file, (link) => {
+  withTargets(text, file, (link) => {
     if (!isAlive(root, link)) dead.push(link.path + link.hash);
     return "";
   });

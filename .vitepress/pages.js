@@ -1,12 +1,14 @@
 // @ts-check
 /**
- * Collects the pages of the site: README.md, and everything that its links reach. The manual links to specs and examples,
- * which are served as plain text, because highlighting hundreds of files takes minutes. A folder's page is its README, or a
- * list of its files.
+ * Collects the pages of the site: README.md, the generated pages, and everything that their links reach, such as specs and
+ * examples. A folder's page is its README, or a list of its files.
  */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { deadLinksOf, readText, withTargets } from "./links.js";
+
+/** Old entries, and the parameters that all variants share, would crowd the manual out of the search results. */
+const UNSEARCHED = ["CHANGELOG.md", "reference/variants.md"];
 
 const IMAGE = /\.(?:png|svg)$/;
 
@@ -16,29 +18,32 @@ const LISTED = /\.(?:c|cfg|go|java|json|m?js|md|py|rs|sh|tla|toml|ts|xml|ya?ml)$
 /**
  * @typedef {object} Site
  * @property {Map<string, string | Uint8Array>} files The input of VitePress, by path.
+ * @property {Map<string, string>} sources The texts to highlight, by path. Links lead to that path with `.html`.
  * @property {string[]} deadLinks One message for each.
  */
 
 /**
  * @param {string} root
+ * @param {ReadonlyMap<string, string>} generated The Markdown of pages that have no file, by path.
  * @returns {Site}
  */
-export function siteOf(root) {
+export function siteOf(root, generated = new Map()) {
   /** @type {Site} */
-  const site = { files: new Map(), deadLinks: [] };
+  const site = { files: new Map(), sources: new Map(), deadLinks: [] };
   // The loop also visits the paths that it adds.
-  const reached = new Set(["README.md"]);
+  const reached = new Set(["README.md", ...generated.keys()]);
   for (const path of reached) {
-    if (!existsSync(join(root, path))) continue;
+    if (!generated.has(path) && !existsSync(join(root, path))) continue;
     const address = addressOf(root, path);
     if (!address.endsWith(".md")) {
-      // VitePress bundles the images of a page, and copies the folder `public`.
-      site.files.set(IMAGE.test(path) ? address : `public/${address}`, readFileSync(join(root, path)));
+      addFile(site, address, readFileSync(join(root, path)));
       continue;
     }
+    const text = generated.get(path) ?? (isFolder(root, path) ? listingOf(root, path) : readText(root, path));
     if (path.endsWith(".md"))
-      site.deadLinks.push(...deadLinksOf(root, path).map((link) => `${path}: the link to ${link} is dead`));
-    const text = isFolder(root, path) ? listingOf(root, path) : readText(root, path);
+      site.deadLinks.push(
+        ...deadLinksOf(root, path, text).map((link) => `${path}: the link to ${link} is dead`),
+      );
     const page = withTargets(text, path, (link) => {
       const readme = posix.join(link.path, "README.md");
       const target = existsSync(join(root, readme)) ? readme : link.path;
@@ -51,13 +56,28 @@ export function siteOf(root) {
 }
 
 /**
+ * Adds an image or a source file. VitePress bundles the images of a page, and copies the folder `public`.
+ * @param {Site} site
+ * @param {string} address
+ * @param {Uint8Array} content
+ */
+function addFile({ files, sources }, address, content) {
+  if (IMAGE.test(address)) {
+    files.set(address, content);
+    return;
+  }
+  const path = address.replace(/\.html$/, "");
+  files.set(`public/${path}.txt`, content);
+  sources.set(path, new TextDecoder().decode(content));
+}
+
+/**
  * @param {string} page
  * @param {string} path
  * @returns {string}
  */
 function forVitePress(page, path) {
-  // Old entries would crowd the manual out of the search results.
-  const options = path === "CHANGELOG.md" ? "---\nsearch: false\n---\n\n" : "";
+  const options = UNSEARCHED.includes(path) ? "---\nsearch: false\n---\n\n" : "";
   const withFileNames = page.replaceAll(/^(```\w+) file=(\S+)$/gm, "**$2**\n\n$1");
   // Without v-pre, Vue would read `{{` in the text as a template.
   return `${options}::: v-pre\n\n${withFileNames}\n\n:::\n`;
@@ -74,7 +94,7 @@ function addressOf(root, path) {
   const visible = path.replace(/^\./, "");
   if (isFolder(root, path)) return `${visible}/index.md`;
   if (path.endsWith(".md")) return visible.replace(/README\.md$/, "index.md");
-  return IMAGE.test(path) ? visible : `${visible}.txt`;
+  return IMAGE.test(path) ? visible : `${visible}.html`;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The input of the site that `npm run docs` builds, and the links of all documents. */
 import { expect, onTestFinished, test } from "vitest";
 import { siteOf } from "../.vitepress/pages.js";
+import { REFERENCE_TITLES } from "../.vitepress/reference/titles.js";
 import { sidebarOf } from "../.vitepress/sidebar.js";
 import { ROOT, Scratch } from "./cli/binary.ts";
 import { PAGES } from "./pages.ts";
@@ -18,7 +19,14 @@ test("no document has a dead link, and the site and its sidebar have every page 
   const pages = PAGES.filter((page) => page !== "docs/README.md");
   expect(pages.filter((page) => !files.has(page))).toEqual([]);
   const listed = sidebarOf(ROOT).flatMap(({ items }) => items.map(({ link }) => link.slice(1)));
-  expect(listed.sort()).toEqual(pages);
+  expect(listed.sort()).toEqual([...pages, ...Object.keys(REFERENCE_TITLES)].sort());
+});
+
+test("the sidebar shows the titles of the pages", () => {
+  expect(sidebarOf(ROOT)[0].items[0]).toEqual({
+    text: "Getting started",
+    link: "/docs/guides/GETTING-STARTED.md",
+  });
 });
 
 test.each(["\n", "\r\n"])("a missing file or heading is a dead link, with the line end %j", (end) => {
@@ -34,8 +42,9 @@ test.each(["\n", "\r\n"])("a missing file or heading is a dead link, with the li
   ]);
 });
 
-test("a linked source file is served unchanged, as text", () => {
-  const { files } = siteWith({ "README.md": "[`spec`](spec.ts)", "spec.ts": "list[0](x);" });
-  expect(files.get("index.md")).toContain("[`spec`](./spec.ts.txt)");
+test("a linked source file gets a page, and is also served unchanged, as text", () => {
+  const { files, sources } = siteWith({ "README.md": "[`spec`](spec.ts)", "spec.ts": "list[0](x);" });
+  expect(files.get("index.md")).toContain("[`spec`](./spec.ts.html)");
+  expect([...sources]).toEqual([["spec.ts", "list[0](x);"]]);
   expect(String(files.get("public/spec.ts.txt"))).toBe("list[0](x);");
 });

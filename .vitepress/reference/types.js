@@ -1,0 +1,119 @@
+// @ts-check
+/** The public exports and the fields of the configuration, from the compiler. The tests of compatibility read the same exports. */
+import { SymbolFlags } from "typescript/unstable/sync";
+import { mapExports } from "../../test/compat/public-types.mjs";
+import { code, prose, table } from "./markdown.js";
+import { load, ROOT } from "./package.js";
+
+/** @typedef {import("typescript/unstable/sync").Checker} Checker */
+/** @typedef {import("typescript/unstable/sync").Symbol} CompilerSymbol */
+
+/**
+ * @typedef {object} Export
+ * @property {string} module
+ * @property {string} name
+ * @property {boolean} isValue
+ * @property {string} comment
+ * @property {string[][]} fields The rows of a type of the configuration.
+ */
+
+/** The types of the configuration, with their headings. */
+const CONFIG_TYPES = {
+  CiConfig: "The configuration",
+  CheckConfig: "A check",
+  ExpectedCounts: "The field counts",
+  Allowances: "The field allow",
+};
+
+/** @returns {Export[]} */
+export function readExports() {
+  return [...mapExports(ROOT, describe)].map(([key, described]) => {
+    const [module, name] = key.split(" ");
+    // The package exports only the types of some classes.
+    const isValue = module === "dscheck" ? name in load("./dist/index.js") : described.isValue;
+    return { module, name, ...described, isValue };
+  });
+}
+
+/**
+ * @param {Checker} checker
+ * @param {CompilerSymbol} symbol
+ * @returns {Omit<Export, "module" | "name">}
+ */
+function describe(checker, symbol) {
+  const fields = Object.hasOwn(CONFIG_TYPES, symbol.name)
+    ? checker.getPropertiesOfType(checker.getDeclaredTypeOfSymbol(symbol))
+    : [];
+  return {
+    isValue: (symbol.flags & SymbolFlags.Value) !== 0,
+    comment: symbol.getDocumentationComment(checker),
+    fields: fields.map((field) => fieldRow(checker, field)),
+  };
+}
+
+/**
+ * @param {Checker} checker
+ * @param {CompilerSymbol} field
+ * @returns {string[]}
+ */
+function fieldRow(checker, field) {
+  const type = checker.getTypeOfSymbol(field);
+  if (type === undefined) throw new Error(`the field ${field.name} of the configuration has no type`);
+  const shortType = checker
+    .typeToString(type)
+    .replaceAll(/readonly | \| undefined/g, "")
+    .replace(/^Readonly<(.*)>$/, "$1");
+  const required = field.flags & SymbolFlags.Optional ? "" : "**Required.** ";
+  return [code(field.name), code(shortType), required + prose(field.getDocumentationComment(checker))];
+}
+
+/**
+ * @param {Export[]} exports
+ * @returns {string[]}
+ */
+export function configBlocks(exports) {
+  return [
+    "`dscheck.config.ts` passes these fields to `defineConfig`. The [guide on CI](../docs/guides/CI.md) has examples.",
+    ...Object.entries(CONFIG_TYPES).flatMap(([type, heading]) => {
+      const found = exports.find(({ module, name }) => module === "dscheck" && name === type);
+      if (found === undefined) throw new Error(`dscheck does not export ${type}; correct CONFIG_TYPES`);
+      return [
+        `## ${heading}`,
+        `The type is ${code(type)}.`,
+        table(["field", "type", "meaning"], found.fields.toSorted()),
+      ];
+    }),
+  ];
+}
+
+/**
+ * @param {Export[]} exports
+ * @returns {string[]}
+ */
+export function exportBlocks(exports) {
+  const exportsOf = (/** @type {string} */ file) =>
+    exports.filter(({ module }) => module === file).sort((a, b) => a.name.localeCompare(b.name, "en"));
+  const files = [...new Set(exports.map(({ module }) => module))].filter((module) => module !== "dscheck");
+  return [
+    "Later releases keep these exports. The [reference](../docs/language/REFERENCE.md) explains how to write a spec with them.",
+    "## Exports of dscheck",
+    table(
+      ["export", "meaning"],
+      exportsOf("dscheck").map((one) => [nameOf(one), prose(one.comment.split("\n\n")[0])]),
+    ),
+    "## Exports of the packaged specs",
+    'Import a file by its path in the package, such as `"dscheck/specs/raft/define.ts"`.',
+    table(
+      ["file", "exports"],
+      files.map((file) => [`[${code(file)}](../${file})`, exportsOf(file).map(nameOf).join(", ")]),
+    ),
+  ];
+}
+
+/**
+ * @param {Export} exported
+ * @returns {string}
+ */
+function nameOf({ name, isValue }) {
+  return code(isValue ? name : `type ${name}`);
+}
