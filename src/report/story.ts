@@ -45,7 +45,8 @@ function causeSentences(violation: Violation, run: Partial<RunInfo>, opening: re
 }
 
 /** States as many causes as fit, chosen by rank. The first is a cause of the failure itself, and the latest. */
-function summaryOf({ property, trace, reads, causes = [] }: Violation, opening: readonly string[]): string[] {
+function summaryOf(violation: Violation, opening: readonly string[]): string[] {
+  const { property, trace, reads, causes = [] } = violation;
   const impossible = trace.flatMap(({ step, operations = [] }) =>
     operations
       .filter((event) => event.property === property && event.possible)
@@ -56,13 +57,13 @@ function summaryOf({ property, trace, reads, causes = [] }: Violation, opening: 
     .filter(({ writtenAt }) => trace[writtenAt].relevant && causes.every(({ step }) => step !== writtenAt))
     .slice(0, causes.length === 0 || opening.length > 0 ? 0 : 1)
     .map(({ what, writtenAt }) => `Step ${writtenAt}, ${stepName(trace[writtenAt])}, last changed ${what}.`);
-  const ranked = causes
-    .filter(({ rank, what }) => rank && what !== OPERATIONS)
-    .sort((a, b) => a.rank! - b.rank!);
-  const told = (some: readonly Cause[]) => [...impossible, ...sentencesOf(trace, some, causes), ...written];
+  const ranked = rankedCauses(causes);
+  const told = (some: readonly Cause[]) => [...impossible, ...sentencesOf(violation, some), ...written];
   const fits = (some: readonly Cause[]) => [...opening, ...told(some)].join(" ").length <= STORY_LENGTH_MAX;
   let chosen = ranked.slice(0, 1);
-  if (opening.length > 0 && !fits(chosen)) return impossible;
+  // No other part of a report names the earlier of two counted events.
+  const isOptional = opening.length > 0 && chosen[0]?.countedAt === undefined;
+  if (isOptional && !fits(chosen)) return impossible;
   for (const cause of ranked.slice(1)) {
     // That a message was delivered says little, unless the summary already mentions its receiver.
     const isMentioned = chosen.some(({ step, by }) => step === cause.by || by === cause.by);
@@ -73,7 +74,20 @@ function summaryOf({ property, trace, reads, causes = [] }: Violation, opening: 
   return told(chosen);
 }
 
-function sentencesOf(trace: Violation["trace"], causes: readonly Cause[], all: readonly Cause[]): string[] {
+/** Returns the causes to state, by rank. A count comes first, and stands for both of its steps. */
+function rankedCauses(causes: readonly Cause[]): Cause[] {
+  const ranked = causes
+    .filter(({ rank, what }) => rank && what !== OPERATIONS)
+    .sort((a, b) => a.rank! - b.rank!);
+  const count = causes.find(
+    ({ step, countedAt, uncertain }) => step === ranked[0]?.step && countedAt !== undefined && !uncertain,
+  );
+  if (count === undefined) return ranked;
+  return [count, ...ranked.slice(1).filter(({ step }) => step !== count.countedAt)];
+}
+
+function sentencesOf(violation: Violation, causes: readonly Cause[]): string[] {
+  const { trace, causes: all = [] } = violation;
   const named = new Set<number>();
   // Only the first mention of a step has its action.
   const nameOf = (step: number): string => {
@@ -81,14 +95,19 @@ function sentencesOf(trace: Violation["trace"], causes: readonly Cause[], all: r
     named.add(step);
     return isNew ? `${step}, ${stepName(trace[step])},` : `${step}`;
   };
-  return causes.map((cause, at) => {
-    const { step, by, message, missing } = cause;
+  return causes.flatMap((cause, at) => {
+    const { step, by, message, missing, countedAt } = cause;
     const subject = `step ${nameOf(step)}`;
     if (cause.uncertain) {
       const changed = new Set(
         all.filter((one) => one.step === step && one.uncertain).map(({ what }) => what),
       );
       return `${at === 0 ? "It failed after" : "Earlier,"} ${subject} changed ${listed([...changed].slice(0, 6))}.`;
+    }
+    if (at === 0 && countedAt !== undefined) {
+      const [{ path }] = changesOf({ [cause.what]: cause.before }, { [cause.what]: cause.after });
+      const both = `It failed because step ${nameOf(countedAt)} and ${subject} both changed ${path}.`;
+      return [both, ...commonDeed(violation, countedAt, step)];
     }
     if (by === null) return `${at === 0 ? "It failed because" : "Earlier,"} ${subject} ${deedOf(cause)}.`;
     const later = `Step ${nameOf(by)}`;
@@ -98,6 +117,25 @@ function sentencesOf(trace: Violation["trace"], causes: readonly Cause[], all: r
       ? `${later} depended on ${subject} which ${deedOf(cause)}.`
       : `${later} ${effect} only because ${subject} ${deedOf(cause)}.`;
   });
+}
+
+/** Returns a sentence if two steps gave the same value to a field that the failure read, each at its own node. */
+function commonDeed({ trace, reads }: Violation, first: number, second: number): string[] {
+  const fieldOf = (path: string): string => path.replace(/\[.*?\]/, "[]");
+  const fields = reads.map(({ what }) => fieldOf(what));
+  const writesOf = (step: number) =>
+    changesOf(trace[step - 1].state, trace[step].state).flatMap((change) =>
+      isSetChange(change) || change.after === undefined
+        ? []
+        : { path: change.path, field: fieldOf(change.path), value: format(change.after) },
+    );
+  const later = writesOf(second);
+  for (const { path, field, value } of writesOf(first)) {
+    const other = later.find((one) => one.field === field && one.value === value);
+    if (other !== undefined && fields.includes(field) && value.length <= VALUE_LENGTH_MAX)
+      return [`They set ${listed([...new Set([path, other.path])])} to ${value}.`];
+  }
+  return [];
 }
 
 /** Returns null if the text would be long. A shortened text could be false: a part of the effect may not depend. */

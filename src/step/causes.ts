@@ -9,7 +9,7 @@
  * The modified states need not be reachable, so the spec's functions may throw or loop forever in them. The caller must
  * be able to terminate this thread and continue without causes.
  */
-import { isList } from "immutable";
+import { isList, isMap } from "immutable";
 import { ask, evaluateAction, type Question, supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
 import { partsOf, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
@@ -142,7 +142,9 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
     const uncertain = found.length === 0 && by === null;
     for (const { item, writer, missing } of uncertain ? possible : found) {
       neededOf[writer].push({ slot: item.slot, field: item.field });
-      causes.push({ ...changeOf(item, writer), by, missing, ...(uncertain && { uncertain }) });
+      const isHistory = stepper.variableAt(item.slot).role === "history";
+      const counted = by === null && isHistory ? previousCount(states, item.slot, writer) : {};
+      causes.push({ ...changeOf(item, writer), by, missing, ...(uncertain && { uncertain }), ...counted });
     }
   }
 
@@ -191,6 +193,24 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
     if (stepper.model.monitors.has(stepper.variableAt(slot))) return { what: OPERATIONS, value: null };
     return shownAt(stepper, states[step], slot, field);
   }
+}
+
+/**
+ * A history may count events by key, such as the elections of each term, and so forget which nodes took part. If `step` changed
+ * one count in such a Map, returns the previous step that changed it. The last writer of the Map may have had another key.
+ */
+function previousCount(states: readonly Parts[], slot: number, step: number): Pick<Cause, "countedAt"> {
+  const countAt = (state: number, key: unknown): unknown => {
+    const counts = states[state][slot];
+    return isMap(counts) ? counts.get(key) : undefined;
+  };
+  const after = states[step][slot];
+  if (!isMap(after) || !after.every((count) => typeof count === "number")) return {};
+  const [key, ...others] = after.filter((count, one) => count !== countAt(step - 1, one)).keys();
+  if (others.length > 0 || countAt(step - 1, key) === undefined) return {};
+  for (let at = step - 1; at > 0; at--)
+    if (countAt(at, key) !== countAt(at - 1, key)) return { countedAt: at };
+  return {};
 }
 
 /** Returns a copy of `parts` in which one item has its value from `other`. */

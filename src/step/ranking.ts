@@ -41,14 +41,17 @@ export function withCauses(violation: Violation, causes: readonly Cause[]): Viol
   const links = nearestLinks(causes);
   // A failure may have two sufficient reasons. Undoing one of them changes nothing, so its step is not a cause.
   const writers = new Set(violation.reads.map(({ writtenAt }) => writtenAt));
-  const ranked = [
+  const candidates = [
     ...[...links].map(([step, { cause, distance }]) => ({ step, cause, cost: distance + own(step) })),
     ...[...writers]
       .filter((step) => step > 0 && step < last && !links.has(step))
       .map((step) => ({ step, cause: null, cost: COST.writer })),
-  ]
-    .sort((a, b) => a.cost - b.cost || b.step - a.step)
-    .slice(0, latest === last ? count : count - 1);
+  ].sort((a, b) => a.cost - b.cost || b.step - a.step);
+  // If a history has counted an event twice, the first occurrence is marked whatever its cost.
+  const counted = new Set(causes.map(({ countedAt }) => countedAt));
+  const required = candidates.filter(({ step }) => step === latest || counted.has(step));
+  const chosen = [...new Set([...required, ...candidates])].slice(0, latest === last ? count : count - 1);
+  const ranked = candidates.filter((one) => chosen.includes(one));
   const ranks = new Map(ranked.map(({ cause }, at) => [cause, at + 1]));
   const marked = new Set([last, ...ranked.map(({ step }) => step)]);
   return {

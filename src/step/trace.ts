@@ -147,6 +147,8 @@ export interface Cause {
   readonly message?: TraceMessage;
   /** Set if undoing any one value that the failure read changes nothing. This value may then be irrelevant. */
   readonly uncertain?: true;
+  /** Set if the failure read a history, in which this step changed a count: the previous step that changed that count. */
+  readonly countedAt?: number;
   /** Set for one cause of each marked step that has causes. 1 is the most important. */
   readonly rank?: number;
 }

@@ -10,6 +10,7 @@ function spec(model: string): string {
   return scratch.write(
     "story.ts",
     `import { defineSpec } from "dscheck";
+import { Map } from "immutable";
 export default defineSpec({ name: "story", parameters: {}, model(m) {
   const nodes = m.orderedIds("node", 2);
   const a = m.cell("a", 0);
@@ -62,6 +63,26 @@ test("steps are causes if they matter, also by a message that they sent; others 
     "Crash",
     "Learn(n2)",
   ]);
+});
+
+test("both events of a count are named and marked, although another key was counted between them", () => {
+  const { story, trace } = violation(
+    spec(`
+    const wins = m.history("wins", Map(), (all, term) => all.update(term, 0, (count) => count + 1));
+    const [first, second] = nodes;
+    const at = (name, turn, step) => m.action(name, (s) => s.get(a) === turn && step(s.set(a, turn + 1)));
+    at("FirstWins", 0, (s) => s.set(seen, first, 1).record(wins, 1));
+    at("Resign", 1, (s) => s.set(seen, first, 0));
+    at("OtherTerm", 2, (s) => s.record(wins, 2));
+    at("Wait", 3, (s) => s);
+    at("SecondWins", 4, (s) => s.set(seen, second, 1).record(wins, 1));
+    m.invariant("Once", { n: nodes }, (s, { n }) => s.get(seen, n) === 0 || s.get(wins).get(1) === 1);`),
+  );
+  expect(story!.slice(0, 2)).toEqual([
+    "It failed because step 1, FirstWins, and step 5, SecondWins, both changed wins[1].",
+    "They set seen[n1] and seen[n2] to 1.",
+  ]);
+  expect([trace[1].relevant, trace[5].relevant]).toEqual([true, true]);
 });
 
 test("a function that would never return in a state that cannot be does not keep the verdict", () => {

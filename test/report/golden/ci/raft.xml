@@ -38,7 +38,7 @@ directly to the failure.
          sent      n2-&gt;n1  RequestVoteResponse {granted: true, term: 1}
          server[n2].currentTerm  0 -&gt; 1
          server[n2].votedFor     null -&gt; n1
-      3  HandleRequestVoteResponse(n2-&gt;n1)
+*     3  HandleRequestVoteResponse(n2-&gt;n1)
          received  n2-&gt;n1  RequestVoteResponse {granted: true, term: 1}
          server[n1].role            candidate -&gt; leader
          server[n1].votesGranted    - n1
@@ -67,7 +67,7 @@ directly to the failure.
          server[n3].role          follower -&gt; candidate
          server[n3].votesGranted  + n3
          elections                1 -&gt; 0
-*     6  HandleRequestVote(n3-&gt;n1)
+      6  HandleRequestVote(n3-&gt;n1)
          received  n3-&gt;n1  RequestVote {lastLogIndex: 0, lastLogTerm: 0, term: 1}
          sent      n1-&gt;n3  RequestVoteResponse {granted: true, term: 1}
          server[n1].votedFor  null -&gt; n3
@@ -88,9 +88,9 @@ ElectionSafety(n3, n3) read these values:
   wins                    {1 =&gt; 2}  (step 7, HandleRequestVoteResponse(n1-&gt;n3))
   server[n3].currentTerm  1  (step 5, Timeout(n3))
 Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
-          keeps server[n1].votedFor at n1; this one sets it to null. It failed because step 7,
-          HandleRequestVoteResponse(n1-&gt;n3), set server[n3].role to leader. Step 7 received the
-          RequestVoteResponse that step 6, HandleRequestVote(n3-&gt;n1), sent.
+          keeps server[n1].votedFor at n1; this one sets it to null. It failed because step 3,
+          HandleRequestVoteResponse(n2-&gt;n1), and step 7, HandleRequestVoteResponse(n1-&gt;n3), both
+          changed wins[1]. They set server[n1].role and server[n3].role to leader.
 
 To run this again:
 npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety</failure>
@@ -99,9 +99,9 @@ npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --propert
       <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
     <system-out>Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
-          keeps server[n1].votedFor at n1; this one sets it to null. It failed because step 7,
-          HandleRequestVoteResponse(n1-&gt;n3), set server[n3].role to leader. Step 7 received the
-          RequestVoteResponse that step 6, HandleRequestVote(n3-&gt;n1), sent.
+          keeps server[n1].votedFor at n1; this one sets it to null. It failed because step 3,
+          HandleRequestVoteResponse(n2-&gt;n1), and step 7, HandleRequestVoteResponse(n1-&gt;n3), both
+          changed wins[1]. They set server[n1].role and server[n3].role to leader.
 Verdict   VIOLATED: invariant ElectionSafety after 7 steps.
 Bounds    reached: elections=2 (budget), requests=2 (budget), restart=1 (faults)
 Coverage  every action was enabled in some state
