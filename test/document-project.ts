@@ -10,6 +10,7 @@ import type { CheckReport } from "../src/report/formats/json.ts";
 import { cached } from "../src/util/maps.ts";
 import { cleanEnvironment, dscheck, type Ran, ROOT, Scratch } from "./cli/binary.ts";
 import { COMPILER } from "./support/compiler.ts";
+import { smallOrLarge } from "./support/full.ts";
 import { withoutProgress } from "./support/progress.ts";
 
 const VITEST = join(ROOT, "node_modules/vitest/vitest.mjs");
@@ -19,6 +20,14 @@ const GATE = "gate";
 
 const WITH_TYPES = { DSCHECK_TYPES: undefined };
 
+/** Large searches that pass. The lines that the manual shows are the same with two nodes, so only the full form has three. */
+export const LARGE_SAMPLES = [
+  "longest-log.ts --set maxElections=3 --set requests=2 --set fixed=true",
+  "specs/dqlite.ts --set requests=3 --set restart=0",
+  "early-read.ts --set fixed=true",
+  "early-ack.ts --set fixed=true",
+];
+
 /**
  * Runs a command of the manual. A check gets one worker: a second one needs more CPU time, and may change which walk
  * fails first. One worker may need more than the default time for `--vary`.
@@ -27,7 +36,8 @@ function runSample(words: readonly string[], directory: string): Ran {
   const isCheck = words[0] === "reproduce" || words[0]!.endsWith(".ts") || words.includes("--vary");
   const workers = isCheck && !words.includes("--workers") ? ["--workers", "1"] : [];
   const seconds = words.includes("--vary") ? ["--max-seconds", "240"] : [];
-  return dscheck([...words, ...workers, ...seconds], directory, WITH_TYPES);
+  const size = LARGE_SAMPLES.includes(words.join(" ")) ? smallOrLarge(["--nodes", "2"], []) : [];
+  return dscheck([...words, ...size, ...workers, ...seconds], directory, WITH_TYPES);
 }
 
 const samplesInRoot = new Map<string, Ran>();

@@ -11,7 +11,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { EXIT } from "../src/check/errors.ts";
 import { CHECK_FLAGS, COMMANDS, OPTION_TABLE } from "../src/check/options/option-table.ts";
 import { ROOT } from "./cli/binary.ts";
-import { DocumentProject, sampleInRoot } from "./document-project.ts";
+import { DocumentProject, LARGE_SAMPLES, sampleInRoot } from "./document-project.ts";
 import { PAGES } from "./pages.ts";
 import { patternTable } from "./spec-tables.ts";
 import { skipPacking } from "./support/no-packing.ts";
@@ -86,6 +86,10 @@ test("the command for the tests is on a line of its own in README.md, where .ci/
 
 test.each(pages)("the samples of $name are marked as such, so that a test runs them", ({ text }) => {
   expect(text.match(/^```(?!console$).*\n\$ .*/gm)).toBeNull();
+});
+
+test.each(LARGE_SAMPLES)("a page has the large sample %s", (words) => {
+  expect(pages.some(({ text }) => text.includes(`$ npx dscheck ${words}\n`))).toBe(true);
 });
 
 test("the action in README.md is that of the plain Raft", () => {
