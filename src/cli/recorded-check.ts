@@ -22,6 +22,7 @@ const OPTIONS: readonly Exclude<keyof CheckConfig, "spec" | "parameters" | "coun
   CONFIG_ROWS.map(([name]) => name as ConfigOption);
 
 export const CHECK_FIELDS: readonly string[] = [
+  "name",
   "spec",
   "parameters",
   "faults",
@@ -100,8 +101,10 @@ export interface CiCheck extends CheckConfig {
   readonly files?: Pick<CheckConfig, "config" | "library" | "refines" | "map">;
   /** The expected outcome. Defaults to `holds`. */
   readonly expect: string;
-  /** For example `specs/raft.ts nodes=3 no-symmetry`. Unique within a configuration. */
+  /** The given name, or else the signature. Unique within a configuration. */
   readonly name: string;
+  /** For example `specs/raft.ts nodes=3 no-symmetry`. It is unique too, and identifies a check that was renamed. */
+  readonly signature: string;
   /** The check's location for messages, such as `dscheck.config.ts:5`. */
   readonly place: string;
   readonly at: Place;

@@ -68,7 +68,7 @@ export async function readBase(
       commit: at.commit,
       checks,
       isUnchanged: async (check, key) => {
-        const then = checks.find((other) => other.name === check.name);
+        const then = checks.find((other) => other.signature === check.signature);
         if (then === undefined || key.readsData || expectationsOf(then) !== expectationsOf(check))
           return false;
         return (await keyOf(then, root).catch(() => null))?.hash === key.hash;

@@ -164,7 +164,7 @@ export class CiCheckpoints {
 
   /** Returns the prefix of all directory names of a check. */
   #startOf(check: CiCheck): string {
-    return `${this.#prefix}-${short(check.name)}-`;
+    return `${this.#prefix}-${short(check.signature)}-`;
   }
 
   #nameOf(check: CiCheck, { code, environment }: Pick<SearchedSpec, "code" | "environment">): string {
@@ -188,8 +188,8 @@ export class CiCheckpoints {
     }
   }
 
-  async #nameOfBase({ name }: CiCheck): Promise<string | null> {
-    const then = this.#base?.checks.find((check) => check.name === name);
+  async #nameOfBase({ signature }: CiCheck): Promise<string | null> {
+    const then = this.#base?.checks.find((check) => check.signature === signature);
     const bundled = then && (await bundleSpec(then.path, then.files ?? {}).catch(() => null));
     if (!then || !bundled) return null;
     const code = await codeHash(bundled);

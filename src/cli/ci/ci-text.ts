@@ -20,7 +20,7 @@ import type { SearchResult, Verdict } from "../../search/result.ts";
 import type { CiCheck } from "../recorded-check.ts";
 
 export interface CiRow
-  extends Pick<CiCheck, "index" | "name" | "expect" | "place" | "at">,
+  extends Pick<CiCheck, "index" | "name" | "signature" | "expect" | "place" | "at">,
     Pick<CiCheck, "properties" | "skipProperties" | "only" | "reduce" | "simulate"> {
   /** The spec's path as shown to the user. */
   readonly file: string;

@@ -133,10 +133,13 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     throw wrong("strict", `expected true or false, got ${show(strict)}`, "strict");
   const directory = dirname(file);
   const read = checks.map((check: unknown, index) => checkOf(check, index));
-  for (const { index, name, spec } of read) {
-    const first = read.findIndex((other) => other.name === name);
+  for (const { index, name, signature, spec } of read) {
+    const first = read.findIndex((other) => other.signature === signature);
     if (first !== index)
-      throw wrong(`checks[${index}]`, `this check is a duplicate of checks[${first}]: ${name}`, spec);
+      throw wrong(`checks[${index}]`, `this check is a duplicate of checks[${first}]: ${signature}`, spec);
+    const namesake = read.findIndex((other) => other.name === name);
+    if (namesake !== index)
+      throw wrong(`checks[${index}]`, `checks[${namesake}] has the name ${show(name)} too; rename one`, spec);
   }
   return {
     file,
@@ -153,6 +156,8 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const { spec, parameters = {}, counts = {}, allow = {} } = check;
     const { expect = check.simulate === true ? NOTHING_FOUND : "holds" } = check;
     if (typeof spec !== "string") throw wrong(what, `spec must be a file name, got ${show(spec)}`);
+    if (check.name !== undefined && !isName(check.name))
+      throw wrong(what, `name must be one line of text, such as "restart", got ${show(check.name)}`, spec);
     const path = resolve(directory, spec);
     if (!isFile(path))
       throw wrong(what, `there is no file ${displayPath(path)}; ${specRemedy(spec, directory)}`, spec);
@@ -197,9 +202,10 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       ...(Object.keys(files).length === 0 ? {} : { files }),
       index,
       path,
-      name: nameOf(valid),
-      place: shown(spec),
-      at: placeOf(spec),
+      name: valid.name ?? signatureOf(valid),
+      signature: signatureOf(valid),
+      place: shown(valid.name ?? spec),
+      at: placeOf(valid.name ?? spec),
     };
   }
 
@@ -237,7 +243,11 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
   }
 }
 
-function nameOf(check: CheckConfig & { readonly expect: string }): string {
+function isName(value: unknown): boolean {
+  return typeof value === "string" && value.trim() !== "" && !/\p{Cc}/u.test(value);
+}
+
+function signatureOf(check: CheckConfig & { readonly expect: string }): string {
   const { spec, parameters = {}, faults = {}, expect } = check;
   const { expect: _, ...options } = decisiveOptions(check);
   return [

@@ -9,6 +9,8 @@
 import type { CheckConfig } from "../ci/config.ts";
 
 export interface GateCheck extends Omit<CheckConfig, "spec"> {
+  readonly name: string;
+  /** The first line says what the check is for. The project's README repeats it. */
   readonly comment: readonly string[];
 }
 
@@ -23,12 +25,19 @@ export interface Protocol {
 type Bounds = Pick<CheckConfig, "parameters" | "faults">;
 
 /** No search uses `reduce`. After a change such as pre-vote, it would have neither rounds nor ignored messages. */
-function search(comment: string, { parameters, ...options }: Bounds): GateCheck {
-  return { comment: [comment], parameters: { lemmas: true, ...parameters }, ...options, only: "safety" };
+function search(name: string, comment: string, { parameters, ...options }: Bounds): GateCheck {
+  return {
+    name,
+    comment: [comment],
+    parameters: { lemmas: true, ...parameters },
+    ...options,
+    only: "safety",
+  };
 }
 
 function progressWalks({ parameters, ...options }: Bounds): GateCheck {
   return {
+    name: "progress",
     comment: [
       "Random walks on 3, 4, 5 and 7 servers test every temporal property.",
       "requireProgress fails the check if the fair actions do not reach the goal of such a property.",
@@ -47,6 +56,7 @@ function progressWalks({ parameters, ...options }: Bounds): GateCheck {
 /** This check names its properties, because a user's property seldom makes an exception for a server that is down. */
 function crashWalks({ parameters }: Pick<CheckConfig, "parameters">): GateCheck {
   return {
+    name: "crash-progress",
     comment: [
       "A majority makes progress while one server stays down. List only properties that allow for this.",
     ],
@@ -61,6 +71,7 @@ function crashWalks({ parameters }: Pick<CheckConfig, "parameters">): GateCheck 
 
 function safetyWalks({ parameters, ...options }: Bounds): GateCheck {
   return {
+    name: "walks",
     comment: [
       "Random walks look for safety bugs beyond the bounds of the searches. Give a new budget a generous value here.",
       "The checks above have already audited the spec's code.",
@@ -77,6 +88,7 @@ function safetyWalks({ parameters, ...options }: Bounds): GateCheck {
 
 /** This is a simulation, because a search without requests would fail for each action that needs a log entry. */
 const RAFT_ELECTIONS: GateCheck = {
+  name: "elections",
   comment: ["Only elections, among five servers. With three, a single vote hides a mistake in counting."],
   parameters: { lemmas: true, learn: true, nodes: 5, requests: 0 },
   faults: { duplication: 2 },
@@ -87,6 +99,7 @@ const RAFT_ELECTIONS: GateCheck = {
 
 /** A server meets a leader of an earlier epoch only after two disconnects. */
 const ZAB_PROMISES: GateCheck = {
+  name: "promises",
   comment: [
     "Servers may join an earlier leader. Only this check tests that they keep their promises.",
     "A leader may wait here for a timeout, which only the checks of progress have. That is no deadlock.",
@@ -103,12 +116,15 @@ export const PROTOCOLS: readonly Protocol[] = [
     name: "Raft in one file",
     spec: "plain/raft.ts",
     checks: [
-      search("Three servers, two elections and two requests.", { parameters: { learn: true } }),
-      search("A server restarts.", {
+      search("basic", "Three servers, two elections and two requests.", { parameters: { learn: true } }),
+      search("restart", "A server restarts.", {
         parameters: { learn: true, requests: 1 },
         faults: { restart: 1 },
       }),
-      search("A message arrives twice.", { parameters: { learn: true }, faults: { duplication: 1 } }),
+      search("duplication", "A message arrives twice.", {
+        parameters: { learn: true },
+        faults: { duplication: 1 },
+      }),
       progressWalks({
         parameters: { learn: true, maxElections: 5, requests: 4 },
         faults: { restart: 1, duplication: 1 },
@@ -126,8 +142,8 @@ export const PROTOCOLS: readonly Protocol[] = [
     name: "Zab in one file",
     spec: "plain/zab.ts",
     checks: [
-      search("Three servers, one request and one lost connection.", {}),
-      search("A server restarts.", { faults: { disconnect: 0, restart: 1 } }),
+      search("basic", "Three servers, one request and one lost connection.", {}),
+      search("restart", "A server restarts.", { faults: { disconnect: 0, restart: 1 } }),
       progressWalks({ parameters: { requests: 4 }, faults: { disconnect: 2, restart: 1 } }),
       crashWalks({ parameters: { requests: 2 } }),
       safetyWalks({ parameters: { requests: 8 }, faults: { disconnect: 4, restart: 2 } }),

@@ -22,5 +22,5 @@ export const SIMULATION_COMMENT = [
 ];
 
 export function simulationOf(spec: string, simulated: Simulated): CheckConfig {
-  return { spec, ...simulated, ...OPTIONS };
+  return { name: "walks", spec, ...simulated, ...OPTIONS };
 }

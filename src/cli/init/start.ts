@@ -64,7 +64,7 @@ function fromProtocol(protocol: Protocol): Start {
   };
   const config = configText(
     "The field `only` selects properties by class, so a new invariant or temporal property needs no edit here.",
-    protocol.checks.map(({ comment, ...check }) => checkText(comment, { spec, ...check })),
+    protocol.checks.map(({ comment, name, ...check }) => checkText(comment, { name, spec, ...check })),
   );
   return { spec, files: [file], config, firstCheck: [spec], isCorrect: true };
 }
@@ -80,7 +80,10 @@ function fromPattern(pattern: Pattern): Start {
   }));
   const config = configText(
     "A check that expects a violation fails if dscheck no longer finds that violation.",
-    [...pattern.runs.map((run) => runText(spec, run)), simulationText(spec, simulatedIn(pattern))],
+    [
+      ...pattern.runs.map((run) => runText(runName(run, pattern), spec, run)),
+      simulationText(spec, simulatedIn(pattern)),
+    ],
   );
   const { parameters, properties, steps } = pattern.runs[0];
   const firstCheck = [
@@ -119,9 +122,20 @@ function withImports(first: string): string[] {
   return [...files];
 }
 
+/** Names a run "bug" or "correct", with a number if the pattern has several such runs. */
+function runName(run: PatternRun, { runs }: Pattern): string {
+  const kindOf = ({ expect }: PatternRun): string => (expect?.startsWith("holds") ? "correct" : "bug");
+  const alike = runs.filter((other) => kindOf(other) === kindOf(run));
+  return alike.length === 1 ? kindOf(run) : `${kindOf(run)}-${alike.indexOf(run) + 1}`;
+}
+
 /** Formats a pattern's run as an entry of dscheck.config.ts. Omits the counts, as any edit would invalidate them. */
-function runText(spec: string, { shows, steps: _steps, counts: _counts, ...check }: PatternRun): string {
-  return checkText([shows], { spec, ...check });
+function runText(
+  name: string,
+  spec: string,
+  { shows, steps: _steps, counts: _counts, ...check }: PatternRun,
+): string {
+  return checkText([shows], { name, spec, ...check });
 }
 
 function simulationText(spec: string, simulated: Simulated): string {
@@ -143,11 +157,12 @@ export default defineConfig({
 ${STRICT}
   checks: [
     // Without fencing, the lock is not safe. This check passes only if dscheck finds a violation of NoStaleWrite.
-    { spec: "${SPEC}", expect: "violated:NoStaleWrite" },
+    { name: "no-fencing", spec: "${SPEC}", expect: "violated:NoStaleWrite" },
     // With fencing, all properties hold within the default bounds.
-    { spec: "${SPEC}", parameters: { fencing: true } },
+    { name: "fencing", spec: "${SPEC}", parameters: { fencing: true } },
     // They also hold within larger bounds. maxSeconds limits the time of this search.
     {
+      name: "three-clients",
       spec: "${SPEC}",
       parameters: { fencing: true, clients: 3, grants: 4, expiries: 2 },
       maxSeconds: 60,
