@@ -124,6 +124,7 @@ export function ciRow(index: number, input: ReportInput | null, changes: Partial
   return {
     index,
     name: `specs/raft.ts nodes=${index}`,
+    signature: `specs/raft.ts nodes=${index}`,
     file: "specs/raft.ts",
     expect: "holds",
     place: `dscheck.config.ts:${index + 1}`,
