@@ -69,6 +69,10 @@ const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclud
     help: "run only the checks that have changed since the --base revision; unchanged checks are skipped even if no result is cached",
   },
   "fail-fast": { of: ["ci"], help: "stop after the first check that fails" },
+  "fail-on-weaker": {
+    of: ["ci"],
+    help: "fail if a change since the --base revision may weaken the checks, such as a removed property or a lower bound",
+  },
   pattern: {
     of: ["init"],
     value: "ID",
@@ -224,29 +228,28 @@ function commandOf(
 
 function specOf(command: Command, rest: readonly string[], flags: ReadonlySet<string>): string | null {
   if (flags.has("help") || flags.has("version")) return null;
-  if (command === "bugs" || command === "suite" || command === "conform") return null;
-  const takes = command === "ci" ? 0 : 1;
+  if (command === "bugs" || command === "suite" || command === "conform" || command === "ci") return null;
   // `diff` takes two files, or one file and --base. diff-command.ts validates the combination.
   if (command === "diff" && rest.length === 2) return rest[0];
-  if (rest.length > takes && /^\w+=/.test(rest[takes]))
+  if (rest.length > 1 && /^\w+=/.test(rest[1]))
     throw wrongOption(
-      `unexpected argument ${rest[takes]}; a value with spaces needs quotes, as in --faults "crash=1, loss=1"`,
+      `unexpected argument ${rest[1]}; a value with spaces needs quotes, as in --faults "crash=1, loss=1"`,
     );
   const listing = [...flags].find((flag) => OPTIONS[flag].takesNames);
   const list = rest.findLast((word) => /^[\w,]+$/.test(word));
-  if (rest.length > takes && listing !== undefined && list !== undefined)
+  if (rest.length > 1 && listing !== undefined && list !== undefined)
     throw wrongOption(
       `unexpected argument ${list}; to give names to --${listing}, write --${listing}=${list}`,
     );
-  if (rest.length > takes)
+  if (rest.length > 1)
     throw wrongOption(
-      `unexpected argument ${rest[takes]}; ${command} takes ${takes === 0 ? "no arguments" : command === "replay" || command === "drive" ? "one file" : command === "init" || command === "resume" ? "one directory" : command === "reproduce" ? "one bug" : "one spec file"}`,
+      `unexpected argument ${rest[1]}; ${command} takes ${command === "replay" || command === "drive" ? "one file" : command === "init" || command === "resume" ? "one directory" : command === "reproduce" ? "one bug" : "one spec file"}`,
     );
-  if (rest.length < takes && command === "reproduce")
+  if (rest.length === 0 && command === "reproduce")
     throw wrongOption("no bug ID given; usage: dscheck reproduce ID (to list the IDs, run dscheck bugs)");
-  if (rest.length < takes && command === "resume")
+  if (rest.length === 0 && command === "resume")
     throw wrongOption("no directory given; run dscheck resume DIR, where DIR is the --checkpoint directory");
-  if (rest.length < takes && command !== "init")
+  if (rest.length === 0 && command !== "init")
     throw wrongOption(
       `no ${command === "replay" || command === "drive" ? "" : "spec "}file given; run dscheck ${command === "check" ? "" : `${command} `}FILE, or see dscheck --help`,
     );

@@ -108,4 +108,6 @@ export interface CiCheck extends CheckConfig {
   /** The check's location for messages, such as `dscheck.config.ts:5`. */
   readonly place: string;
   readonly at: Place;
+  /** Set if the result must say which branches of the spec have run. */
+  readonly recordsBranches?: true;
 }

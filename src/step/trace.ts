@@ -195,9 +195,11 @@ export interface Ending {
   readonly unfair?: readonly string[];
 }
 
+export const UNFAIR = "Enabled, but not declared fair";
+
 /** Returns the sentence that names the actions whose missing fairness may explain a lack of progress; "" for none. */
 export function unfairText(actions: readonly string[] = []): string {
-  return actions.length === 0 ? "" : `Enabled, but not declared fair: ${actions.join(", ")}.`;
+  return actions.length === 0 ? "" : `${UNFAIR}: ${actions.join(", ")}.`;
 }
 
 /** An action, an action instance or a group of actions that has a fairness condition. */

@@ -41,7 +41,10 @@ export async function compare(
     for (const [at, trace] of traces.entries()) {
       if (found[at] !== null || trace.length < 2) continue;
       const difference = firstDifference(model, trace);
-      found[at] = difference && { version: name, ...difference };
+      if (difference === null) continue;
+      // That an earlier revision lacks a new action says nothing about the mistake.
+      const isNew = !model.actions.some((action) => action.name === trace[difference.step].actionName);
+      if (!(isNew && "path" in correct)) found[at] = { version: name, ...difference };
     }
   }
   return found;

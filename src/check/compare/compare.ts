@@ -26,7 +26,15 @@ export async function withComparison(
   const found = await compareInThread(run, violations, correct, signal).catch((error: unknown) =>
     violations.map(() => failureOf(error)),
   );
-  return { ...result, violations: violations.map((one, at) => explained(one, found[at] ?? null)) };
+  // A switch changes only the mistake. Another file may differ in many correct steps too, such as those of a new feature.
+  const kept = found.map((one, at) => ("path" in correct && isInnocent(one, violations[at]) ? null : one));
+  return { ...result, violations: violations.map((one, at) => explained(one, kept[at] ?? null)) };
+}
+
+/** Whether a comparison names a step that is not among the causes of the failure. */
+function isInnocent(comparison: Comparison | null, { trace, causes = [] }: Violation): boolean {
+  if (comparison === null || "failure" in comparison) return false;
+  return !trace[comparison.step].relevant && !causes.some(({ step }) => step === comparison.step);
 }
 
 /** A replay of TLA+ or of a real library may write files or start programs. */

@@ -1,4 +1,5 @@
 /** Chooses the bundler for a spec's language. The TLA+ front end is loaded only for a TLA+ spec. */
+import type { Rule } from "../../guard/lint/rule.ts";
 import { wrongOption } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { type Bundle, bundle } from "./bundle.ts";
@@ -6,11 +7,16 @@ import { type BundledFiles, compiledFiles } from "./compile.ts";
 import { refinementEntry } from "./refinement-entry.ts";
 import { isTla, type TlaFiles } from "./tla-files.ts";
 
-export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle> {
+/** `rules` are further lint rules for a TypeScript spec. */
+export async function bundleSpec(
+  path: string,
+  files: TlaFiles,
+  rules: readonly Rule[] = [],
+): Promise<Bundle> {
   const entry = refinementEntry(path, files);
   if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
   const option = (["config", "library", "messageFields"] as const).find((name) => name in files);
-  if (option === undefined) return bundle(path, new Map(), [], entry);
+  if (option === undefined) return bundle(path, new Map(), rules, entry);
   throw wrongOption(
     `--${option === "messageFields" ? "message-fields" : option} has no effect: ${displayPath(path)} is not a TLA+ spec`,
   );

@@ -12,7 +12,7 @@ export const USAGES = {
   resume: ["resume <directory>", "resume a search that --checkpoint or --disk saved in this directory"],
   suite: ["suite [filter]", "check the specs that come with dscheck against their recorded results"],
   init: ["init [directory]", "create an example spec, a configuration and a CI workflow; overwrites no file"],
-  ci: ["ci", "run all checks that are listed in dscheck.config.ts"],
+  ci: ["ci [name...]", "run the checks that are listed in dscheck.config.ts: all, or the named ones"],
   describe: ["describe <spec>", "list the parameters, actions, properties and faults of a spec"],
   diff: ["diff <old> <new>", "compare the verdicts, state counts and behaviours of two versions of a spec"],
   replay: ["replay <file>", "replay a scenario (YAML) or a recorded trace (JSON)"],
@@ -381,8 +381,11 @@ const COMMAND_OPTIONS = {
     ),
   },
   verbose: {
-    of: ["check", "resume", "spark", "reproduce", "bugs"],
-    helpOf: { bugs: "print whole symptoms, with the failing property or the cause and repair" },
+    of: ["check", "resume", "spark", "reproduce", "bugs", "ci"],
+    helpOf: {
+      ci: "also print the details of each check that passes",
+      bugs: "print whole symptoms, with the failing property or the cause and repair",
+    },
     help: "print the full report: all parameters, properties and statistics, and every change in a trace",
   },
   coverage: {

@@ -57,6 +57,8 @@ export interface CheckedOptions {
   readonly known?: readonly string[];
   /** Set if any number of rounds selects `--reduce` (implied-reduce.ts). Otherwise such a model is refused. */
   readonly maySelectReduce?: true;
+  /** Set if the result must say which branches of a TypeScript spec have run. */
+  readonly recordsBranches?: true;
   /** Set for a search on Spark, which gives no result if it is ended early. */
   readonly isOnCluster?: true;
   /** Set by a caller that tests the shortcuts itself. The check then neither tests them nor switches them off. */

@@ -61,6 +61,8 @@ export interface ReplayRequest {
   readonly source: string | null;
   /** Returns an error prefix such as `file:12: ` for a part of the scenario. Absent if there is no file. */
   readonly placeOf?: (part: Part) => string;
+  /** Returns how many of the steps to take. By default, the replay takes all. */
+  readonly lengthWith?: (stepper: Stepper) => number;
   /** Whether the report has the full state at every step. */
   readonly fullStates: boolean;
 }
@@ -116,7 +118,9 @@ export async function runReplay(
     const followed = { ...request, scenario: { ...request.scenario, stepsOnly } };
     const model = stepsOnly ? modelForScenario(instantiate(), instantiate, followed) : exact;
     noteDeclarations(model, loaded.bundle);
-    const replayed = takeSteps(new Stepper(model), followed);
+    const stepper = new Stepper(model);
+    const steps = request.scenario.steps.slice(0, request.lengthWith?.(stepper));
+    const replayed = takeSteps(stepper, { ...followed, scenario: { ...followed.scenario, steps } });
     const applied = { ...options, files, given: { ...options.given, ...files } };
     // Omit `startAfter`, because its note in a trace is about a search.
     const { startAfter: _, ...info } = runInfo(loaded, model, parameters, applied);

@@ -55,7 +55,10 @@ import { withoutFallback } from "./unlimited-rounds.ts";
 import { withoutObstacles } from "./without-obstacles.ts";
 
 export interface FinishedRun
-  extends Pick<ReportInput, "run" | "result" | "expected" | "fullStates" | "report" | "variablesRead"> {
+  extends Pick<
+    ReportInput,
+    "run" | "result" | "expected" | "fullStates" | "report" | "variablesRead" | "branches"
+  > {
   /** The text for a bug report if the run ended with an internal error; else null. */
   readonly internalError: string | null;
 }
@@ -85,7 +88,8 @@ export async function checkHere(
   searchWith: SearchWith = isTla(path) ? searchInThreads : splittingSearch,
 ): Promise<FinishedRun> {
   const file = displayPath(path);
-  const bundling = bundleSpec(path, asked.files);
+  const recorder = asked.recordsBranches && new (await import("./branch-recorder.ts")).BranchRecorder();
+  const bundling = bundleSpec(path, asked.files, recorder ? [recorder.rule] : []);
   const progress = new FailureProgress(hooks);
   try {
     const { options, loadedInfo, found, repeating, tolerated, causes, notebook, watched } =
@@ -133,6 +137,7 @@ export async function checkHere(
       fullStates: options.fullStates,
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,
       variablesRead: variablesRead(bundled),
+      ...(recorder && { branches: recorder.branchesOf(bundled) }),
       report: checkReport(run, result, ending, options.fullStates),
     };
   } finally {

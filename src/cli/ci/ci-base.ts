@@ -21,7 +21,11 @@ export interface Base {
   readonly commit: string | null;
   /** The checks of the base's configuration; empty if the base cannot be read. */
   readonly checks: readonly CiCheck[];
+  /** Null if the base cannot be read. */
+  readonly config: LoadedConfig | null;
   isUnchanged(check: CiCheck, key: Key): Promise<boolean>;
+  /** Whether the base checks the same spec with the same source, whatever the options are. */
+  hasSameSource(check: CiCheck, key: Key): Promise<boolean>;
   dispose(): void;
 }
 
@@ -40,7 +44,16 @@ export async function readBase(
 ): Promise<Base> {
   const unknown = (why: string): Base => {
     warn(`${why}; dscheck therefore treats every check as changed`);
-    return { revision, commit: null, checks: [], isUnchanged: async () => false, dispose() {} };
+    const never = async (): Promise<boolean> => false;
+    return {
+      revision,
+      commit: null,
+      checks: [],
+      config: null,
+      isUnchanged: never,
+      hasSameSource: never,
+      dispose() {},
+    };
   };
   // For a name from the CI environment, try the remote branch first, as a local branch may be outdated or missing.
   const names = given ? [revision, `origin/${revision}`] : [`origin/${revision}`, revision];
@@ -61,17 +74,25 @@ export async function readBase(
   const dispose = (): void => removeDirectory(directory);
   try {
     const at = fileAtRevision(config.file, found, directory);
-    const checks = (await readConfig(at.path)).checks;
+    const read = await readConfig(at.path);
+    const { checks } = read;
     const root = resolve(dirname(at.path), relative(config.directory, process.cwd()));
     return {
       revision,
       commit: at.commit,
       checks,
+      config: read,
       isUnchanged: async (check, key) => {
         const then = checks.find((other) => other.signature === check.signature);
         if (then === undefined || key.readsData || expectationsOf(then) !== expectationsOf(check))
           return false;
         return (await keyOf(then, root).catch(() => null))?.hash === key.hash;
+      },
+      hasSameSource: async (check, key) => {
+        const then = checks.find(({ spec, refines }) => spec === check.spec && refines === check.refines);
+        if (then === undefined) return false;
+        const moved = { ...check, path: then.path, files: then.files ?? {} };
+        return (await keyOf(moved, root).catch(() => null))?.hash === key.hash;
       },
       dispose,
     };

@@ -11,14 +11,17 @@ import { hang, plural } from "../../report/layout.ts";
 import { type ProgressLine, progressLine } from "../../report/progress/progress.ts";
 import type { SourceRoot } from "../../report/source-root.ts";
 import { paintFor } from "../../report/text/style.ts";
+import { didYouMean } from "../../spec/did-you-mean.ts";
 import { cached } from "../../util/maps.ts";
 import type { Arguments } from "../arguments.ts";
 import { repositoryRoot } from "../git.ts";
-import { rawOptions, resources } from "../raw-options.ts";
+import { givenWords, rawOptions, resources } from "../raw-options.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { documentText, paint, print, printOn, warn, width } from "../terminal.ts";
 import { cacheDirectory } from "./cache-directory.ts";
-import { type LookedUp, lookUp, runChecks } from "./ci.ts";
+import { branchWarnings, type ChangeReport, changeLines, weakerText } from "./change/change-text.ts";
+import { changeReportOf, gateChangeOf, recordingBranches } from "./change/review.ts";
+import { type LookedUp, lookUp } from "./ci.ts";
 import { type Base, baseOfEnvironment, readBase } from "./ci-base.ts";
 import { CiCheckpoints } from "./ci-checkpoints.ts";
 import { strictWarning, withNoteFlags } from "./ci-notes.ts";
@@ -26,6 +29,8 @@ import { clearReports, isOnGithub, reportToGithub, writeReports } from "./ci-rep
 import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
 import { ciTypes } from "./ci-types.ts";
 import { uncoveredIn, uncoveredText } from "./ci-uncovered.ts";
+import { rowWithNextSteps } from "./failure/next-steps.ts";
+import { runGate } from "./gate-run.ts";
 import { configFile, type LoadedConfig, readConfig } from "./load-config.ts";
 import { resultCache } from "./result-cache.ts";
 
@@ -44,15 +49,17 @@ export async function ciCommand(given: Arguments, json: boolean): Promise<number
 
 async function ci(given: Arguments, json: boolean): Promise<number> {
   const { values, flags } = given;
+  if (json && flags.has("verbose"))
+    throw wrongOption("--verbose has no effect with --format json; remove one");
   // Validate the options now, before any check runs.
   const { search, types, notePolicy } = checkOptions(rawOptions(given), "command");
   const config = await readConfig(configFile(values.get("config")?.[0] ?? null));
+  const isSelected = selectionOf(given.specs, config);
   const base = await baseFor(given, config);
   clearReports(config);
   const colours = paint();
   const sourceRoot = rootOf(config.directory);
   interruptible();
-  if (!json) await printOn(`${plural(config.checks.length, "check")} in ${displayPath(config.file)}\n`);
   const cacheRoot = cacheDirectory(given, config.directory);
   const cache = cacheRoot === null ? null : resultCache(cacheRoot, warn);
   const checkpoints =
@@ -64,12 +71,19 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const checks = await lookUp(
     config.checks.map((check) => withNoteFlags(check, notePolicy)),
     sources,
-    typesOf,
+    async (check) => (isSelected(check) ? typesOf(check) : undefined),
   );
-  await refuseWrong(checks);
+  const gate = await gateChangeOf(base, config, checks, flags.has("fail-on-weaker"));
+  const opening = [...(gate === null ? [] : changeLines(gate, colours, width())), titleOf(config)];
+  if (!json) await printOn(`${opening.join("\n")}\n`);
+  await refuseWrong(checks.filter(({ check }) => isSelected(check)));
   checkpoints?.removeGone();
   const progress = new Map<number, ProgressLine>();
-  const found = await runChecks(checks, {
+  const style = { paint: colours, nameColumns: nameColumnsOf(config), isVerbose: flags.has("verbose") };
+  const advised = (row: CiRow): CiRow => rowWithNextSteps(row, config, repeatedWords(given));
+  const measured = await recordingBranches(checks, base);
+  const found = await runGate(measured, config.scenarios, {
+    isSelected,
     ...sources,
     checkpoints,
     failFast: flags.has("fail-fast"),
@@ -79,40 +93,105 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     onProgress: (check, now) =>
       cached(progress, check.index, () => progressOf(check, checks.length)).show(now),
     onRow: (row) => {
-      progress.get(row.index)?.clear();
-      if (!json) void printOn(`${ciRowLines(row, colours).join("\n")}\n`);
+      for (const line of progress.values()) line.clear();
+      if (!json) void printOn(`${ciRowLines(advised(row), style).join("\n")}\n`);
     },
   });
   base?.dispose();
   await stopHandlingInterrupts();
   const rows = found.map((row) => ({
-    ...row,
-    input: row.input === null ? null : { ...row.input, sourceRoot },
+    ...advised(row),
+    input: row.input && { ...row.input, sourceRoot, ...(row.name !== row.signature && { name: row.name }) },
   }));
-  const exitCode = exitCodeOf(rows);
-  const end = ciEnd(rows, paintFor(false));
-  const files = await writeReports(config, rows, end);
-  const annotations = reportToGithub(rows, files, config.reportDirectory, end, process.env);
-  for (const { place, name, input } of rows)
-    if (isWrongConfig(input)) warn(`${place}: ${name}: ${input?.report.error?.message}`);
+  const change = gate && { ...changeReportOf(gate, base!, measured, rows), sourceRoot };
+  return conclude({ config, base, rows, change }, json);
+}
+
+interface FinishedGate {
+  readonly config: LoadedConfig;
+  readonly base: Base | null;
+  readonly rows: readonly CiRow[];
+  readonly change: ChangeReport | null;
+}
+
+/** Writes the reports, prints the end of the log, and returns the exit code. */
+async function conclude({ config, base, rows, change }: FinishedGate, json: boolean): Promise<number> {
+  const colours = paint();
+  const isRefused = change?.isRefused === true;
+  const exitCode = exitCodeOf(rows, isRefused);
+  const weaker = change === null ? "" : weakerText(change);
+  const overview = { end: ciEnd(rows, paintFor(false)) + weaker, change };
+  const files = await writeReports(config, rows, overview);
+  const annotations = reportToGithub(rows, files, config.reportDirectory, overview, process.env);
+  for (const { place, name, input } of rows.filter(isWrongConfig))
+    warn(`${place}: ${name}: ${input?.report.error?.message}`);
   const warning = strictWarning(rows);
   const uncovered = uncoveredIn(rows);
   if (json) {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
-    const head = { config: displayPath(config.file), base: shownBase };
+    const changes = change && { changes: change.changes, branches: change.branches };
+    const head = { config: displayPath(config.file), base: shownBase, ...changes };
     const gaps = uncovered.map(({ row, properties }) => ({ spec: row.file, properties }));
     const warnings = { ...(warning !== null && { warning }), ...(gaps.length > 0 && { uncovered: gaps }) };
-    await print(documentText({ ...head, ...ciReport(rows, files), ...warnings, exitCode }));
+    await print(documentText({ ...head, ...ciReport(rows, files, isRefused), ...warnings, exitCode }));
     // Write annotations to standard error, where GitHub also reads them, to keep standard output pure JSON.
     process.stderr.write(annotations);
   } else {
     const reports = `Reports are in ${displayPath(config.reportDirectory)}\n`;
-    const warnings = [...uncovered.map(uncoveredText), ...(warning === null ? [] : [warning])];
+    const warnings = [
+      ...(change === null ? [] : branchWarnings(change)),
+      ...uncovered.map(uncoveredText),
+      ...(warning === null ? [] : [warning]),
+    ];
     const warned = warnings.flatMap((text) => hang("Warning: ", text, width())).map(colours.unsure);
-    const lastLines = [ciEnd(rows, colours), ...warned].join("\n");
+    const lastLines = [
+      ciEnd(rows, colours) + (isRefused ? colours.bad : colours.unsure)(weaker),
+      ...warned,
+    ].join("\n");
     await print(`${lastLines}\n${files.length === 0 ? "" : reports}${annotations}`);
   }
   return exitCode;
+}
+
+/** Without names, all checks and scenarios are selected. */
+function selectionOf(names: readonly string[], { file, checks, scenarios }: LoadedConfig) {
+  const known = [...checks, ...scenarios].map(({ name }) => name);
+  for (const name of names)
+    if (!known.includes(name))
+      throw wrongOption(`${displayPath(file)} has no check named ${name}${didYouMean(name, known)}`);
+  return ({ name }: Pick<CiCheck, "name">): boolean => names.length === 0 || names.includes(name);
+}
+
+function titleOf({ file, checks, scenarios }: LoadedConfig): string {
+  const more = scenarios.length === 0 ? "" : ` and ${plural(scenarios.length, "scenario")}`;
+  return `${plural(checks.length, "check")}${more} in ${displayPath(file)}`;
+}
+
+/** A longer name does not widen the column. */
+const NAME_COLUMNS_MAX = 20;
+
+function nameColumnsOf({ checks }: LoadedConfig): number {
+  return Math.max(0, ...checks.map(({ name }) => name.length).filter((length) => length <= NAME_COLUMNS_MAX));
+}
+
+/** These options do not decide the result of a single check. */
+const OF_WHOLE_RUN = [
+  "base",
+  "changed-only",
+  "fail-fast",
+  "fail-on-weaker",
+  "cache",
+  "no-cache",
+  "format",
+  "verbose",
+  "workers",
+  "max-seconds",
+];
+
+/** Returns the options that a check needs to fail again. */
+function repeatedWords(given: Arguments): string[] {
+  const flags = new Set([...given.flags].filter((flag) => !OF_WHOLE_RUN.includes(flag)));
+  return givenWords({ ...given, flags }, OF_WHOLE_RUN);
 }
 
 /** Returns a progress line that names the check. */
@@ -144,14 +223,15 @@ async function refuseWrong(checks: readonly LookedUp[]): Promise<void> {
   if (last !== undefined) throw last;
 }
 
-function exitCodeOf(rows: readonly CiRow[]): number {
+function exitCodeOf(rows: readonly CiRow[], isRefused: boolean): number {
   if (interrupted.aborted) return EXIT.interrupted;
-  if (rows.some(({ input }) => isWrongConfig(input))) return EXIT.option;
-  return rows.some(({ good }) => good === false) ? EXIT.different : EXIT.ok;
+  if (rows.some(isWrongConfig)) return EXIT.option;
+  return isRefused || rows.some(({ good }) => good === false) ? EXIT.different : EXIT.ok;
 }
 
 /** Whether the check failed because the configuration gave it a wrong option or parameter. */
-function isWrongConfig(input: CiRow["input"]): boolean {
+function isWrongConfig({ input, isScenario }: CiRow): boolean {
+  if (isScenario) return false;
   const code = input?.report.error?.code;
   // A false POSTCONDITION shares its exit code with a false assumption, but is not a mistake in the configuration.
   return code === EXIT.option || (code === EXIT.assumption && input?.result.failure?.kind !== "condition");
@@ -161,8 +241,8 @@ async function baseFor({ values, flags }: Arguments, config: LoadedConfig): Prom
   const given = values.get("base")?.[0];
   const revision = given ?? baseOfEnvironment(process.env);
   if (revision !== null) return readBase(config, revision, given !== undefined, warn);
-  if (flags.has("changed-only"))
-    throw wrongOption("--changed-only requires a base revision; add --base REVISION");
+  for (const flag of ["changed-only", "fail-on-weaker"])
+    if (flags.has(flag)) throw wrongOption(`--${flag} requires a base revision; add --base REVISION`);
   return null;
 }
 

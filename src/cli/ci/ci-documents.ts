@@ -5,6 +5,7 @@ import { storedInWords } from "../../report/counts.ts";
 import { type Annotation, annotationLine, annotationsOf } from "../../report/formats/github.ts";
 import {
   escaped,
+  fenced,
   markdownReport,
   noteParagraphs,
   rowText,
@@ -27,16 +28,17 @@ import { toleratedInWords } from "../../report/text/simulation-text.ts";
 import { skippingInWords } from "../../report/text/verdict-text.ts";
 import { addTo, firstByKey } from "../../util/maps.ts";
 import { jsonText } from "../terminal.ts";
+import { type ChangeReport, changeAnnotations, changeMarkdown } from "./change/change-text.ts";
 import { strictWarning } from "./ci-notes.ts";
 import { type CiRow, isUnfinished, verdictLabel } from "./ci-text.ts";
 import { type Uncovered, uncoveredIn, uncoveredText } from "./ci-uncovered.ts";
 
 export async function ciJunit(rows: readonly CiRow[]): Promise<string> {
   const { junitDocument } = await import("../../report/formats/junit.ts");
-  const notRun = rows.flatMap(({ input, name, why }) =>
-    input === null ? [{ name, message: why ?? "" }] : [],
+  const others = rows.flatMap(({ input, name, why, good }) =>
+    input === null ? [{ name, message: why ?? "", hasPassed: good === true }] : [],
   );
-  return junitDocument(inputsOf(rows), notRun);
+  return junitDocument(inputsOf(rows), others);
 }
 
 function inputsOf(rows: readonly Pick<CiRow, "input">[]): ReportInput[] {
@@ -92,9 +94,10 @@ const LEVELS = ["error", "warning", "notice"] as const;
  * check that met its expectation contributes only warnings and assumptions, and no warning that it has stopped. Equal
  * annotations are merged.
  */
-export function ciAnnotations(rows: readonly CiRow[]): string {
+export function ciAnnotations(rows: readonly CiRow[], change: ChangeReport | null = null): string {
   const equal = new Map<string, Annotation[]>();
   for (const one of [
+    ...(change === null ? [] : changeAnnotations(change)),
     ...strictAnnotations(rows),
     ...uncoveredIn(rows).map(uncoveredAnnotation),
     ...rows.flatMap(annotationsOfRow),
@@ -138,13 +141,26 @@ function annotationsOfRow(row: CiRow): Annotation[] {
   ];
 }
 
-/** Returns a table of all checks, then each failed check with as much of its trace as fits into `bytesMax`. */
-export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMARY_BYTES_MAX): string {
+/** What the reports say about a run as a whole. */
+export interface Overview {
+  /** The last line of the log. */
+  readonly end: string;
+  /** Null without a base revision. */
+  readonly change: ChangeReport | null;
+}
+
+/** Returns the changes, a table of all checks, then each failed check with as much of its trace as fits into `bytesMax`. */
+export function ciMarkdown(
+  rows: readonly CiRow[],
+  { end, change }: Overview,
+  bytesMax = SUMMARY_BYTES_MAX,
+): string {
   const listed = rowsWithin(rows, bytesMax / 4, tableRow, ({ good }) => good === false);
   const warning = strictWarning(rows);
   const table = [
     `# dscheck: ${end}`,
     "",
+    ...(change === null ? [] : changeMarkdown(change, bytesMax / 8)),
     ...(warning === null ? [] : [`**Warning:** ${escaped(warning)}`, ""]),
     ...uncoveredIn(rows).flatMap((one) => [`**Warning:** ${escaped(uncoveredText(one))}`, ""]),
     "| | Check | Verdict | States | Time |",
@@ -157,12 +173,24 @@ export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMA
     ...passedNotes(rows, bytesMax / 8),
   ].join("\n");
   const failed = rows.filter((row) => row.good === false && row.input !== null);
-  const shown = blocksWithin(failed, bytesMax - bytesOf(table) - 1_000, ({ input, differences }, share) => {
-    const why = differences.map((text) => `- ${escaped(text)}`).join("\n");
-    return markdownReport(input!, share, why === "" ? [] : [why]).trimEnd();
-  });
+  const shown = blocksWithin(failed, bytesMax - bytesOf(table) - 1_000, failureSection);
   const others = leftOut(failed.length - shown.length, "more failed check");
   return cutPage(`${[table, ...shown, ...others.slice(1)].join("\n\n")}\n`, bytesMax);
+}
+
+function failureSection(row: CiRow, bytesMax: number): string {
+  const { input, name, differences, nextSteps = [] } = row;
+  const why = differences.map((text) => `- ${escaped(text)}`).join("\n");
+  const steps = nextSteps.flatMap(({ text, command }) => [
+    escaped(text),
+    ...(command === null ? [] : [fenced([command], "sh").join("\n")]),
+  ]);
+  const failed = {
+    title: `${name}: ${isUnfinished(row) ? "unfinished" : "FAILED"}`,
+    lead: why === "" ? [] : [why],
+  };
+  const report = markdownReport(input!, bytesMax - bytesOf(steps.join("\n\n")), failed);
+  return [report.trimEnd(), ...steps].join("\n\n");
 }
 
 /** Returns the notes on the checks that passed, each once. A failed check has a section of its own. */
@@ -172,12 +200,13 @@ function passedNotes(rows: readonly CiRow[], bytesMax: number): string[] {
   return [...shown.flatMap((text) => ["", text]), ...leftOut(notes.length - shown.length, "more note")];
 }
 
-function notesOf({ good, name, input }: CiRow): string[] {
+function notesOf({ good, name, input, caveats = [] }: CiRow): string[] {
   if (!good || input === null) return [];
   const assumed = assumptionsText(input.run, input.result);
   const notes = [
     ...toleratedInWords(input.result),
     ...skippingInWords(input),
+    ...caveats,
     ...(assumed === null ? [] : [assumed]),
   ];
   return [
@@ -198,7 +227,7 @@ function tableRow(row: CiRow): string {
   const since = changed === false ? ", unchanged" : "";
   const cells =
     input === null
-      ? ["not run", escaped(name), escaped(why ?? ""), "", ""]
+      ? [good ? "ok" : "not run", escaped(name), escaped(why ?? ""), "", ""]
       : [
           good ? "ok" : isUnfinished(row) ? "unfinished" : "**FAILED**",
           escaped(name),

@@ -8,7 +8,7 @@ import { checkOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters, needsReduce } from "../../check/options/options-for-spec.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { optionsOf } from "../recorded-check.ts";
-import { checkAllowances } from "./coverage.ts";
+import { checkAllowances } from "./coverage/coverage.ts";
 
 /** Returns each wrong check with its message. */
 export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, string][]> {

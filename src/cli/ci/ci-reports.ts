@@ -14,7 +14,7 @@ import { removeFile } from "../../search/system/files.ts";
 import { categoryOfEnvironment, specFrom } from "../check/report-files.ts";
 import { attempt } from "../files.ts";
 import { jsonText } from "../terminal.ts";
-import { ciAnnotations, ciJunit, ciMarkdown, ciSarif } from "./ci-documents.ts";
+import { ciAnnotations, ciJunit, ciMarkdown, ciSarif, type Overview } from "./ci-documents.ts";
 import { type CiRow, foremost, overallVerdict, type WrittenFile } from "./ci-text.ts";
 import type { CiReport } from "./config.ts";
 import type { LoadedConfig } from "./load-config.ts";
@@ -44,7 +44,7 @@ export function clearReports({ reportDirectory: directory }: LoadedConfig): void
 export async function writeReports(
   config: LoadedConfig,
   rows: readonly CiRow[],
-  end: string,
+  overview: Overview,
 ): Promise<WrittenFile[]> {
   const { reportDirectory: directory, reports } = config;
   const files: WrittenFile[] = [];
@@ -62,7 +62,7 @@ export async function writeReports(
   if (reports.includes("junit")) add(null, "junit", "junit.xml", await ciJunit(rows));
   if (reports.includes("sarif"))
     add(null, "sarif", "results.sarif", ciSarif(rows, displayPath(config.file), category));
-  if (reports.includes("markdown")) add(null, "markdown", "summary.md", ciMarkdown(rows, end));
+  if (reports.includes("markdown")) add(null, "markdown", "summary.md", ciMarkdown(rows, overview));
   for (const { index, input } of rows) {
     if (input === null || tracesOf(input.result).length === 0) continue;
     const start = join(directory, "traces", `${index + 1}-${input.run.spec.replaceAll(/[^\w.-]+/g, "-")}`);
@@ -91,17 +91,17 @@ export function reportToGithub(
   rows: readonly CiRow[],
   files: readonly WrittenFile[],
   directory: string,
-  end: string,
+  overview: Overview,
   environment: NodeJS.ProcessEnv,
 ): string {
   const { GITHUB_STEP_SUMMARY: summary, GITHUB_OUTPUT: output } = environment;
-  if (summary) append(summary, ciMarkdown(rows, end, summaryRoom(summary)));
+  if (summary) append(summary, ciMarkdown(rows, overview, summaryRoom(summary)));
   if (output) {
     const first = foremost(rows);
     const trace = files.find(({ index }) => index === first?.index);
     // Each value must fit on one line.
     const values = {
-      verdict: overallVerdict(rows),
+      verdict: overallVerdict(rows, overview.change?.isRefused),
       states: rows.reduce((sum, { input }) => sum + (input?.result.states.distinct ?? 0), 0),
       trace: trace?.file.replaceAll(/[\r\n]/g, " ") ?? "",
       complete: rows.every(isFinished),
@@ -110,7 +110,7 @@ export function reportToGithub(
     const lines = Object.entries(values).map(([name, value]) => `${name}=${value}\n`);
     append(output, lines.join(""));
   }
-  return isOnGithub(environment) ? ciAnnotations(rows) : "";
+  return isOnGithub(environment) ? ciAnnotations(rows, overview.change) : "";
 }
 
 /** Returns the bytes left for the job summary. Earlier commands of the same step count against GitHub's limit too. */

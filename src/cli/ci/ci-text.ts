@@ -5,6 +5,7 @@ import { storedInWords } from "../../report/counts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang } from "../../report/layout.ts";
 import { hiddenInWords, noteText, unmatchedInWords } from "../../report/notes.ts";
+import { logLine } from "../../report/printable.ts";
 import { causesInWords, hasOnlyKnown } from "../../report/text/findings.ts";
 import {
   neighboursInWords,
@@ -13,27 +14,40 @@ import {
   walksInWords,
 } from "../../report/text/simulation-text.ts";
 import type { Paint } from "../../report/text/style.ts";
-import { skippingInWords } from "../../report/text/verdict-text.ts";
+import { originOf, violationLines } from "../../report/text/trace-text.ts";
+import { blindSpotsInWords, skippingInWords } from "../../report/text/verdict-text.ts";
 import { findingsInWords } from "../../report/type-check.ts";
-import { warningsOf, warningText } from "../../report/warnings.ts";
+import { type Warning, warningsOf, warningText } from "../../report/warnings.ts";
 import type { SearchResult, Verdict } from "../../search/result.ts";
 import type { CiCheck } from "../recorded-check.ts";
+
+/** A sentence of advice after a failure, with the command that follows it. */
+export interface NextStep {
+  readonly text: string;
+  readonly command: string | null;
+}
 
 export interface CiRow
   extends Pick<CiCheck, "index" | "name" | "signature" | "expect" | "place" | "at">,
     Pick<CiCheck, "properties" | "skipProperties" | "only" | "reduce" | "simulate"> {
   /** The spec's path as shown to the user. */
   readonly file: string;
-  /** The result, as input for reports; null if the check was not run and has no cached result. */
+  /** The result, as input for reports; null if the check was not run and has no cached result, or a scenario passed. */
   readonly input: ReportInput | null;
   /** Whether the result is as expected; null if the check was skipped or interrupted. */
   readonly good: boolean | null;
-  /** Why the check was not run; null if it has a result. */
+  /** Why the check was not run, or how the scenario passed; null if there is an `input`. */
   readonly why: string | null;
   /** One message for each difference from the expected result. */
   readonly differences: readonly string[];
   /** One message for each entry of the check's `allow` that is not needed. */
   readonly unusedAllowances: readonly string[];
+  readonly isScenario?: true;
+  /** The actions that this check never enables, and its vacuous properties, unless it allows them. */
+  readonly gaps?: readonly Warning[];
+  /** Sentences on the gaps that do not fail the check. */
+  readonly caveats?: readonly string[];
+  readonly nextSteps?: readonly NextStep[];
   /** Whether the check has a note, and neither the configuration nor a flag sets `strict` for it. */
   readonly needsStrict?: boolean;
   /** The hash of the cache key; null if the check has no key. */
@@ -55,57 +69,127 @@ export function isUnfinished({ good, input, statesKept }: CiRow): boolean {
 const MARK_COLUMNS = 8;
 const WIDTH = 80;
 
-export function ciRowLines(row: CiRow, paint: Paint): string[] {
-  const { input, name, good, differences, unusedAllowances, place } = row;
-  const indent = "".padEnd(MARK_COLUMNS);
-  const [word, colour] =
-    good === null
-      ? ["not run", paint.unsure]
-      : good
-        ? ["ok", paint.good]
-        : isUnfinished(row)
-          ? ["STOPPED", paint.unsure]
-          : ["FAILED", paint.bad];
-  const painted = colour(word.padEnd(MARK_COLUMNS));
-  const [first, ...rest] = hang(indent, name, WIDTH);
-  const lines = [`${painted}${first.slice(MARK_COLUMNS)}`, ...rest];
-  const say = (text: string): void => {
-    lines.push(...hang(`${indent}  `, text, WIDTH));
-  };
-  say(resultText(row));
-  if (input !== null && isNothingFound(input.result) && input.result.noEvidence === undefined) {
-    const { result } = input;
-    for (const text of result.simulation ? walksInWords(result) : [result.stopped!.message]) say(text);
-    for (const text of neighboursInWords(result)) say(`nearby bounds ${text}`);
+const INDENT = "".padEnd(MARK_COLUMNS + 2);
+
+export interface RowStyle {
+  readonly paint: Paint;
+  /** The width of the column of names. */
+  readonly nameColumns: number;
+  /** Whether a pass gets the details that a failure has. */
+  readonly isVerbose: boolean;
+}
+
+/** A pass takes one line, which is never wrapped. Only its warnings follow. */
+export function ciRowLines(row: CiRow, { paint, nameColumns, isVerbose }: RowStyle): string[] {
+  const mark = markOf(row, paint);
+  if (row.good === true && !isVerbose) {
+    const summary = [resultText(row), limitsOfPass(row).join(" ")].filter((text) => text !== "").join(". ");
+    const line = logLine(`${row.name.padEnd(nameColumns)}  ${summary}`);
+    return [mark + line, ...findingLines(row), ...warningLines(row)];
   }
-  for (const text of input === null ? [] : toleratedInWords(input.result)) say(text);
-  const { noProgress = [], ruleWarnings = [], simulation } = input?.result ?? {};
-  for (const { command } of [...noProgress, ...ruleWarnings, ...(simulation?.explained ?? [])])
-    lines.push(`${indent}  ${command}`);
-  for (const { name, status } of input?.result.findings ?? [])
-    if (status === "new") say(`new finding: "${name}"`);
-  if (input !== null) for (const text of causesInWords(input.result)) say(text);
-  if (input !== null) for (const text of resizedInWords(input.run, input.result)) say(text);
-  if (input !== null) for (const text of skippingInWords(input)) say(text);
-  const assumed = input && assumptionsText(input.run, input.result);
-  if (assumed !== null) say(assumed);
-  if (row.changed !== null) say(`${row.changed ? "changed" : "unchanged"} since the base revision`);
-  for (const difference of differences) say(difference);
-  // Print only these kinds of warnings. The kinds that fail a check were already printed with `differences`.
-  const specWarnings =
-    input === null
-      ? []
-      : warningsOf(input.run, input.result).filter(
-          ({ kind }) => kind === "slip" || kind === "stuck" || kind === "configuration",
-        );
-  for (const warning of specWarnings) say(`warning: ${warningText(warning)}`);
-  for (const note of input?.report.notes ?? []) say(`note: ${noteText(note)}`);
-  for (const text of hiddenInWords(input?.report ?? {})) say(text);
-  for (const text of unmatchedInWords(input?.report ?? {}, input?.run.notePolicy)) say(text);
-  for (const text of findingsInWords(input?.run.types, true)) say(`types: ${text}`);
-  for (const text of unusedAllowances) say(`${place}: ${text}`);
-  if (good === false && input !== null && !isUnfinished(row)) lines.push(`${indent}  ${input.run.command}`);
-  return lines;
+  const [first, ...rest] = hang("".padEnd(MARK_COLUMNS), row.name, WIDTH);
+  return [
+    mark + first.slice(MARK_COLUMNS),
+    ...rest,
+    ...said([resultText(row), ...effortInWords(row)]),
+    ...findingLines(row),
+    ...said([...detailsInWords(row), ...row.differences]),
+    ...warningLines(row),
+    ...failureLines(row, paint),
+  ];
+}
+
+function markOf(row: CiRow, paint: Paint): string {
+  const padded = (word: string): string => word.padEnd(MARK_COLUMNS);
+  if (row.good === null) return paint.unsure(padded("not run"));
+  if (row.good) return paint.good(padded("ok"));
+  return isUnfinished(row) ? paint.unsure(padded("STOPPED")) : paint.bad(padded("FAILED"));
+}
+
+function said(texts: readonly string[]): string[] {
+  return texts.flatMap((text) => hang(INDENT, text, WIDTH));
+}
+
+/** Omits the properties that the configuration leaves out, because the run warns of those that no check covers. */
+function limitsOfPass({ input, caveats = [] }: CiRow): string[] {
+  if (input === null) return [];
+  const assumed = assumptionsText(input.run, input.result);
+  return [...blindSpotsInWords(input), ...caveats, ...(assumed === null ? [] : [assumed])];
+}
+
+function effortInWords({ input }: CiRow): string[] {
+  if (input === null || !isNothingFound(input.result) || input.result.noEvidence !== undefined) return [];
+  const { result } = input;
+  return [
+    ...(result.simulation ? walksInWords(result) : [result.stopped!.message]),
+    ...neighboursInWords(result).map((text) => `nearby bounds ${text}`),
+  ];
+}
+
+/** The findings of a simulation, including those that do not fail it. */
+function findingLines({ input }: CiRow): string[] {
+  if (input === null) return [];
+  const { noProgress = [], ruleWarnings = [], findings = [], simulation } = input.result;
+  return [
+    ...said(toleratedInWords(input.result)),
+    ...[...noProgress, ...ruleWarnings, ...(simulation?.explained ?? [])].map(
+      ({ command }) => INDENT + command,
+    ),
+    ...said(findings.flatMap(({ name, status }) => (status === "new" ? `new finding: "${name}"` : []))),
+    ...said(causesInWords(input.result)),
+  ];
+}
+
+function detailsInWords({ input, changed, caveats = [] }: CiRow): string[] {
+  const since = changed === null ? [] : [`${changed ? "changed" : "unchanged"} since the base revision`];
+  if (input === null) return since;
+  const assumed = assumptionsText(input.run, input.result);
+  return [
+    ...resizedInWords(input.run, input.result),
+    // Beside a counterexample, it does not matter what else was checked.
+    ...(input.result.violations.length > 0 ? [] : skippingInWords(input)),
+    ...caveats,
+    ...(assumed === null ? [] : [assumed]),
+    ...since,
+  ];
+}
+
+function warningLines({ input, unusedAllowances, place }: CiRow): string[] {
+  if (input === null) return [];
+  const { run, result, report } = input;
+  // The other kinds of warnings are gaps, which `differences` or `caveats` have.
+  const warnings = warningsOf(run, result).filter(({ kind }) =>
+    ["slip", "stuck", "configuration"].includes(kind),
+  );
+  return said([
+    ...warnings.map((warning) => `warning: ${warningText(warning)}`),
+    ...(report.notes ?? []).map((note) => `note: ${noteText(note)}`),
+    ...hiddenInWords(report),
+    ...unmatchedInWords(report, run.notePolicy),
+    ...findingsInWords(run.types, true).map((text) => `types: ${text}`),
+    ...unusedAllowances.map((text) => `${place}: ${text}`),
+  ]);
+}
+
+/** Shows the first counterexample, unless the check expects it, and the commands. The reports have all traces. */
+function failureLines(row: CiRow, paint: Paint): string[] {
+  const { input, good, nextSteps = [] } = row;
+  if (good !== false || input === null || isUnfinished(row)) return [];
+  const { run, result, expected } = input;
+  const options = { paint, width: WIDTH, fullStates: false, compact: true };
+  const trace = result.violations.slice(0, expected?.met ? 0 : 1).flatMap((violation) => {
+    const last =
+      violation.ending === undefined && violation.kind !== "no-progress" ? violation.trace.at(-1) : null;
+    const source = last?.location
+      ? [`The last step is declared at ${last.location.file}:${last.location.line}.`]
+      : [];
+    const lines = violationLines(violation, run, options, row.isScenario ? "replay" : originOf(result));
+    return ["", ...lines, ...said(source), ""];
+  });
+  const steps = [{ text: "To run this again:", command: run.command }, ...nextSteps].flatMap(
+    ({ text, command }) => [...said([text]), ...(command === null ? [] : [`${INDENT}  ${logLine(command)}`])],
+  );
+  return [...trace, ...steps, ""];
 }
 
 function isNothingFound({ verdict, stopped }: SearchResult): boolean {
@@ -119,8 +203,9 @@ export function verdictLabel(result: SearchResult): string {
 }
 
 /** Returns a text such as `holds-within, 89,012 states, 1.20 s`. */
-function resultText({ input, why, cached, key, statesBefore }: CiRow): string {
+function resultText({ input, why, cached, key, statesBefore, isScenario }: CiRow): string {
   if (input === null) return why ?? "";
+  if (isScenario) return input.result.failure === null ? "replayed" : "cannot be replayed";
   const { seconds } = input.result;
   const time = `${duration(seconds)}${statesBefore > 0 ? " including earlier runs" : ""}`;
   const from = cached ? `result from the cache, key ${key?.slice(0, 12)}` : time;
@@ -158,12 +243,16 @@ export function foremost(rows: readonly CiRow[]): CiRow | null {
   return asked.find(({ input }) => input !== null && input.result.violations.length > 0) ?? null;
 }
 
-/** Returns the verdict of the first failed check, else of the first unfinished one, else "as-expected" or "not-run". */
-export function overallVerdict(rows: readonly CiRow[]): Verdict | "as-expected" | "not-run" {
+/** Returns the verdict of the first failed check, else of the first unfinished one, else that of the whole run. */
+export function overallVerdict(
+  rows: readonly CiRow[],
+  isRefused = false,
+): Verdict | "weaker" | "as-expected" | "not-run" {
   const bad = rows.filter(({ good }) => good === false);
   const first = bad.find((row) => !isUnfinished(row)) ?? bad[0];
   if (first !== undefined) return first.input?.result.verdict ?? "stopped";
-  return rows.every(({ input }) => input === null) ? "not-run" : "as-expected";
+  if (isRefused) return "weaker";
+  return rows.every(({ good }) => good === null) ? "not-run" : "as-expected";
 }
 
 export interface WrittenFile {
@@ -175,11 +264,11 @@ export interface WrittenFile {
 }
 
 /** Returns the fields of the JSON document that describe the checks. */
-export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[]): object {
+export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[], isRefused = false): object {
   const written = (index: number | null): object[] =>
     files.filter((one) => one.index === index).map(({ kind, file }) => ({ kind, file }));
   return {
-    verdict: overallVerdict(rows),
+    verdict: overallVerdict(rows, isRefused),
     totals: { checks: rows.length, ...totals(rows) },
     checks: rows.map((row) => ({
       name: row.name,
@@ -190,7 +279,9 @@ export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[]):
       asExpected: row.good,
       differences: row.differences,
       unusedAllowances: row.unusedAllowances,
-      notRun: row.why,
+      notRun: row.good ? null : row.why,
+      scenario: row.isScenario && (row.why ?? row.differences[0]),
+      caveats: row.caveats ?? [],
       changed: row.changed,
       cached: row.cached,
       statesBefore: row.statesBefore,

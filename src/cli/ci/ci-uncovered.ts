@@ -35,7 +35,7 @@ export function uncoveredText({ row, properties }: Uncovered): string {
   return `No check covers the ${noun} ${listed(properties)} of ${row.file}. Add a check that can decide ${pronoun}.`;
 }
 
-function expectsNoFinding({ expect }: CiRow): boolean {
+export function expectsNoFinding({ expect }: CiRow): boolean {
   return expect.startsWith("holds") || expect === NOTHING_FOUND || expect === "stopped";
 }
 

@@ -1,17 +1,11 @@
-/**
- * Runs the checks of a configuration one after another, unless their results are cached. Each check runs in its own
- * process, so that a crash affects no other check.
- */
+/** Runs one check of a configuration, unless its result is cached. It has its own process, so a crash affects no other. */
 
-import { errorData } from "../../check/error-data.ts";
-import { EXIT, UserError } from "../../check/errors.ts";
+import { UserError } from "../../check/errors.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import { checkApart } from "../../check/run/runner.ts";
 import { shellCommand } from "../../check/system/shell.ts";
-import { packageVersion } from "../../check/version.ts";
-import { failedInput } from "../../report/formats/failed-run.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { plural } from "../../report/layout.ts";
 import { verdictInWords } from "../../report/text/verdict-text.ts";
@@ -23,13 +17,11 @@ import type { CiCheck } from "../recorded-check.ts";
 import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 import type { Base } from "./ci-base.ts";
 import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
-import { comparedWithBase } from "./ci-comparison.ts";
-import { rowWithNotes } from "./ci-notes.ts";
+import { inputOfError, notRun } from "./ci-rows.ts";
 import { isUntimed, NOTHING_FOUND, secondsOf, withoutHolds } from "./ci-simulation.ts";
-import { isOutgrown, rowWithSmallerSettings } from "./ci-smaller.ts";
 import type { CiRow } from "./ci-text.ts";
-import { rowWithTypes, type TypesOf } from "./ci-types.ts";
-import { coverageOf } from "./coverage.ts";
+import type { TypesOf } from "./ci-types.ts";
+import { coverageOf } from "./coverage/coverage.ts";
 import { isCacheable, type Key, keyOf, type ResultCache } from "./result-cache.ts";
 
 export interface CiOptions {
@@ -41,6 +33,8 @@ export interface CiOptions {
   /** Skip the checks that are unchanged since the base, even if they have no cached result. */
   readonly changedOnly: boolean;
   readonly failFast: boolean;
+  /** Whether the command line asks for this check or scenario. */
+  readonly isSelected: (one: Pick<CiCheck, "name">) => boolean;
   readonly resources: Resources;
   /** The time budget of all checks together; null for no limit. */
   readonly secondsMax: number | null;
@@ -82,42 +76,8 @@ export async function lookUp(
 /** No check is started if fewer seconds than this are left. A check needs about this long to start up. */
 const SECONDS_MIN = 1;
 
-export async function runChecks(checks: readonly LookedUp[], options: CiOptions): Promise<CiRow[]> {
-  let started = performance.now();
-  const secondsLeft = (): number =>
-    (options.secondsMax ?? Number.POSITIVE_INFINITY) - (performance.now() - started) / 1000;
-  const rows: CiRow[] = [];
-  const isOver = ({ simulate }: CiCheck): string | null => {
-    if (options.signal.aborted) return "interrupted";
-    // A model that is too large to search needs its simulation most.
-    const failed = rows.filter((row) => row.good === false && !(simulate && isOutgrown(row)));
-    if (options.failFast && failed.length > 0) return "--fail-fast: an earlier check failed";
-    return null;
-  };
-  for (const looked of inRunningOrder(checks, options)) {
-    const over = isOver(looked.check);
-    const found =
-      over === null
-        ? rowWithNotes(rowWithTypes(await rowOf(looked, options, secondsLeft()), looked.types), looked.check)
-        : notRun(looked.check, over);
-    const comparedAt = performance.now();
-    const advised = await rowWithSmallerSettings(found, looked.check, options.signal);
-    const row = await comparedWithBase(advised, options.base, options.signal);
-    // The advice and the comparison must not use the time of later checks, which could fail for lack of it.
-    started += performance.now() - comparedAt;
-    rows.push(row);
-    options.onRow(row);
-  }
-  return rows.sort((a, b) => a.index - b.index);
-}
-
-/** If the checks share a time limit, simulations run first. Each has its own budget, but a search may use all the time. */
-function inRunningOrder(checks: readonly LookedUp[], { secondsMax }: CiOptions): readonly LookedUp[] {
-  if (secondsMax === null) return checks;
-  return [...checks.filter(({ check }) => check.simulate), ...checks.filter(({ check }) => !check.simulate)];
-}
-
-async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number): Promise<CiRow> {
+/** Returns the row of a check from the cache or from a new search. Its gaps are not judged yet. */
+export async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number): Promise<CiRow> {
   const { check, key, isUnchanged, known, runs } = looked;
   const changed = options.base === null ? null : !isUnchanged;
   const more = { key: key?.hash ?? null, changed };
@@ -177,24 +137,6 @@ function currentKey(check: CiCheck): Promise<Key | null> {
   );
 }
 
-/** Returns the row of a check without a result. */
-function notRun(check: CiCheck, why: string | null): CiRow {
-  return {
-    ...check,
-    file: displayPath(check.path),
-    input: null,
-    good: null,
-    why,
-    differences: [],
-    unusedAllowances: [],
-    key: null,
-    changed: null,
-    cached: false,
-    statesBefore: 0,
-    statesKept: 0,
-  };
-}
-
 function rowFrom(
   check: CiCheck,
   input: ReportInput,
@@ -215,8 +157,9 @@ function rowFrom(
   return {
     ...notRun(check, null),
     input: reported,
-    good: differences.length === 0 && coverage.missing.length === 0,
-    differences: [...differences, ...coverage.missing],
+    good: differences.length === 0,
+    differences,
+    gaps: coverage.gaps,
     unusedAllowances: coverage.unused,
     ...resumed,
   };
@@ -266,7 +209,9 @@ async function runCheck(
     const optional = given.search.checkpoint && {
       checkpoint: { ...given.search.checkpoint, isOptional: true as const },
     };
-    const options = allowingReduce({ ...given, search: { ...given.search, ...optional } });
+    // A resumed search would miss the branches that only the earlier runs took.
+    const recording = check.recordsBranches && !saved?.statesBefore && { recordsBranches: true as const };
+    const options = allowingReduce({ ...given, ...recording, search: { ...given.search, ...optional } });
     const checked = await checkApart(check.path, options, {
       signal,
       onProgress: (progress) => onProgress(check, progress),
@@ -276,15 +221,7 @@ async function runCheck(
     return check.simulate ? withoutHolds(checked) : checked;
   } catch (error) {
     if (signal.aborted) return null;
-    const { code, message, place } = errorData(error);
-    return failedInput({
-      version: packageVersion(),
-      file: displayPath(check.path),
-      command: shellCommand(wordsOf(displayPath(check.path), check, resources)),
-      exitCode: code,
-      message,
-      kind: code === EXIT.internal ? "internal" : code === EXIT.system ? "system" : "spec",
-      location: place,
-    });
+    const file = displayPath(check.path);
+    return inputOfError(error, file, shellCommand(wordsOf(file, check, resources)));
   }
 }

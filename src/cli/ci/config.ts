@@ -21,7 +21,7 @@ export interface CheckConfig
     Pick<CheckOptions, "simulate" | "seed" | "vary" | "requireProgress" | "known" | "skipIdle" | "reduce">,
     Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory" | "types">,
     Pick<CheckOptions, "strict" | "allowNotes" | "messageFields" | "skipProperties" | "only"> {
-  /** A short, unique name for the log and the reports, such as "restart". Default: the spec's path and the options. */
+  /** A short, unique name such as "restart", for reports and `dscheck ci NAME`. Default: the spec's path and the options. */
   readonly name?: string;
   /** The path of the spec, relative to the configuration file. */
   readonly spec: string;
@@ -45,7 +45,7 @@ export interface CheckConfig
   /** The exact counts that the search must produce. Any difference fails the check. Not with `reduce` or `simulate`. */
   readonly counts?: ExpectedCounts;
   /**
-   * Exceptions to the coverage rule, which fails a check if an action is never enabled or a property is vacuous.
+   * Exceptions to the coverage rule, which fails if an action is never enabled, or a property is vacuous, in all checks.
    * A simulation has no such rule, and refuses this field.
    */
   readonly allow?: Allowances;
@@ -100,6 +100,11 @@ export type CiReport = "junit" | "sarif" | "markdown" | "html" | "itf" | "scenar
 
 export interface CiConfig {
   readonly checks: readonly CheckConfig[];
+  /**
+   * Scenario files, relative to the configuration file. A saved counterexample passes if it no longer fails. A scenario
+   * that claims `holds` or `reached` passes if it meets that claim.
+   */
+  readonly scenarios?: readonly string[];
   /**
    * As for `--types`, which overrides it. It applies to each check of a TypeScript spec that has no such field.
    * Default: "error" with `strict`, else "note". Every run checks the types again, also for cached results.

@@ -22,7 +22,7 @@ import type { CiCheck } from "../recorded-check.ts";
 import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
 import { NOTHING_FOUND } from "./ci-simulation.ts";
 import { type CheckConfig, type CiConfig, type CiReport, Config } from "./config.ts";
-import { ALLOWANCES } from "./coverage.ts";
+import { ALLOWANCES } from "./coverage/coverage.ts";
 
 const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config.js", "dscheck.config.mjs"];
 
@@ -33,6 +33,7 @@ const CI_REPORTS: readonly CiReport[] = ["junit", "sarif", "markdown", "html", "
 
 const CONFIG_FIELDS: readonly (keyof CiConfig)[] = [
   "checks",
+  "scenarios",
   "types",
   "strict",
   "reportDirectory",
@@ -41,11 +42,15 @@ const CONFIG_FIELDS: readonly (keyof CiConfig)[] = [
 
 const COUNTS = ["distinct", "generated", "depth", "traceLength"] as const;
 
+/** A scenario of the configuration. Its name is its path as written there, and its index follows those of the checks. */
+export type CiScenario = Pick<CiCheck, "index" | "name" | "path" | "place" | "at">;
+
 export interface LoadedConfig {
   /** The absolute path of the configuration. */
   readonly file: string;
   readonly directory: string;
   readonly checks: readonly CiCheck[];
+  readonly scenarios: readonly CiScenario[];
   readonly types: TypesMode | null;
   readonly reportDirectory: string;
   readonly reports: readonly CiReport[];
@@ -110,7 +115,8 @@ function specRemedy(spec: string, directory: string): string {
 
 /** Validates the argument of `defineConfig`. */
 function validated(file: string, argument: unknown, callLine: number): LoadedConfig {
-  const lines = readFileSync(file, "utf8").split("\n");
+  const source = configSource(file, callLine);
+  const { objectOf, wrong, placeOf, shown } = source;
   const definition = objectOf(argument, "defineConfig()", CONFIG_FIELDS);
   const { checks, reportDirectory = "dscheck-report", reports = CI_REPORTS } = definition;
   if (!Array.isArray(checks) || checks.length === 0)
@@ -145,6 +151,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     file,
     directory,
     checks: read,
+    scenarios: scenariosOf(definition.scenarios ?? [], read.length, source),
     types,
     reportDirectory: resolve(directory, reportDirectory),
     reports: reports as readonly CiReport[],
@@ -157,7 +164,11 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const { expect = check.simulate === true ? NOTHING_FOUND : "holds" } = check;
     if (typeof spec !== "string") throw wrong(what, `spec must be a file name, got ${show(spec)}`);
     if (check.name !== undefined && !isName(check.name))
-      throw wrong(what, `name must be one line of text, such as "restart", got ${show(check.name)}`, spec);
+      throw wrong(
+        what,
+        `name must be one line that does not start with "-", such as "restart", got ${show(check.name)}`,
+        spec,
+      );
     const path = resolve(directory, spec);
     if (!isFile(path))
       throw wrong(what, `there is no file ${displayPath(path)}; ${specRemedy(spec, directory)}`, spec);
@@ -208,6 +219,35 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       at: placeOf(valid.name ?? spec),
     };
   }
+}
+
+function scenariosOf(
+  given: unknown,
+  firstIndex: number,
+  { file, wrong, placeOf, shown }: ConfigSource,
+): CiScenario[] {
+  if (!Array.isArray(given) || !given.every((name) => typeof name === "string"))
+    throw wrong("scenarios", `expected a list of file names, got ${show(given)}`, "scenarios");
+  return given.map((name, at) => {
+    const path = resolve(dirname(file), name);
+    const what = `scenarios[${at}]`;
+    if (!isFile(path))
+      throw wrong(
+        what,
+        `there is no file ${displayPath(path)}; give a path that is relative to the configuration`,
+        name,
+      );
+    if (given.indexOf(name) !== at) throw wrong(what, `${name} is listed twice; remove one`, name);
+    return { index: firstIndex + at, name, path, place: shown(name), at: placeOf(name) };
+  });
+}
+
+type ConfigSource = ReturnType<typeof configSource>;
+
+/** Returns the functions that place a value, or an error about it, in the text of the configuration. */
+function configSource(file: string, callLine: number) {
+  const lines = readFileSync(file, "utf8").split("\n");
+  return { file, objectOf, wrong, placeOf, shown };
 
   function objectOf(
     given: unknown,
@@ -232,7 +272,11 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     let found: number[] = [];
     if (typeof value === "string") {
       const quoted = [`"${value}"`, `'${value}'`, `\`${value}\``, ` ${value}:`];
-      found = lines.flatMap((line, at) => (quoted.some((text) => line.includes(text)) ? [at + 1] : []));
+      const linesWith = (texts: readonly string[]): number[] =>
+        lines.flatMap((line, at) => (texts.some((text) => line.includes(text)) ? [at + 1] : []));
+      // A check is often named after a fault, which other lines have as a field.
+      found = linesWith(quoted.map((text) => `name: ${text}`));
+      if (found.length === 0) found = linesWith(quoted);
     }
     const line = found.length === 1 ? found[0] : callLine;
     return { file: displayPath(file), line, column: 1 };
@@ -244,7 +288,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
 }
 
 function isName(value: unknown): boolean {
-  return typeof value === "string" && value.trim() !== "" && !/\p{Cc}/u.test(value);
+  return typeof value === "string" && value.trim() !== "" && !/^-|\p{Cc}/u.test(value);
 }
 
 function signatureOf(check: CheckConfig & { readonly expect: string }): string {

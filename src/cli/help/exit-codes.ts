@@ -85,7 +85,10 @@ const CODES: Readonly<Record<Command, Codes>> = {
   spark: CODES_OF_CHECK,
   ci: [
     [`${EXIT.ok}`, "every check that ran had the expected result"],
-    [`${EXIT.different}`, "a check had an unexpected result, passed vacuously or did not finish"],
+    [
+      `${EXIT.different}`,
+      "a check had an unexpected result, passed vacuously or did not finish, or --fail-on-weaker applies",
+    ],
     [`${EXIT.spec}`, "the configuration cannot be loaded"],
     [`${EXIT.option}`, "the configuration or an option is invalid"],
     [`${EXIT.system}`, "a report or the cache cannot be written"],

@@ -53,6 +53,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "steps-only",
     "expect",
     "fail-fast",
+    "fail-on-weaker",
     "types",
     "strict",
     "allow-note",

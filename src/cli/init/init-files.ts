@@ -4,6 +4,7 @@ import { jsonText } from "../terminal.ts";
 import { type Dependency, manifestMistake, packed, wrongDependency } from "./dependency.ts";
 import { configLacks } from "./existing-config.ts";
 import type { Location } from "./location.ts";
+import { readmePath, readmeText } from "./readme.ts";
 import type { Start } from "./start.ts";
 import { workflowLacks, workflowPath, workflowText } from "./workflow.ts";
 
@@ -70,6 +71,12 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
       content: () => start.config,
       what: "the checks that dscheck ci runs",
       lacks: (present) => configLacks(present.toString(), start.spec),
+    },
+    {
+      path: readmePath(directory),
+      content: () => readmeText(start, manager.run),
+      what: "explains the checks, and how to extend them",
+      lacks: nothing,
     },
     {
       path: workflowPath(project),

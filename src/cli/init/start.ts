@@ -19,6 +19,8 @@ export interface Start {
   readonly files: readonly { readonly path: string; readonly text: string; readonly what: string }[];
   /** The text of dscheck.config.ts. */
   readonly config: string;
+  /** What each check of that file is for. */
+  readonly purposes: readonly { readonly name: string; readonly purpose: string }[];
   /** The arguments of the check to run first. */
   readonly firstCheck: readonly string[];
   /** Set if that check holds. Otherwise it prints a counterexample. */
@@ -44,7 +46,7 @@ export async function startOf(patternId: string | undefined): Promise<Start> {
     text: packaged("first/lock-service.ts"),
     what: "an example spec: a lock that expires",
   };
-  return { spec: SPEC, files: [file], config: CONFIG, firstCheck: [SPEC] };
+  return { spec: SPEC, files: [file], config: CONFIG, purposes: PURPOSES, firstCheck: [SPEC] };
 }
 
 async function findExample(id: string): Promise<Pattern | Protocol> {
@@ -66,7 +68,8 @@ function fromProtocol(protocol: Protocol): Start {
     "The field `only` selects properties by class, so a new invariant or temporal property needs no edit here.",
     protocol.checks.map(({ comment, name, ...check }) => checkText(comment, { name, spec, ...check })),
   );
-  return { spec, files: [file], config, firstCheck: [spec], isCorrect: true };
+  const purposes = protocol.checks.map(({ name, comment }) => ({ name, purpose: comment[0] }));
+  return { spec, files: [file], config, purposes, firstCheck: [spec], isCorrect: true };
 }
 
 function fromPattern(pattern: Pattern): Start {
@@ -91,7 +94,11 @@ function fromPattern(pattern: Pattern): Start {
     ...parameterWords(Object.entries(parameters).map(([name, value]) => ({ name, value, by: "set" }))),
     ...(properties === undefined ? [] : optionWords({ properties })),
   ];
-  return { spec, files, config, firstCheck, isCorrect: steps === null };
+  const purposes = [
+    ...pattern.runs.map((run) => ({ name: runName(run, pattern), purpose: run.shows })),
+    WALKS,
+  ];
+  return { spec, files, config, purposes, firstCheck, isCorrect: steps === null };
 }
 
 function configText(comment: string, checks: readonly string[]): string {
@@ -147,6 +154,15 @@ function checkText(comment: readonly string[], check: CheckConfig): string {
   const lines = [...comment.map((line) => `// ${line}`), "{", ...fields, "},"];
   return lines.map((line) => `    ${line}\n`).join("");
 }
+
+const WALKS = { name: "walks", purpose: SIMULATION_COMMENT[0] };
+
+const PURPOSES = [
+  { name: "no-fencing", purpose: "Without fencing, dscheck must find a stale write." },
+  { name: "fencing", purpose: "With fencing, all properties hold within the default bounds." },
+  { name: "three-clients", purpose: "They also hold within larger bounds." },
+  WALKS,
+];
 
 const CONFIG = `import { defineConfig } from "dscheck";
 

@@ -26,7 +26,11 @@ export default defineConfig({
 ${specs.map((spec) => `    { spec: ${JSON.stringify(spec)} },\n`).join("")}  ],
 });
 `;
-  return { spec: first, files: [], config, firstCheck: [first] };
+  const purposes = specs.map((name) => ({
+    name,
+    purpose: "Searches the model of the `.cfg` file with this name.",
+  }));
+  return { spec: first, files: [], config, purposes, firstCheck: [first] };
 }
 
 function modelsIn(root: string, path: string, depth: number): string[] {

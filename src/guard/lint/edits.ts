@@ -84,6 +84,11 @@ export class Edits {
     this.#appended.push(text);
   }
 
+  /** Whether an offset lies strictly inside replaced text, where no other edit may be. */
+  isInReplaced(offset: number): boolean {
+    return this.#edits.some(({ start, end }) => start < offset && offset < end);
+  }
+
   #add(edit: Edit): void {
     if (edit.text.includes("\n")) throw new Error(`bug in dscheck: a code edit adds a line: ${edit.text}`);
     this.#edits.push(edit);

@@ -17,6 +17,7 @@ import { rememberShared } from "../reuse/shared-objects.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
 export { catchable, plainData, printed, prints } from "../patches/clocks.ts";
+export { branchLog } from "./branch-log.ts";
 export { notNull, notUndefined, tested } from "./constant-conditions.ts";
 export * from "./discarded.ts";
 export { joined, sorted } from "./id-texts.ts";

@@ -41,23 +41,27 @@ export function junitReport(input: ReportInput): Promise<string> {
   return junitDocument([input], []);
 }
 
-/** A check that was not run, with the reason in `message`. */
-export interface NotRun {
+/** A check that was not run, with the reason in `message`, or a scenario that has passed. */
+export interface WithoutSearch {
+  readonly hasPassed?: boolean;
   readonly name: string;
   readonly message: string;
 }
 
-/** Returns one document for several runs. Each check that was not run becomes a suite with one skipped case. */
+/** Returns one document for several runs. Each of `others` becomes a suite with one case. */
 export async function junitDocument(
   inputs: readonly ReportInput[],
-  notRun: readonly NotRun[],
+  others: readonly WithoutSearch[],
 ): Promise<string> {
   const { create } = await import("xmlbuilder2");
   const suites = inputs.map((input) => ({ input, cases: casesOf(input) }));
-  const skipped = notRun.map(
-    ({ name, message }) => [name, runCase("check", "not-run", "skipped", message)] as const,
-  );
-  const all = [...suites.flatMap(({ cases }) => cases), ...skipped.map(([, one]) => one)];
+  const single = others.map(({ name, message, hasPassed }): [string, Case] => [
+    name,
+    hasPassed
+      ? runCase("scenario", "scenario", "passed", "", message)
+      : runCase("check", "not-run", "skipped", message),
+  ]);
+  const all = [...suites.flatMap(({ cases }) => cases), ...single.map(([, one]) => one)];
   const seconds = inputs.reduce((sum, { result }) => sum + result.seconds, 0);
   const root = create({ version: "1.0", encoding: "UTF-8" }).ele("testsuites", {
     name: "dscheck",
@@ -70,7 +74,7 @@ export async function junitDocument(
     written.set(name, before + 1);
     writeSuite(root, input, cases, before);
   }
-  for (const [name, one] of skipped) {
+  for (const [name, one] of single) {
     const suite = root.ele("testsuite", { name: xmlText(name), ...totalsOf([one], 0) });
     writeCase(suite, one, { name: one.name, classname: "dscheck.ci", time: "0" });
   }
@@ -113,7 +117,7 @@ function className(run: RunInfo, before: number): string {
 function writeSuite(root: XMLBuilder, input: ReportInput, cases: readonly Case[], before: number): void {
   const { run, result, report } = input;
   const suite = root.ele("testsuite", {
-    name: xmlText(run.spec + parametersText(run)),
+    name: xmlText(input.name ?? run.spec + parametersText(run)),
     ...totalsOf(cases, result.seconds),
     file: xmlText(repositoryPath(run.file, input.sourceRoot)),
   });

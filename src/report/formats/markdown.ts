@@ -28,14 +28,23 @@ const CELL_MAX = 2_000;
 /** Room reserved for the notes about omitted steps, diagrams and initial states. */
 const NOTES_BYTES = 1_000;
 
-/** `lead` has paragraphs of Markdown that follow the heading. */
+/** A check that has failed in CI, whatever its verdict says. */
+export interface FailedCheck {
+  readonly title: string;
+  /** The paragraphs of Markdown that follow the heading. */
+  readonly lead: readonly string[];
+}
+
 export function markdownReport(
   input: ReportInput,
   bytesMax = SUMMARY_BYTES_MAX,
-  lead: readonly string[] = [],
+  failed?: FailedCheck,
 ): string {
   const violations = tracesOf(input.result);
-  const before = [heading(input), ...lead, head(input, bytesMax / 8), ...findingTable(input)].join("\n\n");
+  const opening = failed === undefined ? [heading(input)] : [`## ${escaped(failed.title)}`, ...failed.lead];
+  const before = [...opening, head(input, bytesMax / 8, failed !== undefined), ...findingTable(input)].join(
+    "\n\n",
+  );
   const after = [
     propertyTable(input, bytesMax / 4),
     actionTable(input, bytesMax / 8),
@@ -66,14 +75,17 @@ function heading({ run, result }: ReportInput): string {
   return `## ${escaped(run.spec)}: ${escaped(result.verdict)}`;
 }
 
-function head({ run, result, expected, sourceRoot }: ReportInput, room: number): string {
+function head({ run, result, expected, sourceRoot }: ReportInput, room: number, hasFailed: boolean): string {
+  const verdict = escaped(cutLine(verdictInWords(run, result)));
+  // A reader would take a bold "HOLDS" or "NOTHING FOUND" for a pass.
+  const isMisleading = (hasFailed || expected?.met === false) && result.violations.length === 0;
   const { bounds } = result;
   const hit = bounds.filter((bound) => bound.hit);
   const parameters = Object.entries(run.parameters).map(([name, value]) => `${name}=${value}`);
   const rows = [
     ["Spec", `${code(run.file)}`],
     ...(parameters.length === 0 ? [] : [["Parameters", parameters.map(code).join(" ")]]),
-    ...(expected === null
+    ...(expected === null || (hasFailed && expected.met)
       ? []
       : [["Expected", `${code(expected.outcome)}: ${expected.met ? "met" : "**not met**"}`]]),
     ...countFacts(result).map(({ label, value }) => [capital(label), value]),
@@ -93,7 +105,7 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number):
   const shown = rowsWithin(warnings, room, (text) => text);
   return [
     ...[...shown, ...leftOut(warnings.length - shown.length, "more warning")].flatMap((text) => [text, ""]),
-    `**${escaped(cutLine(verdictInWords(run, result)))}**`,
+    isMisleading ? verdict : `**${verdict}**`,
     "",
     ...[...noteParagraphs({ run }), ...typesParagraphs(run.types)].flatMap((text) => [text, ""]),
     ...table(["", ""], rows),

@@ -1,9 +1,18 @@
 /** The data from which every report format is written. */
 import type { SearchResult } from "../../search/result.ts";
+import type { Place } from "../../step/trace.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
 import type { SourceRoot } from "../source-root.ts";
 import type { AllowedWarnings } from "../warnings.ts";
 import type { CheckReport } from "./json.ts";
+
+/** A branch in the source of a spec, from its first to its last token. */
+export interface SpecBranch {
+  readonly first: Place;
+  readonly last: Place;
+  readonly conditionLines: readonly [first: number, last: number];
+  readonly hasRun: boolean;
+}
 
 export interface ReportInput {
   readonly run: RunInfo;
@@ -17,6 +26,10 @@ export interface ReportInput {
   /** The environment variables that the search read, with hashes of their values. */
   readonly variablesRead?: readonly (readonly [name: string, hash: string])[];
   readonly report: CheckReport;
+  /** Set in CI, if the spec has changed since the base revision. */
+  readonly branches?: readonly SpecBranch[];
+  /** Set in CI, if the configuration names the check. */
+  readonly name?: string;
   /** Set in CI, where warnings that are not allowed count as errors. */
   readonly allowed?: AllowedWarnings;
   /** Set in CI, to make paths relative to the repository's root. */

@@ -53,20 +53,15 @@ function fixedInWords({ parameters, idSets }: NonNullable<WalkCoverage["fixed"]>
   return `left fixed: ${[...values, ...sets].join(", ")}${hint}`;
 }
 
-/** Returns the "Resized" line. A spec that is correct only at its given size fails at others, which is no bug of the protocol. */
+/** Returns the "Resized" line. It never advises to keep the given size, because that could hide a real bug. */
 export function resizedInWords({ parameters }: RunInfo, { simulation, violations }: SearchResult): string[] {
-  const { givenSizes = {}, varied = {} } = simulation ?? {};
+  const { givenSizes = {} } = simulation ?? {};
   const changes = Object.entries(givenSizes)
     .filter(([name, size]) => parameters[name] !== size)
     .map(([name, size]) => `${name}=${parameters[name]} instead of ${size}`);
   if (violations.length === 0 || changes.length === 0) return [];
-  const budgets = Object.keys(varied).filter((name) => !(name in givenSizes));
-  const remedy =
-    budgets.length === 0
-      ? "remove the option vary"
-      : `use --vary=${budgets.join(",")} (in a configuration, vary: ${JSON.stringify(budgets)})`;
   return [
-    `The trace has ${listed(changes)}. If the spec needs the given size, for example for a fixed quorum, ${remedy}.`,
+    `The trace has ${listed(changes)}. Many real bugs need that. If the spec has a fixed quorum, compute it from the size, and check again.`,
   ];
 }
 

@@ -48,9 +48,13 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
 
 /** Returns the sentences of a verdict about the checks that the options left out. */
 export function skippingInWords({ run, result }: { run: RunInfo; result: SearchResult }): string[] {
-  const unselected =
-    result.failure === null ? [...leftOutInWords(run), ...noTemporalInWords(run, result)] : [];
-  return [...unselected, ...skipIdleInWords(result), ...reduceInWords(result)];
+  return [...(result.failure === null ? leftOutInWords(run) : []), ...blindSpotsInWords({ run, result })];
+}
+
+/** Like `skippingInWords`, without the properties that the user has left out. */
+export function blindSpotsInWords({ run, result }: { run: RunInfo; result: SearchResult }): string[] {
+  const untested = result.failure === null ? noTemporalInWords(run, result) : [];
+  return [...untested, ...skipIdleInWords(result), ...reduceInWords(result)];
 }
 
 function leftOutInWords({ selected }: RunInfo): string[] {

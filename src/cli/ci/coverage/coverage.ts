@@ -1,17 +1,17 @@
 /**
- * Fails a check that holds vacuously, for example because a wrong guard keeps the protocol from starting. Every action
+ * Detects a check that holds vacuously, for example because a wrong guard keeps the protocol from starting. Every action
  * must be enabled in some state. Every property must have been evaluated, and its precondition must be true somewhere.
  * The configuration can allow exceptions by name. A check that does not expect "holds" is exempt, because it ends early
  * or is meant to show that something is impossible.
  */
 
-import { wrongOption } from "../../check/errors.ts";
-import type { ReportInput } from "../../report/formats/report-input.ts";
-import { levelOf, type WarningKind, warningsOf, warningText } from "../../report/warnings.ts";
-import { didYouMean } from "../../spec/did-you-mean.ts";
-import type { Model } from "../../spec/model/model.ts";
-import type { CiCheck } from "../recorded-check.ts";
-import type { Allowances } from "./config.ts";
+import { wrongOption } from "../../../check/errors.ts";
+import type { ReportInput } from "../../../report/formats/report-input.ts";
+import { levelOf, type WarningKind, warningsOf } from "../../../report/warnings.ts";
+import { didYouMean } from "../../../spec/did-you-mean.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import type { CiCheck } from "../../recorded-check.ts";
+import type { Allowances } from "../config.ts";
 
 /** The kinds of warnings that fail a check, keyed by their field in `allow`. */
 const KINDS: Readonly<Record<keyof Allowances, WarningKind>> = {
@@ -43,17 +43,12 @@ export function checkAllowances({ allow = {} }: CiCheck, spec: string, model: Mo
 
 export function coverageOf({ expect, allow = {} }: CiCheck, { run, result }: ReportInput) {
   const holds = result.verdict === "holds" || result.verdict === "holds-within";
-  if (expect !== "holds" || !holds) return { missing: [], unused: [], allowed: {} };
+  if (expect !== "holds" || !holds) return { gaps: [], unused: [], allowed: {} };
   const allowed = Object.fromEntries(ALLOWANCES.map((field) => [KINDS[field], allow[field] ?? []]));
   const warnings = warningsOf(run, result);
   return {
-    /** One message for each coverage gap that is not allowed. Any entry fails the check. */
-    missing: warnings
-      .filter((warning) => levelOf(warning, allowed) === "error")
-      .map((warning) => {
-        const field = ALLOWANCES.find((one) => KINDS[one] === warning.kind);
-        return `${warningText(warning)}; if this is intended, add the name to this check's allow.${field} list`;
-      }),
+    /** The gaps that are not allowed. gaps.ts decides whether they fail the check. */
+    gaps: warnings.filter((warning) => levelOf(warning, allowed) === "error"),
     /** One message for each entry of the check's `allow` that is not needed. */
     unused: ALLOWANCES.flatMap((field) =>
       (allow[field] ?? [])

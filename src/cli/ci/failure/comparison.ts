@@ -1,10 +1,10 @@
 /** Explains an unexpected violation by the first step of its trace that differs in the base revision. */
-import { withComparison } from "../../check/compare/compare.ts";
-import { checkReport } from "../../report/formats/json.ts";
-import { type CiCheck, optionsOf } from "../recorded-check.ts";
-import type { Base } from "./ci-base.ts";
-import { NOTHING_FOUND } from "./ci-simulation.ts";
-import type { CiRow } from "./ci-text.ts";
+import { withComparison } from "../../../check/compare/compare.ts";
+import { checkReport } from "../../../report/formats/json.ts";
+import { type CiCheck, optionsOf } from "../../recorded-check.ts";
+import type { Base } from "../ci-base.ts";
+import { NOTHING_FOUND } from "../ci-simulation.ts";
+import type { CiRow } from "../ci-text.ts";
 
 /** The base counts as correct only if it has the same check, and expects no violation from it. */
 export async function comparedWithBase(row: CiRow, base: Base | null, signal: AbortSignal): Promise<CiRow> {

@@ -1,0 +1,96 @@
+/** Lists the declarations of a model with their code. An edit of a helper changes each declaration that names it. */
+import { readFileSync } from "node:fs";
+import type { Bundle } from "../../../check/load/bundle.ts";
+import { sourcePlace } from "../../../check/load/source-map.ts";
+import { isTla } from "../../../check/load/tla-files.ts";
+import { type DeclaredText, declaredTexts } from "../../../diff/declared-texts.ts";
+import { readPrinted } from "../../../guard/printed.ts";
+import { decoded } from "../../../report/decoded.ts";
+import type { SourceLocation } from "../../../spec/model/definitions.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import { addTo } from "../../../util/maps.ts";
+import type { Declaration } from "./change.ts";
+
+type Helpers = ReadonlyMap<string, readonly string[]>;
+
+interface Named {
+  readonly name: string;
+  readonly location: SourceLocation | null;
+}
+
+export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
+  const isTypeScript = model.frontEnd === null;
+  const texts = isTypeScript ? declaredTexts(bundle.file, readPrinted(bundle.file), model) : [];
+  const helpers = isTypeScript ? helpersAmong(texts, model) : definitionsIn(bundle.inputs.filter(isTla));
+  const declared = (kind: string, { name, location }: Named, text: string): Declaration => ({
+    kind,
+    name,
+    text: withoutLayout(text),
+    helpers: helpersOf(text, helpers),
+    location: sourcePlace(location, bundle),
+  });
+  const codeOf = (kind: string, name: string): string => {
+    const own = texts.filter((one) => one.kind === kind && one.name === name).map(({ text }) => text);
+    return [...new Set(isTypeScript ? own : (helpers.get(name) ?? [name]))].join("\n");
+  };
+  return [
+    ...model.properties.map((one) => declared("property", one, codeOf(one.kind, one.name))),
+    ...model.actions.map((one) =>
+      declared(one.fault ? "fault action" : "action", one, codeOf("action", one.name)),
+    ),
+    ...model.constraints.map((one) => declared("constraint", one, codeOf("constraint", one.name))),
+    ...model.finals.map((one) => declared("final state", one, codeOf("final", one.name))),
+    ...model.fairness.flatMap(({ actions, strength, location }) =>
+      actions.map((name) => declared("fairness", { name, location }, strength)),
+    ),
+    ...[...model.assumed].map((name) => declared("assumption", { name, location: null }, "")),
+  ];
+}
+
+/** State variables and id sets are no helpers. Otherwise a new field of a record would change every property. */
+function helpersAmong(texts: readonly DeclaredText[], { variables, idSets }: Model): Helpers {
+  const state = new Set<string | undefined>([...variables, ...idSets].map(({ name }) => name));
+  const helpers = new Map<string, string[]>();
+  for (const { kind, name, text } of texts) {
+    const firstArgument = /^\S+ = \w+\.\w+\(\s*"([^"]*)"/.exec(text)?.[1];
+    if (kind === "helper" && !state.has(firstArgument)) addTo(helpers, name, text);
+  }
+  return helpers;
+}
+
+/** The head of a TLA+ definition at the start of a line. */
+const DEFINITION = /^(?:LOCAL\s+)?(\w+)\s*(?:\([^=]*\)|\[[^=]*\])?\s*==(?!=)/gm;
+
+/** Divides TLA+ modules at their definitions. The text up to the next one counts as part of a definition. */
+function definitionsIn(files: readonly string[]): Helpers {
+  const definitions = new Map<string, string[]>();
+  for (const file of files) {
+    const text = decoded(readFileSync(file)).replace(/\(\*[\s\S]*?\*\)|\\\*.*|^[-=]{4,}.*/gm, "");
+    const heads = [...text.matchAll(DEFINITION)];
+    for (const [at, head] of heads.entries())
+      addTo(definitions, head[1], text.slice(head.index, heads[at + 1]?.index));
+  }
+  return definitions;
+}
+
+/** Matches a string or a member, and else captures a name. */
+const NAME = /"(?:[^"\\\n]|\\.)*"|(?<!\.)\.[\w$]+|([\p{L}_$][\p{L}\d_$]*)/gu;
+
+function helpersOf(code: string, helpers: Helpers): Record<string, string> {
+  const used = new Map<string, string>();
+  const follow = (text: string): void => {
+    for (const [, name] of text.matchAll(NAME)) {
+      const own = helpers.get(name)?.join("\n");
+      if (own === undefined || own === code || used.has(name)) continue;
+      used.set(name, withoutLayout(own));
+      follow(own);
+    }
+  };
+  follow(code);
+  return Object.fromEntries(used);
+}
+
+/** Removes white space and comments outside strings. esbuild keeps some line breaks and comments of the source. */
+function withoutLayout(text: string): string {
+  return text.replace(/("(?:[^"\\\n]|\\.)*")|(?<=^[ \t]*)\/\/.*|\s+/gm, "$1");
+}

@@ -1,0 +1,56 @@
+/** The README that `dscheck init` writes: what each check is for, and what to do after a change of the spec. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { isTla } from "../../check/load/tla-files.ts";
+import { posixWord } from "../../check/system/shell.ts";
+import { escaped } from "../../report/formats/markdown.ts";
+import type { Start } from "./start.ts";
+
+/** A project's own README stays as it is, so the text then gets another file. */
+export function readmePath(directory: string): string {
+  const path = join(directory, "README.md");
+  return existsSync(path) && !readFileSync(path, "utf8").includes("dscheck ci") ? "DSCHECK.md" : "README.md";
+}
+
+const AFTER_TYPESCRIPT = `- **An action.** Some check must enable it. If none does, the failure says which bound to raise. If the action can repeat forever,
+  give it a budget, and a generous value for that budget in the walks. If the real system must take it, add it to \`m.fair\`.
+- **A message.** Add its type and a handler, which is an action too. If the spec gives \`m.ignore\` a test, that test must not match
+  the message while it can still have an effect.
+- **A property.** It joins each check that has no list of \`properties\`, and whose field \`only\` fits it. A temporal property must
+  allow for the faults of these checks, such as a crashed server. Break the spec once, to see the property fail.`;
+
+const AFTER_TLA = `- **An action.** Add it to the next-state relation. Some check must enable it, so raise a constant if none does.
+- **A message.** Add it to the type invariant, and add an action that receives it.
+- **A property.** List it in the \`.cfg\` file, or no check covers it. Break the spec once, to see the property fail.`;
+
+/** `run` starts a command of a package, such as `npx`. */
+export function readmeText({ spec, purposes }: Start, run: string): string {
+  return `# Checks of the specs
+
+\`\`\`sh
+# Run all checks of dscheck.config.ts.
+${run} dscheck ci
+# Run one check.
+${run} dscheck ci ${posixWord(purposes[0].name)}
+# Also list what your branch has changed, and the changed code that no check runs.
+${run} dscheck ci --base main
+\`\`\`
+
+| check | purpose |
+|---|---|
+${purposes.map(({ name, purpose }) => `| ${escaped(name)} | ${purpose} |`).join("\n")}
+
+A search covers every behaviour within its bounds. Random walks go further, but can miss a bug.
+
+## After you add something
+
+${isTla(spec) ? AFTER_TLA : AFTER_TYPESCRIPT}
+
+## After a failure
+
+The log shows the trace, and the command that tests a repair. It also says how to keep the trace as a regression check.
+Do not lower a bound or remove a fault to get a pass.
+
+The full guide is node_modules/dscheck/docs/guides/CI.md.
+`;
+}
