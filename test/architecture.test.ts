@@ -458,7 +458,7 @@ test("functions of a spec are called in one place", () => {
 });
 
 test("a message or a comment names a page of the manual by its whole path", () => {
-  const outside = /\b(?:README|CHANGELOG|CONTRIBUTING)\.md$/;
+  const outside = /\b(?:README|CHANGELOG|CONTRIBUTING|DSCHECK)\.md$/;
   const named = [...sources, ...specs].flatMap((file) =>
     [
       ...read(file)

@@ -110,7 +110,8 @@ export class DocumentProject {
     const { stdout, stderr } =
       directory === ROOT ? sampleInRoot(this.#withReportsInProject(words)) : runSample(words, directory);
     expect(withoutProgress(stderr)).toBe("");
-    const time = /^Time .*\n(?: .*\n)*/m;
+    // In `dscheck ci`, the time ends the line of a pass.
+    const time = /^Time .*\n(?: .*\n)*|(?<=^ok .*, )[\d.]+ s$/m;
     const [known] = time.exec(before) ?? [];
     const now = known === undefined ? stdout : stdout.replace(time, () => known);
     return shortened(now, before) ?? now;

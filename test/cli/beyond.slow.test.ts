@@ -138,7 +138,7 @@ test("a trace of --vary with other nodes warns of a fixed quorum", () => {
   const kinds = ["markdown", "sarif", "html"];
   const reports = kinds.flatMap((kind) => ["--report", `${kind}=report.${kind}`]);
   expect(text("--vary=nodes,steps", ...reports)).toMatch(
-    /Resized The trace has nodes=4 instead of 3\. .*quorum, use --vary=steps /,
+    /Resized The trace has nodes=4 instead of 3\. .*quorum, compute it from the size/,
   );
   const [markdown, sarif, html] = kinds.map((kind) =>
     readFileSync(join(scratch.directory, `report.${kind}`), "utf8"),

@@ -76,7 +76,7 @@ describe("a run", () => {
 
   test("it begins with how much it will check", () => {
     repository.write("dscheck.config.ts", config(""));
-    expect(repository.ci().stdout).toMatch(/^2 checks in dscheck\.config\.ts\nok {6}specs\/light\.ts\n/);
+    expect(repository.ci().stdout).toMatch(/^2 checks in dscheck\.config\.ts\nok {6}specs\/light\.ts +holds/);
   });
 
   test("an interrupt ends it with 130, and what did not run is said", async () => {
@@ -126,10 +126,10 @@ describe("a check that holds must have covered its spec", () => {
     expect(ran.stdout).toContain("1 of 2 checks as expected, 1 failed\n");
     const text = ran.stdout.replaceAll(/\s+/g, " ");
     expect(text).toContain(
-      `Action Jump is never enabled: its guard is false in every reachable state (specs/light.ts:${jump}); if this is intended, add the name to this check's allow.neverEnabled list`,
+      `Action Jump is never enabled: its guard is false in every reachable state (specs/light.ts:${jump}); no other check covers it; correct its guard. Add it to this check's allow.neverEnabled only`,
     );
     expect(text).toContain(
-      `its premise is never true (specs/light.ts:${lost}); if this is intended, add the name to this check's allow.vacuous list`,
+      `its premise is never true (specs/light.ts:${lost}); no other check covers it; correct its premise. Add it to this check's allow.vacuous only`,
     );
     expect(ran.stdout.match(/^::error file=specs\/light.ts,line=\d+/gm)).toEqual([
       `::error file=specs/light.ts,line=${jump}`,

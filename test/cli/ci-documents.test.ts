@@ -14,6 +14,6 @@ test("a simulation that passes gets no annotation, and one that fails gets the w
 test("the reason for each failure stands under that check's heading", () => {
   const input = reportInput(result({ verdict: "violated", violations: [violation()] }));
   const rows = ["first", "second"].map((why, at) => ciRow(at, input, { differences: [why] }));
-  const lines = ciMarkdown(rows, "2 failed").match(/^(## |- (first|second)$)/gm);
+  const lines = ciMarkdown(rows, { end: "2 failed", change: null }).match(/^(## |- (first|second)$)/gm);
   expect(lines).toEqual(["## ", "- first", "## ", "- second"]);
 });

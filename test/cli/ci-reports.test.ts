@@ -15,7 +15,13 @@ test("the summary leaves room for what the step has written there before", () =>
   const rows = Array.from({ length: 2_000 }, (_, at) => ciRow(at, null));
   for (const before of [0, 1_000_000, 1_048_500, 2_000_000]) {
     writeFileSync(summary, "x".repeat(before));
-    reportToGithub(rows, [], "dscheck-report", "none ran", { GITHUB_STEP_SUMMARY: summary });
+    reportToGithub(
+      rows,
+      [],
+      "dscheck-report",
+      { end: "none ran", change: null },
+      { GITHUB_STEP_SUMMARY: summary },
+    );
     expect(statSync(summary).size).toBeLessThanOrEqual(Math.max(before, 1024 * 1024));
     expect(readFileSync(summary, "utf8").includes("# dscheck: none ran")).toBe(before < 1_048_000);
   }
@@ -32,6 +38,6 @@ test.each<[string, Partial<SearchResult>, boolean]>([
 ])("the output says whether a failed check that %s is complete", (_, changes, isComplete) => {
   const output = scratch.write("output.txt", "");
   const row = ciRow(0, reportInput(result(changes)), { good: false });
-  reportToGithub([row], [], "dscheck-report", "", { GITHUB_OUTPUT: output });
+  reportToGithub([row], [], "dscheck-report", { end: "", change: null }, { GITHUB_OUTPUT: output });
   expect(readFileSync(output, "utf8")).toContain(`complete=${isComplete}\n`);
 });

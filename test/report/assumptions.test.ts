@@ -18,9 +18,9 @@ test.each([
   ["junit", () => junitReport(passed)],
   ["markdown", () => markdownReport(passed)],
   ["sarif", () => sarifReport(passed)],
-  ["ci text", () => ciRowLines(row, PLAIN.paint).join("\n")],
+  ["ci text", () => ciRowLines(row, { paint: PLAIN.paint, nameColumns: 0, isVerbose: false }).join("\n")],
   ["ci github", () => ciAnnotations([row])],
-  ["ci markdown", () => ciMarkdown([row], "passed")],
+  ["ci markdown", () => ciMarkdown([row], { end: "passed", change: null })],
   ["ci sarif", () => ciSarif([row], "dscheck.config.ts")],
 ])("%s names the assumptions of the spec and of the search", async (_, write) => {
   const text = (await write())?.replace(/\s+/g, " ");

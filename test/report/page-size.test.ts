@@ -91,14 +91,14 @@ describe("the summary of a configuration", () => {
   test("has room for each of many checks that fail", () => {
     const failed = input({ violations: violations(1, { trace: trace(30) }) });
     const rows = Array.from({ length: 40 }, (_, at) => ciRow(at, failed));
-    const text = ciMarkdown(rows, "40 failed");
+    const text = ciMarkdown(rows, { end: "40 failed", change: null });
     expect(bytes(text)).toBeLessThan(GITHUB_BYTES_MAX);
     expect(text.split("### Invariant P0")).toHaveLength(41);
   });
 
   test("stays below GitHub's limit with thousands of checks", () => {
     const rows = Array.from({ length: 20_000 }, (_, at) => ciRow(at, null));
-    const text = ciMarkdown(rows, "none ran");
+    const text = ciMarkdown(rows, { end: "none ran", change: null });
     expect(bytes(text)).toBeLessThan(GITHUB_BYTES_MAX);
     expect(text).toMatch(/\n\n\d+,\d+ more checks are left out here/);
   });

@@ -383,7 +383,7 @@ const COMMAND_OPTIONS = {
   verbose: {
     of: ["check", "resume", "spark", "reproduce", "bugs", "ci"],
     helpOf: {
-      ci: "also print the details of each check that passes",
+      ci: "also print the details of each check that passes, and every change in a trace",
       bugs: "print whole symptoms, with the failing property or the cause and repair",
     },
     help: "print the full report: all parameters, properties and statistics, and every change in a trace",

@@ -75,12 +75,13 @@ export interface RowStyle {
   readonly paint: Paint;
   /** The width of the column of names. */
   readonly nameColumns: number;
-  /** Whether a pass gets the details that a failure has. */
+  /** Whether a pass gets the details that a failure has, and a trace shows every change. */
   readonly isVerbose: boolean;
 }
 
 /** A pass takes one line, which is never wrapped. Only its warnings follow. */
-export function ciRowLines(row: CiRow, { paint, nameColumns, isVerbose }: RowStyle): string[] {
+export function ciRowLines(row: CiRow, style: RowStyle): string[] {
+  const { paint, nameColumns, isVerbose } = style;
   const mark = markOf(row, paint);
   if (row.good === true && !isVerbose) {
     const summary = [resultText(row), limitsOfPass(row).join(" ")].filter((text) => text !== "").join(". ");
@@ -95,7 +96,7 @@ export function ciRowLines(row: CiRow, { paint, nameColumns, isVerbose }: RowSty
     ...findingLines(row),
     ...said([...detailsInWords(row), ...row.differences]),
     ...warningLines(row),
-    ...failureLines(row, paint),
+    ...failureLines(row, style),
   ];
 }
 
@@ -172,11 +173,11 @@ function warningLines({ input, unusedAllowances, place }: CiRow): string[] {
 }
 
 /** Shows the first counterexample, unless the check expects it, and the commands. The reports have all traces. */
-function failureLines(row: CiRow, paint: Paint): string[] {
+function failureLines(row: CiRow, { paint, isVerbose }: RowStyle): string[] {
   const { input, good, nextSteps = [] } = row;
   if (good !== false || input === null || isUnfinished(row)) return [];
   const { run, result, expected } = input;
-  const options = { paint, width: WIDTH, fullStates: false, compact: true };
+  const options = { paint, width: WIDTH, fullStates: false, compact: !isVerbose };
   const trace = result.violations.slice(0, expected?.met ? 0 : 1).flatMap((violation) => {
     const last =
       violation.ending === undefined && violation.kind !== "no-progress" ? violation.trace.at(-1) : null;
@@ -184,7 +185,7 @@ function failureLines(row: CiRow, paint: Paint): string[] {
       ? [`The last step is declared at ${last.location.file}:${last.location.line}.`]
       : [];
     const lines = violationLines(violation, run, options, row.isScenario ? "replay" : originOf(result));
-    return ["", ...lines, ...said(source), ""];
+    return ["", ...lines, ...source.map(logLine), ""];
   });
   const steps = [{ text: "To run this again:", command: run.command }, ...nextSteps].flatMap(
     ({ text, command }) => [...said([text]), ...(command === null ? [] : [`${INDENT}  ${logLine(command)}`])],

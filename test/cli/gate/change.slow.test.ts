@@ -1,0 +1,127 @@
+/** `dscheck ci --base`: the list of changes, a weaker gate, and the changed code that no check ran. */
+import { expect, test } from "vitest";
+import type { Change } from "../../../src/cli/ci/change/change.ts";
+import type { Repository } from "../ci-repository.ts";
+import { configOf, LARGE, OVERFLOWING, QUEUE, queueRepository, SMALL, unwrapped } from "./queue.ts";
+
+const BASE = ["--base", "main"];
+const GITHUB = { GITHUB_ACTIONS: "true" };
+
+/** "!" marks a change that may weaken the gate. */
+function changesIn(repository: Repository): string[] {
+  const { changes } = JSON.parse(repository.ci([...BASE, "--format", "json"]).stdout) as {
+    changes: Change[];
+  };
+  return changes.map(({ isWeaker, change, kind, name, detail }) =>
+    `${isWeaker ? "! " : ""}${change} ${kind} ${name} ${detail}`.trim(),
+  );
+}
+
+test.each([
+  ["size <= 2", "size <= 9", ["! changed property Fits through fits"]],
+  ['"Fits"', '"Short"', ["! removed property Fits", "added property Short"]],
+  ["s.set(size, 0)", "s.set(size, 1)", ["changed action TakeTwo"]],
+  ["default: 3", "default: 2", ["! changed bound requests 3 -> 2"]],
+  ["p.requests)", "p.requests - 1)", ["! changed bound arrivals 3 -> 2"]],
+  ["m.invariant", 'm.constraint("Few", (s) => s.get(size) < 3); $&', ["! added constraint Few"]],
+  [/\n/g, " // a comment\r\n\r\n", []],
+])("an edit of the spec from %s to %j is listed", (from, to, expected) => {
+  const repository = queueRepository([LARGE]);
+  repository.write("queue.ts", QUEUE.replace(from, to));
+  expect(changesIn(repository)).toEqual(expected);
+});
+
+test.each([
+  [{ name: "big" }, ['changed option name "large" -> "big"']],
+  [
+    { parameters: { requests: 4 }, maxSeconds: 50 },
+    ["changed bound requests 3 -> 4", "added bound maxSeconds 50"],
+  ],
+  [{ skipProperties: ["Fits"] }, ["! removed property Fits no longer checked"]],
+  [
+    { deadlock: false, allow: { neverEnabled: ["Put"] } },
+    ["! added option deadlock false", "! added allowance Put allow.neverEnabled"],
+  ],
+])("the new fields %j of a check are listed", (fields, expected) => {
+  const repository = queueRepository([LARGE]);
+  repository.write("dscheck.config.ts", configOf([{ ...LARGE, ...fields }]));
+  expect(changesIn(repository)).toEqual(expected);
+});
+
+test("a lower fault budget and a removed scenario weaken the gate", () => {
+  const repository = queueRepository([LARGE]);
+  repository.write("queue.ts", QUEUE.replaceAll("integer", "faultBudget").replace("min: 1, max: 9, ", ""));
+  repository.write("a.yaml", "spec: queue.ts\nsteps: [Put]\nexpect: holds\n");
+  repository.write("dscheck.config.ts", configOf([{}], { scenarios: ["a.yaml"] }));
+  repository.commit("faults");
+  repository.write("dscheck.config.ts", configOf([{ faults: { requests: 2 } }]));
+  expect(changesIn(repository)).toEqual(["! changed fault requests 3 -> 2", "! removed scenario a.yaml"]);
+});
+
+test("an edited definition of TLA+ changes the property that uses it", () => {
+  const repository = queueRepository([{ spec: "Bit.tla" }]);
+  const bit = (limit: number): string =>
+    `---- MODULE Bit ----\nEXTENDS Naturals\nVARIABLE x\nInit == x = 0\nNext == x' = 1 - x \\* ${limit}\nLimit == ${limit}\nLow == x < Limit\n====\n`;
+  repository.write("Bit.tla", bit(2));
+  repository.write("Bit.cfg", "INIT Init\nNEXT Next\nINVARIANT Low\n");
+  repository.commit("bit");
+  repository.write("Bit.tla", bit(3));
+  expect(changesIn(repository)).toEqual(["! changed property Low through Limit"]);
+});
+
+test("a weaker gate comes first in the log and the summary, and fails only with --fail-on-weaker", () => {
+  const repository = queueRepository([LARGE, SMALL]);
+  expect(repository.ci([...BASE, "--fail-on-weaker"]).code).toBe(0);
+  repository.write("dscheck.config.ts", configOf([LARGE]));
+  const warned = repository.ci(BASE, GITHUB);
+  expect(warned.stdout).toMatch(/^Changes since main\nWEAKER {2}removed check small\n/);
+  expect(warned.stdout).toMatch(/^::warning file=dscheck\.config\.ts,.*::removed check small$/m);
+  expect(warned.code).toBe(0);
+  expect(repository.read("dscheck-report/summary.md")).toMatch(
+    /^# .*may weaken the gate\n\nChanges since main:\n\n- \*\*Weaker:\*\* removed check small\n/,
+  );
+  const refused = repository.ci([...BASE, "--fail-on-weaker", "--format", "json"], GITHUB);
+  expect(refused).toMatchObject({ code: 1, stderr: expect.stringMatching(/^::error .*removed check small/) });
+  expect(JSON.parse(refused.stdout)).toMatchObject({ verdict: "weaker" });
+  expect(repository.ci(["--fail-on-weaker"]).code).toBe(151);
+  expect(repository.ci(["--fail-on-weaker"], { GITHUB_BASE_REF: "gone" }).code).toBe(151);
+});
+
+test("only the changed branches that no check ran are annotated, also from the cache", () => {
+  const repository = queueRepository([SMALL, LARGE]);
+  const old = QUEUE.replace("      if", "      if (s.get(size) === 7) return;\n$&");
+  repository.write("queue.ts", old);
+  repository.commit("a branch that never runs");
+  const added = "if (s.get(size) === 2) return;\nif (s.get(size) === 8)\n  return s.set(size, 0);\n";
+  repository.write("queue.ts", old.replace("      if", `${added}$&`));
+  for (const end of ["as expected\n", "2 from the cache\n"]) {
+    const { code, stdout } = repository.ci(BASE, GITHUB);
+    expect(stdout).toContain(end);
+    expect(stdout.match(/^::\w+ file=.*?,line=\d+/gm)).toEqual(["::warning file=queue.ts,line=12"]);
+    expect(stdout).toContain("No check ran the changed code at queue.ts:12.");
+    expect(code).toBe(0);
+  }
+});
+
+test("a result that was cached without a base is not taken for a measurement", () => {
+  const repository = queueRepository([LARGE]);
+  repository.write("queue.ts", QUEUE.replace(">= 2", "> 1"));
+  repository.ci();
+  expect(unwrapped(repository.ci(BASE).stdout)).toContain("The changed code that ran is unknown for large");
+});
+
+test("a step that differs from the base is blamed only if it is a cause, and its action is not new", () => {
+  const repository = queueRepository([LARGE]);
+  const logOf = (spec: string): string => {
+    repository.write("queue.ts", spec);
+    const { code, stdout } = repository.ci(BASE);
+    expect(code).toBe(1);
+    return unwrapped(stdout);
+  };
+  expect(logOf(OVERFLOWING)).toContain("Step 3, Put, is the first that differs");
+  expect(logOf(OVERFLOWING.replace('"Put"', '"Add"'))).not.toContain("differs");
+  const endless = 'm.eventually("Never", () => false); m.fair("weak", "Put"); m.final("Any", () => true); $&';
+  const stalled = logOf(QUEUE.replace("+ 1", "+ 2").replace("m.invariant", endless));
+  expect(stalled).toContain("An action without fairness need not be the cause");
+  expect(stalled).not.toContain("differs");
+});
