@@ -13,10 +13,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { CORRECT_CHANGES } from "./gate/correct-changes.js";
 import { withEdits } from "./gate/edits.js";
-import { MISTAKES } from "./gate/mistakes.js";
-import { TRIAL } from "./gate/trial.js";
+import { ROWS } from "./gate/rows.js";
 import { BenchError, measuredRun } from "./measured-run.js";
 import { ProcessTimes } from "./process-times.js";
 
@@ -46,7 +44,7 @@ const { signal } = interrupt;
 
 /** @returns {Row[]} */
 function selectedRows() {
-  const rows = [...CORRECT_CHANGES, ...MISTAKES, ...TRIAL].filter(
+  const rows = ROWS.filter(
     ({ name, isHeldOut }) => new RegExp(options.only).test(name) && (isHeldOut || !options["held-out"]),
   );
   if (rows.length === 0) throw new BenchError(`--only ${options.only} matches no row; --list shows the rows`);

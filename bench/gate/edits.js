@@ -13,8 +13,21 @@
 /** Replaces every occurrence of a text. @type {(old: string, replacement: string) => Change} */
 export const replacing = (old, replacement) => ({ edits: [[old, replacement]] });
 
+/** @type {(text: string, code: string) => Change} */
+export const before = (text, code) => replacing(text, `${code}\n\n    ${text}`);
+
+/** @type {(text: string, addition: string) => Change} */
+export const after = (text, addition) => replacing(text, `${text}\n${addition}`);
+
+/** Adds a field that a Raft server resets with its role. @type {(name: string, type: string, initial: string) => Change} */
+export const raftField = (name, type, initial) =>
+  combined(
+    after("interface RoleState {", `${name}: ${type};`),
+    after("const FOLLOWER: RoleState = {", `${name}: ${initial},`),
+  );
+
 /** Adds declarations to the model of either protocol. @type {(code: string) => Change} */
-export const adding = (code) => replacing("// --- progress", `${code}\n\n    // --- progress`);
+export const adding = (code) => before("// --- progress", code);
 
 /** @type {(...changes: Change[]) => Change} */
 export const combined = (...changes) => ({ edits: changes.flatMap(({ edits }) => edits) });

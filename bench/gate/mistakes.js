@@ -127,6 +127,14 @@ const RAFT_PROGRESS = {
     BACKTRACK,
     replacing("conflict + 1", "Math.min(me.log.size, prevLogIndex) + 1"),
   ),
+  // This hint is wrong only if the follower's log has diverged over two terms, which takes four elections.
+  "hint-of-last-term": combined(
+    BACKTRACK,
+    replacing(
+      "me.log.indexOf(termAt(me.log, prevLogIndex)!)",
+      "Math.min(prevLogIndex, me.log.indexOf(me.log.last(0)))",
+    ),
+  ),
   "commit-announced-once": replacing(
     "index <= me.commitSent.get(j)!",
     "index === 0 || me.commitSent.get(j)! > 0",

@@ -3,19 +3,9 @@
  * Held-out rows of bench/gate.js. A model wrote them all from the specs and the manual, before it ran any of them.
  * Never tune the checks of `dscheck init` on these rows.
  */
-import { adding, combined, heldOut, replacing, rowsOf } from "./edits.js";
+import { adding, after, combined, heldOut, raftField, replacing, rowsOf } from "./edits.js";
 
 /** @typedef {import("./edits.js").Change} Change */
-
-/** @type {(text: string, addition: string) => Change} */
-const after = (text, addition) => replacing(text, `${text}\n${addition}`);
-
-/** Adds a field that a Raft server resets with its role. @type {(name: string, type: string, initial: string) => Change} */
-const raftField = (name, type, initial) =>
-  combined(
-    after("interface RoleState {", `${name}: ${type};`),
-    after("const FOLLOWER: RoleState = {", `${name}: ${initial},`),
-  );
 
 /** @type {(action: string) => Change} */
 const fairInRaft = (action) => replacing(`["Stabilize", "Timeout"]`, `["Stabilize", "Timeout", "${action}"]`);

@@ -2,17 +2,15 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { CORRECT_CHANGES } from "../../bench/gate/correct-changes.js";
 import { withEdits } from "../../bench/gate/edits.js";
-import { MISTAKES } from "../../bench/gate/mistakes.js";
-import { TRIAL } from "../../bench/gate/trial.js";
+import { ROWS } from "../../bench/gate/rows.js";
 import { ROOT, runModule } from "../cli/binary.ts";
 import { skipPacking } from "../support/no-packing.ts";
 
 skipPacking();
 
 test("every change still fits its spec", () => {
-  for (const row of [...CORRECT_CHANGES, ...MISTAKES, ...TRIAL].filter(({ edits }) => edits.length > 0)) {
+  for (const row of ROWS.filter(({ edits }) => edits.length > 0)) {
     const text = readFileSync(join(ROOT, `specs/plain/${row.protocol}.ts`), "utf8");
     expect(withEdits(text, row), row.name).not.toBe(text);
   }
