@@ -3,6 +3,7 @@
  * also reserves the shared memory, because the sizes depend on the loaded model.
  */
 
+import { off } from "../engine/ignore/ignore-off.ts";
 import { CapacityError } from "../engine/parts/capacity-error.ts";
 import { splitModel } from "../engine/split/split-model.ts";
 import type { Full } from "../engine/stop.ts";
@@ -176,9 +177,17 @@ class WorkerJob {
       "the top level of the spec",
       () => importBundle(spec.moduleUrl) as Promise<{ default: Spec }>,
     );
-    return this.#asLoading(declarationName(loaded), () =>
-      loaded.instantiate(spec.parameters),
-    ).switchIgnoreOff(this.#setup.options.ignoreOff);
+    return this.#keepingMessages(
+      this.#asLoading(declarationName(loaded), () => loaded.instantiate(spec.parameters)),
+    );
+  }
+
+  /** Switches off each `m.ignore` that this search does not apply. */
+  #keepingMessages(model: Model): Model {
+    const { ignoreOff, kind } = this.#setup.options;
+    model.switchIgnoreOff(ignoreOff);
+    if (kind.name !== "sample" || !kind.skipsLearning) return model;
+    return model.switchIgnoreOff(off([...model.learnedNetworks], "this sample learns no test"));
   }
 
   /** Loads a second copy of the spec's module, so that the cross-check starts with unchanged module variables. */
@@ -197,7 +206,7 @@ class WorkerJob {
       readonly prepare: (ask: unknown) => Promise<Prepared>;
     };
     const prepared = await prepareSpec(await this.#port.receive());
-    if ("model" in prepared) prepared.model.switchIgnoreOff(this.#setup.options.ignoreOff);
+    if ("model" in prepared) this.#keepingMessages(prepared.model);
     return prepared;
   }
 

@@ -40,7 +40,7 @@ test("a trace that spends seven coins comes to the three that the failure needs"
   const parameters = { coins: 7, least: 0 };
   const variants = new Variants(spec, { parameters, model: spec.instantiate(parameters) }, null);
   const options = { ...DEFAULTS, depthMax: 200 };
-  const probes = new Probes({ spec, variants, violation: violation!, options, seed: 1 });
+  const probes = new Probes({ spec, variants, violation: violation!, options, seed: 1, walkSteps: 0 });
   expect(probes.search(variants.with(variants.given, "coins", 3)!)).toBe("too large");
   const descent = new Descent(variants.given, variants, probes, (variant) => variant);
   Array.from(descent.steps());

@@ -3,10 +3,12 @@
  * trace whatever the speed of the machine. `s4000` is a search of sampled levels with that width. `w` and `k` precede
  * the guide of a walk (search/walks/guide.ts). `n` and `m` precede the number of a walk, if the run ended before the
  * walk had a guide. With `k` and `m`, the walk kept the messages that `m.ignore` would drop. `t` precedes a guide
- * that gets the progress test, and keeps all messages. `x20` is an exhaustive search to that depth.
+ * that gets the progress test, and keeps all messages. `x20` is an exhaustive search to that depth. `u4000` is
+ * like `s4000`, but learns no `m.ignore` test.
  */
 export interface SampleKey {
   readonly width: number;
+  readonly skipsLearning?: true;
 }
 
 export interface GuideKey {
@@ -26,7 +28,7 @@ export interface DepthKey {
 
 export type Key = SampleKey | DepthKey | GuideKey | WalkKey;
 
-const SAMPLED = /^s[1-9]\d{0,11}$/;
+const SAMPLED = /^[su][1-9]\d{0,11}$/;
 const EXHAUSTIVE = /^x(0|[1-9]\d{0,15})$/;
 const NUMBERED = /^[nm](0|[1-9]\d{0,11})$/;
 const STEP = /^[0-9a-z]+(-[0-9a-z]+){0,2}$/;
@@ -36,7 +38,7 @@ export function keysText(keys: readonly Key[]): string {
 }
 
 function keyText(key: Key): string {
-  if ("width" in key) return `s${key.width}`;
+  if ("width" in key) return (key.skipsLearning ? "u" : "s") + key.width;
   if ("depth" in key) return `x${key.depth}`;
   if ("walk" in key) return (key.keepsIgnored ? "m" : "n") + key.walk;
   if (key.testsProgress === true) return `t${key.guide}`;
@@ -51,7 +53,8 @@ export function parseKeys(text: string): Key[] | null {
 
 function parseKey(text: string): Key | null {
   const rest = text.slice(1);
-  if (SAMPLED.test(text)) return { width: Number(rest) };
+  if (SAMPLED.test(text))
+    return { width: Number(rest), ...(text.startsWith("u") && { skipsLearning: true }) };
   if (EXHAUSTIVE.test(text)) return { depth: Number(rest) };
   if (NUMBERED.test(text)) return { walk: Number(rest), keepsIgnored: text.startsWith("m") };
   const isGuide = /^[wkt]/.test(text) && rest.split(".").every((step) => STEP.test(step));

@@ -26,7 +26,7 @@ export async function searchNarrowLevels(state: SimulationState): Promise<Outcom
 
 /** Searches a sample of this width, and chooses the width of the next sample. */
 export async function sampleLevels(state: SimulationState, width: number, until: number): Promise<Outcome> {
-  const { round, outcome } = await searchLevels(state, { width }, until);
+  const { round, outcome } = await searchLevels(state, sampleKey(state, width), until);
   const { stopped, states, memory, properties } = round.found;
   // A search whose workers were terminated has no results for the properties.
   const { found: widest } = state.widest!;
@@ -39,6 +39,16 @@ export async function sampleLevels(state: SimulationState, width: number, until:
   return outcome;
 }
 
+/**
+ * Learning an `m.ignore` test makes a sample many times slower. It pays only if the sample then covers the model, and
+ * gives a verdict. With `--vary`, no sample gives one.
+ */
+function sampleKey({ options, widest }: SimulationState, width: number): SampleKey {
+  return options.varies && widest!.found.ignoreLearned !== undefined
+    ? { width, skipsLearning: true }
+    : { width };
+}
+
 /** Runs the search that a key names, and records its findings. */
 export async function searchLevels(
   state: SimulationState,
@@ -47,7 +57,7 @@ export async function searchLevels(
   limit: Pick<SampleKind, "widthMax"> = {},
 ): Promise<{ readonly round: Searched; readonly outcome: Outcome }> {
   const { findings } = state;
-  const kind: SampleKind = { name: "sample", width: key.width, seed: state.seed, ...limit };
+  const kind: SampleKind = { name: "sample", ...key, seed: state.seed, ...limit };
   const onFound = (properties: readonly string[]): void => {
     const failure = findings.firstUnknown(properties);
     if (failure !== undefined) state.noteSuspect({ failure, key, parameters: {} }, "confirming");

@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import type { WalksKind } from "../../search/kind/search-kind.ts";
 import type { Dependencies, VariedFailure } from "../../search/walks/dependencies/dependencies.ts";
 import { ROUND_STATES_MAX, type WalkReport, type WalkRound } from "../../search/walks/round.ts";
+import { mayHaveTurns } from "../../search/walks/turns/turn-walks.ts";
 import { type CheckedOptions, dropsFaults } from "../options/options.ts";
 import type { WalkKey } from "../options/repeat-keys.ts";
 import { CauseQueue } from "./cause-queue.ts";
@@ -24,7 +25,10 @@ const PATIENCE_FACTOR = 4;
 const UNDECIDED_STATES = 20_000;
 const COVERED_STATES = 5_000;
 
-type Walks = Pick<WalkRound, "firstWalk" | "statesMax" | "endsIfStale" | "choice" | "dropsFaults">;
+type Walks = Pick<
+  WalkRound,
+  "firstWalk" | "statesMax" | "endsIfStale" | "choice" | "dropsFaults" | "omitsTurns"
+>;
 
 /** The limits of some walks: the time of the simulation, and the states of all its walks, at which they end. */
 interface WalkLimits {
@@ -66,7 +70,7 @@ export async function repeatWalkKey(
   state: SimulationState,
   { walk, keepsIgnored }: WalkKey,
 ): Promise<Outcome> {
-  for (const reading of readingsOfKey(state.options)) {
+  for (const reading of readingsOfKey(state.options, walk)) {
     const walks = { ...onlyWalk(walk), ...reading };
     const { outcome, isEndedByWalk } = await takeRound(state, walks, state.confirmUntil, keepsIgnored);
     if (outcome !== null || isEndedByWalk) return outcome;
@@ -76,13 +80,14 @@ export async function repeatWalkKey(
 
 /**
  * The number of a walk does not say how its run varied the parameters. That run may have kept all faults, and its
- * release may have varied no size but `nodes`.
+ * release may have varied no size but `nodes`, or have had no turns.
  */
-function readingsOfKey({ varies, varied, search }: CheckedOptions): Partial<Walks>[] {
+function readingsOfKey({ varies, varied, search }: CheckedOptions, walk: number): Partial<Walks>[] {
   const readings: Partial<Walks>[] = [{ dropsFaults: false }];
   if (varies && search.deadlock) readings.push({ dropsFaults: true });
   if (varies && varied === undefined) readings.push({ dropsFaults: false, choice: "nodes" });
-  return readings;
+  if (!mayHaveTurns(walk)) return readings;
+  return [...readings, ...readings.map((reading) => ({ ...reading, omitsTurns: true }))];
 }
 
 function onlyWalk(walk: number): Walks {

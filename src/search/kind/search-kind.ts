@@ -33,6 +33,8 @@ export interface SampleKind {
   readonly seed: number;
   /** Stop before the first level that has more states than this. */
   readonly widthMax?: number;
+  /** Set if the search keeps the messages that a learned `m.ignore` test would drop. */
+  readonly skipsLearning?: true;
 }
 
 /** A breadth-first search that expands only the states of one path. */

@@ -24,6 +24,8 @@ import { drawSchedule } from "./schedule.ts";
 import { Shrinker } from "./shrink.ts";
 import { depthOfWalks, type Shrinking, type Subject, type WalkerSetup } from "./subject.ts";
 import type { Path } from "./system.ts";
+import { TurnSchedule } from "./turns/turn-schedule.ts";
+import { hasRivals, mayHaveTurns } from "./turns/turn-walks.ts";
 import { type Variant, Variants } from "./variants.ts";
 import type { Schedule } from "./walk.ts";
 
@@ -67,6 +69,8 @@ export class ModelSubject implements Subject<Ids> {
   readonly #progress: ProgressSampling;
   /** The finding of the last walk's progress test. */
   #finding: ProgressFinding | null = null;
+  /** Null until a walk needs the answer. */
+  #suitsTurns: boolean | null = null;
 
   constructor(setup: WalkerSetup, round: WalkRound) {
     const { spec, given, options } = setup;
@@ -103,11 +107,30 @@ export class ModelSubject implements Subject<Ids> {
   }
 
   nextSystem(random: Random, walk: number): ModelSystem {
-    const variant = random.pick(this.#variantsFor(walk));
+    const variant = this.#drawVariant(random, walk);
     const keeping = (walk + 1) % KEEPING_PERIOD === 0 ? this.#keeping.get(variant) : undefined;
     const keepsIgnored = keeping !== undefined || this.#setup.keepsIgnored;
     this.#last = { variant, keepsIgnored };
-    const walked = keeping ?? variant;
+    return this.#systemOf(keeping ?? variant, keepsIgnored);
+  }
+
+  /** Turns prefer the first variants, which have few nodes. Further nodes would only respond. */
+  #drawVariant(random: Random, walk: number): Variant {
+    const variants = this.#variantsFor(walk);
+    if (!this.#hasTurns(walk)) return random.pick(variants);
+    return variants[Math.min(random.below(variants.length), random.below(variants.length))];
+  }
+
+  /** Turns postpone all faults. So they serve only the broad walks of `--vary`, and a test of progress without faults. */
+  #hasTurns(walk: number): boolean {
+    if (!mayHaveTurns(walk) || this.#round.omitsTurns) return false;
+    const { given, keepsIgnored } = this.#setup;
+    const isWanted = this.#progress.isExclusive ? !hasFaults(given.model) : this.#round.varies;
+    this.#suitsTurns ??= isWanted && hasRivals(this.#systemOf(given, keepsIgnored));
+    return this.#suitsTurns;
+  }
+
+  #systemOf(walked: Variant, keepsIgnored: boolean): ModelSystem {
     const old = this.#systems.get(walked) ?? null;
     if (old !== null && old.engine.parts.fill - old.fillAtStart < FILL_BETWEEN_WALKS) return old;
     const system = this.#newSystem(walked, keepsIgnored, old);
@@ -121,8 +144,8 @@ export class ModelSubject implements Subject<Ids> {
     return this.#progress.isTested(walk) ? this.#tested : this.#untested;
   }
 
-  nextSchedule(random: Random): Schedule {
-    return drawSchedule(random);
+  nextSchedule(random: Random, walk: number): Schedule {
+    return this.#hasTurns(walk) ? new TurnSchedule(random) : drawSchedule(random);
   }
 
   testProgress(path: Path<Ids>, walk: number): SampledTest | null {
@@ -224,6 +247,12 @@ export class ModelSubject implements Subject<Ids> {
 function withFewerFaults(variants: Variants, walked: readonly Variant[]): Variant[] {
   const faultless = walked.flatMap((variant) => withoutFaults(variants, variant) ?? []);
   return [...faultless, ...withSingleFaults(variants, walked.at(1) ?? walked[0])];
+}
+
+function hasFaults({ variables, unlimitedBudgets }: Model): boolean {
+  return (
+    variables.some(({ fault, limit }) => fault && limit > 0) || unlimitedBudgets.some(({ fault }) => fault)
+  );
 }
 
 /** Returns the variant of a list that has the same parameters, so that both share one engine. */

@@ -39,6 +39,8 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
   /** The share of the table of parts that the initial states fill. */
   readonly fillAtStart: number;
   checkPath: ((path: Path<Ids>) => string | null) | null = null;
+  /** The number of steps that were checked so far. */
+  stepCount = 0;
   readonly #options: ModelSystemOptions;
   readonly #checks: readonly Check[];
   /** A bitmap of the slots that the current step changes. */
@@ -73,6 +75,7 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
   check(from: Ids, { to, offer, threw }: Step<Ids>): Checked {
     const { model, checks, findings } = this.engine;
     const action = offer.move.kind;
+    this.stepCount++;
     if (threw) {
       const name = failureOfAction(model, model.actions[action].name);
       return this.#options.known.includes(name) ? "outside" : { failure: name };

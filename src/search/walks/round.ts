@@ -44,6 +44,8 @@ export interface WalkRound {
   readonly choice?: VariedChoice;
   /** Whether some of the varied walks have fewer faults; see fewer-faults.ts. */
   readonly dropsFaults?: boolean;
+  /** Set to repeat a walk of a release in which no walk had turns; see turns/. */
+  readonly omitsTurns?: boolean;
   readonly dependencies?: Dependencies;
   /** If set, the round takes no walks, but looks for a further dependency that explains this failure. */
   readonly explains?: VariedFailure;

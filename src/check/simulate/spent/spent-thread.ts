@@ -24,6 +24,7 @@ export interface NeededRequest extends Traces {
   readonly parameters: ParameterValues;
   readonly options: SearchOptions;
   readonly seed: number;
+  readonly walkSteps: number;
   /** Null without `--vary`. */
   readonly origin: Origin | null;
 }
@@ -39,7 +40,7 @@ const later = specScope.variable<Iterator<Needed>>([].values());
 
 /** Returns the parameters that the traces need. */
 export async function neededParameters(request: NeededRequest): Promise<Needed> {
-  const { file, bundle, parameters, options, seed, spent, violations, ignoreOff } = request;
+  const { file, bundle, parameters, options, seed, walkSteps, spent, violations, ignoreOff } = request;
   const loaded = await openSpec(file, openBundle(bundle));
   const { spec } = loaded;
   const given = { parameters, model: loaded.instantiate(parameters) };
@@ -48,7 +49,7 @@ export async function neededParameters(request: NeededRequest): Promise<Needed> 
   const [violation, ...others] = violations;
   // A search on a library is slow, and one probe cannot stand for several failures.
   const canProbe = given.model.driverHooks === null && others.length === 0;
-  const probes = canProbe ? new Probes({ spec, variants, violation, options, seed }) : null;
+  const probes = canProbe ? new Probes({ spec, variants, violation, options, seed, walkSteps }) : null;
   // A lasso is not replayed, so only a search shows whether a lower parameter has changed more than a budget.
   const isLasso = violation.kind === "temporal";
   const lowest = lowestFor(variants, given, request);

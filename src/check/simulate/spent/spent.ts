@@ -52,6 +52,7 @@ export async function withExhaustiveSearch(
   const request = {
     ...{ file: run.file, bundle, parameters: run.parameters, options: options.search, seed: options.seed! },
     ...{ spent: simulation.spent, violations, ignoreOff, origin: originOf(asked, result) },
+    walkSteps: simulation.steps,
   };
   hooks.onFailing?.({ name: failureName(violations.at(-1)!), stage: "lowering", repeating: options });
   // A check that expects the violation is no request to repair it.

@@ -21,6 +21,8 @@ export class Descent {
   readonly #cleared: Variant[] = [];
   /** The variants whose search has reached its limit. A search with higher budgets would probably do so too. */
   readonly #tooLarge: Variant[] = [];
+  /** Whether a probe was omitted because of the limits on their number and their work. */
+  isOutOfProbes = false;
   #searchCount = 0;
   #walksCount = 0;
 
@@ -35,11 +37,6 @@ export class Descent {
     this.#variants = variants;
     this.#probes = probes;
     this.#lowestFor = lowestFor;
-  }
-
-  /** Whether a probe was omitted because of the limits on their number. */
-  get isOutOfProbes(): boolean {
-    return this.#searchCount > SEARCHES_MAX || this.#walksCount > WALKS_MAX;
   }
 
   /** Yields after each probe, so that the caller can report `best`, or give up. See neighbours.ts for `neighbours`. */
@@ -104,7 +101,7 @@ export class Descent {
     if (variant === null) return false;
     const answer = this.#search(variant);
     if (answer !== "unknown") return answer === "found";
-    const found = this.#walksCount++ < WALKS_MAX ? this.#probes.walk(variant) : null;
+    const found = this.#mayProbe(this.#walksCount++, WALKS_MAX) ? this.#probes.walk(variant) : null;
     this.best = found ?? this.best;
     return found !== null;
   }
@@ -112,12 +109,20 @@ export class Descent {
   #search(variant: Variant): "found" | "absent" | "unknown" {
     if (this.#cleared.some((cleared) => this.#isWithin(variant, cleared))) return "absent";
     if (this.#tooLarge.some((large) => this.#isWithin(large, variant))) return "unknown";
-    const answer = this.#searchCount++ < SEARCHES_MAX ? this.#probes.search(variant) : "unknown";
+    const answer = this.#mayProbe(this.#searchCount++, SEARCHES_MAX)
+      ? this.#probes.search(variant)
+      : "unknown";
     if (answer === "absent") this.#cleared.push(variant);
     if (answer === "too large") this.#tooLarge.push(variant);
     if (typeof answer === "string") return answer === "absent" ? answer : "unknown";
     this.best = this.#lowestFor(variant, answer);
     return "found";
+  }
+
+  #mayProbe(count: number, countMax: number): boolean {
+    const isAllowed = count < countMax && !this.#probes.allowance.isSpent;
+    this.isOutOfProbes ||= !isAllowed;
+    return isAllowed;
   }
 
   #isWithin({ parameters }: Variant, { parameters: others }: Variant): boolean {

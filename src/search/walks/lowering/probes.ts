@@ -15,6 +15,7 @@ import { Random } from "../random.ts";
 import { Shrinker } from "../shrink.ts";
 import { depthOfWalks } from "../subject.ts";
 import type { Variant, Variants } from "../variants.ts";
+import { Allowance, COST } from "./allowance.ts";
 import {
   foundByWalks,
   type Lowering,
@@ -40,12 +41,15 @@ export interface ProbeSetup {
   /** The options of the simulation. */
   readonly options: SearchOptions;
   readonly seed: number;
+  /** The steps of the simulation's walks. */
+  readonly walkSteps: number;
 }
 
 /** "absent": the search was complete, and the variant does not fail in this way. */
 export type SearchAnswer = Violation | "absent" | "too large" | "unknown";
 
 export class Probes {
+  readonly allowance: Allowance;
   readonly #setup: ProbeSetup;
   readonly #options: SearchOptions;
   readonly #random: Random;
@@ -56,6 +60,7 @@ export class Probes {
     const { options, violation, variants, seed } = setup;
     const isDeclared = variants.given.model.properties.some(({ name }) => name === violation.property);
     this.#setup = setup;
+    this.allowance = new Allowance(setup.walkSteps);
     this.#known = { variant: variants.given, violation };
     this.#random = new Random(seed, 0);
     this.#options = {
@@ -95,10 +100,19 @@ export class Probes {
       depthMax: depthOfWalks(this.#options),
       mustStop: () => systems.some(({ engine }) => engine.parts.fill > FILL_MAX),
     };
+    const stepCount = (): number => systems.reduce((sum, system) => sum + system.stepCount, 0);
+    const metered = (cost: number, seek: (limited: Lowering) => Reproduced | null): Reproduced | null => {
+      const before = stepCount();
+      const until = before + this.allowance.countFor(cost);
+      const found = seek({ ...lowering, mustStop: () => lowering.mustStop() || stepCount() > until });
+      this.allowance.spend(stepCount() - before, cost);
+      return found;
+    };
+    const failure = violation.failureName ?? violation.property;
     return unlessSpecFails(() => {
       const found =
-        this.#similarIn(variant, lowering) ??
-        foundByWalks(variant, violation.failureName ?? violation.property, STEPS_MAX, lowering);
+        metered(COST.pathStep, (limited) => this.#similarIn(variant, limited)) ??
+        metered(COST.walkStep, (limited) => foundByWalks(variant, failure, STEPS_MAX, limited));
       if (found === null) return null;
       const shrinker = new Shrinker(found.system, this.#random, lowering.mustStop, SHRINK_WORK_MAX);
       this.#known = withLowestLimits({ ...found, path: shrinker.shrunk(found.path) }, variants, lowering);
@@ -128,7 +142,11 @@ export class Probes {
       const model = this.#setup.spec.instantiate(parameters);
       return { model, memory: engineMemory(model, this.#options, 1) };
     };
-    const { violations, queued } = searchHere(attempt, this.#options);
+    const learns = this.#setup.spec.instantiate(parameters).learnedNetworks.size > 0;
+    const cost = learns && this.#setup.violation.kind !== "temporal" ? COST.learningState : COST.state;
+    const statesMax = Math.min(STATES_MAX, this.allowance.countFor(cost));
+    const { violations, queued, distinct } = searchHere(attempt, { ...this.#options, statesMax });
+    this.allowance.spend(distinct, cost);
     const violation = violations.at(-1);
     if (violation === undefined) return queued === 0 ? "absent" : "too large";
     const { kind, property } = this.#setup.violation;

@@ -1,0 +1,152 @@
+/**
+ * A schedule in which rival nodes take turns. In its turn, a node takes a few events, and the others only respond.
+ * Often the node falls silent just when it has gained a new power, as a candidate does when it wins: it still acts, but
+ * its messages wait until all turns are over. In Raft, that leaves logs which have diverged over several terms.
+ *
+ * An event is a local step that spends a budget. The schedule knows no protocol, and only orders enabled steps.
+ */
+import { type Random, Urn } from "../random.ts";
+import { MixedSchedule } from "../schedule.ts";
+import type { Offer, Step, System } from "../system.ts";
+import type { Schedule } from "../walk.ts";
+
+/** The nodes that get most turns. */
+export const RIVALS = [0, 1];
+
+/** The turns are over after this many. A turn in which the node can do nothing counts too. */
+const TURNS_MAX = 12;
+
+/** A turn ends after this many steps for each node, because some protocols never become quiet. */
+const STEPS_PER_NODE_MAX = 15;
+
+/** The probability that a turn goes to any node, and not to the next of the two rivals. */
+const OUTSIDER_SHARE = 0.15;
+
+/** The weight of a kind of event that the turn has already had. */
+const REPEATED = 0.1;
+
+/** The weight of a local response, relative to a delivery. */
+const LOCAL = 0.1;
+
+interface Turn {
+  readonly node: number;
+  /** The node that gets no message of this turn, if any. */
+  readonly absent: number | null;
+  /** The kinds of event that were enabled for the node in this turn, and those that it took. */
+  readonly powers: Set<number>;
+  readonly taken: Set<number>;
+  eventsLeft: number;
+  stepCount: number;
+  isSilent: boolean;
+}
+
+export class TurnSchedule implements Schedule {
+  readonly #random: Random;
+  /** Continues the walk after the turns, and delivers the messages that have waited. */
+  readonly #afterwards: Schedule;
+  /** The probability that a node falls silent when it gains a power. */
+  readonly #silence: number;
+  /** The probability that a turn has an absent node. */
+  readonly #absence: number;
+  /** By message: whether it waits. That is decided when the message first appears. */
+  readonly #waits = new Map<number, boolean>();
+  #turn: Turn | null = null;
+  #turnCount = 0;
+
+  constructor(random: Random) {
+    this.#random = random;
+    this.#afterwards = new MixedSchedule(random);
+    this.#silence = random.pick([0.2, 0.5, 0.9]);
+    this.#absence = random.pick([0, 0.5]);
+  }
+
+  next<State>(system: System<State>, state: State): Step<State> | null {
+    for (; this.#turnCount < TURNS_MAX; this.#turnCount++) {
+      this.#turn ??= this.#drawTurn(system.nodes.length);
+      const step = this.#nextOfTurn(this.#turn, system, state);
+      if (step !== null) return step;
+      this.#turn = null;
+    }
+    return this.#afterwards.next(system, state);
+  }
+
+  #drawTurn(nodeCount: number): Turn {
+    const random = this.#random;
+    const node = random.chance(OUTSIDER_SHARE)
+      ? random.below(nodeCount)
+      : RIVALS[this.#turnCount % RIVALS.length];
+    const other = (node + 1 + random.below(nodeCount - 1)) % nodeCount;
+    return {
+      node,
+      absent: random.chance(this.#absence) ? other : null,
+      powers: new Set(),
+      taken: new Set(),
+      eventsLeft: random.pick([2, 2, 3, 3, 4]),
+      stepCount: 0,
+      isSilent: false,
+    };
+  }
+
+  /** Returns null at the end of the turn. */
+  #nextOfTurn<State>(turn: Turn, system: System<State>, state: State): Step<State> | null {
+    const offers = system.offers(state);
+    const events = eventsOf(turn.node, offers, system, state);
+    this.#notePowers(turn, events);
+    const due = offers.filter((offer) => offer.move.role !== "fault" && !this.#mustWait(turn, offer));
+    if (turn.stepCount++ >= STEPS_PER_NODE_MAX * system.nodes.length) return null;
+    return this.#drawResponse(due, system, state) ?? this.#drawEvent(turn, events);
+  }
+
+  #notePowers(turn: Turn, events: readonly Step<unknown>[]): void {
+    const countBefore = turn.powers.size;
+    for (const { offer } of events) turn.powers.add(offer.move.kind);
+    if (turn.stepCount > 0 && turn.powers.size > countBefore)
+      turn.isSilent ||= this.#random.chance(this.#silence);
+  }
+
+  #mustWait({ node, absent, isSilent }: Turn, { move, content }: Offer): boolean {
+    if (move.role !== "delivery") return false;
+    const message = content + move.ordinal;
+    if (!this.#waits.has(message))
+      this.#waits.set(message, move.to === absent || (isSilent && move.from === node));
+    return this.#waits.get(message)!;
+  }
+
+  /** Draws a delivery, or a local step that spends no budget, such as a write to disk. */
+  #drawResponse<State>(offers: readonly Offer[], system: System<State>, state: State): Step<State> | null {
+    const urn = new Urn(
+      this.#random,
+      offers.map(({ move }) => (move.role === "delivery" ? 1 : LOCAL)),
+    );
+    for (let at = urn.draw(); at >= 0; at = urn.draw()) {
+      const isDelivery = offers[at].move.role === "delivery";
+      const steps = system
+        .steps(state, offers[at])
+        .filter((step) => (isDelivery ? !step.isFault : !step.spendsBudget));
+      if (steps.length > 0) return this.#random.pick(steps);
+    }
+    return null;
+  }
+
+  #drawEvent<State>(turn: Turn, events: readonly Step<State>[]): Step<State> | null {
+    if (turn.eventsLeft === 0 || events.length === 0) return null;
+    const event =
+      events[this.#random.index(events.map(({ offer }) => (turn.taken.has(offer.move.kind) ? REPEATED : 1)))];
+    turn.eventsLeft--;
+    turn.taken.add(event.offer.move.kind);
+    return event;
+  }
+}
+
+/** Returns the enabled events of a node. `offers` are those of the state. */
+export function eventsOf<State>(
+  node: number,
+  offers: readonly Offer[],
+  system: System<State>,
+  state: State,
+): Step<State>[] {
+  return offers
+    .filter(({ move }) => move.role === "local" && move.from === node)
+    .flatMap((offer) => system.steps(state, offer))
+    .filter(({ spendsBudget }) => spendsBudget);
+}
