@@ -242,7 +242,7 @@ describe("the cache of results", () => {
     repository.write(file, repository.read(file).replace('"distinct":2', '"distinct":3'));
     const ran = repository.ci();
     expect(ran.stderr).toMatch(/^dscheck: .* is damaged, so it is not used and the check runs again\n$/);
-    expect(ran.stdout).toMatch(/specs\/light.ts\n {10}holds, 2 states, [\d.]+ s\n/);
+    expect(ran.stdout).toMatch(/specs\/light.ts +holds, 2 states, [\d.]+ s\n/);
     expect(ran.code).toBe(0);
     expect(cached()).toEqual([true, true]);
   });
@@ -321,7 +321,7 @@ describe("with a base", () => {
     const ran = repository.ci(["--base", "main", "--changed-only", "--no-cache"]);
     expect(ran.code).toBe(0);
     expect(ran.stdout).toContain("not run specs/light.ts\n          --changed-only: this check is unchanged");
-    expect(ran.stdout).toContain("1 of 2 checks as expected, 1 not run\n");
+    expect(ran.stdout).toContain("1 of 2 checks as expected, 1 not run; 1 change may weaken the gate\n");
     expect(repository.read("dscheck-report/junit.xml")).toContain(
       '<skipped message="--changed-only: this check is unchanged',
     );
@@ -367,7 +367,7 @@ describe("with a base", () => {
       code: 151,
       stderr: expect.stringContaining("--base nowhere: there is no such revision"),
     });
-    const ran = repository.ci([], { GITHUB_BASE_REF: "nowhere" });
+    const ran = repository.ci(["--verbose"], { GITHUB_BASE_REF: "nowhere" });
     expect(ran.stderr).toContain(
       "the base revision nowhere is not in this clone (in GitHub Actions, set fetch-depth: 0 for actions/checkout)",
     );

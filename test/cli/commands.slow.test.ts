@@ -21,6 +21,7 @@ test("init writes a project into a new directory, and says what comes next", () 
   vendor/dscheck-0.7.0.tgz       a copy of dscheck, which the project installs
   specs/lock-service.ts          an example spec: a lock that expires
   dscheck.config.ts              the checks that dscheck ci runs
+  README.md                      explains the checks, and how to extend them
   .github/workflows/dscheck.yml  runs dscheck ci in GitHub Actions
   tsconfig.json                  TypeScript settings for your editor
   .gitignore                     keeps installed packages and reports out of git

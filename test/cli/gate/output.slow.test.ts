@@ -85,7 +85,7 @@ describe("scenarios", () => {
       repository.write("queue.ts", spec);
       const ran = repository.ci(["queue-Fits.yaml"], { GITHUB_ACTIONS: "true" });
       const failures = /failures="(\d+)" errors="(\d+)"/.exec(repository.read("dscheck-report/junit.xml"))!;
-      expect(Number(failures[1]) + Number(failures[2])).toBe(ran.code);
+      expect(Math.sign(Number(failures[1]) + Number(failures[2]))).toBe(ran.code);
       return `${ran.code} ${unwrapped(ran.stdout)}`;
     };
     expect(replayed(OVERFLOWING)).toMatch(/^1 .*fails after step 3.*::error file=queue.ts,line=14/);
