@@ -2,7 +2,7 @@
 /**
  * Measures the gate of `dscheck init` on the correct changes and the mistakes in gate/. Build first.
  *
- *   node bench/gate.js [--only REGEXP] [--held-out] [--checks 4,1] [--workers 2] [--list]
+ *   node bench/gate.js [--only REGEXP] [--held-out] [--checks 4,1] [--seed 1] [--workers 2] [--list]
  *
  * Each row edits the spec of a new project. A correct change must pass `dscheck ci` as generated. A mistake runs one
  * check at a time, without the type check, until a check gives a trace. `--checks` runs only the checks with these
@@ -20,7 +20,7 @@ import { ProcessTimes } from "./process-times.js";
 
 /**
  * @typedef {import("./gate/edits.js").Row} Row
- * @typedef {{ asExpected: boolean | null, verdict: string, differences: string[], simulation?: { steps: number } }} Check
+ * @typedef {{ asExpected: boolean | null, verdict: string, differences: string[], fellBack?: string, simulation?: { steps: number } }} Check
  * @typedef {{ isRight: boolean, result: string }} Outcome
  */
 
@@ -34,6 +34,7 @@ const { values: options } = parseArgs({
     only: { type: "string", default: "" },
     "held-out": { type: "boolean" },
     checks: { type: "string" },
+    seed: { type: "string" },
     workers: { type: "string", default: "2" },
     list: { type: "boolean" },
   },
@@ -62,13 +63,21 @@ function checkNumbers(project) {
 
 /**
  * Runs some checks of the project, each with these further fields.
- * @type {(project: string, numbers: number[], fields: object) => Promise<Check[]>}
+ * @type {(project: string, numbers: number[], fields: object, row: Row) => Promise<Check[]>}
  */
-async function runChecks(project, numbers, fields) {
+async function runChecks(project, numbers, fields, { needAllServers }) {
+  const walks = JSON.stringify({ seed: options.seed && Number(options.seed) });
+  const crash = JSON.stringify({ skipProperties: needAllServers });
   const config = `import { defineConfig } from "dscheck";
     import generated from "./dscheck.config.ts";
     const { checks, ...rest } = generated.definition;
-    const selected = [${numbers}].map((number) => ({ ...checks[number - 1], ...${JSON.stringify(fields)} }));
+    const selected = [${numbers}].map((number) => checks[number - 1]).map((check) => ({
+      ...check,
+      ...(check.simulate && ${walks}),
+      ...(check.faults?.crash && ${crash}),
+      ...${JSON.stringify(fields)},
+      ...(check.fallback && { expect: "holds" }),
+    }));
     export default defineConfig({ ...rest, checks: selected });`;
   writeFileSync(join(project, "selected.config.js"), config);
   const words = ["ci", "--config", "selected.config.js", "--no-cache", "--fail-fast", "--format", "json"];
@@ -79,21 +88,22 @@ async function runChecks(project, numbers, fields) {
   return checks;
 }
 
-/** @type {(project: string) => Promise<Outcome>} */
-async function expectPass(project) {
+/** @type {(project: string, row: Row) => Promise<Outcome>} */
+async function expectPass(project, row) {
   const numbers = checkNumbers(project);
-  const checks = await runChecks(project, numbers, {});
+  const checks = await runChecks(project, numbers, {}, row);
   const failed = checks.findIndex(({ asExpected }) => !asExpected);
-  const result = failed < 0 ? "pass" : `check ${numbers[failed]}: ${checks[failed].differences[0]}`;
+  const pass = checks.some(({ fellBack }) => fellBack) ? "pass, with a fallback" : "pass";
+  const result = failed < 0 ? pass : `check ${numbers[failed]}: ${checks[failed].differences[0]}`;
   return { isRight: failed < 0, result };
 }
 
-/** @type {(project: string) => Promise<Outcome>} */
-async function expectTrace(project) {
+/** @type {(project: string, row: Row) => Promise<Outcome>} */
+async function expectTrace(project, row) {
   const verdicts = [];
   for (const number of checkNumbers(project)) {
     // A simulation that expects its violation does not spend time on lower bounds for it.
-    const [check] = await runChecks(project, [number], { expect: "violated", types: "off" });
+    const [check] = await runChecks(project, [number], { expect: "violated", types: "off" }, row);
     if (VERDICTS_WITH_TRACE.includes(check.verdict))
       return { isRight: true, result: `check ${number}: ${findingOf(check)}` };
     verdicts.push(check.verdict);
@@ -128,7 +138,7 @@ async function measureRow(row, project) {
   const generated = readFileSync(spec, "utf8");
   writeFileSync(spec, withEdits(generated, row));
   const stopClocks = startClocks();
-  const { isRight, result } = await (row.isCorrect ? expectPass(project) : expectTrace(project));
+  const { isRight, result } = await (row.isCorrect ? expectPass(project, row) : expectTrace(project, row));
   const seconds = stopClocks();
   writeFileSync(spec, generated);
   const mark = row.isHeldOut ? " *" : row.mayBeHarmless ? " ?" : "";

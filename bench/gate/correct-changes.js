@@ -163,13 +163,13 @@ const RAFT = {
   transfer: TRANSFER,
   stepdown: STEP_DOWN,
   retry: RETRY,
-  "own-properties": RAFT_PROPERTIES,
+  "own-properties": { ...RAFT_PROPERTIES, needAllServers: ["FollowersCatchUp"] },
 };
 
 /** @type {Record<string, Change>} */
 const ZAB = {
   unchanged: { edits: [] },
-  "own-properties": ZAB_PROPERTIES,
+  "own-properties": { ...ZAB_PROPERTIES, needAllServers: ["JoinerServes", "LeaderDelivers"] },
 };
 
 export const CORRECT_CHANGES = rowsOf({ raft: RAFT, zab: ZAB }, { isCorrect: true });

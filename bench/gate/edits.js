@@ -3,10 +3,11 @@
  * A row of bench/gate.js is a few replacements in the text of the one-file Raft or Zab.
  *
  * `mayBeHarmless`: no search has found a violation for this mistake. `isHeldOut`: the checks of `dscheck init` were chosen
- * before this row was tried. Never tune on those.
+ * before this row was tried. Never tune on those. `needAllServers`: the new temporal properties that make no exception
+ * for a crashed server, so that their owner leaves them out of the check with a crash.
  *
  * @typedef {readonly [old: string, replacement: string]} Edit
- * @typedef {{ edits: readonly Edit[], mayBeHarmless?: true, isHeldOut?: true }} Change
+ * @typedef {{ edits: readonly Edit[], mayBeHarmless?: true, isHeldOut?: true, needAllServers?: string[] }} Change
  * @typedef {Change & { name: string, protocol: string, isCorrect: boolean }} Row
  */
 

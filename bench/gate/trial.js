@@ -113,7 +113,12 @@ const forwarding = combined(
 );
 
 const CORRECT = {
-  raft: { "leader-hint": leaderHint, "apply-loop": applyLoop, concede, "parallel-write": parallelWrite },
+  raft: {
+    "leader-hint": leaderHint,
+    "apply-loop": { ...applyLoop, needAllServers: ["CommitApplied"] },
+    concede,
+    "parallel-write": parallelWrite,
+  },
   zab: { "diff-sync": diffSync, forwarding },
 };
 

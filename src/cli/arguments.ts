@@ -68,6 +68,11 @@ const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclud
     of: ["ci"],
     help: "run only the checks that have changed since the --base revision; unchanged checks are skipped even if no result is cached",
   },
+  effort: {
+    of: ["ci"],
+    value: "N",
+    help: "multiply the budget of each simulation that expects to find nothing by N",
+  },
   "fail-fast": { of: ["ci"], help: "stop after the first check that fails" },
   "fail-on-weaker": {
     of: ["ci"],

@@ -29,6 +29,7 @@ export const CHECK_FIELDS: readonly string[] = [
   ...OPTIONS,
   "counts",
   "allow",
+  "fallback",
 ];
 
 /** Returns the options of a check as `check()` takes them. */

@@ -261,7 +261,7 @@ export const temporalNotOnSpark = wrong(
 );
 
 export const budgetNeedsSimulate = onlyIf(
-  ({ simulate }) => simulate === undefined,
+  ({ simulate, reduce }) => simulate === undefined && reduce === undefined,
   wrong(({ other }) => `"${other}" is the budget of a simulation; add "simulate", or use "maxSeconds"`),
 );
 

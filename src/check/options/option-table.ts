@@ -202,9 +202,10 @@ export const OPTION_TABLE = {
     help: "look for violations with random walks, in a model that is too large to search; limited by --max-seconds (default: 60) and --max-depth (default: 200)",
   },
   seed: {
-    of: ["check"],
+    of: ["check", "ci"],
     value: "N",
     help: "random seed for --simulate and for random values in TLA+ (default: 1)",
+    helpOf: { ci: "use this seed in each simulation that expects to find nothing" },
   },
   vary: {
     of: ["check"],

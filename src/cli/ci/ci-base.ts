@@ -104,8 +104,16 @@ export async function readBase(
 }
 
 /** Serializes the settings of a check that are not in its key: expected counts, allowances and budgets. */
-function expectationsOf({ counts = {}, allow = {}, maxSeconds, maxMemory }: CiCheck): string {
-  return JSON.stringify([Object.entries(counts).sort(), Object.entries(allow).sort(), maxSeconds, maxMemory]);
+function expectationsOf({
+  counts = {},
+  allow = {},
+  maxSeconds,
+  maxMemory,
+  maxStates,
+  fallback,
+}: CiCheck): string {
+  const limits = [maxSeconds, maxMemory, maxStates, fallback];
+  return JSON.stringify([Object.entries(counts).sort(), Object.entries(allow).sort(), limits]);
 }
 
 /**

@@ -26,10 +26,12 @@ import { type Base, baseOfEnvironment, readBase } from "./ci-base.ts";
 import { CiCheckpoints } from "./ci-checkpoints.ts";
 import { strictWarning, withNoteFlags } from "./ci-notes.ts";
 import { clearReports, isOnGithub, reportToGithub, writeReports } from "./ci-reports.ts";
+import { walkFlagsOf, withWalkFlags } from "./ci-simulation.ts";
 import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
 import { ciTypes } from "./ci-types.ts";
 import { uncoveredIn, uncoveredText } from "./ci-uncovered.ts";
 import { rowWithNextSteps } from "./failure/next-steps.ts";
+import { boundedCheck } from "./fallback/bounded-check.ts";
 import { runGate } from "./gate-run.ts";
 import { configFile, type LoadedConfig, readConfig } from "./load-config.ts";
 import { resultCache } from "./result-cache.ts";
@@ -52,9 +54,10 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   if (json && flags.has("verbose"))
     throw wrongOption("--verbose has no effect with --format json; remove one");
   // Validate the options now, before any check runs.
-  const { search, types, notePolicy } = checkOptions(rawOptions(given), "command");
+  const { search, types, notePolicy } = checkOptions({ ...rawOptions(given), seed: undefined }, "command");
   const config = await readConfig(configFile(values.get("config")?.[0] ?? null));
   const isSelected = selectionOf(given.specs, config);
+  const walkFlags = walkFlagsOf(given, config.checks);
   const base = await baseFor(given, config);
   clearReports(config);
   const colours = paint();
@@ -69,7 +72,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const sources = { cache, base, changedOnly: flags.has("changed-only") };
   const typesOf = ciTypes({ flag: types, config: config.types }, interrupted);
   const checks = await lookUp(
-    config.checks.map((check) => withNoteFlags(check, notePolicy)),
+    config.checks.map((check) => withWalkFlags(withNoteFlags(check, notePolicy), walkFlags)),
     sources,
     async (check) => (isSelected(check) ? typesOf(check) : undefined),
   );
@@ -208,7 +211,10 @@ const VALIDATION_MS_MAX = 60_000;
  * check, and throws if any exists. A spec that throws or never finishes loading is ignored; its check reports that later.
  */
 async function refuseWrong(checks: readonly LookedUp[]): Promise<void> {
-  const asked = checks.filter(({ runs }) => runs).map(({ check }) => check);
+  const asked = checks.flatMap(({ check, runs }) => [
+    ...(runs ? [check] : []),
+    ...(check.fallback ? [boundedCheck(check)] : []),
+  ]);
   if (asked.length === 0) return;
   const thread = new SpecThread<typeof import("./ci-preflight-thread.ts")>(
     new URL("./ci-preflight-thread.js", import.meta.url),

@@ -137,6 +137,7 @@ function annotationsOfRow(row: CiRow): Annotation[] {
   const tolerated = good ? toleratedInWords(input.result) : [];
   return [
     ...annotationsOf(input, isShown),
+    ...(row.fellBack === undefined ? [] : [atCheck("warning", name, row.fellBack)]),
     ...[...unusedAllowances, ...tolerated].map((message) => atCheck("warning", name, message)),
   ];
 }
@@ -163,6 +164,9 @@ export function ciMarkdown(
     ...(change === null ? [] : changeMarkdown(change, bytesMax / 8)),
     ...(warning === null ? [] : [`**Warning:** ${escaped(warning)}`, ""]),
     ...uncoveredIn(rows).flatMap((one) => [`**Warning:** ${escaped(uncoveredText(one))}`, ""]),
+    ...rows.flatMap(({ name, fellBack }) =>
+      fellBack ? [`**Warning:** ${escaped(`${name}: ${fellBack}`)}`, ""] : [],
+    ),
     "| | Check | Verdict | States | Time |",
     "| --- | --- | --- | ---: | ---: |",
     ...listed.map(tableRow),

@@ -47,6 +47,8 @@ export interface CiRow
   readonly gaps?: readonly Warning[];
   /** Sentences on the gaps that do not fail the check. */
   readonly caveats?: readonly string[];
+  /** Set if the result is that of the check's `fallback`: a sentence with its values, and the reason. */
+  readonly fellBack?: string;
   readonly nextSteps?: readonly NextStep[];
   /** Whether the check has a note, and neither the configuration nor a flag sets `strict` for it. */
   readonly needsStrict?: boolean;
@@ -155,7 +157,7 @@ function detailsInWords({ input, changed, caveats = [] }: CiRow): string[] {
   ];
 }
 
-function warningLines({ input, unusedAllowances, place }: CiRow): string[] {
+function warningLines({ input, unusedAllowances, place, fellBack }: CiRow): string[] {
   if (input === null) return [];
   const { run, result, report } = input;
   // The other kinds of warnings are gaps, which `differences` or `caveats` have.
@@ -163,6 +165,7 @@ function warningLines({ input, unusedAllowances, place }: CiRow): string[] {
     ["slip", "stuck", "configuration"].includes(kind),
   );
   return said([
+    ...(fellBack === undefined ? [] : [`warning: ${fellBack}`]),
     ...warnings.map((warning) => `warning: ${warningText(warning)}`),
     ...(report.notes ?? []).map((note) => `note: ${noteText(note)}`),
     ...hiddenInWords(report),
@@ -216,6 +219,8 @@ function resultText({ input, why, cached, key, statesBefore, isScenario }: CiRow
 export function ciEnd(rows: readonly CiRow[], paint: Paint): string {
   const { good, failed, unfinished, notRun, cached } = totals(rows);
   const parts = [`${good} of ${rows.length} checks as expected`];
+  const fellBack = rows.filter((row) => row.fellBack !== undefined).length;
+  if (fellBack > 0) parts.push(`${fellBack} fell back to bounds`);
   if (cached > 0) parts.push(`${cached} from the cache`);
   if (failed > 0) parts.push(`${failed} failed`);
   if (unfinished > 0) parts.push(`${unfinished} unfinished`);
@@ -283,6 +288,7 @@ export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[], 
       notRun: row.good ? null : row.why,
       scenario: row.isScenario && (row.why ?? row.differences[0]),
       caveats: row.caveats ?? [],
+      fellBack: row.fellBack,
       changed: row.changed,
       cached: row.cached,
       statesBefore: row.statesBefore,

@@ -18,7 +18,7 @@ import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 import type { Base } from "./ci-base.ts";
 import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
 import { inputOfError, notRun } from "./ci-rows.ts";
-import { isUntimed, NOTHING_FOUND, secondsOf, withoutHolds } from "./ci-simulation.ts";
+import { isRepeatable, isUntimed, NOTHING_FOUND, secondsOf, withoutHolds } from "./ci-simulation.ts";
 import type { CiRow } from "./ci-text.ts";
 import type { TypesOf } from "./ci-types.ts";
 import { coverageOf } from "./coverage/coverage.ts";
@@ -87,7 +87,7 @@ export async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: n
   // A check that gets no time has no result, so it must not count as a pass.
   if (secondsLeft < SECONDS_MIN)
     return { ...notRun(check, `--max-seconds ${options.secondsMax} was reached`), ...more, good: false };
-  if (isUntimed(check)) return { ...(await untimedRow(check, options, secondsLeft)), ...more };
+  if (isUntimed(check)) return { ...(await untimedRow(looked, options, secondsLeft)), ...more };
   // A simulation that is cut short would pass too easily.
   if (check.expect === NOTHING_FOUND && secondsLeft < secondsOf(check)) {
     const why = `--max-seconds ${options.secondsMax} leaves less than the ${secondsOf(check)} s of this simulation; raise it, or lower maxSeconds`;
@@ -97,10 +97,8 @@ export async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: n
   const budgeted = Number.isFinite(maxSeconds) ? { ...check, maxSeconds } : check;
   const saved = (await options.checkpoints?.begin(budgeted, options.resources)) ?? null;
   const found = await runCheck(budgeted, options, saved);
-  // Cache the result before `settle` removes the checkpoint, so that a kill in between does not lose both. If a source
-  // file changed during the search, the key may be wrong.
-  if (options.cache !== null && key !== null && found !== null && !check.simulate && isCacheable(found))
-    if ((await currentKey(check))?.hash === key.hash) options.cache.write(key.hash, found);
+  // Cache the result before `settle` removes the checkpoint, so that a kill in between does not lose both.
+  if (found !== null && !check.simulate && isCacheable(found)) await store(looked, found, options);
   const resumed = {
     statesBefore: saved?.statesBefore ?? 0,
     statesKept: saved?.settle(found?.result ?? null) ?? 0,
@@ -113,17 +111,25 @@ export async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: n
   return { ...rowFrom(check, found, resumed), ...more };
 }
 
+/** Caches a result, unless a source file has changed during the search, because the key may then be wrong. */
+async function store({ check, key }: LookedUp, found: ReportInput, { cache }: CiOptions): Promise<void> {
+  if (cache !== null && key !== null && (await currentKey(check))?.hash === key.hash)
+    cache.write(key.hash, found);
+}
+
 /** The longest delay that a timer of Node.js accepts. */
 const TIMER_MS_MAX = 2 ** 31 - 1;
 
 /** Runs a simulation that has no time limit. If the time of all checks ends first, it is interrupted and unfinished. */
-async function untimedRow(check: CiCheck, options: CiOptions, secondsLeft: number): Promise<CiRow> {
+async function untimedRow(looked: LookedUp, options: CiOptions, secondsLeft: number): Promise<CiRow> {
+  const { check } = looked;
   const timeUp = new AbortController();
   const leftMs = 1000 * secondsLeft;
   const timer = leftMs < TIMER_MS_MAX ? setTimeout(() => timeUp.abort(), leftMs) : undefined;
   const signal = AbortSignal.any([options.signal, timeUp.signal]);
   const found = await runCheck(check, { ...options, signal }, null);
   clearTimeout(timer);
+  if (found !== null && !signal.aborted && isRepeatable(found)) await store(looked, found, options);
   if (found !== null) return rowFrom(check, found);
   if (options.signal.aborted) return notRun(check, "interrupted");
   const why = `--max-seconds ${options.secondsMax} was reached before this simulation ended; raise it, or lower maxStates`;

@@ -54,8 +54,17 @@ export interface CheckConfig
    * A simulation that expects "nothing-found" fails as unfinished if `--max-seconds` leaves it less time than this.
    */
   readonly maxSeconds?: number;
-  /** Only with `simulate`: a budget of states. Without `maxSeconds`, the result is the same on every machine. */
+  /**
+   * With `simulate`: a budget of states. Without `maxSeconds`, the result is the same on every machine, and is cached.
+   * With `reduce`: a limit on the sets of states. Other checks refuse this field.
+   */
   readonly maxStates?: number;
+  /**
+   * Only with `reduce`: other values of parameters and faults, such as `{ maxElections: 3 }`. If the search reaches a
+   * limit, or refuses any number of rounds, an ordinary search with these values decides the check, with a warning.
+   * `maxStates` and `maxSeconds` do not limit that search.
+   */
+  readonly fallback?: Readonly<Record<string, number | boolean | string>>;
 }
 
 export interface ExpectedCounts {

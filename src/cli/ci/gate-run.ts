@@ -5,7 +5,7 @@
  * could. That result does not depend on which checks are selected: a skipped check runs too if a gap needs it.
  */
 import type { CiCheck } from "../recorded-check.ts";
-import { type CiOptions, type LookedUp, rowOf } from "./ci.ts";
+import type { CiOptions, LookedUp } from "./ci.ts";
 import { rowWithNotes } from "./ci-notes.ts";
 import { notRun } from "./ci-rows.ts";
 import { isOutgrown, rowWithSmallerSettings } from "./ci-smaller.ts";
@@ -14,6 +14,7 @@ import { rowWithTypes } from "./ci-types.ts";
 import { mayClose, openGaps, rowWithGapsJudged } from "./coverage/gaps.ts";
 import { BoundAdviser } from "./coverage/raised-bounds.ts";
 import { comparedWithBase } from "./failure/comparison.ts";
+import { rowWithFallback } from "./fallback/fallback.ts";
 import type { CiScenario } from "./load-config.ts";
 import { scenarioNotRun, scenarioRow } from "./scenarios/scenarios.ts";
 
@@ -78,7 +79,8 @@ class GateRun {
 
   async #resultOf(looked: LookedUp): Promise<CiRow> {
     const { index } = looked.check;
-    const row = this.#results.get(index) ?? (await rowOf(looked, this.#options, this.#secondsLeft()));
+    const row =
+      this.#results.get(index) ?? (await rowWithFallback(looked, this.#options, () => this.#secondsLeft()));
     if (row.good !== null) this.#results.set(index, row);
     return row;
   }

@@ -23,6 +23,7 @@ import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
 import { NOTHING_FOUND } from "./ci-simulation.ts";
 import { type CheckConfig, type CiConfig, type CiReport, Config } from "./config.ts";
 import { ALLOWANCES } from "./coverage/coverage.ts";
+import { fallbackMistake } from "./fallback/bounded-check.ts";
 
 const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config.js", "dscheck.config.mjs"];
 
@@ -206,6 +207,8 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
         'a reduced search counts no states and finds no shortest trace; remove "counts" or "reduce"',
         spec,
       );
+    const mistake = fallbackMistake(valid);
+    if (mistake !== null) throw wrong(what, mistake, valid.name ?? spec);
     const files = mapFiles(foundFiles(path, valid, directory), displayPath);
     return {
       ...valid,

@@ -5,10 +5,10 @@
  * - the source files in the spec's bundle, including those of packages;
  * - the bundle, which also changes with a tsconfig or when an import resolves to another file;
  * - the environment variables that the spec may read;
- * - the parameters and options that affect the verdict;
+ * - the parameters and options that affect the verdict, and the budget of a simulation;
  * - the files and the version of dscheck, and the versions of Immutable.js and Node.js.
  *
- * Time limits, memory limits and the number of workers are not in the key: only finished searches are stored, and these
+ * The limits of a search and the number of workers are not in the key: only finished searches are stored, and these
  * settings do not affect their results. A TypeScript spec that may read files or the network has no key.
  *
  * An entry also lists the environment variables and data files that the search read, and is used only if they are
@@ -66,6 +66,7 @@ export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
         a < b ? -1 : 1,
       ),
       options: decisiveOptions(check),
+      ...(check.simulate && { budget: [check.maxStates, check.maxSeconds, check.maxMemory] }),
     };
     const readsData = bundled.inputs.some(mayReadData);
     return { hash: hashOf(JSON.stringify(decides)), readsData };

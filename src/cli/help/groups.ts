@@ -59,7 +59,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "allow-note",
   ],
   "Real systems": ["real", "driver", "unseen", "merge", "skew"],
-  "Random walks": ["simulate", "vary", "require-progress", "known", "seed", "repeat"],
+  "Random walks": ["simulate", "vary", "require-progress", "known", "seed", "effort", "repeat"],
   "Reductions and their audit": [
     "no-symmetry",
     "no-split",

@@ -1,7 +1,7 @@
 /** The files that `dscheck init` writes. If a file already exists, its `lacks` function says what is missing. */
 
 import { jsonText } from "../terminal.ts";
-import { type Dependency, manifestMistake, packed, wrongDependency } from "./dependency.ts";
+import { type Dependency, manifestMistake, packed, textsIn, wrongDependency } from "./dependency.ts";
 import { configLacks } from "./existing-config.ts";
 import type { Location } from "./location.ts";
 import { readmePath, readmeText } from "./readme.ts";
@@ -80,7 +80,11 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
     },
     {
       path: workflowPath(project),
-      content: () => workflowText(project),
+      content: () =>
+        workflowText(
+          project,
+          /\bsimulate: true/.test(textsIn(directory)("dscheck.config.ts") || start.config),
+        ),
       what: "runs dscheck ci in GitHub Actions",
       lacks: (present) => workflowLacks(present.toString(), project),
     },

@@ -24,7 +24,7 @@ export interface Protocol {
 
 type Bounds = Pick<CheckConfig, "parameters" | "faults">;
 
-/** No search uses `reduce`. After a change such as pre-vote, it would have neither rounds nor ignored messages. */
+/** These searches do not use `reduce`. After a change such as pre-vote, it would have neither rounds nor ignored messages. */
 function search(name: string, comment: string, { parameters, ...options }: Bounds): GateCheck {
   return {
     name,
@@ -53,23 +53,24 @@ function progressWalks({ parameters, ...options }: Bounds): GateCheck {
   };
 }
 
-/** This check names its properties, because a user's property seldom makes an exception for a server that is down. */
 function crashWalks({ parameters }: Pick<CheckConfig, "parameters">): GateCheck {
   return {
     name: "crash-progress",
     comment: [
-      "A majority makes progress while one server stays down. List only properties that allow for this.",
+      "Every temporal property holds while one server stays down.",
+      "A property can exempt that server with environment.isDown(s, i).",
+      'If a property needs all servers, add skipProperties: ["ItsName"] here.',
     ],
     parameters: { progress: true, ...parameters },
     faults: { crash: 1 },
-    properties: ["LeaderElected", "FollowerCatchesUp", "RequestCommitted"],
+    only: "temporal",
     simulate: true,
     requireProgress: true,
     maxStates: 3000,
   };
 }
 
-function safetyWalks({ parameters, ...options }: Bounds): GateCheck {
+function safetyWalks(maxStates: number, { parameters, ...options }: Bounds): GateCheck {
   return {
     name: "walks",
     comment: [
@@ -82,7 +83,7 @@ function safetyWalks({ parameters, ...options }: Bounds): GateCheck {
     simulate: true,
     vary: ["nodes"],
     audit: false,
-    maxStates: 100_000,
+    maxStates,
   };
 }
 
@@ -95,6 +96,34 @@ const RAFT_ELECTIONS: GateCheck = {
   only: "safety",
   simulate: true,
   maxStates: 20_000,
+};
+
+/** Without faults, some walks let two servers lead in turns (search/walks/turns). */
+const RAFT_DIVERGED: GateCheck = {
+  name: "diverged-logs",
+  comment: ["Three servers make progress after their logs have diverged over several terms."],
+  parameters: { progress: true, learn: true, maxElections: 8, requests: 8 },
+  only: "temporal",
+  simulate: true,
+  requireProgress: true,
+  audit: false,
+  maxStates: 8000,
+};
+
+/** This search cannot decide all lemmas. `lemmas` is on for its fairness, without which a user's temporal property is refused. */
+const RAFT_UNBOUNDED: GateCheck = {
+  name: "any-elections",
+  comment: [
+    "The guarantees hold for three servers and one request, with any number of elections and restarts.",
+    "A correct change may put this proof out of reach. The check then warns, and searches within the bounds of fallback.",
+  ],
+  parameters: { lemmas: true, learn: true, maxElections: "any", requests: 1 },
+  faults: { restart: "any" },
+  only: "guarantees",
+  reduce: true,
+  maxStates: 4000,
+  maxSeconds: 120,
+  fallback: { maxElections: 3, restart: 0 },
 };
 
 /** A server meets a leader of an earlier epoch only after two disconnects. */
@@ -130,11 +159,13 @@ export const PROTOCOLS: readonly Protocol[] = [
         faults: { restart: 1, duplication: 1 },
       }),
       crashWalks({ parameters: { learn: true, maxElections: 3 } }),
-      safetyWalks({
+      safetyWalks(200_000, {
         parameters: { learn: true, maxElections: 8, requests: 8 },
         faults: { restart: 2, duplication: 2 },
       }),
       RAFT_ELECTIONS,
+      RAFT_DIVERGED,
+      RAFT_UNBOUNDED,
     ],
   },
   {
@@ -146,7 +177,7 @@ export const PROTOCOLS: readonly Protocol[] = [
       search("restart", "A server restarts.", { faults: { disconnect: 0, restart: 1 } }),
       progressWalks({ parameters: { requests: 4 }, faults: { disconnect: 2, restart: 1 } }),
       crashWalks({ parameters: { requests: 2 } }),
-      safetyWalks({ parameters: { requests: 8 }, faults: { disconnect: 4, restart: 2 } }),
+      safetyWalks(100_000, { parameters: { requests: 8 }, faults: { disconnect: 4, restart: 2 } }),
       ZAB_PROMISES,
     ],
   },

@@ -56,7 +56,9 @@ function workflowName(folder: string): string {
   return ["dscheck", ...words, hash].join("-");
 }
 
-export function workflowText({ folder, lockFolder, manager }: Location): string {
+/** `hasWalks`: whether the project's configuration has a simulation, for which the workflow gets a scheduled job. */
+export function workflowText(location: Location, hasWalks: boolean): string {
+  const { folder, manager } = location;
   const name = workflowName(folder);
   const cache = pathInput(folder, "node_modules/.cache/dscheck");
   const key = `${name}-\${{ github.run_id }}-\${{ github.run_attempt }}`;
@@ -66,14 +68,14 @@ on:
   push:
     branches: ["**"]
   pull_request:
-
+${hasWalks ? SCHEDULE : ""}
 permissions:
   contents: read
 
 jobs:
   check:
     # Check pull requests, and pushes to the default branch.
-    if: github.event_name != 'push' || github.ref_name == github.event.repository.default_branch
+    if: github.event_name != 'schedule' && (github.event_name != 'push' || github.ref_name == github.event.repository.default_branch)
     # A skipped job counts as passed. With the event in the name, a skipped push cannot satisfy a required check.
     name: ${name} on \${{ github.event_name }}
     runs-on: ubuntu-latest
@@ -82,11 +84,7 @@ jobs:
       - uses: actions/checkout@v6
         with:
           fetch-depth: 0 # fetch the full history, so that dscheck can compare with the base branch
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 22
-          package-manager-cache: false # that cache fails without a lock file at the repository's root
-${manager.setUp.map((command) => runStep(command, lockFolder)).join("\n")}
+${setUpSteps(location)}
       - uses: actions/cache/restore@v5
         with:
           path: ${cache}
@@ -100,13 +98,47 @@ ${runStep(`${manager.runInstalled ?? manager.run} dscheck ci --max-seconds 1500`
         with:
           path: ${cache}
           key: ${key}
-      - uses: actions/upload-artifact@v6
+${uploadStep(folder)}
+${hasWalks ? scheduledJob(location) : ""}`;
+}
+
+const SCHEDULE = `  schedule:
+    - cron: "17 3 * * *"
+`;
+
+function scheduledJob(location: Location): string {
+  const { folder, manager } = location;
+  const flags = `--seed \${{ github.run_number }} --effort 5 --max-seconds 6900`;
+  return `
+  # The job above always takes the same random walks. This one takes new walks every night, and five times as many.
+  explore:
+    if: github.event_name == 'schedule'
+    name: ${workflowName(folder)} with a new seed
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+${setUpSteps(location)}
+${runStep(`${manager.runInstalled ?? manager.run} dscheck ci ${flags}`, folder)}
+${uploadStep(folder)}
+`;
+}
+
+function setUpSteps({ manager, lockFolder }: Location): string {
+  return `      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+          package-manager-cache: false # that cache fails without a lock file at the repository's root
+${manager.setUp.map((command) => runStep(command, lockFolder)).join("\n")}`;
+}
+
+function uploadStep(folder: string): string {
+  return `      - uses: actions/upload-artifact@v6
         if: always()
         with:
           name: dscheck-report
           path: ${pathInput(folder, "dscheck-report")}
-          if-no-files-found: ignore
-`;
+          if-no-files-found: ignore`;
 }
 
 function runStep(command: string, folder: string): string {

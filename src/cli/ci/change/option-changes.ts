@@ -40,6 +40,7 @@ const HARMLESS: { readonly [Field in keyof CheckConfig]?: IsHarmless } = {
   requireProgress: (old, now) => now.requireProgress === true || !old.requireProgress,
   simulate: (_, now) => !now.simulate,
   reduce: (_, now) => !now.reduce,
+  fallback: (_, now) => now.fallback === undefined,
   skipIdle: (_, now) => !now.skipIdle,
   trustView: (_, now) => !now.trustView,
   trustSymmetry: (_, now) => !now.trustSymmetry,
@@ -49,9 +50,9 @@ const HARMLESS: { readonly [Field in keyof CheckConfig]?: IsHarmless } = {
     !old ||
     now === true ||
     (Array.isArray(old) && Array.isArray(now) && old.every((one) => now.includes(one))),
-  // A search that reaches its time limit fails, but a simulation passes.
-  maxSeconds: (old, now) => !now.simulate || secondsOf(now) >= secondsOf(old),
-  maxStates: (old, now) => !now.simulate || isRaised(old.maxStates, now.maxStates),
+  // A search that reaches its time limit fails, unless it has a fallback. A simulation passes.
+  maxSeconds: (old, now) => !(now.simulate || now.fallback) || secondsOf(now) >= secondsOf(old),
+  maxStates: (old, now) => !(now.simulate || now.fallback) || isRaised(old.maxStates, now.maxStates),
   maxDepth: (old, now) =>
     (now.maxDepth === undefined && !now.simulate) || isRaised(old.maxDepth, now.maxDepth),
 };

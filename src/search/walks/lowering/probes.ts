@@ -41,8 +41,8 @@ export interface ProbeSetup {
   /** The options of the simulation. */
   readonly options: SearchOptions;
   readonly seed: number;
-  /** The steps of the simulation's walks. */
-  readonly walkSteps: number;
+  /** The steps of the simulation's walks, which set the allowance. Without them, only the limits of each probe apply. */
+  readonly walkSteps?: number;
 }
 
 /** "absent": the search was complete, and the variant does not fail in this way. */
@@ -60,7 +60,7 @@ export class Probes {
     const { options, violation, variants, seed } = setup;
     const isDeclared = variants.given.model.properties.some(({ name }) => name === violation.property);
     this.#setup = setup;
-    this.allowance = new Allowance(setup.walkSteps);
+    this.allowance = new Allowance(setup.walkSteps ?? Number.POSITIVE_INFINITY);
     this.#known = { variant: variants.given, violation };
     this.#random = new Random(seed, 0);
     this.#options = {

@@ -22,6 +22,9 @@ const STEPS_PER_NODE_MAX = 15;
 /** The probability that a turn goes to any node, and not to the next of the two rivals. */
 const OUTSIDER_SHARE = 0.15;
 
+/** The probability that a node falls silent before the last event of its turn. */
+const SILENT_END_SHARE = 0.5;
+
 /** The weight of a kind of event that the turn has already had. */
 const REPEATED = 0.1;
 
@@ -56,7 +59,7 @@ export class TurnSchedule implements Schedule {
   constructor(random: Random) {
     this.#random = random;
     this.#afterwards = new MixedSchedule(random);
-    this.#silence = random.pick([0.2, 0.5, 0.9]);
+    this.#silence = random.pick([0, 0.2, 0.9]);
     this.#absence = random.pick([0, 0.5]);
   }
 
@@ -132,7 +135,7 @@ export class TurnSchedule implements Schedule {
     if (turn.eventsLeft === 0 || events.length === 0) return null;
     const event =
       events[this.#random.index(events.map(({ offer }) => (turn.taken.has(offer.move.kind) ? REPEATED : 1)))];
-    turn.eventsLeft--;
+    if (--turn.eventsLeft === 0) turn.isSilent ||= this.#random.chance(SILENT_END_SHARE);
     turn.taken.add(event.offer.move.kind);
     return event;
   }
