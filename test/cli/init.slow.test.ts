@@ -187,7 +187,19 @@ Next
 `);
   for (const [name, text] of Object.entries(present)) expect(read(name)).toBe(text);
   expect(read("specs/lock-service.ts")).toContain("defineSpec");
+  expect(existsSync(at("README.md"))).toBe(false);
 });
+
+test.each([[[]], [["--pattern", "raft"]], [["--pattern", "lease"]]])(
+  "the README of %j explains each check, beside a project's own",
+  (words) => {
+    scratch.write("README.md", "Mine\n");
+    init(...words);
+    const names = read("dscheck.config.ts").match(/(?<=name: ")[^"]+/g)!;
+    expect(read("DSCHECK.md").match(/(?<=^\| )\S+(?= \| \w)/gm)).toEqual(["check", ...names]);
+    expect(read("README.md")).toBe("Mine\n");
+  },
+);
 
 test("a project that has dscheck from a registry gets no copy", () => {
   scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.7.0" } }');

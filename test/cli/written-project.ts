@@ -5,6 +5,7 @@ export const WRITTEN = [
   PACKED,
   "specs/lock-service.ts",
   "dscheck.config.ts",
+  "README.md",
   ".github/workflows/dscheck.yml",
   "tsconfig.json",
   ".gitignore",

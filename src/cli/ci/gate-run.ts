@@ -14,6 +14,7 @@ import { rowWithTypes } from "./ci-types.ts";
 import { mayClose, openGaps, rowWithGapsJudged } from "./coverage/gaps.ts";
 import { BoundAdviser } from "./coverage/raised-bounds.ts";
 import { comparedWithBase } from "./failure/comparison.ts";
+import { boundedCheck } from "./fallback/bounded-check.ts";
 import { rowWithFallback } from "./fallback/fallback.ts";
 import type { CiScenario } from "./load-config.ts";
 import { scenarioNotRun, scenarioRow } from "./scenarios/scenarios.ts";
@@ -102,7 +103,8 @@ class GateRun {
     const others = [...this.#results.values()];
     const open = openGaps(row, others);
     if (open.length > 0 && this.#options.signal.aborted) return notRun(check, "interrupted");
-    return rowWithGapsJudged(row, others, await this.#adviser.adviceFor(check, row.input, open));
+    const searched = row.fellBack === undefined ? check : boundedCheck(check);
+    return rowWithGapsJudged(row, others, await this.#adviser.adviceFor(searched, row.input, open));
   }
 
   #whySkipped(one: Pick<CiCheck, "name" | "simulate">): string | null {

@@ -1,5 +1,7 @@
 /** The files that `dscheck init` writes. If a file already exists, its `lacks` function says what is missing. */
 
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { jsonText } from "../terminal.ts";
 import { type Dependency, manifestMistake, packed, textsIn, wrongDependency } from "./dependency.ts";
 import { configLacks } from "./existing-config.ts";
@@ -72,12 +74,7 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
       what: "the checks that dscheck ci runs",
       lacks: (present) => configLacks(present.toString(), start.spec),
     },
-    {
-      path: readmePath(directory),
-      content: () => readmeText(start, manager.run),
-      what: "explains the checks, and how to extend them",
-      lacks: nothing,
-    },
+    ...readmeFiles(project, start),
     {
       path: workflowPath(project),
       content: () =>
@@ -112,6 +109,15 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
           : `does not list ${absent.join(" and ")}; add ${absent.length === 1 ? "it" : "them"}, so that generated files are not committed`;
       },
     },
+  ];
+}
+
+/** A project with its own configuration gets no README, because that would describe other checks. */
+function readmeFiles({ directory, manager }: Project, start: Start): InitFile[] {
+  if (existsSync(join(directory, "dscheck.config.ts"))) return [];
+  const what = "explains the checks, and how to extend them";
+  return [
+    { path: readmePath(directory), content: () => readmeText(start, manager.run), what, lacks: () => null },
   ];
 }
 

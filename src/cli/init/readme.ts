@@ -1,5 +1,5 @@
 /** The README that `dscheck init` writes: what each check is for, and what to do after a change of the spec. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isTla } from "../../check/load/tla-files.ts";
 import { posixWord } from "../../check/system/shell.ts";
@@ -8,8 +8,7 @@ import type { Start } from "./start.ts";
 
 /** A project's own README stays as it is, so the text then gets another file. */
 export function readmePath(directory: string): string {
-  const path = join(directory, "README.md");
-  return existsSync(path) && !readFileSync(path, "utf8").includes("dscheck ci") ? "DSCHECK.md" : "README.md";
+  return existsSync(join(directory, "README.md")) ? "DSCHECK.md" : "README.md";
 }
 
 const AFTER_TYPESCRIPT = `- **An action.** Some check must enable it. If none does, the failure says which bound to raise. If the action can repeat forever,
