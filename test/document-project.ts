@@ -110,10 +110,9 @@ export class DocumentProject {
     const { stdout, stderr } =
       directory === ROOT ? sampleInRoot(this.#withReportsInProject(words)) : runSample(words, directory);
     expect(withoutProgress(stderr)).toBe("");
-    // In `dscheck ci`, the time ends the line of a pass.
-    const time = /^Time .*\n(?: .*\n)*|(?<=^ok .*, )[\d.]+ s$/m;
+    const time = /^Time .*\n(?: .*\n)*/m;
     const [known] = time.exec(before) ?? [];
-    const now = known === undefined ? stdout : stdout.replace(time, () => known);
+    const now = known === undefined ? withPassTimes(stdout, before) : stdout.replace(time, () => known);
     return shortened(now, before) ?? now;
   }
 
@@ -140,6 +139,13 @@ export class DocumentProject {
     });
     return { status, output: stdout + stderr };
   }
+}
+
+/** Keeps the earlier times at the ends of the lines of `dscheck ci`. */
+function withPassTimes(now: string, before: string): string {
+  const time = /(?<=^ok .*, )[\d.:]+ (?:s|min)$/gm;
+  const known: string[] = before.match(time) ?? [];
+  return now.replace(time, (measured) => known.shift() ?? measured);
 }
 
 /** Splits a command at the spaces outside double quotes, as a shell does. */
