@@ -45,4 +45,9 @@ test("a trace that spends seven coins comes to the three that the failure needs"
   const descent = new Descent(variants.given, variants, probes, (variant) => variant);
   Array.from(descent.steps());
   expect(descent.best.parameters.coins).toBe(3);
+  // Once the allowance is spent, a descent keeps what it has.
+  while (!probes.allowance.isSpent) probes.search(variants.with(variants.given, "coins", 3)!);
+  const late = new Descent(variants.given, variants, probes, (variant) => variant);
+  Array.from(late.steps());
+  expect([late.best.parameters.coins, late.isOutOfProbes]).toEqual([7, true]);
 });

@@ -25,7 +25,7 @@ test.each([
   IS_WINDOWS ? ["!it's #1 [a]", "./!it's #1 \\[a]"] : ["!it's: #1 [a]*", "./!it's: #1 \\[a]\\*"],
 ])("the workflow installs, checks, caches and reports in the folder %s", (folder, pattern) => {
   const location = project(folder);
-  const text = workflowText(location);
+  const text = workflowText(location, true);
   const cache = { with: { path: `${pattern}/node_modules/.cache/dscheck` } };
   expect(parse(text).jobs.check.steps.slice(2)).toMatchObject([
     { run: "npm ci", "working-directory": folder },
@@ -40,7 +40,7 @@ test.each([
 test("projects with similar folders have different workflows, jobs and cache keys", () => {
   const names = [".", "a/b", "a-b", "a.b", "a b", "a,b", "仕様", "模型"].flatMap((folder) => {
     const location = project(folder);
-    const { name, steps } = parse(workflowText(location)).jobs.check;
+    const { name, steps } = parse(workflowText(location, true)).jobs.check;
     return [workflowPath(location).replaceAll("../", ""), name, steps[3].with.key];
   });
   expect([...new Set(names)]).toEqual(names);
@@ -58,7 +58,9 @@ test.each([
   scratch.write(file, text);
   const location = project("apps/spec");
   expect(location).toMatchObject({ manager: { name }, lockFolder });
-  expect(parse(workflowText(location)).jobs.check.steps[2]["working-directory"] ?? ".").toBe(lockFolder);
+  expect(parse(workflowText(location, true)).jobs.check.steps[2]["working-directory"] ?? ".").toBe(
+    lockFolder,
+  );
 });
 
 test("a folder that the repository ignores keeps its workflow", () => {
@@ -76,7 +78,7 @@ test("a user's workflow counts only for the folder that it checks", () => {
 
 test("a new workflow asks GitHub for the default branch, and an existing one for the wrong branch is reported", () => {
   const location = project(".");
-  const { on, jobs } = parse(workflowText(location));
+  const { on, jobs } = parse(workflowText(location, true));
   expect(on.push.branches).toEqual(["**"]);
   expect(jobs.check.if).toContain("github.ref_name == github.event.repository.default_branch");
   const lacksOn = (branch: string): string | null => {
@@ -85,4 +87,18 @@ test("a new workflow asks GitHub for the default branch, and an existing one for
   };
   expect(lacksOn("main")).toBeNull();
   expect(lacksOn("trunk")).toContain("checks only pushes to main");
+});
+
+test("a project with simulations gets a scheduled job with a new seed and a larger budget", () => {
+  const location = project("spec");
+  const { on, jobs } = parse(workflowText(location, true));
+  expect(on.schedule).toHaveLength(1);
+  expect(jobs.check.if).toMatch(/^github.event_name != 'schedule' &&/);
+  expect(jobs.explore.if).toBe("github.event_name == 'schedule'");
+  expect(jobs.explore.steps.at(-2)).toEqual({
+    run: expect.stringMatching(/dscheck ci --seed \$\{\{ github.run_number }} --effort 5 /),
+    "working-directory": "spec",
+  });
+  const plain = parse(workflowText(location, false));
+  expect([plain.on.schedule, Object.keys(plain.jobs)]).toEqual([undefined, ["check"]]);
 });

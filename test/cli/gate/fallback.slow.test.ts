@@ -1,0 +1,63 @@
+/** A check for any number of rounds that falls back to bounds. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { ROOT } from "../binary.ts";
+import { queueRepository, unwrapped } from "./queue.ts";
+
+const PAXOS = readFileSync(join(ROOT, "specs/plain/paxos.ts"), "utf8");
+const parameters = { nodes: 2, ballots: "any" };
+const BUGGY = { parameters: { ...parameters, bug: "votes-ignored" } };
+
+function gate(fields: object, text = PAXOS) {
+  const check = { name: "any", spec: "paxos.ts", parameters, reduce: true, fallback: { ballots: 2 } };
+  const repository = queueRepository([{ ...check, ...fields }]);
+  repository.write("paxos.ts", text);
+  const { code, stdout, stderr } = repository.ci(["--workers", "1"], { GITHUB_ACTIONS: "true" });
+  return { code, log: unwrapped(stdout + stderr), repository };
+}
+
+test.each([
+  ["a proof", {}, 0],
+  ["a violation", BUGGY, 1],
+])("%s needs no fallback", (_, fields, wanted) => {
+  const { code, log } = gate(fields);
+  expect(log).not.toMatch(/fell back/i);
+  expect(code).toBe(wanted);
+});
+
+test("a limit leads to the bounded search, and the log, an annotation, the summary and the JSON say so", () => {
+  const { code, log, repository } = gate({ maxStates: 1 });
+  expect(log).toContain("warning: FELL BACK to ballots=2.");
+  expect(log).toContain("1 of 1 checks as expected, 1 fell back to bounds");
+  expect(log).toMatch(/::warning [^:]*::FELL BACK/);
+  expect(repository.read("dscheck-report/summary.md")).toContain("FELL BACK");
+  expect(code).toBe(0);
+  expect(repository.checks()).toMatchObject([
+    { cached: true, parameters: { ballots: 2 }, fellBack: expect.stringContaining("ballots=2") },
+  ]);
+});
+
+test("a refusal leads to the bounded search", () => {
+  const { code, log } = gate({}, PAXOS.replace(/fields: \["promised", /, "fields: ["));
+  expect(log).toMatch(/FELL BACK .* cannot check any number of ballots/);
+  expect(code).toBe(0);
+});
+
+test("a violation in the bounded search fails the check", () => {
+  const { code, log } = gate({ ...BUGGY, maxStates: 1 });
+  expect(log).toMatch(/FAILED any violated.*FELL BACK/);
+  expect(code).toBe(1);
+});
+
+test("without a fallback, the limit fails the check", () => {
+  expect(gate({ maxStates: 1, fallback: undefined }).code).toBe(1);
+});
+
+test.each([
+  [{ fallback: 3 }, "fallback must give values"],
+  [{ fallback: { balots: 2 } }, "balots"],
+  [{ reduce: undefined }, '"fallback" needs a check with "reduce: true"'],
+])("a wrong fallback is refused before it is needed: %j", (fields, message) => {
+  expect(gate(fields)).toMatchObject({ code: 151, log: expect.stringContaining(message) });
+});
