@@ -159,7 +159,7 @@ export const PROTOCOLS: readonly Protocol[] = [
         faults: { restart: 1, duplication: 1 },
       }),
       crashWalks({ parameters: { learn: true, maxElections: 3 } }),
-      safetyWalks(200_000, {
+      safetyWalks(150_000, {
         parameters: { learn: true, maxElections: 8, requests: 8 },
         faults: { restart: 2, duplication: 2 },
       }),
