@@ -121,9 +121,9 @@ const RAFT_UNBOUNDED: GateCheck = {
   faults: { restart: "any" },
   only: "guarantees",
   reduce: true,
-  maxStates: 4000,
+  maxStates: 3000,
   maxSeconds: 120,
-  fallback: { maxElections: 3, restart: 0 },
+  fallback: { maxElections: 2, restart: 2 },
 };
 
 /** A server meets a leader of an earlier epoch only after two disconnects. */
