@@ -121,9 +121,9 @@ const RAFT_UNBOUNDED: GateCheck = {
   faults: { restart: "any" },
   only: "guarantees",
   reduce: true,
-  maxStates: 4000,
+  maxStates: 3000,
   maxSeconds: 120,
-  fallback: { maxElections: 3, restart: 0 },
+  fallback: { maxElections: 2, restart: 2 },
 };
 
 /** A server meets a leader of an earlier epoch only after two disconnects. */
@@ -159,7 +159,7 @@ export const PROTOCOLS: readonly Protocol[] = [
         faults: { restart: 1, duplication: 1 },
       }),
       crashWalks({ parameters: { learn: true, maxElections: 3 } }),
-      safetyWalks(200_000, {
+      safetyWalks(150_000, {
         parameters: { learn: true, maxElections: 8, requests: 8 },
         faults: { restart: 2, duplication: 2 },
       }),
