@@ -24,6 +24,7 @@ test.each([
   ["default: 3", "default: 2", ["! changed bound requests 3 -> 2"]],
   ["p.requests)", "p.requests - 1)", ["! changed bound arrivals 3 -> 2"]],
   ["m.invariant", 'm.constraint("Few", (s) => s.get(size) < 3); $&', ["! added constraint Few"]],
+  ["const fits", "export const s = 1; $&", []],
   [/\n/g, " // a comment\r\n\r\n", []],
 ])("an edit of the spec from %s to %j is listed", (from, to, expected) => {
   const repository = queueRepository([LARGE]);

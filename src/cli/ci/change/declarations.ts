@@ -22,11 +22,12 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
   const isTypeScript = model.frontEnd === null;
   const texts = isTypeScript ? declaredTexts(bundle.file, readPrinted(bundle.file), model) : [];
   const helpers = isTypeScript ? helpersAmong(texts, model) : definitionsIn(bundle.inputs.filter(isTla));
+  const plain = normalizerFor(bundle);
   const declared = (kind: string, { name, location }: Named, text: string): Declaration => ({
     kind,
     name,
-    text: withoutLayout(text),
-    helpers: helpersOf(text, helpers),
+    text: plain(text),
+    helpers: Object.fromEntries([...helpersOf(text, helpers)].map((entry) => entry.map(plain))),
     location: sourcePlace(location, bundle),
   });
   const codeOf = (kind: string, name: string): string => {
@@ -76,18 +77,28 @@ function definitionsIn(files: readonly string[]): Helpers {
 /** Matches a string or a member, and else captures a name. */
 const NAME = /"(?:[^"\\\n]|\\.)*"|(?<!\.)\.[\w$]+|([\p{L}_$][\p{L}\d_$]*)/gu;
 
-function helpersOf(code: string, helpers: Helpers): Record<string, string> {
+function helpersOf(code: string, helpers: Helpers): Map<string, string> {
   const used = new Map<string, string>();
   const follow = (text: string): void => {
     for (const [, name] of text.matchAll(NAME)) {
       const own = helpers.get(name)?.join("\n");
       if (own === undefined || own === code || used.has(name)) continue;
-      used.set(name, withoutLayout(own));
+      used.set(name, own);
       follow(own);
     }
   };
   follow(code);
-  return Object.fromEntries(used);
+  return used;
+}
+
+/** esbuild numbers a variable that shadows another, so a new outer `s` would otherwise change all code with its own `s`. */
+function normalizerFor({ inputs }: Bundle): (code: string) => string {
+  const numbered = /\b[A-Za-z_]\w*\d\b/g;
+  const written = new Set(inputs.flatMap((file) => decoded(readFileSync(file)).match(numbered) ?? []));
+  const original = (name: string): string => (written.has(name) ? name : name.replace(/\d+$/, ""));
+  // A renamed variable also turns `{ s }` into `{ s: s2 }`.
+  return (code) =>
+    withoutLayout(code.replace(numbered, original)).replace(/(?<=[{,])(\w+):\1(?=[,}])/g, "$1");
 }
 
 /** Removes white space and comments outside strings. esbuild keeps some line breaks and comments of the source. */
