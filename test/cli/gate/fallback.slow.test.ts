@@ -7,7 +7,7 @@ import { queueRepository, unwrapped } from "./queue.ts";
 
 const PAXOS = readFileSync(join(ROOT, "specs/plain/paxos.ts"), "utf8");
 const parameters = { nodes: 2, ballots: "any" };
-const BUGGY = { parameters: { ...parameters, bug: "votes-ignored" } };
+const BUGGY = { parameters: { ...parameters, nodes: 3, bug: "votes-ignored" } };
 
 function gate(fields: object, text = PAXOS) {
   const check = { name: "any", spec: "paxos.ts", parameters, reduce: true, fallback: { ballots: 2 } };
