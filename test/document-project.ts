@@ -122,7 +122,7 @@ export class DocumentProject {
     expect(withoutProgress(stderr)).toBe("");
     const time = /^Time .*\n(?: .*\n)*/m;
     const [known] = time.exec(before) ?? [];
-    const now = known === undefined ? stdout : stdout.replace(time, () => known);
+    const now = known === undefined ? withPassTimes(stdout, before) : stdout.replace(time, () => known);
     return shortened(now, before) ?? now;
   }
 
@@ -149,6 +149,13 @@ export class DocumentProject {
     });
     return { status, output: stdout + stderr };
   }
+}
+
+/** Keeps the earlier times at the ends of the lines of `dscheck ci`. */
+function withPassTimes(now: string, before: string): string {
+  const time = /(?<=^ok .*, )[\d.:]+ (?:s|min)$/gm;
+  const known: string[] = before.match(time) ?? [];
+  return now.replace(time, (measured) => known.shift() ?? measured);
 }
 
 /** Splits a command at the spaces outside double quotes, as a shell does. */

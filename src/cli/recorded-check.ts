@@ -22,12 +22,14 @@ const OPTIONS: readonly Exclude<keyof CheckConfig, "spec" | "parameters" | "coun
   CONFIG_ROWS.map(([name]) => name as ConfigOption);
 
 export const CHECK_FIELDS: readonly string[] = [
+  "name",
   "spec",
   "parameters",
   "faults",
   ...OPTIONS,
   "counts",
   "allow",
+  "fallback",
 ];
 
 /** Returns the options of a check as `check()` takes them. */
@@ -100,9 +102,13 @@ export interface CiCheck extends CheckConfig {
   readonly files?: Pick<CheckConfig, "config" | "library" | "refines" | "map">;
   /** The expected outcome. Defaults to `holds`. */
   readonly expect: string;
-  /** For example `specs/raft.ts nodes=3 no-symmetry`. Unique within a configuration. */
+  /** The given name, or else the signature. Unique within a configuration. */
   readonly name: string;
+  /** For example `specs/raft.ts nodes=3 no-symmetry`. It is unique too, and identifies a check that was renamed. */
+  readonly signature: string;
   /** The check's location for messages, such as `dscheck.config.ts:5`. */
   readonly place: string;
   readonly at: Place;
+  /** Set if the result must say which branches of the spec have run. */
+  readonly recordsBranches?: true;
 }

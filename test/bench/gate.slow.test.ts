@@ -2,17 +2,15 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { CORRECT_CHANGES } from "../../bench/gate/correct-changes.js";
 import { withEdits } from "../../bench/gate/edits.js";
-import { MISTAKES } from "../../bench/gate/mistakes.js";
-import { TRIAL } from "../../bench/gate/trial.js";
+import { ROWS } from "../../bench/gate/rows.js";
 import { ROOT, runModule } from "../cli/binary.ts";
 import { skipPacking } from "../support/no-packing.ts";
 
 skipPacking();
 
 test("every change still fits its spec", () => {
-  for (const row of [...CORRECT_CHANGES, ...MISTAKES, ...TRIAL].filter(({ edits }) => edits.length > 0)) {
+  for (const row of ROWS.filter(({ edits }) => edits.length > 0)) {
     const text = readFileSync(join(ROOT, `specs/plain/${row.protocol}.ts`), "utf8");
     expect(withEdits(text, row), row.name).not.toBe(text);
   }
@@ -22,6 +20,10 @@ test.each([
   ["raft-reject", "1", "correct | pass"],
   ["raft-commit-announced-once", "1,4", "mistake | check 4: violated"],
   ["raft-figure-8", "6", "mistake | check 6: violated"],
+  ["raft-change-survives-truncation", "6", "mistake | check 6: violated"],
+  ["raft-hint-of-last-term", "8", "mistake | check 8: violated"],
+  ["raft-unchanged", "9", "correct | pass |"],
+  ["zab-observer-keeps-dead-leader", "4", "mistake | check 4: violated"],
   ["zab-no-rejoin", "3", "mistake | check 3: violated"],
   ["zab-established-on-one-ack", "5", "mistake | check 5: violated"],
   ["zab-accepts-old-epoch", "6", "mistake | check 6: violated"],

@@ -21,6 +21,8 @@ export interface CheckConfig
     Pick<CheckOptions, "simulate" | "seed" | "vary" | "requireProgress" | "known" | "skipIdle" | "reduce">,
     Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory" | "types">,
     Pick<CheckOptions, "strict" | "allowNotes" | "messageFields" | "skipProperties" | "only"> {
+  /** A short, unique name such as "restart", for reports and `dscheck ci NAME`. Default: the spec's path and the options. */
+  readonly name?: string;
   /** The path of the spec, relative to the configuration file. */
   readonly spec: string;
   /** TLA+ only: the `.cfg` file, relative to the configuration file. By default `Foo.tla` uses `Foo.cfg`. */
@@ -43,7 +45,7 @@ export interface CheckConfig
   /** The exact counts that the search must produce. Any difference fails the check. Not with `reduce` or `simulate`. */
   readonly counts?: ExpectedCounts;
   /**
-   * Exceptions to the coverage rule, which fails a check if an action is never enabled or a property is vacuous.
+   * Exceptions to the coverage rule, which fails if an action is never enabled, or a property is vacuous, in all checks.
    * A simulation has no such rule, and refuses this field.
    */
   readonly allow?: Allowances;
@@ -52,8 +54,17 @@ export interface CheckConfig
    * A simulation that expects "nothing-found" fails as unfinished if `--max-seconds` leaves it less time than this.
    */
   readonly maxSeconds?: number;
-  /** Only with `simulate`: a budget of states. Without `maxSeconds`, the result is the same on every machine. */
+  /**
+   * With `simulate`: a budget of states. Without `maxSeconds`, the result is the same on every machine, and is cached.
+   * With `reduce`: a limit on the sets of states. Other checks refuse this field.
+   */
   readonly maxStates?: number;
+  /**
+   * Only with `reduce`: other values of parameters and faults, such as `{ maxElections: 3 }`. If the search reaches a
+   * limit, or refuses any number of rounds, an ordinary search with these values decides the check, with a warning.
+   * `maxStates` and `maxSeconds` do not limit that search.
+   */
+  readonly fallback?: Readonly<Record<string, number | boolean | string>>;
 }
 
 export interface ExpectedCounts {
@@ -101,6 +112,11 @@ export type CiReport = "junit" | "sarif" | "markdown" | "html" | "itf" | "scenar
 export interface CiConfig {
   /** The checks to run. */
   readonly checks: readonly CheckConfig[];
+  /**
+   * Scenario files, relative to the configuration file. A saved counterexample passes if it no longer fails. A scenario
+   * that claims `holds` or `reached` passes if it meets that claim.
+   */
+  readonly scenarios?: readonly string[];
   /**
    * As for `--types`, which overrides it. It applies to each check of a TypeScript spec that has no such field.
    * Default: "error" with `strict`, else "note". Every run checks the types again, also for cached results.

@@ -22,7 +22,8 @@ import type { CiCheck } from "../recorded-check.ts";
 import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
 import { NOTHING_FOUND } from "./ci-simulation.ts";
 import { type CheckConfig, type CiConfig, type CiReport, Config } from "./config.ts";
-import { ALLOWANCES } from "./coverage.ts";
+import { ALLOWANCES } from "./coverage/coverage.ts";
+import { fallbackMistake } from "./fallback/bounded-check.ts";
 
 const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config.js", "dscheck.config.mjs"];
 
@@ -33,6 +34,7 @@ const CI_REPORTS: readonly CiReport[] = ["junit", "sarif", "markdown", "html", "
 
 const CONFIG_FIELDS: readonly (keyof CiConfig)[] = [
   "checks",
+  "scenarios",
   "types",
   "strict",
   "reportDirectory",
@@ -41,11 +43,15 @@ const CONFIG_FIELDS: readonly (keyof CiConfig)[] = [
 
 const COUNTS = ["distinct", "generated", "depth", "traceLength"] as const;
 
+/** A scenario of the configuration. Its name is its path as written there, and its index follows those of the checks. */
+export type CiScenario = Pick<CiCheck, "index" | "name" | "path" | "place" | "at">;
+
 export interface LoadedConfig {
   /** The absolute path of the configuration. */
   readonly file: string;
   readonly directory: string;
   readonly checks: readonly CiCheck[];
+  readonly scenarios: readonly CiScenario[];
   readonly types: TypesMode | null;
   readonly reportDirectory: string;
   readonly reports: readonly CiReport[];
@@ -110,7 +116,8 @@ function specRemedy(spec: string, directory: string): string {
 
 /** Validates the argument of `defineConfig`. */
 function validated(file: string, argument: unknown, callLine: number): LoadedConfig {
-  const lines = readFileSync(file, "utf8").split("\n");
+  const source = configSource(file, callLine);
+  const { objectOf, wrong, placeOf, shown } = source;
   const definition = objectOf(argument, "defineConfig()", CONFIG_FIELDS);
   const { checks, reportDirectory = "dscheck-report", reports = CI_REPORTS } = definition;
   if (!Array.isArray(checks) || checks.length === 0)
@@ -133,15 +140,19 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     throw wrong("strict", `expected true or false, got ${show(strict)}`, "strict");
   const directory = dirname(file);
   const read = checks.map((check: unknown, index) => checkOf(check, index));
-  for (const { index, name, spec } of read) {
-    const first = read.findIndex((other) => other.name === name);
+  for (const { index, name, signature, spec } of read) {
+    const first = read.findIndex((other) => other.signature === signature);
     if (first !== index)
-      throw wrong(`checks[${index}]`, `this check is a duplicate of checks[${first}]: ${name}`, spec);
+      throw wrong(`checks[${index}]`, `this check is a duplicate of checks[${first}]: ${signature}`, spec);
+    const namesake = read.findIndex((other) => other.name === name);
+    if (namesake !== index)
+      throw wrong(`checks[${index}]`, `checks[${namesake}] has the name ${show(name)} too; rename one`, spec);
   }
   return {
     file,
     directory,
     checks: read,
+    scenarios: scenariosOf(definition.scenarios ?? [], read.length, source),
     types,
     reportDirectory: resolve(directory, reportDirectory),
     reports: reports as readonly CiReport[],
@@ -153,6 +164,12 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const { spec, parameters = {}, counts = {}, allow = {} } = check;
     const { expect = check.simulate === true ? NOTHING_FOUND : "holds" } = check;
     if (typeof spec !== "string") throw wrong(what, `spec must be a file name, got ${show(spec)}`);
+    if (check.name !== undefined && !isName(check.name))
+      throw wrong(
+        what,
+        `name must be one line that does not start with "-", such as "restart", got ${show(check.name)}`,
+        spec,
+      );
     const path = resolve(directory, spec);
     if (!isFile(path))
       throw wrong(what, `there is no file ${displayPath(path)}; ${specRemedy(spec, directory)}`, spec);
@@ -190,6 +207,8 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
         'a reduced search counts no states and finds no shortest trace; remove "counts" or "reduce"',
         spec,
       );
+    const mistake = fallbackMistake(valid);
+    if (mistake !== null) throw wrong(what, mistake, valid.name ?? spec);
     const files = mapFiles(foundFiles(path, valid, directory), displayPath);
     return {
       ...valid,
@@ -197,11 +216,41 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       ...(Object.keys(files).length === 0 ? {} : { files }),
       index,
       path,
-      name: nameOf(valid),
-      place: shown(spec),
-      at: placeOf(spec),
+      name: valid.name ?? signatureOf(valid),
+      signature: signatureOf(valid),
+      place: shown(valid.name ?? spec),
+      at: placeOf(valid.name ?? spec),
     };
   }
+}
+
+function scenariosOf(
+  given: unknown,
+  firstIndex: number,
+  { file, wrong, placeOf, shown }: ConfigSource,
+): CiScenario[] {
+  if (!Array.isArray(given) || !given.every((name) => typeof name === "string"))
+    throw wrong("scenarios", `expected a list of file names, got ${show(given)}`, "scenarios");
+  return given.map((name, at) => {
+    const path = resolve(dirname(file), name);
+    const what = `scenarios[${at}]`;
+    if (!isFile(path))
+      throw wrong(
+        what,
+        `there is no file ${displayPath(path)}; give a path that is relative to the configuration`,
+        name,
+      );
+    if (given.indexOf(name) !== at) throw wrong(what, `${name} is listed twice; remove one`, name);
+    return { index: firstIndex + at, name, path, place: shown(name), at: placeOf(name) };
+  });
+}
+
+type ConfigSource = ReturnType<typeof configSource>;
+
+/** Returns the functions that place a value, or an error about it, in the text of the configuration. */
+function configSource(file: string, callLine: number) {
+  const lines = readFileSync(file, "utf8").split("\n");
+  return { file, objectOf, wrong, placeOf, shown };
 
   function objectOf(
     given: unknown,
@@ -226,7 +275,11 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     let found: number[] = [];
     if (typeof value === "string") {
       const quoted = [`"${value}"`, `'${value}'`, `\`${value}\``, ` ${value}:`];
-      found = lines.flatMap((line, at) => (quoted.some((text) => line.includes(text)) ? [at + 1] : []));
+      const linesWith = (texts: readonly string[]): number[] =>
+        lines.flatMap((line, at) => (texts.some((text) => line.includes(text)) ? [at + 1] : []));
+      // A check is often named after a fault, which other lines have as a field.
+      found = linesWith(quoted.map((text) => `name: ${text}`));
+      if (found.length === 0) found = linesWith(quoted);
     }
     const line = found.length === 1 ? found[0] : callLine;
     return { file: displayPath(file), line, column: 1 };
@@ -237,7 +290,11 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
   }
 }
 
-function nameOf(check: CheckConfig & { readonly expect: string }): string {
+function isName(value: unknown): boolean {
+  return typeof value === "string" && value.trim() !== "" && !/^-|\p{Cc}/u.test(value);
+}
+
+function signatureOf(check: CheckConfig & { readonly expect: string }): string {
   const { spec, parameters = {}, faults = {}, expect } = check;
   const { expect: _, ...options } = decisiveOptions(check);
   return [

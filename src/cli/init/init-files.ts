@@ -1,9 +1,12 @@
 /** The files that `dscheck init` writes. If a file already exists, its `lacks` function says what is missing. */
 
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { jsonText } from "../terminal.ts";
-import { type Dependency, manifestMistake, packed, wrongDependency } from "./dependency.ts";
+import { type Dependency, manifestMistake, packed, textsIn, wrongDependency } from "./dependency.ts";
 import { configLacks } from "./existing-config.ts";
 import type { Location } from "./location.ts";
+import { readmePath, readmeText } from "./readme.ts";
 import type { Start } from "./start.ts";
 import { workflowLacks, workflowPath, workflowText } from "./workflow.ts";
 
@@ -71,9 +74,14 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
       what: "the checks that dscheck ci runs",
       lacks: (present) => configLacks(present.toString(), start.spec),
     },
+    ...readmeFiles(project, start),
     {
       path: workflowPath(project),
-      content: () => workflowText(project),
+      content: () =>
+        workflowText(
+          project,
+          /\bsimulate: true/.test(textsIn(directory)("dscheck.config.ts") || start.config),
+        ),
       what: "runs dscheck ci in GitHub Actions",
       lacks: (present) => workflowLacks(present.toString(), project),
     },
@@ -101,6 +109,15 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
           : `does not list ${absent.join(" and ")}; add ${absent.length === 1 ? "it" : "them"}, so that generated files are not committed`;
       },
     },
+  ];
+}
+
+/** A project with its own configuration gets no README, because that would describe other checks. */
+function readmeFiles({ directory, manager }: Project, start: Start): InitFile[] {
+  if (existsSync(join(directory, "dscheck.config.ts"))) return [];
+  const what = "explains the checks, and how to extend them";
+  return [
+    { path: readmePath(directory), content: () => readmeText(start, manager.run), what, lacks: () => null },
   ];
 }
 

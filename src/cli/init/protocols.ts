@@ -9,6 +9,8 @@
 import type { CheckConfig } from "../ci/config.ts";
 
 export interface GateCheck extends Omit<CheckConfig, "spec"> {
+  readonly name: string;
+  /** The first line says what the check is for. The project's README repeats it. */
   readonly comment: readonly string[];
 }
 
@@ -22,13 +24,20 @@ export interface Protocol {
 
 type Bounds = Pick<CheckConfig, "parameters" | "faults">;
 
-/** No search uses `reduce`. After a change such as pre-vote, it would have neither rounds nor ignored messages. */
-function search(comment: string, { parameters, ...options }: Bounds): GateCheck {
-  return { comment: [comment], parameters: { lemmas: true, ...parameters }, ...options, only: "safety" };
+/** These searches do not use `reduce`. After a change such as pre-vote, it would have neither rounds nor ignored messages. */
+function search(name: string, comment: string, { parameters, ...options }: Bounds): GateCheck {
+  return {
+    name,
+    comment: [comment],
+    parameters: { lemmas: true, ...parameters },
+    ...options,
+    only: "safety",
+  };
 }
 
 function progressWalks({ parameters, ...options }: Bounds): GateCheck {
   return {
+    name: "progress",
     comment: [
       "Random walks on 3, 4, 5 and 7 servers test every temporal property.",
       "requireProgress fails the check if the fair actions do not reach the goal of such a property.",
@@ -44,23 +53,26 @@ function progressWalks({ parameters, ...options }: Bounds): GateCheck {
   };
 }
 
-/** This check names its properties, because a user's property seldom makes an exception for a server that is down. */
 function crashWalks({ parameters }: Pick<CheckConfig, "parameters">): GateCheck {
   return {
+    name: "crash-progress",
     comment: [
-      "A majority makes progress while one server stays down. List only properties that allow for this.",
+      "Every temporal property holds while one server stays down.",
+      "A property can exempt that server with environment.isDown(s, i).",
+      'If a property needs all servers, add skipProperties: ["ItsName"] here.',
     ],
     parameters: { progress: true, ...parameters },
     faults: { crash: 1 },
-    properties: ["LeaderElected", "FollowerCatchesUp", "RequestCommitted"],
+    only: "temporal",
     simulate: true,
     requireProgress: true,
     maxStates: 3000,
   };
 }
 
-function safetyWalks({ parameters, ...options }: Bounds): GateCheck {
+function safetyWalks(maxStates: number, { parameters, ...options }: Bounds): GateCheck {
   return {
+    name: "walks",
     comment: [
       "Random walks look for safety bugs beyond the bounds of the searches. Give a new budget a generous value here.",
       "The checks above have already audited the spec's code.",
@@ -71,12 +83,13 @@ function safetyWalks({ parameters, ...options }: Bounds): GateCheck {
     simulate: true,
     vary: ["nodes"],
     audit: false,
-    maxStates: 100_000,
+    maxStates,
   };
 }
 
 /** This is a simulation, because a search without requests would fail for each action that needs a log entry. */
 const RAFT_ELECTIONS: GateCheck = {
+  name: "elections",
   comment: ["Only elections, among five servers. With three, a single vote hides a mistake in counting."],
   parameters: { lemmas: true, learn: true, nodes: 5, requests: 0 },
   faults: { duplication: 2 },
@@ -85,8 +98,37 @@ const RAFT_ELECTIONS: GateCheck = {
   maxStates: 20_000,
 };
 
+/** Without faults, some walks let two servers lead in turns (search/walks/turns). */
+const RAFT_DIVERGED: GateCheck = {
+  name: "diverged-logs",
+  comment: ["Three servers make progress after their logs have diverged over several terms."],
+  parameters: { progress: true, learn: true, maxElections: 8, requests: 8 },
+  only: "temporal",
+  simulate: true,
+  requireProgress: true,
+  audit: false,
+  maxStates: 8000,
+};
+
+/** This search cannot decide all lemmas. `lemmas` is on for its fairness, without which a user's temporal property is refused. */
+const RAFT_UNBOUNDED: GateCheck = {
+  name: "any-elections",
+  comment: [
+    "The guarantees hold for three servers and one request, with any number of elections and restarts.",
+    "A correct change may put this proof out of reach. The check then warns, and searches within the bounds of fallback.",
+  ],
+  parameters: { lemmas: true, learn: true, maxElections: "any", requests: 1 },
+  faults: { restart: "any" },
+  only: "guarantees",
+  reduce: true,
+  maxStates: 3000,
+  maxSeconds: 120,
+  fallback: { maxElections: 2, restart: 2 },
+};
+
 /** A server meets a leader of an earlier epoch only after two disconnects. */
 const ZAB_PROMISES: GateCheck = {
+  name: "promises",
   comment: [
     "Servers may join an earlier leader. Only this check tests that they keep their promises.",
     "A leader may wait here for a timeout, which only the checks of progress have. That is no deadlock.",
@@ -103,22 +145,27 @@ export const PROTOCOLS: readonly Protocol[] = [
     name: "Raft in one file",
     spec: "plain/raft.ts",
     checks: [
-      search("Three servers, two elections and two requests.", { parameters: { learn: true } }),
-      search("A server restarts.", {
+      search("basic", "Three servers, two elections and two requests.", { parameters: { learn: true } }),
+      search("restart", "A server restarts.", {
         parameters: { learn: true, requests: 1 },
         faults: { restart: 1 },
       }),
-      search("A message arrives twice.", { parameters: { learn: true }, faults: { duplication: 1 } }),
+      search("duplication", "A message arrives twice.", {
+        parameters: { learn: true },
+        faults: { duplication: 1 },
+      }),
       progressWalks({
         parameters: { learn: true, maxElections: 5, requests: 4 },
         faults: { restart: 1, duplication: 1 },
       }),
       crashWalks({ parameters: { learn: true, maxElections: 3 } }),
-      safetyWalks({
+      safetyWalks(150_000, {
         parameters: { learn: true, maxElections: 8, requests: 8 },
         faults: { restart: 2, duplication: 2 },
       }),
       RAFT_ELECTIONS,
+      RAFT_DIVERGED,
+      RAFT_UNBOUNDED,
     ],
   },
   {
@@ -126,11 +173,11 @@ export const PROTOCOLS: readonly Protocol[] = [
     name: "Zab in one file",
     spec: "plain/zab.ts",
     checks: [
-      search("Three servers, one request and one lost connection.", {}),
-      search("A server restarts.", { faults: { disconnect: 0, restart: 1 } }),
+      search("basic", "Three servers, one request and one lost connection.", {}),
+      search("restart", "A server restarts.", { faults: { disconnect: 0, restart: 1 } }),
       progressWalks({ parameters: { requests: 4 }, faults: { disconnect: 2, restart: 1 } }),
       crashWalks({ parameters: { requests: 2 } }),
-      safetyWalks({ parameters: { requests: 8 }, faults: { disconnect: 4, restart: 2 } }),
+      safetyWalks(100_000, { parameters: { requests: 8 }, faults: { disconnect: 4, restart: 2 } }),
       ZAB_PROMISES,
     ],
   },

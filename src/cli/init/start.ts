@@ -19,6 +19,8 @@ export interface Start {
   readonly files: readonly { readonly path: string; readonly text: string; readonly what: string }[];
   /** The text of dscheck.config.ts. */
   readonly config: string;
+  /** What each check of that file is for. */
+  readonly purposes: readonly { readonly name: string; readonly purpose: string }[];
   /** The arguments of the check to run first. */
   readonly firstCheck: readonly string[];
   /** Set if that check holds. Otherwise it prints a counterexample. */
@@ -44,7 +46,7 @@ export async function startOf(patternId: string | undefined): Promise<Start> {
     text: packaged("first/lock-service.ts"),
     what: "an example spec: a lock that expires",
   };
-  return { spec: SPEC, files: [file], config: CONFIG, firstCheck: [SPEC] };
+  return { spec: SPEC, files: [file], config: CONFIG, purposes: PURPOSES, firstCheck: [SPEC] };
 }
 
 async function findExample(id: string): Promise<Pattern | Protocol> {
@@ -64,9 +66,10 @@ function fromProtocol(protocol: Protocol): Start {
   };
   const config = configText(
     "The field `only` selects properties by class, so a new invariant or temporal property needs no edit here.",
-    protocol.checks.map(({ comment, ...check }) => checkText(comment, { spec, ...check })),
+    protocol.checks.map(({ comment, name, ...check }) => checkText(comment, { name, spec, ...check })),
   );
-  return { spec, files: [file], config, firstCheck: [spec], isCorrect: true };
+  const purposes = protocol.checks.map(({ name, comment }) => ({ name, purpose: comment[0] }));
+  return { spec, files: [file], config, purposes, firstCheck: [spec], isCorrect: true };
 }
 
 function fromPattern(pattern: Pattern): Start {
@@ -80,7 +83,10 @@ function fromPattern(pattern: Pattern): Start {
   }));
   const config = configText(
     "A check that expects a violation fails if dscheck no longer finds that violation.",
-    [...pattern.runs.map((run) => runText(spec, run)), simulationText(spec, simulatedIn(pattern))],
+    [
+      ...pattern.runs.map((run) => runText(runName(run, pattern), spec, run)),
+      simulationText(spec, simulatedIn(pattern)),
+    ],
   );
   const { parameters, properties, steps } = pattern.runs[0];
   const firstCheck = [
@@ -88,7 +94,11 @@ function fromPattern(pattern: Pattern): Start {
     ...parameterWords(Object.entries(parameters).map(([name, value]) => ({ name, value, by: "set" }))),
     ...(properties === undefined ? [] : optionWords({ properties })),
   ];
-  return { spec, files, config, firstCheck, isCorrect: steps === null };
+  const purposes = [
+    ...pattern.runs.map((run) => ({ name: runName(run, pattern), purpose: run.shows })),
+    WALKS,
+  ];
+  return { spec, files, config, purposes, firstCheck, isCorrect: steps === null };
 }
 
 function configText(comment: string, checks: readonly string[]): string {
@@ -119,9 +129,20 @@ function withImports(first: string): string[] {
   return [...files];
 }
 
+/** Names a run "bug" or "correct", with a number if the pattern has several such runs. */
+function runName(run: PatternRun, { runs }: Pattern): string {
+  const kindOf = ({ expect }: PatternRun): string => (expect?.startsWith("holds") ? "correct" : "bug");
+  const alike = runs.filter((other) => kindOf(other) === kindOf(run));
+  return alike.length === 1 ? kindOf(run) : `${kindOf(run)}-${alike.indexOf(run) + 1}`;
+}
+
 /** Formats a pattern's run as an entry of dscheck.config.ts. Omits the counts, as any edit would invalidate them. */
-function runText(spec: string, { shows, steps: _steps, counts: _counts, ...check }: PatternRun): string {
-  return checkText([shows], { spec, ...check });
+function runText(
+  name: string,
+  spec: string,
+  { shows, steps: _steps, counts: _counts, ...check }: PatternRun,
+): string {
+  return checkText([shows], { name, spec, ...check });
 }
 
 function simulationText(spec: string, simulated: Simulated): string {
@@ -134,6 +155,15 @@ function checkText(comment: readonly string[], check: CheckConfig): string {
   return lines.map((line) => `    ${line}\n`).join("");
 }
 
+const WALKS = { name: "walks", purpose: SIMULATION_COMMENT[0] };
+
+const PURPOSES = [
+  { name: "no-fencing", purpose: "Without fencing, dscheck must find a stale write." },
+  { name: "fencing", purpose: "With fencing, all properties hold within the default bounds." },
+  { name: "three-clients", purpose: "They also hold within larger bounds." },
+  WALKS,
+];
+
 const CONFIG = `import { defineConfig } from "dscheck";
 
 // The checks that \`npx dscheck ci\` runs. Each check names a spec, its parameter values and the expected result.
@@ -143,11 +173,12 @@ export default defineConfig({
 ${STRICT}
   checks: [
     // Without fencing, the lock is not safe. This check passes only if dscheck finds a violation of NoStaleWrite.
-    { spec: "${SPEC}", expect: "violated:NoStaleWrite" },
+    { name: "no-fencing", spec: "${SPEC}", expect: "violated:NoStaleWrite" },
     // With fencing, all properties hold within the default bounds.
-    { spec: "${SPEC}", parameters: { fencing: true } },
+    { name: "fencing", spec: "${SPEC}", parameters: { fencing: true } },
     // They also hold within larger bounds. maxSeconds limits the time of this search.
     {
+      name: "three-clients",
       spec: "${SPEC}",
       parameters: { fencing: true, clients: 3, grants: 4, expiries: 2 },
       maxSeconds: 60,
