@@ -24,6 +24,7 @@ const WITH_TYPES = { DSCHECK_TYPES: undefined };
 export const LARGE_SAMPLES = [
   "longest-log.ts --set maxElections=3 --set requests=2 --set fixed=true",
   "specs/dqlite.ts --set requests=3 --set restart=0",
+  "examples/paper/raft.ts --set maxTerm=any --faults restart=any",
   "early-read.ts --set fixed=true",
   "early-ack.ts --set fixed=true",
 ];

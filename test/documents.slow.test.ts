@@ -92,10 +92,10 @@ test.each(LARGE_SAMPLES)("a page has the large sample %s", (words) => {
   expect(pages.some(({ text }) => text.includes(`$ npx dscheck ${words}\n`))).toBe(true);
 });
 
-test("the action in README.md is that of the plain Raft", () => {
+test.for(["README.md", "docs/guides/FROM-A-PAPER.md"])("the code in %s is from the paper's Raft", (name) => {
   const code = (text: string): string => text.replaceAll(/\/\/.*|\s/g, "");
-  const [, shown] = /```ts\n(.*?)```/s.exec(pages[0]!.text)!;
-  expect(code(readFileSync(join(ROOT, "specs/plain/raft.ts"), "utf8"))).toContain(code(shown!));
+  const [, shown] = /```ts\n(.*?)```/s.exec(pageOf(name).text)!;
+  expect(code(readFileSync(join(ROOT, "examples/paper/raft.ts"), "utf8"))).toContain(code(shown!));
 });
 
 test("the driver in REAL-CODE.md is the one that its commands run", () => {

@@ -12,8 +12,15 @@ test("Raft holds with three nodes", () => {
   });
 });
 
-test("Raft with five nodes prints the README's sample", () => {
-  const words = "specs/raft.ts --nodes 5";
+test("Raft holds with five nodes", () => {
+  expect(clone.report("specs/raft.ts --nodes 5")).toMatchObject({
+    verdict: "holds-within",
+    states: { generated: 5_455_540, distinct: 883_455 },
+  });
+});
+
+test("the paper's Raft prints the README's sample", () => {
+  const words = "examples/paper/raft.ts --set maxTerm=any --faults restart=any";
   expectReadmeOutput(words, clone.run(`${DSCHECK} ${words}`).stdout);
 });
 
