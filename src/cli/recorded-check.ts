@@ -83,11 +83,24 @@ export function differencesFrom(
 ): string[] {
   if (report.error !== null) return [`error ${report.error.code}: ${report.error.message}`];
   const { distinct, generated, depth } = report.states;
-  const found = { distinct, generated, depth, traceLength: traceLengthOf(expect, report.violations) };
+  const traceLength = traceLengthOf(expect, [...report.violations, ...untracedInvariants(report)]);
+  const found = { distinct, generated, depth, traceLength };
   const differences = report.expected?.met === true ? [] : [wording.outcome(expect)];
   for (const [name, count] of Object.entries(counts) as [keyof ExpectedCounts, number][])
     if (found[name] !== count) differences.push(wording.count(name, found[name], count));
   return differences;
+}
+
+/** A search of a TLA+ spec ends at one depth, and gives a trace only for the first invariant that fails there. */
+function untracedInvariants({
+  model,
+  properties,
+  violations: [first],
+}: CheckReport): CheckReport["violations"] {
+  if (model?.notation === undefined || first?.kind !== "invariant") return [];
+  return properties
+    .filter(({ kind, verdict }) => kind === "invariant" && verdict === "violated")
+    .map(({ name }) => ({ ...first, property: name }));
 }
 
 /** A validated check of the configuration. */

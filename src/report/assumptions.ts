@@ -7,7 +7,14 @@ import type { Shortcuts } from "./shortcuts/shortcuts.ts";
 /** Returns the assumptions that were known before the search, and then those that the search met. */
 export function assumptionsOf(run: RunInfo, result: SearchResult): string[] {
   const ofShortcuts = run.shortcuts === undefined ? [] : assumedOfShortcuts(run.shortcuts);
-  return [...new Set([...(run.assumed ?? []), ...(result.assumed ?? []), ...ofShortcuts])];
+  const ofSymmetry =
+    run.trustsSymmetry && !hasDroppedSymmetry(result) ? ["the spec is symmetric (--trust-symmetry)"] : [];
+  return [...new Set([...ofSymmetry, ...(run.assumed ?? []), ...(result.assumed ?? []), ...ofShortcuts])];
+}
+
+/** Even a trusted symmetry is dropped if a trace refutes it, or if the ordered search checks a temporal property. */
+function hasDroppedSymmetry({ symmetry, symmetryOff, inOrder }: SearchResult): boolean {
+  return symmetry.length === 0 && (symmetryOff !== undefined || inOrder !== undefined);
 }
 
 function hideNothing(noun: string, names: readonly string[]): string {

@@ -9,6 +9,7 @@ import {
   PlainValueError,
   RuleError,
   SpecError,
+  UntestedSymmetryError,
 } from "../spec/errors.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
@@ -35,16 +36,22 @@ export function failureOf(error: unknown, model: Model | null): Halt {
 /** The warning about SYMMETRY names at most this many asymmetric constructs. */
 const SITES_MAX = 3;
 
-function symmetryRemark({ finding, sites }: AsymmetryError, { location }: SearchFailure): Remark {
+function symmetryRemark(error: AsymmetryError, { location }: SearchFailure): Remark {
+  const { finding, sites } = error;
   const sorted = sites.toSorted((a, b) => a.place.line - b.place.line || a.place.column - b.place.column);
   const named = sorted.map(
     ({ construct, place }) => `${construct} at ${place.file.split(/[\\/]/).at(-1)}:${place.line}`,
   );
   const causes = [...new Set(named)].slice(0, SITES_MAX);
   const cause = causes.length === 0 ? "" : `, because of ${causes.join(" or ")}`;
+  // For a spec that is known to be asymmetric, the flag would skip reachable states and explore unreachable ones.
+  const advice =
+    error instanceof UntestedSymmetryError
+      ? "; if the spec is symmetric, --trust-symmetry forces SYMMETRY"
+      : "";
   return {
     name: "SYMMETRY",
-    message: `SYMMETRY is not applied: ${finding}${cause}. The search may count more states than TLC`,
+    message: `SYMMETRY is not applied: ${finding}${cause}. The search may count more states than TLC${advice}`,
     location: sorted[0]?.place ?? location,
   };
 }

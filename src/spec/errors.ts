@@ -114,6 +114,9 @@ export class AsymmetryError extends RuleError {
   }
 }
 
+/** A formula may be asymmetric, and dscheck cannot test it. */
+export class UntestedSymmetryError extends AsymmetryError {}
+
 /** The test of an `m.ignore` is true for a message that may still matter. */
 export class FalseIgnoreError extends RuleError {
   readonly network: string;

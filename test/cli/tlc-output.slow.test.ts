@@ -1,5 +1,6 @@
 /** The lines of `dscheck tlc` that scripts and editors read. */
 import { afterAll, expect, test } from "vitest";
+import { differencesFrom } from "../../src/cli/recorded-check.ts";
 import { durationText } from "../../src/cli/tlc/output/message.ts";
 import { TlcOutput } from "../../src/cli/tlc/output/tlc-output.ts";
 import { dscheck, type Ran, Scratch } from "./binary.ts";
@@ -127,4 +128,19 @@ test("progress is printed once a minute, and a liveness check is announced once"
 
 test("a duration has its two largest units", () => {
   expect([5e3, 125e3, 3.72e6, 9e7].map(durationText)).toEqual(["05s", "02min 05s", "01h 02min", "1d 01h"]);
+});
+
+test.each(["TypeOK OneLeader", "OneLeader TypeOK"])(
+  "invariants that fail in one state are named in the order %s",
+  (names) => {
+    const { stdout } = tlc("TypeOK == x = 0 OneLeader == x < 1", `INVARIANTS ${names}`);
+    expect(stdout.match(/(?<=^Error: Invariant )\w+/gm)).toEqual(names.split(" "));
+  },
+);
+
+test("a recorded trace length applies to an invariant that fails together with an earlier one", () => {
+  tlc("TypeOK == x = 0 OneLeader == x < 1", "INVARIANTS TypeOK OneLeader");
+  const check = { spec: "M.tla", expect: "violated:OneLeader", counts: { traceLength: 1 } };
+  const { stdout } = dscheck([check.spec, "--expect", check.expect, "--format", "json"], scratch.directory);
+  expect(differencesFrom(check, JSON.parse(stdout), { outcome: String, count: String })).toEqual([]);
 });

@@ -44,7 +44,7 @@ function restartAfter(
   // The failure may be due to the split: a split model is larger, and may take steps that the unsplit one does not.
   if (plans !== undefined && failure.kind !== "system") return { reason: "unsplit", failure };
   if (wanted !== null && wanted.reason !== "symmetry-off") return wanted;
-  if (wanted !== null && symmetryOff === undefined) return withAdvice(wanted, options);
+  if (wanted !== null && symmetryOff === undefined) return wanted;
   // Properties are also evaluated with fewer messages. Such a state may be unreachable, so an error there proves nothing.
   if (options.skipsIdle === true && idleOff === undefined && failure.kind === "rule")
     return { reason: "idle-off", because: "the spec broke a rule of dscheck while steps were skipped" };
@@ -56,16 +56,6 @@ function restartAfter(
   }
   // A simulation restarts as a whole, because its walks must keep the messages too.
   return isReduced || options.kind.name === "levels" ? restartForFalseIgnore(withoutRestart(outcome)) : null;
-}
-
-/**
- * Suggests --trust-symmetry, unless the user already gave it. Even with that flag, symmetry is turned off if it cannot be
- * applied, for example if a trace fails to replay.
- */
-function withAdvice(restart: Restart & { readonly reason: "symmetry-off" }, options: SearchOptions): Restart {
-  if (options.trustsSymmetry === true) return restart;
-  const message = `${restart.remark.message}; --trust-symmetry forces SYMMETRY`;
-  return { ...restart, remark: { ...restart.remark, message } };
 }
 
 /** Adds to a result which reductions the search has given up, and why. */

@@ -120,10 +120,7 @@ function frontEndInfo(
         ([name, value]) => name !== value && (name !== SEED || frontEnd.seed !== null),
       ),
     ),
-    ...(search.trustsSymmetry && {
-      trustsSymmetry: true,
-      assumed: ["the spec is symmetric (--trust-symmetry)"],
-    }),
+    ...(search.trustsSymmetry && { trustsSymmetry: true }),
     remarks: [
       ...partialRemarks(search.symmetry ? frontEnd.partialSymmetry : null),
       ...viewRemarks(frontEnd.view, applied !== null),

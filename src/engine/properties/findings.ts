@@ -251,7 +251,7 @@ export class Findings {
     }
   }
 
-  /** Returns all violations so far, sorted by length, kind and name. */
+  /** Returns all violations so far, sorted by length, kind and name. As in TLC, TLA+ invariants keep their order. */
   violations(): Finding[] {
     const { tables } = this.#memory;
     const found: Finding[] = [];
@@ -271,7 +271,11 @@ export class Findings {
     add(this.#deadlockAt, "deadlock", "deadlock", null);
     for (const { name, ordinal } of this.#model.actions)
       add(this.#actionErrorAt + ordinal, "action-error", name, null, ordinal);
-    return found.sort((a, b) => order(a.length, b.length) || order(a.kind, b.kind) || order(a.name, b.name));
+    const isTla = this.#model.frontEnd !== null;
+    const rank = ({ kind, check, name }: Finding) => (isTla && kind === "invariant" ? check!.ordinal : name);
+    return found.sort(
+      (a, b) => order(a.length, b.length) || order(a.kind, b.kind) || order(rank(a), rank(b)),
+    );
   }
 }
 

@@ -37,7 +37,13 @@ import {
   renamedInstancesByAction,
 } from "../../engine/symmetry/renamings.ts";
 import type { ActionEvaluation } from "../../engine/transitions/action-evaluations.ts";
-import { AsymmetryError, impure, type OrderSite, RuleError } from "../../spec/errors.ts";
+import {
+  AsymmetryError,
+  impure,
+  type OrderSite,
+  RuleError,
+  UntestedSymmetryError,
+} from "../../spec/errors.ts";
 import { withoutEarlyStops } from "../../spec/values/early-stops.ts";
 import { type Id, membersOf, nameOfId } from "../../spec/values/ids.ts";
 import { collectingOrderSites } from "../../spec/values/order-reads.ts";
@@ -381,7 +387,7 @@ export class Audit {
     const sites = new Set<OrderSite>();
     collectingOrderSites(sites, () => evaluation.isRepeatable());
     const finding = `there are too many permutations to test ${name}, which may be asymmetric`;
-    this.#specErrors.note(2 * of + 1, new AsymmetryError(finding, "", culprit, [...sites]));
+    this.#specErrors.note(2 * of + 1, new UntestedSymmetryError(finding, "", culprit, [...sites]));
     return NOTHING;
   }
 

@@ -5,7 +5,7 @@
  */
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche, equalWords, hashWords } from "../../engine/parts/words.ts";
-import { AsymmetryError } from "../../spec/errors.ts";
+import { UntestedSymmetryError } from "../../spec/errors.ts";
 import type { View } from "../../spec/model/front-end.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
 import { HashIndex } from "../hash-index.ts";
@@ -79,6 +79,6 @@ export function viewFilter(engine: Engine, view: View, isAudited: boolean): View
     const items = itemsIn(ids);
     if (!takeOrderRead() || !isAudited || space.canonicalizer.nameCount === 0) return items;
     const site = { construct: view.name, place: view.location };
-    throw new AsymmetryError("the VIEW may not be symmetric", "", null, [site]);
+    throw new UntestedSymmetryError("the VIEW may not be symmetric", "", null, [site]);
   }
 }

@@ -41,6 +41,7 @@ Safe == x \in S`,
   expect(report).toMatchObject({ code: 0, symmetry: [], states: { distinct } });
   expect(report.warnings).toMatchObject([{ name: "SYMMETRY", location: { file: "M.tla", line } }]);
   expect(report.warnings[0].message).toContain(`because of ${construct} at M.tla:${line}.`);
+  expect(report.warnings[0].message).not.toContain("--trust-symmetry");
 });
 
 test.each(["a", raw`CHOOSE s \in S : s # a`])("a violation only at %s is found", (member) => {
@@ -69,4 +70,19 @@ test("a resumed search continues without symmetry, and repeats the warning", () 
   );
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
   expect(JSON.parse(stdout)).toMatchObject({ states: { distinct: 4 }, warnings: stopped.warnings });
+});
+
+test("--trust-symmetry is advised if there are too many permutations for the test", () => {
+  const { warnings } = check(TAKING, ["--set", "S={a, b, c, d, e, f, g, h}"]);
+  expect(warnings[0].message).toMatch(/too many permutations.*if the spec is symmetric, --trust-symmetry/);
+});
+
+test("a verdict does not assume a trusted symmetry that a trace has refuted", () => {
+  const proposer = raw`Init == x = [started |-> [s \in S |-> FALSE], proposed |-> [s \in S |-> FALSE]]
+Chosen == CHOOSE s \in S : TRUE
+Next == \E s \in S : x' = [x EXCEPT !.started[s] = TRUE] \/ (s = Chosen /\ x' = [x EXCEPT !.proposed[s] = TRUE])
+Safe == \A s, t \in S : x.proposed[s] /\ x.proposed[t] => s = t`;
+  const report = check(proposer, ["--trust-symmetry"]);
+  expect(report).toMatchObject({ code: 0, symmetry: [], states: { distinct: 16 } });
+  expect(report.assumed).toBeUndefined();
 });
