@@ -5,6 +5,7 @@
  *
  * After the first simulation, each command is one that dscheck has printed. The benchmark only adds the repair, the
  * fourth server, the option `--reduce`, which a large search advises, and a separate check of the violated lemma.
+ * Each pass counts only if the same command fails without the repair.
  */
 import { fileURLToPath } from "node:url";
 import { BenchError, measuredRun } from "./measured-run.js";
@@ -68,6 +69,33 @@ async function secondsToHold(words) {
   return cpuSeconds;
 }
 
+/**
+ * Returns whether the command of a repair fails without that repair.
+ * @param {readonly string[]} words
+ */
+async function showsBug(words) {
+  const unrepaired = words.map((word) => (word === "fixed=true" ? "fixed=false" : word));
+  const { output } = await dscheck([...unrepaired, "--format", "json"]);
+  const { verdict, error, violations } = JSON.parse(output);
+  if (error) throw new BenchError(`the check without the repair failed: ${error.message}`);
+  const fails = verdict === "violated";
+  const outcome = fails
+    ? `${violations[0].property} fails in ${violations[0].steps} steps`
+    : `${verdict}, so the pass is no evidence`;
+  console.log(`    without the repair: ${outcome}`);
+  return fails;
+}
+
+/**
+ * Like `secondsToHold`, but also throws unless the bug fails in the same model.
+ * @param {readonly string[]} words
+ */
+async function secondsToShowRepair(words) {
+  const seconds = await secondsToHold(words);
+  if (!(await showsBug(words))) throw new BenchError("the model cannot show the bug; raise its budgets");
+  return seconds;
+}
+
 /** @type {(seconds: number, secondsMax: number) => void} */
 function compareWithTarget(seconds, secondsMax) {
   console.log(
@@ -87,14 +115,16 @@ async function measureVariant({ name, lemma }) {
   const exhaustive = /^Spent /m.test(found.output) ? commandUnder("Spent", found.output) : [spec];
   const repair = [...exhaustive, "--set", "fixed=true"];
   console.log(`${name}: the simulation printed its bounds after ${found.cpuSeconds.toFixed(1)} s`);
-  compareWithTarget(await secondsToHold(repair), PRINTED_SECONDS);
+  compareWithTarget(await secondsToShowRepair(repair), PRINTED_SECONDS);
   if (lemma === null) return;
 
   const large = [...withFourServers(repair), "--reduce"];
   const probe = await dscheck([...large, "--max-states", PROBE_SETS]);
-  const withRounds = await secondsToHold(commandUnder("Faster", probe.output));
+  const faster = commandUnder("Faster", probe.output);
+  const withRounds = await secondsToHold(faster);
   // That command skips the lemma that has shown the bug, so it alone might pass without the repair.
-  const ofLemma = await secondsToHold([...large, "--property", lemma]);
+  await showsBug(faster);
+  const ofLemma = await secondsToShowRepair([...large, "--property", lemma]);
   compareWithTarget(probe.cpuSeconds + withRounds + ofLemma, FOUR_SERVERS_SECONDS);
 }
 

@@ -27,13 +27,12 @@ export default {
       seconds: 8,
     },
     {
-      shows:
-        "repaired: a follower adds every applied transaction to its in-memory log (checked with smaller bounds: 1 request, 1 disconnect)",
+      shows: "repaired: a follower adds every applied transaction to its in-memory log",
       spec: "zookeeper.ts",
-      parameters: { restart: 0 },
+      parameters: { requests: 2, disconnect: 3, restart: 0 },
       expect: "holds",
       steps: null,
-      seconds: 2,
+      seconds: 20,
     },
   ],
   releases: {

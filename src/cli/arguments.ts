@@ -33,6 +33,11 @@ const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclud
     of: ["diff"],
     help: "compare one spec with and without its shortcuts, such as those that a Raft variant lists in keeps",
   },
+  "max-nodes": {
+    of: ["diff", "reproduce"],
+    value: "N",
+    help: "check a bug and its repair with up to N nodes; at each size, raise budgets until the bug fails",
+  },
   "max-pairs": {
     of: ["diff"],
     value: "N",
@@ -163,7 +168,8 @@ export function parseArguments(words: readonly string[]): Arguments {
   const isRefining = asked === "diff" && (parsed.refines ?? parsed.map) !== undefined;
   const command = isRefining ? "check" : asked;
   const unfit =
-    isRefining && ["base", "observe", "max-pairs", "reductions"].find((name) => parsed[name] !== undefined);
+    isRefining &&
+    ["base", "observe", "max-pairs", "max-nodes", "reductions"].find((name) => parsed[name] !== undefined);
   if (unfit) throw wrongOption(`--${unfit} has no effect with --refines; remove one`);
   const values = new Map<string, readonly string[]>(lists);
   const flags = new Set<string>();

@@ -81,6 +81,7 @@ test.each<[subject: string, words: string[], fields: string[]]>([
 test.each<[SchemaName, string[]]>([
   ["replay", ["replay", "specs/first/stale-write.yaml", "--set", "grants=3"]],
   ["diff", ["diff", LOCK, LOCK, "--set", "new:fencing=true", "--set", "new:grants=3"]],
+  ["diff-repair", ["diff", LOCK, "--set", "new:fencing=true", "--max-nodes", "2"]],
   ["diff-reductions", ["diff", "specs/raft-modules.ts", "--reductions", "--nodes", "2"]],
 ])("a report matches %s.json, but not with a field of the wrong type", (name, words) => {
   const report = reportOf(words);

@@ -155,10 +155,11 @@ export const OPTION_TABLE = {
   },
   properties: {
     flag: "property",
-    of: ["check", "mutate", "spark", "conform"],
+    of: ["check", "mutate", "spark", "conform", "diff"],
     value: "NAME",
     repeatable: true,
     help: "check only this property (repeatable, or a list: A,B)",
+    helpOf: { diff: "with --max-nodes: check only this property (repeatable, or a list: A,B)" },
     off: {
       of: ["check", "spark", "conform"],
       help: "check no properties; only count states and check for deadlocks",
@@ -173,9 +174,12 @@ export const OPTION_TABLE = {
     help: "do not check this property (repeatable, or a list: A,B)",
   },
   only: {
-    of: ["check", "mutate", "spark"],
+    of: ["check", "mutate", "spark", "diff"],
     value: "KIND",
     help: "'temporal' checks only the temporal properties, 'safety' only the others, and 'guarantees' only those that the spec names in m.guarantees",
+    helpOf: {
+      diff: "with --max-nodes: check only the 'temporal' or 'safety' properties, or the 'guarantees'",
+    },
   },
   symmetry: {
     off: {
@@ -260,12 +264,14 @@ export const OPTION_TABLE = {
     decides: "stopped",
   },
   maxSeconds: {
-    of: ["check", "resume", "explore", "ci", "conform"],
+    of: ["check", "resume", "explore", "ci", "conform", "diff", "reproduce"],
     value: "S",
     help: "stop after S seconds, without a verdict",
     helpOf: {
       ci: "stop after S seconds in total for all checks",
       conform: "stop checking a log after S seconds",
+      diff: "with --max-nodes: stop each search after S seconds (default: 120)",
+      reproduce: "with --max-nodes: stop each search after S seconds (default: 120)",
     },
     decides: "stopped",
   },

@@ -9,7 +9,7 @@ import type { CheckedOptions } from "../options/options.ts";
 import { shellCommand } from "../system/shell.ts";
 import type { Hidden } from "./test-shortcuts.ts";
 
-function withValues(given: readonly GivenParameter[], values: ParameterValues): GivenParameter[] {
+export function withValues(given: readonly GivenParameter[], values: ParameterValues): GivenParameter[] {
   const added = Object.keys(values).filter((name) => !given.some((one) => one.name === name));
   return [
     ...given.map((one) => ({ ...one, value: values[one.name] ?? one.value })),

@@ -12,15 +12,21 @@ import type { Paint } from "../../report/text/style.ts";
 import type { Arguments } from "../arguments.ts";
 import { expectEffect } from "../check/check-command.ts";
 import { reportTargets, writeReports } from "../check/report-files.ts";
+import { checksRepair, repairCommand } from "../diff/repair/repair-command.ts";
 import { resources } from "../raw-options.ts";
 import { commandOf, differencesOf, runRecorded } from "../suite/suite.ts";
 import { documentText, paint, print, printOn, width } from "../terminal.ts";
 import { bugStory, patternStory, runHeading, runResult } from "./bug-text.ts";
 import { LIBRARY_BUGS } from "./library-bugs.ts";
 import { readPatterns } from "./patterns.ts";
+import { recordedVersions } from "./recorded-repair.ts";
 import { findBug, mainRuns, recordedCheck, repairsOf } from "./registry.ts";
 
 export async function reproduceCommand(given: Arguments, json: boolean): Promise<number> {
+  if (checksRepair(given)) {
+    const { id, runs } = await subjectOf(given.spec!);
+    return repairCommand(given, json, recordedVersions(id, runs));
+  }
   if (given.flags.has("real")) return (await import("./real-command.ts")).realCommand(given, json);
   const subject = await subjectOf(given.spec!);
   const targets = await reportTargets(given);

@@ -33,6 +33,7 @@ import { type DeclaringSide, givenTexts, parameterChanges, sidesParameters } fro
 import { type VersionSource, type VersionThread, versionThread } from "./diff-version.ts";
 import { checkObservation, checkSeen, parseObservation } from "./observe-option.ts";
 import { expectOneSpec, reductionsCommand } from "./reductions/reductions-command.ts";
+import { checksRepair, repairCommand } from "./repair/repair-command.ts";
 
 const STATES_MAX = 200_000;
 const PAIRS_MAX = 1_000_000;
@@ -41,6 +42,7 @@ const PAIRS_MAX = 1_000_000;
 const LIMIT_MAX = 10_000_000;
 
 export async function diffCommand(given: Arguments, json: boolean): Promise<number> {
+  if (checksRepair(given)) return checkRepair(given, json);
   if (given.flags.has("reductions")) {
     expectOneSpec(given);
     return reductionsCommand(
@@ -67,6 +69,25 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
   const printed = writeTexts(targets, (kind) => reportText(kind, input, report));
   await print((json ? jsonText(report) : behaviourDiffText(input, report, paint(), width())) + printed);
   return report.exitCode;
+}
+
+/** The old version has the bug. One file may be both versions, with different parameters. */
+async function checkRepair(given: Arguments, json: boolean): Promise<number> {
+  const scratch = temporaryDirectory("dscheck-diff");
+  const isOneFile = given.specs.length === 1 && !given.values.has("base");
+  const specs = isOneFile ? [given.spec!, given.spec!] : given.specs;
+  const exitCode = await repairCommand(given, json, {
+    sources: versionSources({ ...given, specs }, scratch),
+    async load([older, newer], options) {
+      const parameters = sidesParameters(given, await declaringSide(older), await declaringSide(newer));
+      return {
+        bug: { thread: older, parameters: parameters.old, options },
+        repair: { thread: newer, parameters: parameters.new, options },
+      };
+    },
+  });
+  removeDirectory(scratch);
+  return exitCode;
 }
 
 function versionSources(

@@ -53,7 +53,7 @@ export function versionThread(
     hooks: CommandHooks = {},
   ): Promise<CheckedVersion> {
     const { values: set, code } = await thread.call("declare", given);
-    const raw = { ...options, set, continue: true, types: "off", signal: interrupted };
+    const raw = { continue: true, ...options, set, types: "off", signal: interrupted };
     const { run, result, internalError } = await runCheck(source.path, raw, "program", null, hooks);
     // If the search failed, there are no behaviours to compare, so the diff ends. A violation does not end the diff.
     if (internalError !== null) throw new InternalError(internalError);

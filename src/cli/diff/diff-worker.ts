@@ -2,8 +2,10 @@
  * The thread program for one version of a spec. The command calls `load`, `declare`, `explore` and `trace`, in this
  * order. Each version needs its own thread, because Record types are registered by name and the names would clash.
  * With `--reductions`, the calls after `declare` are `reductions`, `prepareTrials` and `trial`.
+ * With `--max-nodes`, they are `dimensions`, and then `fit` for each model.
  */
 
+import { orElse } from "../../check/errors.ts";
 import { codeHash } from "../../check/load/content-hash.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
@@ -14,14 +16,18 @@ import { modelObserver, type Observation } from "../../diff/observation.ts";
 import type { Reductions, Trial } from "../../diff/reductions/reductions-report.ts";
 import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
+import { suitsReduce } from "../../search/reduce/reduce-off.ts";
 import { FOR_MESSAGES, withRestarts } from "../../search/restart/in-thread.ts";
+import { canStart } from "../../search/walks/variants.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
+import type { PropertySelection } from "../../spec/selection.ts";
 import { Stepper } from "../../step/stepper.ts";
 import type { TraceStep } from "../../step/trace.ts";
 import { traceStep } from "../../step/trace-step.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import type { TrialSettings, Trials } from "./reductions/trials.ts";
+import { type Dimensions, dimensionsOf } from "./repair/dimensions.ts";
 
 export type GivenParameters = CheckedOptions["parameters"];
 
@@ -106,4 +112,23 @@ export async function prepareTrials(settings: TrialSettings): Promise<void> {
 
 export function trial(off: readonly string[]): Trial {
   return version.trials!.without(off);
+}
+
+export function dimensions(asked: readonly string[]): Dimensions {
+  return dimensionsOf(version.loaded!.spec, { parameters: version.values!, model: version.model! }, asked);
+}
+
+/** Says whether the spec accepts these parameters, and if so, which search suits the model. */
+export function fit(
+  given: GivenParameters,
+  properties: PropertySelection,
+): "refused" | "ordinary" | "reduced" {
+  const { spec, resolve, instantiate } = version.loaded!;
+  // A spec may refuse a value with any error.
+  const variant = orElse(() => {
+    const parameters = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
+    return { parameters, model: instantiate(parameters) };
+  }, null);
+  if (variant === null || !canStart(variant)) return "refused";
+  return suitsReduce(variant.model, { properties }) ? "reduced" : "ordinary";
 }

@@ -1,0 +1,46 @@
+/** Decides whether the pass of a repair says anything about the failure of the bug. */
+import type { RunInfo } from "../../report/run-info.ts";
+import type { SearchResult } from "../../search/result.ts";
+import { isOfProperty } from "../../step/trace.ts";
+
+interface Checked {
+  readonly run: RunInfo;
+  readonly result: SearchResult;
+}
+
+/** Returns the reason why the repair's check could not have shown the bug, or null. */
+export function doubtAbout(bug: Checked, repair: Checked): string | null {
+  return uncheckedProperty(bug, repair) ?? lowerBound(bug, repair) ?? otherSize(bug, repair);
+}
+
+function uncheckedProperty(bug: Checked, repair: Checked): string | null {
+  const [failure] = bug.result.violations;
+  const { property } = failure;
+  if (failure.kind === "deadlock") return repair.run.deadlockChecked ? null : "deadlocks are not checked";
+  if (!isOfProperty(failure, property)) return null;
+  const verdict = repair.result.properties.find(({ name }) => name === property)?.verdict;
+  if (verdict === "holds" || verdict === "reached") return null;
+  return `${property} is ${verdict === "vacuous" ? "vacuous" : "not checked"}`;
+}
+
+function lowerBound(bug: Checked, repair: Checked): string | null {
+  for (const { name, kind, limit } of bug.result.bounds) {
+    // A fault that is off may have no budget. Any other missing bound does not limit the repair.
+    const isOff = kind === "fault" && !repair.run.unlimitedFaults?.includes(name);
+    const other = repair.result.bounds.find((one) => one.name === name)?.limit ?? (isOff ? 0 : null);
+    if (limit !== null && other !== null && other < limit) return `${name} is ${other} instead of ${limit}`;
+  }
+  const limited = bug.run.unlimitedFaults?.find((name) => !repair.run.unlimitedFaults?.includes(name));
+  if (limited !== undefined) return `only the repair limits ${limited}`;
+  const added = repair.result.bounds.find(
+    ({ name, hit, limit }) => hit && limit !== 0 && !bug.result.bounds.some((one) => one.name === name),
+  );
+  return added === undefined ? null : `only the repair has the bound ${added.name}`;
+}
+
+function otherSize(bug: Checked, repair: Checked): string | null {
+  const resized = bug.run.declared.idSets.find(({ name, members }) =>
+    repair.run.declared.idSets.some((one) => one.name === name && one.members.length !== members.length),
+  );
+  return resized === undefined ? null : `the set ${resized.name} has another size`;
+}

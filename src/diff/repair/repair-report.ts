@@ -1,0 +1,90 @@
+/** The result of `--max-nodes`, which checks a bug and its repair in the same models. */
+import type { ReportedError } from "../../report/formats/json.ts";
+import type { NoteFields } from "../../report/notes.ts";
+import type { Verdict } from "../../search/result.ts";
+
+/** One check of the bug or the repair. */
+export interface RepairCheck {
+  /** The verdict of the check. */
+  readonly verdict: Verdict;
+  /** The first failure, or null. */
+  readonly failure: {
+    /** The property, the action of an assertion or error, or "deadlock". */
+    readonly name: string;
+    /** The length of the trace. With `--reduce`, a shorter one may exist. */
+    readonly steps: number;
+  } | null;
+  /** Whether `--reduce` applied, which checks no deadlock and no temporal property. */
+  readonly isReduced: boolean;
+  /** The unchecked claims on which a pass depends. */
+  readonly assumed: readonly string[];
+  /** The command that repeats the check; null for a version from git. */
+  readonly command: string | null;
+}
+
+/** One model: a size, and values for the budgets. */
+export interface RepairRow {
+  /** The value of `sizeParameter`. */
+  readonly size: number;
+  /** The budgets that are higher than the given ones, with their values. */
+  readonly raised: Readonly<Record<string, number>>;
+  /** The check of the bug. */
+  readonly bug: RepairCheck;
+  /** The check of the repair; null if the bug did not fail. */
+  readonly repair: RepairCheck | null;
+  /** Why a pass of the repair is no evidence, although the bug failed; else null. */
+  readonly doubt: string | null;
+}
+
+export interface RepairTable {
+  /** The parameter that sets the number of nodes. */
+  readonly sizeParameter: string;
+  /** The models, in the order of their checks. */
+  readonly rows: readonly RepairRow[];
+  /** The sizes that one of the specs does not accept. */
+  readonly refusedSizes: readonly number[];
+}
+
+export interface RepairOutcome {
+  /** True if every accepted size is counted; false if the repair fails in some model; else null. */
+  readonly repaired: boolean | null;
+  /** The sizes at which the bug fails and the repair holds. */
+  readonly countedSizes: readonly number[];
+  /** The other accepted sizes. */
+  readonly uncountedSizes: readonly number[];
+}
+
+/** The JSON report of `dscheck diff --max-nodes` and `dscheck reproduce --max-nodes`. */
+export interface RepairReport extends RepairTable, RepairOutcome, NoteFields {
+  /** The version of dscheck. */
+  readonly dscheck: string;
+  /** While this is 1, fields may be added, but never change. */
+  readonly schemaVersion: number;
+  /** Identifies this kind of report. */
+  readonly kind: "diff-repair";
+  /** The failure under `--strict`, or null. */
+  readonly error: ReportedError | null;
+  /** The exit code; see docs/commands/CLI.md. */
+  readonly exitCode: number;
+}
+
+export function holds(verdict: Verdict): boolean {
+  return verdict === "holds" || verdict === "holds-within";
+}
+
+export function isCounted({ repair, doubt }: RepairRow): boolean {
+  return repair !== null && holds(repair.verdict) && doubt === null;
+}
+
+export function refutesRepair({ repair }: RepairRow): boolean {
+  return repair !== null && !holds(repair.verdict) && repair.verdict !== "stopped";
+}
+
+export function repairOutcome({ rows }: RepairTable): RepairOutcome {
+  const countedSizes = rows.filter(isCounted).map(({ size }) => size);
+  const uncountedSizes = [...new Set(rows.map(({ size }) => size))].filter(
+    (size) => !countedSizes.includes(size),
+  );
+  const isShown = countedSizes.length > 0 && uncountedSizes.length === 0;
+  return { repaired: rows.some(refutesRepair) ? false : isShown || null, countedSizes, uncountedSizes };
+}

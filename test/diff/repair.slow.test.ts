@@ -1,0 +1,110 @@
+/** `--max-nodes` of `diff` and `reproduce`. */
+import { afterAll, expect, test } from "vitest";
+import type { RepairReport } from "../../src/diff/repair/repair-report.ts";
+import { dscheck, Scratch } from "../cli/binary.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+/** The bug shows when one node is left, so n nodes need n - 1 failures. */
+const SURVIVOR = `import { defineSpec, faultBudget, flag, integer } from "dscheck";
+export default defineSpec({
+  name: "survivor",
+  parameters: {
+    nodes: integer({ default: 2, max: 4, meaning: "nodes" }),
+    failures: faultBudget({ default: 1, max: 2, meaning: "failures" }),
+    fixed: flag({ default: false, meaning: "repair" }),
+  },
+  model(m, p) {
+    const [alive, lost] = [m.cell("alive", p.nodes), m.cell("lost", false)];
+    const failures = m.budget("failures", p.failures);
+    m.action("Fail", (s) => (s.get(alive) > 0 ? s.spend(failures).set(alive, s.get(alive) - 1) : undefined));
+    m.action("Serve", (s) => s.set(lost, s.get(alive) === 1 && !p.fixed));
+    m.invariant("Kept", (s) => !s.get(lost));
+  },
+});`;
+const BUG = scratch.write("bug.ts", SURVIVOR);
+const FIXED = ["--set", "new:fixed=true"];
+
+function reportOf(...words: string[]): RepairReport {
+  const { code, stdout } = dscheck([...words, "--workers", "1", "--format", "json"]);
+  const report = JSON.parse(stdout);
+  expect([report.error, report.exitCode]).toEqual([null, code]);
+  return report;
+}
+
+const rowsOf = ({ rows }: RepairReport) =>
+  rows.map(({ size, raised, bug, repair }) => [size, raised, bug.failure?.steps, repair?.verdict]);
+
+test("budgets rise until the bug fails again, and a size without a failure is not counted", () => {
+  const report = reportOf("diff", BUG, ...FIXED, "--max-nodes", "5");
+  expect(rowsOf(report)).toEqual([
+    [2, {}, 2, "holds-within"],
+    [3, {}, undefined, undefined],
+    [3, { failures: 2 }, 3, "holds-within"],
+    [4, { failures: 2 }, undefined, undefined],
+  ]);
+  expect(report).toMatchObject({
+    exitCode: 152,
+    countedSizes: [2, 3],
+    uncountedSizes: [4],
+    refusedSizes: [5],
+  });
+  const { bug, repair } = report.rows[2];
+  expect([bug, repair!].map(({ command }) => dscheck(command!.split(" ").slice(2)).code)).toEqual([12, 0]);
+});
+
+test("a second file that repairs only the smallest model is refuted", () => {
+  const repair = scratch.write("partial.ts", SURVIVOR.replace("!p.fixed", "p.nodes > 2"));
+  const { code, stdout } = dscheck(["diff", BUG, repair, "--max-nodes", "4"]);
+  expect(code).toBe(1);
+  expect(stdout).toMatch(/^3 +failures=2 +Kept fails in 3 steps +Kept fails in 3 steps$/m);
+  expect(stdout).toContain("NOT REPAIRED: the repair fails too, with nodes=3.");
+});
+
+test.each([
+  ["Kept is not checked", '"Kept", (s) => !s.get(lost)', '"Other", (s) => s.get(alive) >= 0'],
+  ["failures is 0 instead of 1", "p.failures)", "p.failures - 1)"],
+  [
+    "only the repair has the bound Many",
+    "m.invariant(",
+    'm.constraint("Many", (s) => s.get(alive) > 1); m.invariant(',
+  ],
+])("a pass is not counted if %s", (doubt, from, to) => {
+  const repair = scratch.write("weaker.ts", SURVIVOR.replace(from, to));
+  const report = reportOf("diff", BUG, repair, "--max-nodes", "2");
+  expect(report).toMatchObject({ exitCode: 152, countedSizes: [], rows: [{ doubt }] });
+});
+
+test("a repair whose search stops is not counted", () => {
+  const endless = 'const n = m.cell("n", 0); m.action("Count", (s) => s.set(n, s.get(n) + 1)); m.invariant(';
+  const spec = scratch.write("endless.ts", SURVIVOR.replace("m.invariant(", endless));
+  const report = reportOf("diff", spec, ...FIXED, "--max-nodes", "2", "--max-states", "50");
+  expect([report.repaired, rowsOf(report)]).toEqual([null, [[2, {}, 2, "stopped"]]]);
+});
+
+test("four nodes are checked with --reduce, and with the selected property", () => {
+  const words = ["--set", "new:fencing=true", "--set", "clients=3", "--property", "NoStaleWrite"];
+  const { repaired, rows } = reportOf("diff", "specs/first/lock-service.ts", ...words, "--max-nodes", "4");
+  expect([repaired, ...rows.map(({ repair }) => repair!.isReduced)]).toEqual([true, false, true]);
+  expect(rows[1].repair!.command).toContain("--property NoStaleWrite --reduce");
+});
+
+test("reproduce grows the model of a published bug", () => {
+  expect(reportOf("reproduce", "kafka-14617", "--max-nodes", "3")).toMatchObject({
+    exitCode: 0,
+    countedSizes: [2, 3],
+  });
+});
+
+test.each([
+  ["needs a repair", ["diff", BUG, "--max-nodes", "3"]],
+  ["is below the first model", ["diff", BUG, ...FIXED, "--max-nodes", "1"]],
+  ["expected a whole number", ["diff", BUG, ...FIXED, "--max-nodes", "many"]],
+  ["needs nodes=2 in both versions", ["diff", BUG, "--set", "new:nodes=3", "--max-nodes", "3"]],
+  ["--observe has no effect", ["diff", BUG, "--observe", "ends", "--max-nodes", "3"]],
+  ["without --max-nodes", ["diff", BUG, BUG, "--property", "Kept"]],
+  ["has no recorded switch", ["reproduce", "mallory-11", "--max-nodes", "4"]],
+])("a wrong command gets the message: %s", (message, words) => {
+  expect(dscheck(words)).toMatchObject({ code: 151, stderr: expect.stringContaining(message) });
+});
