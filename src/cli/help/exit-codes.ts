@@ -54,7 +54,13 @@ const CODES: Readonly<Record<Command, Codes>> = {
     [`${EXIT.ok}`, "a bug or a pattern matches all words"],
     [`${EXIT.different}`, "nothing matches all words"],
   ],
-  reproduce: [...AS_RECORDED, [`${EXIT.stopped}`, "with --real: the search ended without a counterexample"]],
+  reproduce: [
+    ...AS_RECORDED,
+    [
+      `${EXIT.stopped}`,
+      "with --real: the search ended without a counterexample; with --max-nodes: undecided",
+    ],
+  ],
   suite: AS_RECORDED,
   init: [[`${EXIT.ok}`, "the files were created, or already existed"]],
   describe: [[`${EXIT.ok}`, "the spec was loaded"], ...INVALID_SPEC],
@@ -112,9 +118,12 @@ const CODES: Readonly<Record<Command, Codes>> = {
   diff: [
     ...FAILING_SPEC,
     ...NOTED_SPEC,
-    [`${EXIT.ok}`, "both versions have the same behaviours and verdicts"],
-    [`${EXIT.different}`, "the behaviours or the verdicts differ"],
-    [`${EXIT.stopped}`, "undecided: the comparison stopped at a limit"],
+    [`${EXIT.ok}`, "both versions have the same behaviours and verdicts; with --max-nodes: repaired"],
+    [`${EXIT.different}`, "the behaviours or the verdicts differ; with --max-nodes: the repair fails"],
+    [
+      `${EXIT.stopped}`,
+      "undecided: the comparison stopped at a limit, or a size does not count for the repair",
+    ],
   ],
   replay: [
     ...FAILING_SPEC,

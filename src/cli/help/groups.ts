@@ -48,6 +48,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "changed-only",
     "observe",
     "reductions",
+    "max-nodes",
     "all",
     "violation",
     "steps-only",
