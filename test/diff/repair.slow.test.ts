@@ -76,6 +76,11 @@ test.each([
   expect(report).toMatchObject({ exitCode: 152, countedSizes: [], rows: [{ doubt }] });
 });
 
+test("a repair may be the new default of a switch", () => {
+  const repair = scratch.write("default.ts", SURVIVOR.replace("default: false", "default: true"));
+  expect(reportOf("diff", BUG, repair, "--max-nodes", "2").repaired).toBe(true);
+});
+
 test("a repair whose search stops is not counted", () => {
   const endless = 'const n = m.cell("n", 0); m.action("Count", (s) => s.set(n, s.get(n) + 1)); m.invariant(';
   const spec = scratch.write("endless.ts", SURVIVOR.replace("m.invariant(", endless));
