@@ -6,7 +6,6 @@ import { checked } from "../support/check.ts";
 test("Raft holds with five servers", { timeout: 400_000 }, async () => {
   expect(await checked(inSpecs("raft.ts"), { nodes: 5 })).toMatchObject({
     verdict: "holds-within",
-    states: { generated: 5_455_540, distinct: 883_455 },
-    depth: 41,
+    states: { generated: 5_455_540, distinct: 883_455, depth: 41 },
   });
 });

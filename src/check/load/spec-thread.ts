@@ -142,8 +142,9 @@ export async function adviceFrom<Advice>(
   thread: { readonly interrupt: () => void },
   call: () => Promise<Advice>,
   signal?: AbortSignal,
+  secondsMax = ADVICE_SECONDS_MAX,
 ): Promise<Advice | null> {
-  const timer = setTimeout(thread.interrupt, ADVICE_SECONDS_MAX * 1000);
+  const timer = setTimeout(thread.interrupt, secondsMax * 1000);
   signal?.addEventListener("abort", thread.interrupt);
   try {
     return await call();

@@ -12,6 +12,9 @@ import type { CheckedOptions } from "../options/options.ts";
 const LARGE = { states: 1_000_000, sets: 100_000 };
 const STOPPED_FACTOR = 10;
 
+/** The walks compete with the workers for the cores, so they get more time than other advice. */
+const SECONDS_MAX = 30;
+
 export class RoundsAdvice {
   readonly #bundling: Promise<Bundle>;
   readonly #options: CheckedOptions;
@@ -76,6 +79,7 @@ export class RoundsAdvice {
       thread,
       () => thread.callOnce("parameterOfRounds", request),
       this.#ended.signal,
+      SECONDS_MAX,
     );
     if (name === null) return;
     const { skipIdle, maxDepth, deadlock, ...given } = options.given;

@@ -13,20 +13,29 @@ function isLarge({ distinct, countsSets, seconds }: Progress): boolean {
   return distinct >= (countsSets ? LARGE.sets : LARGE.states) || seconds >= LARGE.seconds;
 }
 
+/** `explain` finds the parameters that switch shortcuts off. The advice on shortcuts waits for its answer. */
 export function withAdvice(
   hooks: SearchHooks,
   { switchedOff }: Pick<CheckedOptions, "switchedOff"> = {},
+  explain?: (run: RunInfo) => Promise<Pick<RunInfo, "shortcutNeeds">>,
 ): SearchHooks {
   const last = switchedOff?.shortcuts.at(-1);
   let advice = last && `${switchedOffInWords(last)} To see that now, run: ${last.command}`;
+  let unexplained: RunInfo | null = null;
+  const advise = async (run: RunInfo): Promise<void> => {
+    unexplained = null;
+    const needs = explain && (await explain(run));
+    if (last === undefined && run.reductionRemedies !== undefined)
+      [advice] = reductionAdvice({ ...run, ...needs });
+  };
   return {
     ...hooks,
     onLoaded(loaded) {
-      const run = loaded as RunInfo;
-      if (last === undefined && run.reductionRemedies !== undefined) [advice] = reductionAdvice(run);
+      unexplained = loaded as RunInfo;
       hooks.onLoaded?.(loaded);
     },
     onProgress(progress) {
+      if (unexplained !== null && isLarge(progress)) void advise(unexplained);
       hooks.onProgress?.(advice !== undefined && isLarge(progress) ? { ...progress, advice } : progress);
     },
   };
