@@ -76,6 +76,11 @@ test.each([
   expect(report).toMatchObject({ exitCode: 152, countedSizes: [], rows: [{ doubt }] });
 });
 
+test("a repair may be the new default of a switch", () => {
+  const repair = scratch.write("default.ts", SURVIVOR.replace("default: false", "default: true"));
+  expect(reportOf("diff", BUG, repair, "--max-nodes", "2").repaired).toBe(true);
+});
+
 test("a repair whose search stops is not counted", () => {
   const endless = 'const n = m.cell("n", 0); m.action("Count", (s) => s.set(n, s.get(n) + 1)); m.invariant(';
   const spec = scratch.write("endless.ts", SURVIVOR.replace("m.invariant(", endless));
@@ -107,4 +112,9 @@ test.each([
   ["has no recorded switch", ["reproduce", "mallory-11", "--max-nodes", "4"]],
 ])("a wrong command gets the message: %s", (message, words) => {
   expect(dscheck(words)).toMatchObject({ code: 151, stderr: expect.stringContaining(message) });
+});
+
+test("a spec with a fixed number of nodes is checked at that size only", () => {
+  const report = reportOf("reproduce", "epaxos-20", "--max-nodes", "4");
+  expect(report).toMatchObject({ exitCode: 0, countedSizes: [3], refusedSizes: [4] });
 });

@@ -29,8 +29,9 @@ test.each(pairs.filter(({ bug, repair }) => !isDeepStrictEqual(withBoundsOf(repa
     const report = await checked(`specs/${bug.spec}`, {
       set: withBoundsOf(repair, bug),
       ...(bug.properties && { properties: bug.properties }),
-      expect: bug.expect,
     });
-    expect(report.expected?.met).toBe(true);
+    // With more faults, another property may fail first.
+    expect(report.verdict).toBe("violated");
+    if (repair.properties) expect(repair.properties).toContain(report.violations[0].property);
   },
 );

@@ -11,7 +11,7 @@ import type { Subject } from "../diff/repair/subject.ts";
 import { decisiveOptions } from "../recorded-check.ts";
 import { type BugRun, mainRuns } from "./registry.ts";
 
-/** Returns the failing exhaustive run that differs from a repair in the fewest parameters. */
+/** Returns the failing exhaustive run that differs from a repair in a switch, and in the fewest parameters. */
 export function bugOf(repair: BugRun, runs: readonly BugRun[]): BugRun | undefined {
   const distance = ({ parameters }: BugRun): number =>
     Object.keys({ ...parameters, ...repair.parameters }).filter(
@@ -19,6 +19,7 @@ export function bugOf(repair: BugRun, runs: readonly BugRun[]): BugRun | undefin
     ).length;
   return runs
     .filter(({ spec, steps, simulate }) => spec === repair.spec && steps !== null && !simulate)
+    .filter((run) => !isDeepStrictEqual(withBoundsOf(run, repair), run.parameters))
     .sort((a, b) => distance(a) - distance(b))[0];
 }
 
@@ -34,11 +35,7 @@ export function withBoundsOf(bounded: BugRun, run: BugRun): BugRun["parameters"]
 export function recordedVersions(id: string, runs: readonly BugRun[]): Versions {
   const repair = mainRuns(runs).findLast(({ steps }) => steps === null);
   const bug = repair && bugOf(repair, runs);
-  if (
-    repair === undefined ||
-    bug === undefined ||
-    isDeepStrictEqual(withBoundsOf(bug, repair), bug.parameters)
-  )
+  if (repair === undefined || bug === undefined)
     throw wrongOption(`${id} has no recorded switch that repairs a failure; remove --max-nodes`);
   const path = inSpecs(bug.spec);
   const source = (side: Side): VersionSource => ({ side, path, name: displayPath(path), root: null });

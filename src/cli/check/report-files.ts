@@ -7,7 +7,6 @@ import { writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import { wrongOption } from "../../check/errors.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
-import type { Command } from "../../check/options/option-table.ts";
 import { isSamePath, slashed } from "../../check/paths.ts";
 import type { ReportFile } from "../../report/formats/kinds.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
@@ -58,7 +57,7 @@ export function checkOutput(option: string, what: string, file: string, inputs: 
 }
 
 /** Throws a UserError if a target is not of one of the `kinds` that `command` can write. */
-export function expectKinds(targets: readonly Target[], kinds: readonly string[], command: Command): void {
+export function expectKinds(targets: readonly Target[], kinds: readonly string[], command: string): void {
   for (const { kind, file } of targets)
     if (!kinds.includes(kind))
       throw wrongOption(

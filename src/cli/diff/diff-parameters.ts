@@ -47,6 +47,8 @@ export function sidesParameters(
   const filled = Object.entries(older.parameters).flatMap(([name, before]) => {
     const after = Object.hasOwn(newer.parameters, name) ? newer.parameters[name] : undefined;
     if (after === undefined || after.default === before.default) return [];
+    // The new default of a switch may be the repair itself.
+    if (words.values.has("max-nodes") && after.type !== "integer") return [];
     if (forOld.some((one) => one.name === name)) return [];
     return [{ name, value: asAmount(after.default), by: "set" as const }];
   });

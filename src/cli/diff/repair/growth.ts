@@ -13,7 +13,7 @@ import {
 } from "../../../diff/repair/repair-report.ts";
 import type { Note } from "../../../report/notes.ts";
 import type { SearchResult } from "../../../search/result.ts";
-import type { Budget } from "./dimensions.ts";
+import type { Budget, Size } from "./dimensions.ts";
 import {
   bothAccept,
   type Changes,
@@ -33,7 +33,7 @@ export class Growth {
   /** The notes of the repair's checks. */
   readonly notes: Note[] = [];
   readonly #pair: Pair;
-  readonly #sizeParameter: string;
+  readonly #size: Size;
   readonly #budgets: readonly Budget[];
   readonly #rows: RepairRow[] = [];
   /** The raised budgets of the last failure. */
@@ -41,28 +41,30 @@ export class Growth {
   /** False until a failure has shown that `--reduce` can find the bug. */
   #mayReduce = false;
 
-  constructor(pair: Pair, sizeParameter: string, budgets: readonly Budget[]) {
+  constructor(pair: Pair, size: Size, budgets: readonly Budget[]) {
     this.#pair = pair;
-    this.#sizeParameter = sizeParameter;
+    this.#size = size;
     this.#budgets = budgets;
   }
 
   /** Ends early if the repair fails. */
-  async table(sizeMin: number, sizeMax: number): Promise<RepairTable> {
+  async table(sizeMax: number): Promise<RepairTable> {
+    const { value: sizeMin, isFixed } = this.#size;
     const refusedSizes: number[] = [];
     for (let size = sizeMin; size <= sizeMax && !this.#rows.some(refutesRepair); size++) {
       // The first model is the user's, so its check reports why a spec cannot start.
-      if (
-        size > sizeMin &&
-        !(await bothAccept(this.#pair, { [this.#sizeParameter]: size, ...this.#raised }))
-      ) {
+      if (size > sizeMin && (isFixed || !(await bothAccept(this.#pair, this.#changes(size, this.#raised))))) {
         refusedSizes.push(size);
         continue;
       }
       const result = await this.#addRow(size, this.#raised);
       if (result.violations.length === 0) await this.#raiseUntilFailure(size, result);
     }
-    return { sizeParameter: this.#sizeParameter, rows: this.#rows, refusedSizes };
+    return { sizeParameter: this.#size.name, rows: this.#rows, refusedSizes };
+  }
+
+  #changes(size: number, raised: Changes): Changes {
+    return this.#size.isFixed ? raised : { [this.#size.name]: size, ...raised };
   }
 
   /** Raises each reached budget alone, and then all budgets together: first by one, then by two, and so on. */
@@ -88,14 +90,14 @@ export class Growth {
     for (const { name, value } of group)
       for (let added = 1; added <= amount; added++) {
         const higher = { ...raised, [name]: (this.#raised[name] ?? value) + added };
-        if (await bothAccept(this.#pair, { [this.#sizeParameter]: size, ...higher })) raised = higher;
+        if (await bothAccept(this.#pair, this.#changes(size, higher))) raised = higher;
       }
     return raised;
   }
 
   /** Checks the bug, and the repair if the bug fails. Returns the bug's result. */
   async #addRow(size: number, raised: Changes): Promise<SearchResult> {
-    const changes = { [this.#sizeParameter]: size, ...raised };
+    const changes = this.#changes(size, raised);
     const bug = await checkSubject(this.#pair.bug, changes, this.#mayReduce);
     const row = { size, raised, bug: bug.summary };
     const [failure] = bug.result.violations;

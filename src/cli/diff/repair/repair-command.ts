@@ -95,8 +95,8 @@ async function grow(pair: Pair, sizeMax: number) {
     throw wrongOption(
       `--max-nodes ${sizeMax} is below the first model, which has ${size.name}=${size.value}; raise it`,
     );
-  const growth = new Growth(pair, size.name, budgets);
-  return { table: await growth.table(size.value, sizeMax), notes: growth.notes };
+  const growth = new Growth(pair, size, budgets);
+  return { table: await growth.table(sizeMax), notes: growth.notes };
 }
 
 /** Returns the size, and the budgets that have one value in both versions. A parameter that differs is part of the repair. */
@@ -114,7 +114,7 @@ async function commonDimensions({ bug, repair }: Pair) {
     throw wrongOption(
       `--max-nodes has no effect: ${file} has no parameter for its number of nodes; remove the option`,
     );
-  if (repaired[size.name] !== size.value)
+  if (!size.isFixed && repaired[size.name] !== size.value)
     throw wrongOption(
       `--max-nodes needs ${size.name}=${size.value} in both versions; give the repair this parameter and value`,
     );
