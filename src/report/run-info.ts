@@ -130,7 +130,17 @@ export interface RunInfo {
   /** Set if an exhaustive search stopped at a limit. */
   readonly next?: NextCommands;
   /** The properties that prevent a reduction, with the command that leaves them out. */
-  readonly obstacles?: Obstacles & { readonly command: string };
+  readonly obstacles?: Obstacles & {
+    readonly command: string;
+    /** Set if a trial of the command has kept the reduction to its end. */
+    readonly isConfirmed?: true;
+  };
+  /** Replaces `obstacles` if the reduction stays off without those properties, and says why. */
+  readonly furtherObstacle?: string;
+  /** The changes that switch shortcuts on; absent if unknown. For the text report only. */
+  readonly shortcutNeeds?: readonly Need[];
+  /** The changes with which a simulation checks more goals. For the text report only. */
+  readonly goalNeeds?: readonly (Need & { readonly command: string })[];
   /** Set after a pass within bounds, for the text report only. */
   readonly beyond?: Beyond;
   /** The strongest check of a packaged protocol. Set after a pass within bounds, for the text report only. */
@@ -301,4 +311,10 @@ export function sawAll(result: SearchResult): boolean {
       properties.every(({ verdict }) => verdict !== "undecided" || isUndecidable) &&
       violations.every(({ kind }) => kind !== "action-error"))
   );
+}
+
+/** Parameter values that some goals or shortcuts need. */
+export interface Need {
+  readonly names: readonly string[];
+  readonly changes: RunInfo["parameters"];
 }

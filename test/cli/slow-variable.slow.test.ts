@@ -40,7 +40,7 @@ test("it names such a variable of a node, too", () => {
     reportOf(`const nodes = m.scalarset("node", 1);
     const own = m.perNode("own", nodes, List([0, 0]));
     m.action("Up", { i: nodes, k: [0, 1] }, (s, { i, k }) => s.update(own, i, (both) => both.update(k, next)));`),
-  ).toMatch(/^Faster +own has too many distinct values/m);
+  ).toMatch(/^Faster +own has too many distinct values(?!.*m\.perNode).*Reset\s+each/ms);
 });
 
 test("it names the functions that go through all of a split Set, until they ask for one member", () => {

@@ -11,6 +11,11 @@ const SWITCHES: Values = { bug: "none", defect: "none", version: "repaired", cha
 /** The flag that applies a repair. A variant may have it besides `changed`, and either gives a correct version. */
 const FIXED: Values = { fixed: true };
 
+/** Whether a parameter chooses between a bug and its repair. */
+export function selectsVersion(name: string): boolean {
+  return Object.hasOwn({ ...SWITCHES, ...FIXED }, name);
+}
+
 /** Whether a switch seems to select a wrong version. This test does not need the loaded spec. */
 export function mayHaveRepair(values: Values): boolean {
   return switchesOn({ ...SWITCHES, ...FIXED }, values).length > 0;

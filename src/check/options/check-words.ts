@@ -1,6 +1,6 @@
 /** Builds the command line that repeats a check. */
 import { shellCommand } from "../system/shell.ts";
-import { optionWords, parameterWords } from "./option-table.ts";
+import { OPTION_ROWS, optionWords, parameterWords } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
 
 /**
@@ -15,4 +15,12 @@ export function commandFor(file: string, options: CheckedOptions, stopped: boole
 export function wordsFor({ parameters, given }: CheckedOptions, stopped: boolean): string[] {
   const decides = stopped ? ["search", "stopped"] : ["search"];
   return [...parameterWords(parameters), ...optionWords(given, (row) => decides.includes(row.decides))];
+}
+
+/** Returns the options that a printed command has. */
+export function decisive(given: CheckedOptions["given"]): CheckedOptions["given"] {
+  const names: readonly string[] = OPTION_ROWS.flatMap(([name, { decides }]) =>
+    decides === "search" ? name : [],
+  );
+  return Object.fromEntries(Object.entries(given).filter(([name]) => names.includes(name)));
 }

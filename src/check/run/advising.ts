@@ -15,20 +15,29 @@ function isLarge({ distinct, countsSets, seconds }: Progress): boolean {
   return distinct >= (countsSets ? LARGE.sets : LARGE.states) || seconds >= LARGE.seconds;
 }
 
+/** `explain` finds the parameters that switch shortcuts off. The advice on shortcuts waits for its answer. */
 export function withAdvice(
   hooks: SearchHooks,
   { switchedOff }: Pick<CheckedOptions, "switchedOff"> = {},
+  explain?: (run: RunInfo) => Promise<Pick<RunInfo, "shortcutNeeds">>,
 ): SearchHooks {
   const last = switchedOff?.shortcuts.at(-1);
   let advice = last && `${switchedOffInWords(last)} To see that now, run: ${last.command}`;
+  let unexplained: RunInfo | null = null;
+  const advise = async (run: RunInfo): Promise<void> => {
+    unexplained = null;
+    const needs = explain && (await explain(run));
+    if (last === undefined && run.reductionRemedies !== undefined)
+      [advice] = reductionAdvice({ ...run, ...needs });
+  };
   return {
     ...hooks,
     onLoaded(loaded) {
-      const run = loaded as RunInfo;
-      if (last === undefined && run.reductionRemedies !== undefined) [advice] = reductionAdvice(run);
+      unexplained = loaded as RunInfo;
       hooks.onLoaded?.(loaded);
     },
     onProgress(progress) {
+      if (unexplained !== null && isLarge(progress)) void advise(unexplained);
       hooks.onProgress?.(advice !== undefined && isLarge(progress) ? { ...progress, advice } : progress);
     },
   };
@@ -61,8 +70,9 @@ export async function adviceFrom<Advice>(
   thread: { readonly interrupt: () => void },
   call: () => Promise<Advice>,
   signal?: AbortSignal,
+  secondsMax = ADVICE_SECONDS_MAX,
 ): Promise<Advice | null> {
-  const timer = setTimeout(thread.interrupt, ADVICE_SECONDS_MAX * 1000);
+  const timer = setTimeout(thread.interrupt, secondsMax * 1000);
   signal?.addEventListener("abort", thread.interrupt);
   try {
     return await call();

@@ -6,8 +6,8 @@ import { type Beyond, isOnlyCounted, type RunInfo } from "../../report/run-info.
 import type { SearchResult } from "../../search/result.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import { SpecThread } from "../load/spec-thread.ts";
-import { commandFor } from "../options/check-words.ts";
-import { type GivenParameter, OPTION_ROWS } from "../options/option-table.ts";
+import { commandFor, decisive } from "../options/check-words.ts";
+import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { adviceFrom } from "./advising.ts";
 import type { Candidate, CandidatesRequest } from "./beyond-thread.ts";
@@ -59,14 +59,6 @@ function candidatesFor({ run, result, options }: Pass, faultsOff: readonly strin
     ...(canWalk ? inMode({ simulate: true }, [...faulty, parameters]) : []),
     ...inMode({}, [...faulty, ...raised]),
   ];
-}
-
-/** Returns the options that a printed command has. */
-function decisive(given: CheckedOptions["given"]): CheckedOptions["given"] {
-  const names: readonly string[] = OPTION_ROWS.flatMap(([name, { decides }]) =>
-    decides === "search" ? name : [],
-  );
-  return Object.fromEntries(Object.entries(given).filter(([name]) => names.includes(name)));
 }
 
 function firstInThread(request: CandidatesRequest, signal?: AbortSignal): Promise<Candidate | null> {

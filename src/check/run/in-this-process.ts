@@ -47,13 +47,14 @@ import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
 import type { Searched } from "../simulate/state.ts";
 import { packageVersion } from "../version.ts";
+import { withoutObstacles } from "./advice/without-obstacles.ts";
 import { withAdvice, withPlacesInProgress } from "./advising.ts";
 import type { Pass } from "./beyond.ts";
 import { FailureProgress } from "./failure-progress.ts";
+import { NeedsAdvice } from "./needs-advice.ts";
 import { nextCommands } from "./next-commands.ts";
 import type { CheckRequest } from "./prepare.ts";
 import { strongestCheck } from "./strongest.ts";
-import { withoutObstacles } from "./without-obstacles.ts";
 
 export interface FinishedRun
   extends Pick<ReportInput, "run" | "result" | "expected" | "fullStates" | "report" | "variablesRead"> {
@@ -89,13 +90,14 @@ export async function checkHere(
   const bundling = bundleSpec(path, asked.files);
   const progress = new FailureProgress(hooks);
   const roundsAdvice = new RoundsAdvice(bundling, asked);
+  const needsAdvice = new NeedsAdvice(bundling, hooks.signal);
   try {
     const { options, loadedInfo, found, repeating, tolerated, causes, notebook, watched } =
       await selectingReduce(asked, (selected) =>
         testingShortcuts({ bundling, options: selected, signal: hooks.signal }, (now, watch) =>
           searchOrSimulate(
             { file, bundling, options: now },
-            { path, hooks, progress, roundsAdvice, searchWith, watch },
+            { path, hooks, progress, roundsAdvice, needsAdvice, searchWith, watch },
           ),
         ),
       );
@@ -108,12 +110,19 @@ export async function checkHere(
     // A limit that came between a finding and its trace would do so again.
     const command = commandFor(file, repeating, found.stopped !== null && found.unconfirmed === undefined);
     const next = nextCommands(info, found, options, bundled.readers.length > 0);
+    const search = (advised: CheckedOptions, now: SearchOptions) =>
+      splittingSearch(
+        unloadedSpec({ file, bundling, options: advised }),
+        now,
+        hooks.signal ? { signal: hooks.signal } : {},
+      );
     const run = {
       ...notebook.addedTo(info, found, bundled),
       ...remarks,
       command,
       ...(next && { next }),
-      ...withoutObstacles(file, found, options),
+      ...(await withoutObstacles({ run: info, result: found, options, search })),
+      ...(await needsAdvice.fieldsFor(info, found, options)),
       ...(await roundsAdvice.fieldsFor(found)),
       ...strongestCheck(path, info, found, options),
     };
@@ -144,6 +153,7 @@ export async function checkHere(
   } finally {
     progress.end();
     await roundsAdvice.end();
+    await needsAdvice.end();
     const bundled = await bundling.catch(() => null);
     if (bundled !== null) hooks.onRead?.(variablesRead(bundled));
     bundled?.dispose();
@@ -155,6 +165,7 @@ interface Surroundings {
   readonly hooks: CheckHooks;
   readonly progress: FailureProgress;
   readonly roundsAdvice: RoundsAdvice;
+  readonly needsAdvice: NeedsAdvice;
   readonly searchWith: SearchWith;
   readonly watch: (hooks: SearchHooks) => SearchHooks;
 }
@@ -162,7 +173,7 @@ interface Surroundings {
 /** Runs the search or the simulation that the options ask for, with its checkpoints and restarts. */
 async function searchOrSimulate(
   { file, bundling, options }: SpecToCheck,
-  { path, hooks, progress, roundsAdvice, searchWith, watch }: Surroundings,
+  { path, hooks, progress, roundsAdvice, needsAdvice, searchWith, watch }: Surroundings,
 ) {
   const notebook = new Notebook(path);
   let checkpointing = { options, hooks: {} };
@@ -185,12 +196,15 @@ async function searchOrSimulate(
       searchWith,
     );
   const watched = progress.hooksFor(file, options);
+  const explain = options.printsText ? needsAdvice.ofShortcuts : undefined;
   const outcome =
     options.seed === null
       ? {
           ...(await search(
             checkpointing.options,
-            watch(withAdvice(withPlacesInProgress(roundsAdvice.watching(watched), bundling), options)),
+            watch(
+              withAdvice(withPlacesInProgress(roundsAdvice.watching(watched), bundling), options, explain),
+            ),
           )),
           repeating: options,
           tolerated: [],

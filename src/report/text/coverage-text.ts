@@ -5,6 +5,7 @@ import {
   dependencyText,
   isComplete,
   isLeftOut,
+  type Need,
   type RunInfo,
   sawAll,
   unsoundReduction,
@@ -119,6 +120,12 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   if (!run.deadlockChecked && result.skipIdle === undefined && result.reduce === undefined)
     texts.push(`deadlocks were not checked (${isTla ? "CHECK_DEADLOCK FALSE or " : ""}--no-deadlock)`);
   return [...texts, ...auditInWords(run, result, compact)];
+}
+
+/** Introduces the command that checks goals which need a switch or another kind of fault. */
+export function goalNeedInWords({ names, changes }: Need): string {
+  const values = Object.entries(changes).map(([name, value]) => `${name}=${value}`);
+  return `${listed(names)} ${names.length === 1 ? "needs" : "need"} ${listed(values)}:`;
 }
 
 function ignoreOffInWords({

@@ -1,7 +1,30 @@
 /** Explains why a search was slow, and what to change in the spec. */
 import type { SearchResult } from "../../search/result.ts";
 import { listed, plural } from "../layout.ts";
-import type { RunInfo } from "../run-info.ts";
+import type { Declared, RunInfo } from "../run-info.ts";
+
+/** The stop reasons which mean that the model is too large for the available space or time. */
+const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
+
+/** A search of this many distinct states gets advice on `m.ignore`, even if it reached no limit. */
+const LARGE_STATES = 1_000_000;
+
+export function isTooLarge({ stopped, violations }: SearchResult): boolean {
+  return stopped !== null && TOO_LARGE.has(stopped.by) && violations[0]?.kind !== "temporal";
+}
+
+export function isLarge({ states }: SearchResult): boolean {
+  return states.distinct >= LARGE_STATES;
+}
+
+/** Whether a report names the shortcuts that are off. */
+export function namesShortcuts({ reductionRemedies }: RunInfo, result: SearchResult): boolean {
+  return (
+    isTooLarge(result) ||
+    result.stopped?.by === "interrupt" ||
+    (isLarge(result) && reductionRemedies !== undefined)
+  );
+}
 
 /** Returns a sentence that suggests `m.ignore` for the networks that lack it, or nothing. */
 export function ignoreAdvice({ withoutIgnore = [] }: RunInfo, { reduce }: SearchResult): string[] {
@@ -12,9 +35,9 @@ export function ignoreAdvice({ withoutIgnore = [] }: RunInfo, { reduce }: Search
 }
 
 /** Names the reductions that the spec has switched off, and the remedies that it offers for them. */
-export function reductionAdvice({ reductionsOff = [], reductionRemedies = {} }: RunInfo): string[] {
+export function reductionAdvice(run: RunInfo): string[] {
+  const { reductionsOff = [], reductionRemedies = {} } = run;
   if (reductionsOff.length === 0) return [];
-  const quoted = (names: readonly string[]): string => listed(names.map((name) => `"${name}"`));
   const isOne = reductionsOff.length === 1;
   const remedies = [...new Set(Object.values(reductionRemedies))].map((remedy) => {
     const names = reductionsOff.filter((name) => reductionRemedies[name] === remedy);
@@ -22,7 +45,29 @@ export function reductionAdvice({ reductionsOff = [], reductionRemedies = {} }: 
     return `To switch ${which} on, ${remedy}.`;
   });
   const off = isOne ? `shortcut ${quoted(reductionsOff)} is` : `shortcuts ${quoted(reductionsOff)} are`;
-  return [[`The ${off} off, which adds states.`, ...remedies].join(" ")];
+  return [[`The ${off} off, which adds states.`, ...remedies, ...whyOff(run)].join(" ")];
+}
+
+function quoted(names: readonly string[]): string {
+  return listed(names.map((name) => `"${name}"`));
+}
+
+/** Names the parameters that switch shortcuts off. A remedy already names its cause. */
+function whyOff({
+  spec,
+  parameters,
+  shortcutNeeds,
+  reductionsOff = [],
+  reductionRemedies = {},
+}: RunInfo): string[] {
+  if (shortcutNeeds === undefined) return [];
+  const texts = shortcutNeeds.map(({ names, changes }) => {
+    const causes = Object.keys(changes).map((name) => `${name}=${parameters[name]}`);
+    return `${listed(causes)} ${causes.length === 1 ? "switches" : "switch"} ${quoted(names)} off.`;
+  });
+  const explained = [...Object.keys(reductionRemedies), ...shortcutNeeds.flatMap(({ names }) => names)];
+  const others = reductionsOff.filter((name) => !explained.includes(name));
+  return others.length === 0 ? texts : [...texts, `The code of ${spec} switches ${quoted(others)} off.`];
 }
 
 /** Returns a sentence that suggests `--reduce`, or nothing. */
@@ -31,13 +76,19 @@ export function reduceAdvice({ suitsReduce }: RunInfo, { reduce, isAllToAll }: S
   return ["Try --reduce, which stores sets of states, but checks no deadlock and no temporal property."];
 }
 
-/** Introduces the command that leaves out the properties which prevent a reduction. */
-export function obstaclesInWords({ obstacles }: RunInfo): string[] {
+const PREVENTED = { rounds: "rounds", learning: "m.ignore from learning its test" };
+
+/** Introduces the command that leaves out the properties which prevent a reduction, or says why that would not help. */
+export function obstaclesInWords({ obstacles, furtherObstacle }: RunInfo, result: SearchResult): string[] {
+  if (furtherObstacle !== undefined)
+    return [
+      `Besides the properties, another obstacle prevents ${PREVENTED[result.obstacles!.reduction]}: ${furtherObstacle}.`,
+    ];
   if (obstacles === undefined) return [];
-  const { reduction, properties } = obstacles;
+  const { reduction, properties, isConfirmed } = obstacles;
   const subject = `${listed(properties)} ${properties.length === 1 ? "prevents" : "prevent"}`;
-  const prevented = reduction === "rounds" ? "rounds" : "m.ignore from learning its test";
-  return [`${subject} ${prevented}. To check only the other properties:`];
+  const caveat = isConfirmed ? "" : " A full search may meet another obstacle.";
+  return [`${subject} ${PREVENTED[reduction]}.${caveat} To check only the other properties:`];
 }
 
 /** Says how many attempts an `m.ignore` without a test needed. */
@@ -49,7 +100,11 @@ export function learningInWords({ ignoreLearned }: SearchResult): string[] {
 }
 
 /** Returns a paragraph for each cause. `recipes` is the path of docs/guides/RECIPES.md. */
-export function speedAdvice(result: SearchResult, recipes = "docs/guides/RECIPES.md"): string[] {
+export function speedAdvice(
+  result: SearchResult,
+  recipes = "docs/guides/RECIPES.md",
+  variables: Declared["variables"] = [],
+): string[] {
   const { whyWhole, failure, slowVariables = [], crowdedVariables = [], wholeReaders = [] } = result;
   if (whyWhole?.kind === "internal")
     return [
@@ -62,7 +117,7 @@ export function speedAdvice(result: SearchResult, recipes = "docs/guides/RECIPES
   const causes = result.reduce?.whySlow === undefined ? [] : [result.reduce.whySlow];
   if (slowVariables.length > 0)
     causes.push(
-      `${listed(slowVariables)} ${slowVariables.length === 1 ? "has" : "have"} too many distinct values (more than one per ten states), so dscheck can rarely reuse a cached result of an action. Store servers in m.perNode, messages in m.network, and unrelated values in separate variables; see "Specs that are fast" in ${recipes}.`,
+      `${listed(slowVariables)} ${slowVariables.length === 1 ? "has" : "have"} too many distinct values (more than one per ten states), so dscheck can rarely reuse a cached result of an action. ${storageRemedy(slowVariables, variables)}; see "Specs that are fast" in ${recipes}.`,
     );
   if (crowdedVariables.length > 0)
     causes.push(
@@ -75,4 +130,17 @@ export function speedAdvice(result: SearchResult, recipes = "docs/guides/RECIPES
     );
   }
   return causes;
+}
+
+/** Recommends only the kinds of variable that the spec lacks, and only in place of a cell. */
+function storageRemedy(slow: readonly string[], variables: Declared["variables"]): string {
+  if (!variables.some(({ name, role }) => role === "cell" && slow.includes(name)))
+    return "Reset each field when its value no longer matters, or lower the bounds";
+  const roles = variables.map(({ role }) => role);
+  const places = [
+    ...(roles.includes("perNode") ? [] : ["servers in m.perNode"]),
+    ...(roles.includes("mailbox") || roles.includes("channel") ? [] : ["messages in m.network"]),
+    "unrelated values in separate variables",
+  ];
+  return `Store ${listed(places)}`;
 }

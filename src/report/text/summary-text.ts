@@ -7,7 +7,7 @@ import { noteFields } from "../notes.ts";
 import { type Beyond, type Expected, isComplete, type RunInfo } from "../run-info.ts";
 import { recordedInWords } from "../shortcuts/shortcuts.ts";
 import { warningsOf, warningText } from "../warnings.ts";
-import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.ts";
+import { boundsInWords, checkedInWords, coverageInWords, goalNeedInWords } from "./coverage-text.ts";
 import { faultsInWords } from "./faults-text.ts";
 import { noteLines } from "./notes-text.ts";
 import { outlookOf } from "./outlook-text.ts";
@@ -20,7 +20,10 @@ import {
 } from "./simulation-text.ts";
 import {
   ignoreAdvice,
+  isLarge,
+  isTooLarge,
   learningInWords,
+  namesShortcuts,
   obstaclesInWords,
   reduceAdvice,
   reductionAdvice,
@@ -31,12 +34,6 @@ import { typesLines } from "./types-text.ts";
 import { ANY_ROUNDS_ADVICE, inferredLines, roundsRows } from "./unlimited-text.ts";
 import { verdictInWords } from "./verdict-text.ts";
 
-/** The stop reasons which mean that the model is too large for the available space or time. */
-const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
-
-/** A search of this many distinct states gets advice on `m.ignore`, even if it reached no limit. */
-const LARGE_STATES = 1_000_000;
-
 export function summaryLines(
   run: RunInfo,
   result: SearchResult,
@@ -46,7 +43,7 @@ export function summaryLines(
   const { paint, width, compact = false } = options;
   const row = (label: string, texts: readonly string[]): string[] =>
     texts.flatMap((text, at) => hang((at === 0 ? label : "").padEnd(10), text, width));
-  const { verdict, violations, stopped } = result;
+  const { verdict, violations } = result;
   const isGood = verdict === "holds" || verdict === "holds-within";
   const colour = isGood ? paint.good : verdict === "stopped" ? paint.unsure : paint.bad;
   const conclusion = [
@@ -65,8 +62,6 @@ export function summaryLines(
     !compact || violations.length === 0 || result.properties.some((p) => p.verdict === "holds");
   // A failed or interrupted search may not know its bounds, so omit the line rather than print "none".
   const hasBounds = result.bounds.some(({ hit }) => hit || !compact) || (!compact && isComplete(result));
-  const isTooLarge = stopped !== null && TOO_LARGE.has(stopped.by) && violations[0]?.kind !== "temporal";
-  const isLarge = result.states.distinct >= LARGE_STATES;
   const outlook = run.next && outlookOf(run.next, result);
   const exhaustive = result.simulation?.exhaustive;
   const switchedOff = run.shortcuts?.switchedOff ?? [];
@@ -77,10 +72,12 @@ export function summaryLines(
     ...row("Unbounded", run.anyRounds === undefined ? [] : [ANY_ROUNDS_ADVICE]),
     ...(run.anyRounds === undefined ? [] : ["".padEnd(10) + run.anyRounds]),
     ...row("Smaller", [
-      ...(isTooLarge || stopped?.by === "interrupt" || (isLarge && run.reductionRemedies)
-        ? reductionAdvice(run)
-        : []),
-      ...(isTooLarge ? [smallerModel(run, result, options)] : isLarge ? ignoreAdvice(run, result) : []),
+      ...(namesShortcuts(run, result) ? reductionAdvice(run) : []),
+      ...(isTooLarge(result)
+        ? [smallerModel(run, result, options)]
+        : isLarge(result)
+          ? ignoreAdvice(run, result)
+          : []),
     ]),
     ...row("Checked", compact && result.sampled === undefined ? checkedInWords(run, result) : []),
     ...row("Bounds", hasScope && hasBounds ? [boundsInWords(result, compact)] : []),
@@ -89,6 +86,10 @@ export function summaryLines(
     ...(violations.length === 0 ? switchedOff : []).map(({ command }) => "Hidden".padEnd(10) + command),
     ...(run.beyond === undefined ? [] : ["Beyond".padEnd(10) + beyondInWords(run.beyond)]),
     ...row("Coverage", coverageInWords(run, result, compact)),
+    ...(run.goalNeeds ?? []).flatMap((need, at) => [
+      ...row(at === 0 ? "Goals" : "", [goalNeedInWords(need)]),
+      "".padEnd(10) + need.command,
+    ]),
     ...row("Walks", walksInWords(result)),
     ...row("Resized", resizedInWords(run, result)),
     ...row("Nearby", neighboursInWords(result)),
@@ -98,7 +99,10 @@ export function summaryLines(
     ...row("Learned", learningInWords(result)),
     ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
     ...(compact ? [] : inferredLines(result)),
-    ...row("Faster", [...speedAdvice(result, options.recipes), ...obstaclesInWords(run)]),
+    ...row("Faster", [
+      ...speedAdvice(result, options.recipes, run.declared.variables),
+      ...obstaclesInWords(run, result),
+    ]),
     ...(run.obstacles === undefined ? [] : ["".padEnd(10) + run.obstacles.command]),
     ...row("Strongest", run.strongest === undefined ? [] : [`To check ${run.strongest.covers}:`]),
     ...(run.strongest === undefined ? [] : ["".padEnd(10) + run.strongest.command]),

@@ -1,0 +1,18 @@
+/** The thread program of needs-advice.ts. It declares the model with other parameters, which a worker of the search must not do. */
+import { mute } from "../../../guard/patches/spec-console.ts";
+import type { Need, RunInfo } from "../../../report/run-info.ts";
+import { type BundleFile, openBundle } from "../../load/bundle.ts";
+import { openSpec } from "../../load/load-spec.ts";
+import { needsOfGoals, needsOfShortcuts } from "./needs.ts";
+
+export interface NeedsRequest extends Pick<RunInfo, "file" | "parameters"> {
+  readonly bundle: BundleFile;
+  readonly of: "goals" | "shortcuts";
+  readonly names: readonly string[];
+}
+
+export async function findNeeds({ file, bundle, parameters, of, names }: NeedsRequest): Promise<Need[]> {
+  mute(true);
+  const { spec } = await openSpec(file, openBundle(bundle));
+  return (of === "goals" ? needsOfGoals : needsOfShortcuts)(spec, parameters, names);
+}

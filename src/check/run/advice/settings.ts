@@ -1,0 +1,75 @@
+/** Finds parameter values with which a spec declares a model of some kind. It declares models, but searches none. */
+import type { ParameterValues } from "../../../search/walks/round.ts";
+import { canStart } from "../../../search/walks/variants.ts";
+import type { Spec } from "../../../spec/define-spec.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import type { ParameterValue } from "../../../spec/parameters.ts";
+import { orElse } from "../../errors.ts";
+
+export type Setting = readonly [name: string, value: ParameterValue];
+
+type Test = (model: Model) => boolean;
+
+export class Settings {
+  readonly #spec: Spec;
+  readonly #given: ParameterValues;
+  readonly #models = new Map<string, Model | null>();
+
+  constructor(spec: Spec, given: ParameterValues) {
+    this.#spec = spec;
+    this.#given = given;
+  }
+
+  /** Whether the spec accepts the changes, and its model then passes the test. */
+  passes(changes: readonly Setting[], test: Test): boolean {
+    const key = JSON.stringify(changes);
+    // A spec may refuse a value with any error.
+    if (!this.#models.has(key))
+      this.#models.set(
+        key,
+        orElse(() => this.#declare(changes), null),
+      );
+    const model = this.#models.get(key) ?? null;
+    return model !== null && test(model);
+  }
+
+  #declare(changes: readonly Setting[]): Model | null {
+    const parameters = this.#spec.resolve({ ...this.#given, ...Object.fromEntries(changes) });
+    const model = this.#spec.instantiate(parameters);
+    return canStart({ parameters, model }) ? model : null;
+  }
+
+  /** Adds each change that the spec accepts. The second pass adds those that need a later one. */
+  withAccepted(base: readonly Setting[], changes: readonly Setting[]): readonly Setting[] {
+    const kept = [...base];
+    for (const change of [...changes, ...changes]) {
+      const isNew = !kept.some(([name]) => name === change[0]);
+      if (isNew && this.passes([...kept, change], () => true)) kept.push(change);
+    }
+    return kept;
+  }
+
+  /** Tries `base` with each of `singles`, and then with `together`. Returns the needed changes, or null. */
+  find(
+    base: readonly Setting[],
+    singles: readonly Setting[],
+    together: readonly Setting[],
+    test: Test,
+  ): readonly Setting[] | null {
+    const single = singles.find((one) => this.passes([...base, one], test));
+    const changes = single === undefined ? this.withAccepted(base, together) : [...base, single];
+    return this.passes(changes, test)
+      ? changes.reduceRight((kept, one) => this.#lessened(kept, one, test), changes)
+      : null;
+  }
+
+  /** Drops a change, or else raises its number by only one, if the test still passes. */
+  #lessened(changes: readonly Setting[], change: Setting, test: Test): readonly Setting[] {
+    const [name, value] = change;
+    const others = changes.filter((one) => one !== change);
+    if (this.passes(others, test)) return others;
+    const next = Number(this.#given[name] ?? 0) + 1;
+    const lower: Setting[] = [...others, [name, next]];
+    return typeof value === "number" && value > next && this.passes(lower, test) ? lower : changes;
+  }
+}

@@ -1,0 +1,87 @@
+/**
+ * Builds the command that leaves out the properties which prevent a reduction (search/restart/obstacles.ts). A search drops
+ * the reduction at its first obstacle, so it cannot know whether an action is one too. A trial of the command shows that.
+ */
+import type { RunInfo } from "../../../report/run-info.ts";
+import { type Restart, type SearchOutcome, withoutRestart } from "../../../search/restart/restart.ts";
+import type { Obstacles, SearchOptions, SearchResult } from "../../../search/result.ts";
+import { NeverLoaded, RefusedSpec } from "../../../search/search.ts";
+import { filterOf, isNameList } from "../../../spec/selection.ts";
+import { decisive, wordsFor } from "../../options/check-words.ts";
+import { type CheckedOptions, checkOptions } from "../../options/options.ts";
+import { restartingSearch } from "../../restart/restarting-search.ts";
+import { shellCommand } from "../../system/shell.ts";
+
+/** The limit of a trial: sets for rounds, and states for learning. Either takes a few seconds with Raft. */
+const TRIAL_SIZE = { rounds: 1000, learning: 50_000 };
+
+/** A trial may take this share of `--max-seconds` in addition. */
+const TRIAL_TIME_SHARE = 0.1;
+
+export interface Obstructed {
+  readonly run: RunInfo;
+  readonly result: SearchResult;
+  readonly options: CheckedOptions;
+  /** Runs one search of the spec, without restarts. */
+  readonly search: (options: CheckedOptions, now: SearchOptions) => Promise<SearchOutcome>;
+}
+
+type Fields = Pick<RunInfo, "obstacles" | "furtherObstacle">;
+
+/** Returns no field after a violation or a simulation, where the size of the model is of no concern. */
+export async function withoutObstacles(check: Obstructed): Promise<Fields> {
+  const { run, result, options } = check;
+  const { obstacles, violations, stopped } = result;
+  if (obstacles === undefined || violations.length > 0 || options.seed !== null) return {};
+  const selection = options.search.properties;
+  const fewer = isNameList(selection)
+    ? { properties: selection.filter((name) => !obstacles.properties.includes(name)) }
+    : { skipProperties: [...(filterOf(selection)?.skipped ?? []), ...obstacles.properties] };
+  if (fewer.properties?.length === 0) return {};
+  const advised = { ...options, given: { ...options.given, ...fewer } };
+  const advice = { ...obstacles, command: shellCommand([run.file, ...wordsFor(advised, false)]) };
+  const mayTry =
+    options.caller === "command" && stopped?.by !== "interrupt" && run.implementation === undefined;
+  if (!mayTry) return { obstacles: advice };
+
+  const tried = await tryAdvice(check, trialOptions(advised, obstacles)).catch((error) => {
+    // The command would be refused too, for example if it leaves no property of `--only`.
+    if (error instanceof RefusedSpec || error instanceof NeverLoaded) return null;
+    throw error;
+  });
+  if (tried === null) return {};
+  const { trial, furtherObstacle } = tried;
+  if (furtherObstacle !== undefined) return { furtherObstacle };
+  if (trial.failure !== null) return {};
+  return { obstacles: { ...advice, ...(trial.stopped === null && { isConfirmed: true }) } };
+}
+
+function trialOptions(advised: CheckedOptions, { reduction }: Obstacles): CheckedOptions {
+  const { secondsMax, memoryBytesMax } = advised.search;
+  const search = {
+    ...checkOptions(decisive(advised.given), advised.caller).search,
+    statesMax: TRIAL_SIZE[reduction],
+    secondsMax: secondsMax === null ? null : secondsMax * TRIAL_TIME_SHARE,
+    memoryBytesMax,
+    workers: 1,
+  };
+  return { ...advised, search };
+}
+
+/** The trial ends as soon as it loses the reduction. */
+async function tryAdvice({ result, search }: Obstructed, options: CheckedOptions) {
+  let furtherObstacle: string | undefined;
+  const trial = await restartingSearch(options.search, {}, async (now) => {
+    const outcome = await search(options, now);
+    if ("restart" in outcome) furtherObstacle ??= obstacleIn(outcome.restart, result);
+    return furtherObstacle === undefined ? outcome : { ...withoutRestart(outcome), failure: null };
+  });
+  return { trial, furtherObstacle };
+}
+
+function obstacleIn(restart: Restart, { ignoreOff = [], obstacles }: SearchResult): string | undefined {
+  if (restart.reason === "rounds-off" || restart.reason === "reduce-off") return restart.because;
+  if (restart.reason !== "ignore-off" || obstacles!.reduction !== "learning") return undefined;
+  const wanted = ignoreOff.filter(({ property }) => property !== undefined).map(({ network }) => network);
+  return restart.networks.find(({ network }) => wanted.includes(network))?.because;
+}

@@ -1,0 +1,86 @@
+/** Adds to a text report the parameters that keep a shortcut off, or a goal of a simulation out of reach. */
+import { isLeftOut, type Need, type RunInfo } from "../../report/run-info.ts";
+import { namesShortcuts } from "../../report/text/speed-advice.ts";
+import type { SearchResult } from "../../search/result.ts";
+import { foundNothing } from "../exit-code.ts";
+import { type Bundle, bundleData } from "../load/bundle.ts";
+import { SpecThread } from "../load/spec-thread.ts";
+import { commandFor } from "../options/check-words.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { withValues } from "../shortcuts/switch-off.ts";
+import type { NeedsRequest } from "./advice/needs-thread.ts";
+import { adviceFrom } from "./advising.ts";
+
+/** The thread may declare hundreds of models, so it gets more time than other advice. */
+const SECONDS_MAX = 30;
+
+type Fields = Pick<RunInfo, "shortcutNeeds" | "goalNeeds">;
+
+export class NeedsAdvice {
+  readonly #bundling: Promise<Bundle>;
+  readonly #ended = new AbortController();
+  readonly #signal: AbortSignal;
+  /** By the parameters of a search. They change if the check itself switches a shortcut off. */
+  readonly #ofShortcuts = new Map<string, Promise<Fields>>();
+
+  constructor(bundling: Promise<Bundle>, signal: AbortSignal | undefined) {
+    this.#bundling = bundling;
+    this.#signal = signal === undefined ? this.#ended.signal : AbortSignal.any([signal, this.#ended.signal]);
+  }
+
+  /** A large search asks while it runs, so that the answer is known after an interrupt too. */
+  readonly ofShortcuts = (run: RunInfo): Promise<Fields> => {
+    const key = JSON.stringify(run.parameters);
+    const fields =
+      this.#ofShortcuts.get(key) ??
+      this.#find(run, "shortcuts", run.reductionsOff ?? []).then((needs) =>
+        needs === null ? {} : { shortcutNeeds: needs },
+      );
+    this.#ofShortcuts.set(key, fields);
+    return fields;
+  };
+
+  async fieldsFor(run: RunInfo, result: SearchResult, options: CheckedOptions): Promise<Fields> {
+    if (options.printsText !== true) return {};
+    const isMiss = options.seed !== null && foundNothing(result);
+    return {
+      ...(namesShortcuts(run, result) && (await this.ofShortcuts(run))),
+      ...(isMiss && (await this.#ofGoals(run, result, options))),
+    };
+  }
+
+  /** Ends the threads. Call it before the bundle is deleted. */
+  async end(): Promise<void> {
+    this.#ended.abort();
+    await Promise.all(this.#ofShortcuts.values());
+  }
+
+  async #ofGoals(run: RunInfo, { properties }: SearchResult, options: CheckedOptions): Promise<Fields> {
+    const goals = properties
+      .filter((one) => one.verdict === "not-checked" && !isLeftOut(one))
+      .map(({ name }) => name);
+    const needs = (await this.#find(run, "goals", goals)) ?? [];
+    const commandWith = ({ changes }: Need): string =>
+      commandFor(run.file, { ...options, parameters: withValues(options.parameters, changes) }, false);
+    return { goalNeeds: needs.map((need) => ({ ...need, command: commandWith(need) })) };
+  }
+
+  /** Returns null if the needs are unknown. Each model of a real library would start its driver. */
+  async #find(
+    { file, parameters, implementation }: RunInfo,
+    of: NeedsRequest["of"],
+    names: readonly string[],
+  ): Promise<Need[] | null> {
+    const bundle = bundleData(await this.#bundling);
+    if (names.length === 0 || implementation !== undefined || this.#signal.aborted) return null;
+    const thread = new SpecThread<typeof import("./advice/needs-thread.ts")>(
+      new URL("./advice/needs-thread.js", import.meta.url),
+    );
+    return adviceFrom(
+      thread,
+      () => thread.callOnce("findNeeds", { file, bundle, parameters, of, names }),
+      this.#signal,
+      SECONDS_MAX,
+    );
+  }
+}
