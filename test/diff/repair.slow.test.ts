@@ -113,3 +113,8 @@ test.each([
 ])("a wrong command gets the message: %s", (message, words) => {
   expect(dscheck(words)).toMatchObject({ code: 151, stderr: expect.stringContaining(message) });
 });
+
+test("a spec with a fixed number of nodes is checked at that size only", () => {
+  const report = reportOf("reproduce", "epaxos-20", "--max-nodes", "4");
+  expect(report).toMatchObject({ exitCode: 0, countedSizes: [3], refusedSizes: [4] });
+});
