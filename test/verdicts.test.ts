@@ -24,6 +24,7 @@ const NOT_VERDICTS = [
   "FOUND",
   "LOST",
   "CHANGED",
+  "WEAKER",
   "NEVER ENABLED",
   "NOT ALL VALUES",
   "NOT CHECKED",

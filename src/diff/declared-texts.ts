@@ -120,3 +120,8 @@ function byName(declared: readonly DeclaredText[]): Map<string, DeclaredText> {
   }
   return found;
 }
+
+/** Counts the calls of `assert`, also under a name that the bundler has numbered or qualified. */
+export function assertionCount(code: string): number {
+  return code.match(/assert\d*\)?\(/g)?.length ?? 0;
+}

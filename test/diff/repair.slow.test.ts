@@ -64,6 +64,7 @@ test("a second file that repairs only the smallest model is refuted", () => {
 
 test.each([
   ["Kept is not checked", '"Kept", (s) => !s.get(lost)', '"Other", (s) => s.get(alive) >= 0'],
+  ["the code of Kept differs", "!s.get(lost)", "s.get(alive) >= 0"],
   ["failures is 0 instead of 1", "p.failures)", "p.failures - 1)"],
   [
     "only the repair has the bound Many",
@@ -74,6 +75,39 @@ test.each([
   const repair = scratch.write("weaker.ts", SURVIVOR.replace(from, to));
   const report = reportOf("diff", BUG, repair, "--max-nodes", "2");
   expect(report).toMatchObject({ exitCode: 152, countedSizes: [], rows: [{ doubt }] });
+});
+
+test.each([
+  ["the code of Many differs", 'm.constraint("Many", (s) => s.get(alive) > 0);', "> 0)", "> 1)"],
+  [
+    "the code of Many differs",
+    'const few = 0; m.constraint("Many", (s) => s.get(alive) > few);',
+    "= 0",
+    "= 1",
+  ],
+  [
+    "the repair has fewer assertions",
+    'm.action("Look", (s) => { assert(s.get(alive) > 1, "many"); return s; });',
+    /assert.*?;/,
+    "",
+  ],
+])("a pass is not counted if %s: %s", (doubt, code, from, to) => {
+  const base = code.includes("assert")
+    ? SURVIVOR.replace("{ defineSpec", "{ assert, defineSpec").replace("!p.fixed", "false")
+    : SURVIVOR;
+  const [bug, repair] = [code, code.replace(from, to)].map((added, at) =>
+    scratch.write(`edited-${at}.ts`, base.replace("m.invariant(", `${added} $&`)),
+  );
+  expect(reportOf("diff", bug, repair, "--max-nodes", "2")).toMatchObject({
+    exitCode: 152,
+    rows: [{ doubt }],
+  });
+});
+
+test("the verdict names an action of the bug that the repair never enables", () => {
+  const repair = scratch.write("blocked.ts", SURVIVOR.replace("s.get(alive) > 0", "s.get(alive) > 9"));
+  const { stdout } = dscheck(["diff", BUG, repair, "--max-nodes", "2"]);
+  expect(stdout.replaceAll(/\s+/g, " ")).toMatch(/Verdict REPAIRED: .* NEVER ENABLED in the repair: Fail\./);
 });
 
 test("a repair may be the new default of a switch", () => {

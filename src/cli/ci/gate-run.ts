@@ -29,7 +29,10 @@ export async function runGate(
 ): Promise<CiRow[]> {
   const run = new GateRun(checks, options);
   for (const scenario of scenarios) await run.replay(scenario);
-  for (const looked of inRunningOrder(checks, options)) await run.check(looked);
+  // The checks that are not selected come last, because a gap may need one of them to run.
+  const isSelected = ({ check }: LookedUp): boolean => options.isSelected(check);
+  for (const looked of inRunningOrder(checks.filter(isSelected), options)) await run.check(looked);
+  for (const looked of checks.filter((one) => !isSelected(one))) await run.check(looked);
   return run.rows.sort((a, b) => a.index - b.index);
 }
 
@@ -65,8 +68,9 @@ class GateRun {
     const { check, types } = looked;
     const { base, signal } = this.#options;
     const why = this.#whySkipped(check);
-    // A check that has run for a gap may have found the real mistake, so --fail-fast does not hide it.
-    const isKnown = this.#results.has(check.index) && why !== NOT_SELECTED;
+    // A check that has run for a gap may have found the real mistake, so neither --fail-fast nor a name hides it.
+    const known = this.#results.get(check.index);
+    const isKnown = known !== undefined && (why !== NOT_SELECTED || known.good === false);
     if (why !== null && !isKnown) return this.#finish(notRun(check, why));
     const found = await this.#resultOf(looked);
     await this.#closeGaps(found);
@@ -124,6 +128,6 @@ class GateRun {
 
   #finish(row: CiRow): void {
     this.rows.push(row);
-    if (this.#options.isSelected(row)) this.#options.onRow(row);
+    if (this.#options.isSelected(row) || row.good === false) this.#options.onRow(row);
   }
 }

@@ -2,15 +2,60 @@
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isOfProperty } from "../../step/trace.ts";
+import { assertionCount, codeChanges, type SpecCode } from "../declared-texts.ts";
 
 interface Checked {
   readonly run: RunInfo;
   readonly result: SearchResult;
+  readonly code: SpecCode;
 }
 
 /** Returns the reason why the repair's check could not have shown the bug, or null. */
 export function doubtAbout(bug: Checked, repair: Checked): string | null {
-  return uncheckedProperty(bug, repair) ?? lowerBound(bug, repair) ?? otherSize(bug, repair);
+  return (
+    uncheckedProperty(bug, repair) ??
+    lowerBound(bug, repair) ??
+    otherSize(bug, repair) ??
+    editedCheck(bug, repair) ??
+    editedConstraint(bug, repair)
+  );
+}
+
+/** Returns the actions of the bug's trace that the repair never enables. A wrong guard does that, but so may a correct one. */
+export function disabledActions(bug: Checked, repair: Checked): string[] {
+  const taken = new Set(bug.result.violations[0].trace.flatMap(({ actionName }) => actionName ?? []));
+  return [...taken].filter((name) => repair.result.coverage.actions[name]?.enabled === 0);
+}
+
+/** The helpers of a property may differ, because the protocol may share them. */
+function editedCheck(bug: Checked, repair: Checked): string | null {
+  const [failure] = bug.result.violations;
+  if (failure.kind === "assertion") {
+    const [before, after] = [bug, repair].map(({ code }) =>
+      assertionCount(code.texts.map(({ text }) => text).join()),
+    );
+    return after < before ? "the repair has fewer assertions" : null;
+  }
+  const edited = codeChanges(bug.code, repair.code).functions.find(({ kind, name, change }) =>
+    failure.kind === "deadlock"
+      ? kind === "final" && change !== "removed"
+      : kind !== "action" && isOfProperty(failure, name),
+  );
+  return edited === undefined ? null : `the code of ${edited.name} differs`;
+}
+
+/** A constraint has no number to compare, so an edit of its code or of a helper that it names may have lowered it. */
+function editedConstraint(bug: Checked, repair: Checked): string | null {
+  const { functions } = codeChanges(bug.code, repair.code);
+  const edited = repair.code.texts
+    .filter(
+      ({ kind, name }) =>
+        kind === "constraint" && repair.result.bounds.some((one) => one.name === name && one.hit),
+    )
+    .find(({ name, text }) =>
+      functions.some((one) => one.name === name || text.split(/[^\w$]+/).includes(one.name)),
+    );
+  return edited === undefined ? null : `the code of ${edited.name} differs`;
 }
 
 function uncheckedProperty(bug: Checked, repair: Checked): string | null {

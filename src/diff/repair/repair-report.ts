@@ -34,6 +34,8 @@ export interface RepairRow {
   readonly repair: RepairCheck | null;
   /** Why a pass of the repair is no evidence, although the bug failed; else null. */
   readonly doubt: string | null;
+  /** The actions of the bug's trace that the repair never enables; absent if there are none, or if the repair did not pass. */
+  readonly disabledActions?: readonly string[];
 }
 
 export interface RepairTable {

@@ -49,6 +49,36 @@ test.each([
   expect(changesIn(repository)).toEqual(expected);
 });
 
+test("indirect ways to weaken a spec are listed", () => {
+  const repository = queueRepository([LARGE]);
+  const specWith = (isWeak: boolean): string => {
+    const limit = isWeak ? 9 : 3;
+    const added = `m.network("net", m.scalarset("node", 2), { kind: "${isWeak ? "fifo" : "bag"}" });
+      const seen = m.history("seen", 0, (n) => n % ${limit});
+      m.invariant("Seen", (s) => s.get(seen) < 3);
+      const table = { Listed: (s) => s.get(size) < ${limit}, Same: (s) => s.get(size) < 4 };
+      for (const [name, holds] of Object.entries(table)) m.invariant(name, holds);
+      const always = (name, holds) => m.invariant(name, holds);
+      always("Wrapped", (s) => s.get(size) < ${limit});
+      m.action("Look", (s) => { ${isWeak ? "" : 'assert(s.get(size) < 3, "few");'} return s; });
+      m.action("Wait", (s) => ${isWeak ? "s.spend(arrivals)" : "s"});
+      m.fair("weak", "Put", { per: "${isWeak ? "instance" : "action"}" });`;
+    return QUEUE.replace("{ defineSpec", "{ assert, defineSpec").replace("m.invariant", `${added} $&`);
+  };
+  repository.write("queue.ts", specWith(false));
+  repository.commit("more checks");
+  repository.write("queue.ts", specWith(true));
+  expect(changesIn(repository).sort()).toEqual([
+    "! changed action Look fewer assertions",
+    "! changed action Wait a further budget or bound",
+    "! changed fairness Put",
+    "! changed network net bag -> fifo",
+    "! changed property Listed",
+    "! changed property Seen through seen",
+    "! changed property Wrapped",
+  ]);
+});
+
 test("a lower fault budget and a removed scenario weaken the gate", () => {
   const repository = queueRepository([LARGE]);
   repository.write("queue.ts", QUEUE.replaceAll("integer", "faultBudget").replace("min: 1, max: 9, ", ""));

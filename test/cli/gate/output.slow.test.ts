@@ -45,6 +45,15 @@ describe("an action that is never enabled, and a vacuous property", () => {
     }
   });
 
+  test("do not hide a violation of the check that has run for them", () => {
+    const repository = queueRepository([LARGE, SMALL]);
+    repository.write("queue.ts", OVERFLOWING);
+    expect(repository.ci(["small"])).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining("Invariant Fits is violated"),
+    });
+  });
+
   test("fail otherwise, with the bound to raise, and without a bold verdict", () => {
     const repository = queueRepository([SMALL, { ...LARGE, expect: "violated:Fits" }]);
     repository.write("queue.ts", OVERFLOWING);
@@ -95,6 +104,9 @@ describe("scenarios", () => {
     expect(replayed(QUEUE.replace("return;", 'throw new Error("full");'))).toMatch(/^1 .*Action Put threw/);
     expect(replayed(QUEUE.replace('"Fits"', '"Other"'))).toMatch(/^1 .*no property or action named Fits/);
     expect(replayed(QUEUE.replace('"Put"', '"Add"'))).toMatch(/^1 .*has no action Put/);
+    expect(replayed(OVERFLOWING.replace('"Put",', '"Put", { item: [1] },'))).toMatch(
+      /^1 .*has no step Put in any state/,
+    );
   });
 
   test.each([

@@ -30,7 +30,7 @@ export interface Declaration {
 }
 
 export interface Setting {
-  readonly kind: "bound" | "fault" | "parameter";
+  readonly kind: "bound" | "fault" | "parameter" | "network";
   /** "any" is Infinity. */
   readonly value: number | boolean | string;
 }
@@ -41,6 +41,6 @@ export interface Outline {
   /** The properties that the check selects. */
   readonly selected: readonly string[];
   readonly parameters: ReadonlyMap<string, Setting>;
-  /** The limits of bounds and budgets, and the sizes of id sets. The spec's code may fix them without a parameter. */
+  /** The limits of bounds and budgets, the sizes of id sets, and the kinds of networks. They need no parameter. */
   readonly limits: ReadonlyMap<string, Setting>;
 }

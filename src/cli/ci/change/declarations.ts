@@ -10,6 +10,7 @@ import type { SourceLocation } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { addTo } from "../../../util/maps.ts";
 import type { Declaration } from "./change.ts";
+import { codeBesideNames } from "./named-code.ts";
 
 type Helpers = ReadonlyMap<string, readonly string[]>;
 
@@ -30,9 +31,16 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
     helpers: Object.fromEntries([...helpersOf(text, helpers)].map((entry) => entry.map(plain))),
     location: sourcePlace(location, bundle),
   });
+  let besideNames: Helpers | undefined;
   const codeOf = (kind: string, name: string): string => {
     const own = texts.filter((one) => one.kind === kind && one.name === name).map(({ text }) => text);
-    return [...new Set(isTypeScript ? own : (helpers.get(name) ?? [name]))].join("\n");
+    if (!isTypeScript) return [...new Set(helpers.get(name) ?? [name])].join("\n");
+    const isIndirect = own.some((text) => !text.includes(JSON.stringify(name)));
+    if (isIndirect) {
+      besideNames ??= codeBesideNames(readPrinted(bundle.file).text);
+      own.push(...(besideNames.get(name) ?? []));
+    }
+    return [...new Set(own)].join("\n");
   };
   return [
     ...model.properties.map((one) => declared("property", one, codeOf(one.kind, one.name))),
@@ -41,16 +49,20 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
     ),
     ...model.constraints.map((one) => declared("constraint", one, codeOf("constraint", one.name))),
     ...model.finals.map((one) => declared("final state", one, codeOf("final", one.name))),
-    ...model.fairness.flatMap(({ actions, strength, location }) =>
-      actions.map((name) => declared("fairness", { name, location }, strength)),
+    ...model.fairness.flatMap(({ actions, strength, per, location }) =>
+      actions.map((name) => declared("fairness", { name, location }, JSON.stringify([strength, per]))),
     ),
     ...[...model.assumed].map((name) => declared("assumption", { name, location: null }, "")),
   ];
 }
 
-/** State variables and id sets are no helpers. Otherwise a new field of a record would change every property. */
+/**
+ * State variables and id sets are no helpers. Otherwise a new field of a record would change every property. A history is one,
+ * because its function is part of the properties that read it.
+ */
 function helpersAmong(texts: readonly DeclaredText[], { variables, idSets }: Model): Helpers {
-  const state = new Set<string | undefined>([...variables, ...idSets].map(({ name }) => name));
+  const data = variables.filter(({ role }) => role !== "history");
+  const state = new Set<string | undefined>([...data, ...idSets].map(({ name }) => name));
   const helpers = new Map<string, string[]>();
   for (const { kind, name, text } of texts) {
     const firstArgument = /^\S+ = \w+\.\w+\(\s*"([^"]*)"/.exec(text)?.[1];

@@ -29,7 +29,7 @@ function outlineOf(check: CiCheck, loaded: LoadedFile): Outline {
     declarations: declarationsOf(loaded.bundle, model),
     selected: selectedAmong(model.properties, options.search.properties).map(({ name }) => name),
     parameters: new Map(parameters.map(([name, value]) => [name, settingOf(loaded.spec, name, value)])),
-    limits: limitSettings(model),
+    limits: new Map([...limitSettings(model), ...networkSettings(model)]),
   };
 }
 
@@ -52,4 +52,10 @@ function limitSettings(model: Model): Map<string, Setting> {
   const kindOf = (name: string): Setting["kind"] =>
     faults.some((one) => one.name === name) ? "fault" : "bound";
   return new Map(limits.map(([name, value]) => [name, { kind: kindOf(name), value }]));
+}
+
+function networkSettings({ variables }: Model): [string, Setting][] {
+  return variables.flatMap(({ name, network }): [string, Setting][] =>
+    network === null ? [] : [[name, { kind: "network", value: network }]],
+  );
 }

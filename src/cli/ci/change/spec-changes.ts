@@ -1,4 +1,5 @@
 /** Compares the models that two revisions declare. */
+import { assertionCount } from "../../../diff/declared-texts.ts";
 import { changedPairs, changeOf, type Pair } from "../../../diff/paired.ts";
 import { listed } from "../../../report/layout.ts";
 import type { Place } from "../../../step/trace.ts";
@@ -17,8 +18,25 @@ export function declarationChanges(
     // A new action may be fair. Fairness of an old one is a new assumption.
     const isWeaker = WEAKENING[kind].includes(change) && (kind !== "fairness" || oldActions.includes(name));
     const location = after.find((one) => one.kind === kind && one.name === name)?.location ?? null;
-    return { kind, name, change, detail: helpersText(pair), isWeaker, location };
+    const loss = kind === "action" ? lossOfAction(pair) : null;
+    return {
+      kind,
+      name,
+      change,
+      detail: loss ?? helpersText(pair),
+      isWeaker: isWeaker || loss !== null,
+      location,
+    };
   });
+}
+
+/** Says how an edited action checks less or runs less often; null if its code shows neither. */
+function lossOfAction({ old, new: now }: Pair<Code>): string | null {
+  if (old === null || now === null) return null;
+  const [before, after] = [old, now].map(({ text, helpers }) => [text, ...Object.values(helpers)].join("\n"));
+  if (assertionCount(after) < assertionCount(before)) return "fewer assertions";
+  const limitCount = (code: string): number => new Set(code.match(/\.(?:spend|within)\([\w.]+/g)).size;
+  return limitCount(after) > limitCount(before) ? "a further budget or bound" : null;
 }
 
 /** dscheck cannot decide whether an edited formula is stronger or weaker, so it assumes the worse. */

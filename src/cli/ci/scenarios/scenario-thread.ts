@@ -14,6 +14,7 @@ import { type Claim, runScenario, ScenarioError } from "../../../step/scenario.t
 import type { Stepper } from "../../../step/stepper.ts";
 import { readText } from "../../replay/replay-file.ts";
 import { readScenario } from "../../replay/scenario-file.ts";
+import { isStale } from "./stale-step.ts";
 
 export interface Replayed {
   readonly message: string;
@@ -36,6 +37,11 @@ export async function replayScenario(file: string): Promise<Replayed> {
   const lengthWith = (stepper: Stepper): number => {
     // If the spec throws, the replay of all steps reports that.
     end = muted(() => supposing(() => endOf(stepper, request, claim))) ?? end;
+    const refused = end.isFailure ? undefined : scenario.steps[end.step]?.action;
+    if (refused !== undefined && isStale(refused, stepper))
+      throw wrongOption(
+        `${file}: the spec has no step ${refused} in any state; update the ids and arguments of step ${end.step + 1}`,
+      );
     return end.step;
   };
   const { input } = await runReplay({ ...request, lengthWith }, {}, "command");

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { withoutShortcut } from "../../../check/shortcuts/switch-off.ts";
-import { doubtAbout } from "../../../diff/repair/doubt.ts";
+import { disabledActions, doubtAbout } from "../../../diff/repair/doubt.ts";
 import {
   holds,
   type RepairRow,
@@ -114,7 +114,13 @@ export class Growth {
     );
     this.notes.push(...(repair.run.notes ?? []));
     const doubt = holds(repair.result.verdict) ? doubtAbout(bug, repair) : null;
-    this.#rows.push({ ...row, repair: repair.summary, doubt });
+    const disabled = holds(repair.result.verdict) ? disabledActions(bug, repair) : [];
+    this.#rows.push({
+      ...row,
+      repair: repair.summary,
+      doubt,
+      ...(disabled.length > 0 && { disabledActions: disabled }),
+    });
     return bug.result;
   }
 }

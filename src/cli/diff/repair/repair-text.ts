@@ -75,7 +75,12 @@ function caveatsOf(report: RepairReport): string[] {
   if (repaired === false) return [];
   const passes = rows.filter(isCounted).map(({ repair }) => repair!);
   const assumed = [...new Set(passes.flatMap((pass) => pass.assumed))];
+  const disabled = [...new Set(rows.filter(isCounted).flatMap((row) => row.disabledActions ?? []))];
   const texts: string[] = [];
+  if (disabled.length > 0)
+    texts.push(
+      `NEVER ENABLED in the repair: ${listed(disabled)}. Make sure that the repair does not just block the protocol.`,
+    );
   if (repaired === null && rows.some(({ bug, repair }) => (repair ?? bug).verdict === "stopped"))
     texts.push("To finish a stopped search, run its command, which has no limit on time or states.");
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);
