@@ -77,17 +77,17 @@ test("a resumed search continues without symmetry, and repeats the warning", asy
   expect(JSON.parse(stdout)).toMatchObject({ states: { distinct: 4 }, warnings: stopped.warnings });
 });
 
-test("--trust-symmetry is advised if there are too many permutations for the test", () => {
-  const { warnings } = check(TAKING, ["--set", "S={a, b, c, d, e, f, g, h}"]);
+test("--trust-symmetry is advised if there are too many permutations for the test", async () => {
+  const { warnings } = await check(TAKING, { set: { S: "{a, b, c, d, e, f, g, h}" } });
   expect(warnings[0].message).toMatch(/too many permutations.*if the spec is symmetric, --trust-symmetry/);
 });
 
-test("a verdict does not assume a trusted symmetry that a trace has refuted", () => {
+test("a verdict does not assume a trusted symmetry that a trace has refuted", async () => {
   const proposer = raw`Init == x = [started |-> [s \in S |-> FALSE], proposed |-> [s \in S |-> FALSE]]
 Chosen == CHOOSE s \in S : TRUE
 Next == \E s \in S : x' = [x EXCEPT !.started[s] = TRUE] \/ (s = Chosen /\ x' = [x EXCEPT !.proposed[s] = TRUE])
 Safe == \A s, t \in S : x.proposed[s] /\ x.proposed[t] => s = t`;
-  const report = check(proposer, ["--trust-symmetry"]);
-  expect(report).toMatchObject({ code: 0, symmetry: [], states: { distinct: 16 } });
+  const report = await check(proposer, { trustSymmetry: true });
+  expect(report).toMatchObject({ exitCode: 0, symmetry: [], states: { distinct: 16 } });
   expect(report.assumed).toBeUndefined();
 });
