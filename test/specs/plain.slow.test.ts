@@ -83,9 +83,10 @@ test.each(["raft", "zab"])("the checks that init writes for %s pass", { timeout:
   dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
   const config = join(protocol, "dscheck.config.ts");
   const written = readFileSync(join(scratch.directory, config), "utf8");
-  expect(written).toContain("maxStates: 100000");
+  expect(written).toContain(`maxStates: ${protocol === "raft" ? 150_000 : 100_000}`);
   const shortened = (states: string): string => `${seedCount(Number(states) / 10, Number(states))}`;
-  scratch.write(config, written.replaceAll(/(?<=maxStates: )\d+/g, shortened));
+  scratch.write(config, written.replaceAll(/(?<=simulate: true,[^}]*maxStates: )\d+/g, shortened));
   const { code, stdout } = dscheck(["ci", "--workers", "1"], join(scratch.directory, protocol));
   expect(code, stdout).toBe(0);
+  expect(stdout).not.toContain("FELL BACK");
 });
