@@ -225,7 +225,14 @@ export interface SearchResult {
     readonly because?: string;
     readonly sets?: SetCounts;
     /** Whether the steps were taken in the order of `m.rounds`, or why not. */
-    readonly rounds?: RoundsResult;
+    readonly rounds?: {
+      readonly applied: boolean;
+      readonly because?: string;
+      /** The kinds of behaviour that the search has added. Each violation and each reached goal still has a real trace. */
+      readonly added?: NonNullable<RoundsResult["added"]>;
+      /** The call of `m.rounds` that dscheck has inferred, as source code. */
+      readonly inferred?: string;
+    };
     /** Explains why the search was slow, with advice. */
     readonly whySlow?: string;
     readonly deadlockChecked: false;
