@@ -11,7 +11,7 @@ import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
-import type { PileUp, Relaxed, RoundsResult } from "./restart/relaxed.ts";
+import type { AddedBehaviour, PileUp, Relaxed } from "./restart/relaxed.ts";
 import type { ExplainedFailure } from "./walks/dependencies/dependencies.ts";
 import type { RepairSearch } from "./walks/lowering/needed.ts";
 import type { ProgressObstacle } from "./walks/progress/answers.ts";
@@ -229,7 +229,7 @@ export interface SearchResult {
       readonly applied: boolean;
       readonly because?: string;
       /** The kinds of behaviour that the search has added. Each violation and each reached goal still has a real trace. */
-      readonly added?: NonNullable<RoundsResult["added"]>;
+      readonly added?: readonly AddedBehaviour[];
       /** The call of `m.rounds` that dscheck has inferred, as source code. */
       readonly inferred?: string;
     };
