@@ -142,7 +142,7 @@ function annotationsOfRow(row: CiRow): Annotation[] {
   ];
 }
 
-/** What the reports say about a run as a whole. */
+/** The parts of the reports of `dscheck ci` that belong to no single check. */
 export interface Overview {
   /** The last line of the log. */
   readonly end: string;

@@ -19,7 +19,7 @@ export interface Start {
   readonly files: readonly { readonly path: string; readonly text: string; readonly what: string }[];
   /** The text of dscheck.config.ts. */
   readonly config: string;
-  /** What each check of that file is for. */
+  /** The name and purpose of each generated check, for the project's README. */
   readonly purposes: readonly { readonly name: string; readonly purpose: string }[];
   /** The arguments of the check to run first. */
   readonly firstCheck: readonly string[];

@@ -26,11 +26,6 @@ export interface RelaxedRounds {
   readonly inferred?: string;
 }
 
-export interface RoundsResult extends RelaxedRounds {
-  readonly applied: boolean;
-  readonly because?: string;
-}
-
 /** Describes the bounded check that should replace a refused one. */
 export interface BoundedCheck {
   /** Whether `m.rounds` would apply to it. */
