@@ -6,5 +6,7 @@ export const REFERENCE_TITLES = {
   "reference/action.md": "Inputs of the action",
   "reference/parameters.md": "Parameters of the specs",
   "reference/variants.md": "Parameters of the bug variants",
+  "reference/raft.md": "Rules and fields of Raft",
+  "reference/zab.md": "Rules and fields of Zab",
   "reference/exports.md": "Public exports",
 };

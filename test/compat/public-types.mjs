@@ -14,6 +14,8 @@ import { fileURLToPath } from "node:url";
 import { SyntaxKind } from "typescript/unstable/ast";
 import { API, ObjectFlags, SignatureKind, SymbolFlags, TypeFlags } from "typescript/unstable/sync";
 
+const INDEX = "dist/index.d.ts";
+
 /** How many members, parameters and results deep a path goes. */
 const DEPTH_MAX = 3;
 
@@ -42,7 +44,29 @@ export function mapExports(root, describe) {
     .filter((name) => name.endsWith(".ts"))
     .map((name) => `specs/${name.replaceAll("\\", "/")}`)
     .sort();
-  const files = ["dist/index.d.ts", ...specs];
+  return withCompiler(root, specs, ({ program, checker }) => {
+    const found = new Map();
+    for (const file of [INDEX, ...specs])
+      for (const symbol of checker.getExportsOfModule(
+        checker.getSymbolAtLocation(program.getSourceFile(join(root, file))),
+      ))
+        found.set(
+          `${file === INDEX ? "dscheck" : file} ${symbol.name}`,
+          describe(checker, symbol.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol),
+        );
+    return found;
+  });
+}
+
+/**
+ * Compiles these specs against the built package, and returns the result of `use`.
+ * @template Result
+ * @param {string} root
+ * @param {readonly string[]} specs
+ * @param {(project: import("typescript/unstable/sync").Project) => Result} use
+ * @returns {Result}
+ */
+export function withCompiler(root, specs, use) {
   const folder = mkdtempSync(join(tmpdir(), "dscheck-types-"));
   const config = join(folder, "tsconfig.json");
   const compilerOptions = {
@@ -51,22 +75,13 @@ export function mapExports(root, describe) {
     module: "nodenext",
     allowImportingTsExtensions: true,
     noEmit: true,
-    paths: { dscheck: [join(root, files[0])] },
+    paths: { dscheck: [join(root, INDEX)] },
   };
-  writeFileSync(config, JSON.stringify({ compilerOptions, files: files.map((file) => join(root, file)) }));
+  const files = [INDEX, ...specs].map((file) => join(root, file));
+  writeFileSync(config, JSON.stringify({ compilerOptions, files }));
   const api = new API({ cwd: folder });
   try {
-    const { program, checker } = api.updateSnapshot({ openProject: config }).getProject(config);
-    const found = new Map();
-    for (const file of files)
-      for (const symbol of checker.getExportsOfModule(
-        checker.getSymbolAtLocation(program.getSourceFile(join(root, file))),
-      ))
-        found.set(
-          `${file === files[0] ? "dscheck" : file} ${symbol.name}`,
-          describe(checker, symbol.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol),
-        );
-    return found;
+    return use(api.updateSnapshot({ openProject: config }).getProject(config));
   } finally {
     api.close();
     rmSync(folder, { recursive: true });
