@@ -2,6 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { afterAll, describe, expect, test } from "vitest";
 import { BINARY, cleanEnvironment, inNewProcess, ROOT, Scratch, specText } from "./binary.ts";
 
@@ -31,6 +32,21 @@ describe("when nobody reads standard output", () => {
   test("a command with more to say ends as by SIGPIPE", () => {
     expect(shell("$DSCHECK suite | head -1")).toEqual({ code: 141, stderr: "" });
   });
+});
+
+test("an exit during a compilation leaves nothing on standard error", () => {
+  // esbuild reports a deadlock only if its ping, sent after a second, is unanswered too.
+  const program = scratch.write(
+    "exits-compiling.mjs",
+    `import { compile } from ${JSON.stringify(pathToFileURL(join(ROOT, "dist/check/load/compile.js")).href)};
+compile("${DIE_HARD}", ${JSON.stringify(join(scratch.directory, "out.mjs"))}, new Map(), null);
+setImmediate(() => {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1500);
+  process.exit(3);
+});`,
+  );
+  const { status, stderr } = spawnSync(process.execPath, [program], { cwd: ROOT, encoding: "utf8" });
+  expect({ status, stderr }).toEqual({ status: 3, stderr: "" });
 });
 
 test.skipIf(!existsSync("/dev/full"))("a report that cannot be printed is no result", () => {

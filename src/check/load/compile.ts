@@ -9,9 +9,18 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { BuildFailure, BuildOptions, Location, Message, Metafile, Plugin } from "esbuild";
+import type {
+  BuildFailure,
+  BuildOptions,
+  Location,
+  Message,
+  Metafile,
+  Plugin,
+  TransformOptions,
+} from "esbuild";
 import { EXIT, UserError } from "../errors.ts";
 import { displayPath, isSamePath } from "../paths.ts";
+import { withForwardedErrors } from "../system/child-errors.ts";
 import { refuseEncoding } from "./encoding.ts";
 import { ABSTRACT, filesOf, pathOfInput } from "./metafile.ts";
 import { REFINING_URL } from "./refinement-entry.ts";
@@ -115,16 +124,16 @@ export async function compiledFiles(path: string, entry: string | null): Promise
 /** Compiles TypeScript to JavaScript. Throws an Error with the first compiler message. */
 export async function withoutTypes(text: string): Promise<string> {
   try {
-    return (await esbuild().transform(text, { loader: "ts", target: "es2023", logLevel: "silent" })).code;
+    return await transform(text, { loader: "ts", target: "es2023" });
   } catch (error) {
     throw new Error((error as BuildFailure).errors?.[0]?.text ?? String(error));
   }
 }
 
 /** Strips comments and insignificant whitespace from a module. */
-export async function withoutBlanks(text: string): Promise<string> {
+export function withoutBlanks(text: string): Promise<string> {
   const options = { loader: "js", minifyWhitespace: true, legalComments: "none", charset: "utf8" } as const;
-  return (await esbuild().transform(text, { ...options, target: "esnext", logLevel: "silent" })).code;
+  return transform(text, { ...options, target: "esnext" });
 }
 
 /** Returns a TypeScript module without its comments, types and layout. Throws if it does not compile. */
@@ -142,13 +151,19 @@ export function bareCode(text: string): string {
 
 /** Starts esbuild's process again if it has ended since the last build, as it does after Ctrl-C. */
 async function build(options: BuildOptions & { metafile: true }): Promise<{ readonly metafile: Metafile }> {
+  const start = () => withForwardedErrors(() => esbuild().build(options));
   try {
-    return await esbuild().build(options);
+    return await start();
   } catch (error) {
     if (!/^The service (is no longer running|was stopped)/.test((error as Error).message)) throw error;
     await esbuild().stop();
-    return esbuild().build(options);
+    return start();
   }
+}
+
+async function transform(text: string, options: TransformOptions): Promise<string> {
+  return (await withForwardedErrors(() => esbuild().transform(text, { ...options, logLevel: "silent" })))
+    .code;
 }
 
 /** Loads esbuild lazily. require() is faster than an import, for which Node.js would scan the file for exports. */
