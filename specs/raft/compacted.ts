@@ -29,6 +29,7 @@ function placeholder(index: number, entry: Entry, isLast: boolean): Entry {
 const originalOf = (entry: Entry): Original | undefined =>
   typeof entry === "object" ? Reflect.get(entry, COMPACTED) : undefined;
 
+/** Returns whether an entry is gone. With `compaction=true`, a rule that reads such an entry fails an assertion. */
 export const isCompacted = (entry: Entry): boolean => originalOf(entry) !== undefined;
 
 /** Replaces the first `count` entries by placeholders. */

@@ -97,8 +97,11 @@ const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; readonly m
 ];
 
 export interface Variant<A> {
+  /** The name of the spec in reports. */
   readonly name: string;
+  /** One line for `dscheck describe`. */
   readonly summary?: string;
+  /** The paper or report that the variant follows. */
   readonly source?: string;
   /** Default values for the module switches and other parameters. The command line overrides them. */
   readonly defaults?: Partial<Values>;
@@ -112,8 +115,11 @@ export interface Variant<A> {
 
 /** A variant with parameters of its own. `modules` and `change` may be functions of all parameter values. */
 export interface VariantWith<A, P extends Parameters> extends Omit<Variant<A>, "modules" | "change"> {
+  /** The variant's own parameters. To read them, write `change` or `modules` as a function of the parameter values. */
   readonly parameters?: P;
+  /** Extra features that count as correct. If they redefine quorums, the properties use the new definition. */
   readonly modules?: Dependent<Values & ParameterValues<P>, readonly AnyFeature[]>;
+  /** A feature that describes how the system differs from Raft. The parameter `changed=false` switches it off. */
   readonly change?: Dependent<Values & ParameterValues<P>, Omit<Feature<A>, "name">>;
 }
 

@@ -37,9 +37,11 @@ export interface Feature<
   Sent extends Header = MessageWith<A>,
   All = RulesWith<A>,
 > {
+  /** The name of the feature in reports and error messages. */
   readonly name: string;
   /** The server fields that the feature adds, with initial values. A restart resets those that are not `persistent`. */
   readonly fields?: Partial<Part<A, "fields">>;
+  /** The names of the added fields that survive a restart. */
   readonly persistent?: readonly (keyof Part<A, "fields">)[];
   /**
    * Defines new rules, which later features may replace. The argument `rules` holds the final rules, after all features
@@ -48,19 +50,23 @@ export interface Feature<
   readonly ownRules?: (rules: All) => Partial<Part<A, "rules">>;
   /** Returns replacement rules. `before` holds the rules before this feature applies, and `rules` the final rules. */
   readonly rules?: (before: All, rules: All) => Partial<All>;
-  /** Returns the fields that a server adds to a message. `cause` is the message that the server is handling. */
+  /**
+   * Returns the fields that a server adds to a message. `cause` is the message that the server is handling. `rules`
+   * holds the final rules.
+   */
   readonly marks?: (me: Me, message: Sent, cause: Sent | undefined, rules: All) => Partial<Part<A, "marks">>;
   /**
    * Updates the feature's fields in `me` after each change of a server. One step may make several changes, such as an
-   * election and a commit. The hook does not run for a restart, a send, or a dropped or rejected message.
+   * election and a commit. The hook does not run for a restart, a send, or a dropped or rejected message. `change` has
+   * the server before the change, the message that caused it, if any, and the final rules.
    */
   readonly settles?: (
     me: Me,
     change: { readonly before: Me; readonly cause: Sent | undefined; readonly rules: All },
   ) => Me;
   /**
-   * Hook that runs when a leader commits an entry. It may record the commit in variables outside the servers. `leader`
-   * is the server after the commit.
+   * Hook that runs when a leader commits the entry at `index`. It may record the commit in variables outside the
+   * servers. `leader` is the server after the commit.
    */
   readonly committed?: (s: State, index: number, entry: Entry, leader?: Me) => State;
   /**
@@ -85,7 +91,9 @@ export interface Feature<
   readonly keeps?: { readonly [Name in Reduction]?: readonly (keyof All)[] | false };
   /** Lemmas of the core that do not hold with this feature. The guarantees of figure 3 cannot be waived. */
   readonly waives?: readonly Lemma[];
-  /** Declares the feature's actions, budgets and properties. */
+  /**
+   * Declares the feature's actions, budgets and properties. `cluster` has the servers, the network and the shared steps.
+   */
   readonly declare?: (m: Model, cluster: Cluster<Me, Sent, All>) => void;
 }
 
@@ -122,7 +130,9 @@ export function expectKnown(
     throw new Error(`${name} ${does} ${unknown}, which is unknown; use one of: ${known.join(", ")}`);
 }
 
-/** Validates a feature and erases its types, so that features with different fields fit into one list. */
+/**
+ * Validates the definition of a feature, and erases its types, so that features with different fields fit into one list.
+ */
 export function feature<A = unknown>(definition: Feature<NoInfer<A>>): AnyFeature {
   const one = definition as unknown as AnyFeature;
   expectNames(one);

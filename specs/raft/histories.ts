@@ -5,9 +5,13 @@ import { type Entry, termOf } from "./server.ts";
 
 /** The leader of term `by` committed `entry`, which is at `index` and has the term `term`. */
 export interface CommittedEntry {
+  /** The entry's index in the log. */
   readonly index: number;
+  /** The entry's own term. */
   readonly term: number;
+  /** The committed entry. */
   readonly entry: Entry;
+  /** The term of the leader that committed the entry. */
   readonly by: number;
 }
 
@@ -16,6 +20,7 @@ export type Commit = Omit<CommittedEntry, "term"> | Omit<CommittedEntry, "entry"
 
 export const entryOf = (commit: Commit): Entry => ("entry" in commit ? commit.entry : commit.term);
 
+/** The history variables. Properties may read them, but rules and actions may not. */
 export interface Histories {
   /** Term -> the number of times that a candidate won it. */
   readonly wins: History<Map<number, number>, number>;

@@ -4,10 +4,13 @@ import type { Node } from "./server.ts";
 
 /** The rule that keeps a vote from a candidate, and the server that applies this rule. */
 export interface Refusal {
+  /** The server that applies the rule. */
   readonly by: "voter" | "candidate";
+  /** The name of the rule. */
   readonly rule: string;
 }
 
+/** The result of asking one server for its vote in a simulated election. */
 export type Vote = "granted" | "down" | "cut off" | Refusal;
 
 /** A round of votes or pre-votes that the rule `rule` does not accept. */

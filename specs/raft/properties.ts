@@ -67,6 +67,7 @@ export const LEMMAS = [
   "ElectableIsCompleteEver",
   "LeaderCommitsOwnTerm",
 ] as const;
+/** The name of a supporting property that a feature may waive. */
 export type Lemma = (typeof LEMMAS)[number];
 
 export interface Parameters {

@@ -74,6 +74,7 @@ import {
 export { heartbeat, nextMessage } from "./sending.ts";
 
 export const REDUCTIONS = ["ignored", "refusals", "sending", "heartbeats", "steps", "entries"] as const;
+/** The name of a shortcut. */
 export type Reduction = (typeof REDUCTIONS)[number];
 
 interface Ground {

@@ -40,7 +40,10 @@ export function afterSending(
   return sender.setIn(["commitSent", message.to], message.leaderCommit);
 }
 
-/** Returns an empty AppendEntries that refers only to entries which server j is known to have. */
+/**
+ * Returns leader i's empty AppendEntries, which refers only to entries that server j is known to have. `rules` gives the
+ * commit index.
+ */
 export function heartbeat<Me extends ServerRecord>(
   me: Me,
   i: Node,

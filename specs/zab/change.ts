@@ -22,7 +22,9 @@ export interface RulesWith<F extends object> extends Omit<Rules, "promised" | "c
 /** The variables and functions from which a variant builds its own actions and properties. */
 export interface EnsembleWith<F extends object>
   extends Pick<DeclaredEnsemble, "nodes" | "net" | "leave" | "resign"> {
+  /** The servers' records. Read one with `s.get(server, i)`. */
   readonly server: PerNode<Node, ServerWith<F>>;
+  /** The final rules, with those of the change. */
   readonly rules: RulesWith<F>;
 }
 
@@ -38,13 +40,16 @@ export interface Change<F extends object = NoFields> {
   readonly persistent?: readonly (keyof NoInfer<F> & string)[];
   /** Returns the rules to replace, given the unchanged rules. */
   readonly rules?: (rules: RulesWith<NoInfer<F>>) => Partial<RulesWith<NoInfer<F>>>;
-  /** Updates a server that has handled a message. It is not called if the server left, resigned or found an error. */
+  /**
+   * Updates a server that has handled a message. It is not called if the server left, resigned or found an error.
+   * `before` is the server before the message.
+   */
   readonly afterMessage?: (
     me: ServerWith<NoInfer<F>>,
     before: ServerWith<NoInfer<F>>,
     message: Message,
   ) => ServerWith<NoInfer<F>>;
-  /** Declares the variant's own variables, actions and properties. */
+  /** Declares the variant's own variables, actions and properties. `zab` has the servers, the network and the rules. */
   readonly declare?: (m: Model, zab: EnsembleWith<NoInfer<F>>) => void;
 }
 

@@ -15,8 +15,11 @@ import { type Change, expectKnown, type NoFields, variationOf } from "./change.t
 export type { Change, EnsembleWith, RulesWith, ServerWith } from "./change.ts";
 
 export interface Variant<F extends object = NoFields, P extends Parameters = NoParameters> {
+  /** The name of the spec in reports. */
   readonly name: string;
+  /** One line for `dscheck describe`. */
   readonly summary?: string;
+  /** The paper or report that the variant follows. */
   readonly source?: string;
   /** Default values for the parameters of zab.ts. The command line overrides them. */
   readonly defaults?: Partial<Values>;

@@ -25,8 +25,10 @@ export interface Histories {
 }
 
 export interface Variables {
+  /** The ids of the servers. */
   readonly nodes: IdSet<Node>;
   readonly server: PerNode<Node, ServerRecord>;
+  /** The connections between leaders and followers. Each delivers its messages in order. */
   readonly net: Network<Message>;
   readonly requests: Budget;
   readonly surprises: History<Set<Surprise>, Surprise>;

@@ -11,6 +11,7 @@ import { refusal } from "../protocol.ts";
 import { heartbeat } from "../sending.ts";
 import { asFollower, type Node, type ServerRecord, withTerm } from "../server.ts";
 
+/** Switch this module on with `checkQuorum=true`. */
 export interface CheckQuorum {
   readonly fields: {
     /** The current term if the server has recently heard from its leader, or else null. */
@@ -22,6 +23,7 @@ export interface CheckQuorum {
 }
 
 interface OwnRules<Me> {
+  /** Returns whether a leader stays in office at its check: by default, if it forms a quorum with `active`. */
   readonly passesCheck: (me: Me) => boolean;
 }
 

@@ -12,24 +12,36 @@ import { type Header, type Log, type Node, withTerm } from "../server.ts";
 import type { Snapshots } from "./snapshots.ts";
 
 /** Names a chunk by the last index of its snapshot, and by its number from 1. */
-type Position = Value<{ readonly index: number; readonly number: number }>;
+type Position = Value<{
+  /** The last index of the snapshot. */
+  readonly index: number;
+  /** The number of the chunk, from 1. */
+  readonly number: number;
+}>;
 
+/** A leader sends one chunk of its snapshot. */
 export interface SnapshotChunk extends Header {
   readonly type: "SnapshotChunk";
   /** The snapshot that the chunk is a part of. */
   readonly snapshot: Log;
+  /** The number of the chunk, from 1. */
   readonly number: number;
+  /** Whether the chunk completes the snapshot. */
   readonly isLast: boolean;
   /** Figure 13 has no such field, and the default rules do not read it. Some systems send it with each message. */
   readonly leaderCommit: number;
 }
 
+/** The response to a SnapshotChunk. */
 interface ChunkResponse extends Header {
   readonly type: "ChunkResponse";
+  /** The chunk that the response is about. */
   readonly position: Position;
+  /** Whether the follower has accepted the chunk. */
   readonly accepted: boolean;
 }
 
+/** Switch this module on with `chunks=N` and `snapshots=true`. The type includes `Snapshots`. */
 export type Chunks = Snapshots & Added;
 
 interface Added {

@@ -11,6 +11,7 @@ import { feature, restingOn, type ServerWith } from "../feature.ts";
 import { isPrefix, type Log } from "../server.ts";
 import type { Snapshots } from "./snapshots.ts";
 
+/** Switch this module on with `compaction=true` and `snapshots=true`. The type includes `Snapshots`. */
 export type Compaction = Snapshots & Added;
 
 interface Added {

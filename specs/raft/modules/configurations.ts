@@ -20,15 +20,22 @@ import {
 import { withEntry } from "../protocol.ts";
 import { asFollower, type Entry, hasCommittedInTerm, isPrefix, type Node } from "../server.ts";
 
+/** The members of the cluster. */
 export type Configuration = Value<{
+  /** The voters. In a joint configuration, these are the voters of C(new). */
   readonly voters: Set<Node>;
   /** The voters of C(old) in a joint configuration; empty in any other configuration. */
   readonly outgoing: Set<Node>;
+  /** The members that get entries, but do not count towards a quorum of `voters`. */
   readonly learners: Set<Node>;
 }>;
 
+/** Switch this module on with `singleChanges=true`, `joint=true` or `learners=true`. */
 export interface Configurations {
-  readonly fields: { readonly firstConfiguration: Configuration };
+  readonly fields: {
+    /** The configuration that applies while the log has none. It survives a restart. */
+    readonly firstConfiguration: Configuration;
+  };
   readonly rules: OwnRules<ServerWith<this>>;
 }
 
@@ -65,9 +72,11 @@ export function configurationAt(me: Me, index = me.log.size): Configuration {
 /** Returns whether a server knows its latest configuration to be committed. */
 export const isSettled = (me: Me): boolean => configurationIndex(me) <= me.commitIndex;
 
+/** Returns whether server i is a voter. In a joint configuration, a vote in C(old) or C(new) suffices. */
 export const hasVote = ({ voters, outgoing }: Configuration, i: Node): boolean =>
   voters.has(i) || outgoing.has(i);
 
+/** Returns whether the servers that pass the test are a majority of `voters`, and of `outgoing` unless it is empty. */
 export function isQuorumOf({ voters, outgoing }: Configuration, test: (j: Node) => boolean): boolean {
   const isMajority = (all: Set<Node>): boolean => 2 * all.count((j) => test(j)) > all.size;
   return isMajority(voters) && (outgoing.isEmpty() || isMajority(outgoing));
@@ -80,6 +89,7 @@ const isEligible = (me: Me, configuration: Configuration): boolean =>
   hasVote(configuration, me.id) ||
   (!isSettled(me) && hasVote(configurationAt(me, configurationIndex(me) - 1), me.id));
 
+/** Returns the leader after it has appended a configuration to its log. */
 export const withConfiguration = <Leader extends Me>(me: Leader, configuration: Configuration): Leader =>
   withEntry(me, value({ term: me.currentTerm, configuration }));
 

@@ -9,14 +9,25 @@ import { isCompacted } from "../compacted.ts";
 import { allReductions, feature, type ServerWith } from "../feature.ts";
 import { type AppendEntries, type Log, type Node, termAt, termOf } from "../server.ts";
 
-type Hint = Value<{ readonly index: number; readonly term: number }>;
+/** The follower's last entry that could still match the leader's log. */
+type Hint = Value<{
+  /** The index of that entry, or 0 if there is none. */
+  readonly index: number;
+  /** The term of that entry, or 0. */
+  readonly term: number;
+}>;
 
+/** Switch this module on with `conflictHints=true`. */
 export interface ConflictHints {
-  readonly marks: { readonly hint: Hint | null };
+  readonly marks: {
+    /** In an AppendEntriesResponse: the hint if the logs did not match, or else null. */
+    readonly hint: Hint | null;
+  };
   readonly rules: OwnRules<ServerWith<this>>;
 }
 
 interface OwnRules<Me> {
+  /** Returns the hint that a follower sends. `rejected` is the message that does not match its log. */
   readonly hintFor: (me: Me, rejected: AppendEntries) => Hint;
   /** Returns nextIndex for server j. Leader `me` has already decremented nextIndex as it would without a hint. */
   readonly nextAfterHint: (me: Me, j: Node, hint: Hint) => number;

@@ -8,13 +8,17 @@ import { type AnyFeature, allReductions, feature, type ServerWith } from "../fea
 import { confirming, type ReadIndex } from "./read-index.ts";
 import type { Readers } from "./reads.ts";
 
+/** Switch this module on with `followerReads=true`, which also switches `ReadIndex` and `Reads` on. */
 export interface FollowerReads {
-  /** Read number -> read index, for the reads that wait at this server; null until the leader sends the index. */
-  readonly fields: { readonly waitingReads: Map<number, number | null> };
+  readonly fields: {
+    /** Read number -> read index, for the reads that wait at this server; null until the leader sends the index. */
+    readonly waitingReads: Map<number, number | null>;
+  };
   readonly rules: OwnRules<ServerWith<this>>;
 }
 
 interface OwnRules<Me> {
+  /** Returns whether a server may answer a read with this read index: by default, once its commit index is that high. */
   readonly hasApplied: (me: Me, index: number) => boolean;
 }
 

@@ -16,6 +16,7 @@ import { is, List } from "immutable";
 import { allReductions, type ClusterWith, feature, type ServerWith } from "../feature.ts";
 import type { AppendEntriesResponse, Log } from "../server.ts";
 
+/** This module has no switch. Import `followerWrites` from the same file, and list it in `modules`. */
 export interface FollowerWrites {
   readonly fields: {
     /** The number of entries at the end of the log that are in memory only. */

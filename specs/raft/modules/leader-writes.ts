@@ -9,9 +9,12 @@
 import { type AnyFeature, feature, restingOn, type ServerWith } from "../feature.ts";
 import { asFollower, isPrefix } from "../server.ts";
 
+/** Switch this module on with `leaderWrites=true`. */
 export interface LeaderWrites {
-  /** The number of entries at the end of the log that are in memory only. */
-  readonly fields: { readonly unwritten: number };
+  readonly fields: {
+    /** The number of entries at the end of the log that are in memory only. */
+    readonly unwritten: number;
+  };
   readonly rules: OwnRules<ServerWith<this>>;
 }
 

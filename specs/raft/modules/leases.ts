@@ -22,19 +22,27 @@ interface Renewal<Type> extends Header {
   readonly until: number;
 }
 
+/** Switch this module on with `leases=true`. The type includes the rules of `Reads`. */
 export interface Leases {
   readonly fields: {
     /** Until this time the server neither campaigns nor votes; 0 if it has made no promise. */
     readonly promisedUntil: number;
     /** Used by leaders only. Maps each server, the leader included, to the time until which its promise counts. */
     readonly grants: Map<Node, number>;
+    /** Used by leaders only: whether the leader has sent TimeoutNow in this term. */
     readonly isLeaseRevoked: boolean;
   };
-  readonly messages: { readonly Renew: Renewal<"Renew">; readonly RenewResponse: Renewal<"RenewResponse"> };
+  readonly messages: {
+    /** A leader asks a follower for a promise. */
+    readonly Renew: Renewal<"Renew">;
+    /** A follower has made its promise. */
+    readonly RenewResponse: Renewal<"RenewResponse">;
+  };
   readonly rules: OwnRules<ServerWith<this>>;
 }
 
 interface OwnRules<Me> extends ReadRules<Me> {
+  /** Returns whether a leader holds a lease. `now` is the time on its own clock. */
   readonly hasLease: (me: Me, now: number) => boolean;
 }
 

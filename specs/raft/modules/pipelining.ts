@@ -10,11 +10,20 @@ import { Set } from "immutable";
 import { allReductions, feature, type ServerWith } from "../feature.ts";
 import type { Node } from "../server.ts";
 
+/** Switch this module on with `pipelining=true`. */
 export interface Pipelining {
-  readonly fields: { readonly streaming: Set<Node> };
-  readonly marks: { readonly rejectedIndex: number | null };
-  /** Returns nextIndex after an acknowledgement. */
-  readonly rules: { readonly nextAfterSuccess: (nextIndex: number, matchIndex: number) => number };
+  readonly fields: {
+    /** Used by leaders only: the followers that get entries without a wait for their responses. */
+    readonly streaming: Set<Node>;
+  };
+  readonly marks: {
+    /** In an AppendEntriesResponse: the request's `prevIndex` if the logs did not match, or else null. */
+    readonly rejectedIndex: number | null;
+  };
+  readonly rules: {
+    /** Returns nextIndex after an acknowledgement, given the old `nextIndex` and the new `matchIndex`. */
+    readonly nextAfterSuccess: (nextIndex: number, matchIndex: number) => number;
+  };
 }
 type Me = ServerWith<Pipelining>;
 

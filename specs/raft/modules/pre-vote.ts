@@ -24,15 +24,19 @@ import { type Header, isUpToDate, lastTerm, type Node, type RequestVote, withTer
 /** A pre-vote request. Its `term` is the sender's current term, one less than the term it would campaign in. */
 type Request = Omit<RequestVote, "type"> & { readonly type: "PreVote" };
 
+/** The response to a PreVote. */
 interface Response extends Header {
   readonly type: "PreVoteResponse";
   /** The term of the granted request; null in a refusal. */
   readonly grantedFor: number | null;
 }
 
+/** Switch this module on with `preVote=true`. */
 export interface PreVote {
-  /** The servers that granted this server a pre-vote, itself included; empty while no pre-vote is in progress. */
-  readonly fields: { readonly preVotes: Set<Node> };
+  readonly fields: {
+    /** The servers that granted this server a pre-vote, itself included; empty while no pre-vote is in progress. */
+    readonly preVotes: Set<Node>;
+  };
   readonly messages: { readonly PreVote: Request; readonly PreVoteResponse: Response };
   readonly rules: OwnRules<ServerWith<this>>;
 }
@@ -40,6 +44,7 @@ export interface PreVote {
 interface OwnRules<Me> {
   /** Returns the state of a server that starts a round of pre-votes. */
   readonly polling: (me: Me) => Me;
+  /** Returns whether a server grants this request for a pre-vote. */
   readonly grantsPreVote: (me: Me, request: Request) => boolean;
   /** Whether a server adopts the later term that it finds in a refusal of its pre-vote request. */
   readonly learnsFromRefusal: boolean;

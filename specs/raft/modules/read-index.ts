@@ -13,29 +13,51 @@ import type { Readers, ReadRules } from "./reads.ts";
 
 export interface AboutRead<Type> extends Header {
   readonly type: Type;
+  /** The number of the read, from 1. */
   readonly read: number;
 }
 
-/** A read that waits for confirmation. `origin` is the server that the client asked. */
-type Pending = Value<{ readonly index: number; readonly origin: Node; readonly acks: Set<Node> }>;
+/** A read that waits for confirmation. */
+type Pending = Value<{
+  /** The leader's commit index when it got the read. */
+  readonly index: number;
+  /** The server that the client asked. */
+  readonly origin: Node;
+  /** The servers that have confirmed the read, the leader included. */
+  readonly acks: Set<Node>;
+}>;
 
+/** Switch this module on with `readIndex=true`. The type includes the rules of `Reads`. */
 export interface ReadIndex {
-  readonly fields: { readonly pendingReads: Map<number, Pending> };
+  readonly fields: {
+    /** Used by leaders only: the reads that it has not answered, by their numbers. */
+    readonly pendingReads: Map<number, Pending>;
+  };
   readonly messages: {
+    /** A leader asks a server to confirm its leadership for a read. */
     readonly Confirm: AboutRead<"Confirm">;
+    /** A server confirms the leadership. */
     readonly ConfirmResponse: AboutRead<"ConfirmResponse">;
+    /** With `followerReads`: a server asks the leader for a read index. */
     readonly ReadIndexRequest: AboutRead<"ReadIndexRequest">;
-    readonly ReadIndexResponse: AboutRead<"ReadIndexResponse"> & { readonly index: number };
+    /** With `followerReads`: the leader sends the confirmed read index. */
+    readonly ReadIndexResponse: AboutRead<"ReadIndexResponse"> & {
+      /** The index up to which the receiver must apply its log before it answers the read. */
+      readonly index: number;
+    };
   };
   readonly rules: OwnRules<ServerWith<this>>;
 }
 
 interface OwnRules<Me> extends ReadRules<Me> {
-  /** Returns whether these servers, the leader among them, are enough to confirm a read. */
+  /** Returns whether the servers in `acks`, the leader among them, are enough to confirm a read. */
   readonly isConfirmed: (me: Me, acks: Set<Node>) => boolean;
 }
 
-/** Returns the leader with a new pending read, and the heartbeats that it sends to confirm the read. */
+/**
+ * Returns the leader with a new pending read, and the heartbeats that it sends to `others` to confirm the read. `origin`
+ * is the server that the client asked.
+ */
 export function confirming<Me extends AnyServer>(
   me: Me,
   read: number,

@@ -10,6 +10,7 @@ import { Map, Record, Set } from "immutable";
 import { type AnyFeature, allReductions, feature, type ServerWith } from "../feature.ts";
 import { type Entry, hasCommittedInTerm } from "../server.ts";
 
+/** Switch this module on with `readIndex=true`, `followerReads=true` or `leases=true`. */
 export interface Reads {
   readonly rules: ReadRules<ServerWith<this>>;
 }

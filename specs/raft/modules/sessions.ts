@@ -15,21 +15,41 @@ import { type AnyFeature, allReductions, feature, type RulesWith } from "../feat
 import { withEntry } from "../protocol.ts";
 import type { Entry, Node } from "../server.ts";
 
+/** The id of a client. */
 type Client = ModelValue<"client">;
-type Command = Value<{ readonly client: Client; readonly serial: number }>;
+/** A client's command. */
+type Command = Value<{
+  /** The client that issued the command. */
+  readonly client: Client;
+  /** The number of the command among those of its client, from 1. */
+  readonly serial: number;
+}>;
 /** The serial number of the client's last executed command, or "expired". */
 type Session = number | "expired";
 type Content = { readonly command?: Command; readonly expires?: Client };
 
 const Machine = Record(
-  { lastApplied: 0, sessions: Map<Client, Session>(), executed: List<Command>() },
+  {
+    /** The index of the last applied entry. */
+    lastApplied: 0,
+    /** Each client's session. A client that is missing has the session 0. */
+    sessions: Map<Client, Session>(),
+    /** The executed commands, in their order. */
+    executed: List<Command>(),
+  },
   "StateMachine",
 );
+/** A state machine, as an immutable record. */
 type MachineRecord = ReturnType<typeof Machine>;
 
+/** Switch this module on with `sessions=true`. */
 export interface Sessions {
-  readonly fields: { readonly machine: MachineRecord };
+  readonly fields: {
+    /** The server's state machine. */
+    readonly machine: MachineRecord;
+  };
   readonly rules: {
+    /** Returns whether the state machine executes a command with this serial number, given its client's session. */
     readonly executes: (session: Session, serial: number) => boolean;
     /** Returns the state machine that a server loads from a snapshot of `machine`. */
     readonly restored: (machine: MachineRecord) => MachineRecord;

@@ -13,14 +13,19 @@ import type { Model } from "dscheck";
 import { type AnyFeature, type ClusterWith, feature, restingOn, type ServerWith } from "../feature.ts";
 import { type Header, type Log, lastTerm, termAt } from "../server.ts";
 
+/** A leader sends its snapshot to a follower that needs a compacted entry. */
 interface InstallSnapshot extends Header {
   readonly type: "InstallSnapshot";
   /** The entries in the snapshot. Their count is lastIncludedIndex, and their last term is lastIncludedTerm. */
   readonly snapshot: Log;
 }
 
+/** Switch this module on with `snapshots=true`. */
 export interface Snapshots {
-  readonly fields: { readonly snapshotIndex: number };
+  readonly fields: {
+    /** The last index that the server's snapshot covers, or 0. It survives a restart. */
+    readonly snapshotIndex: number;
+  };
   readonly messages: { readonly InstallSnapshot: InstallSnapshot };
   readonly rules: OwnRules<ServerWith<this>>;
 }
@@ -30,7 +35,10 @@ interface OwnRules<Me> {
   readonly needsSnapshot: (me: Me, nextIndex: number) => boolean;
   /** Returns whether a follower installs this snapshot: by default, if it goes beyond the follower's commit index. */
   readonly installs: (me: Me, snapshot: Log) => boolean;
-  /** Figure 13, steps 6 to 8: a follower keeps its later entries only if its log has the snapshot's last entry. */
+  /**
+   * Returns a follower that has installed a snapshot. It keeps its later entries only if its log has the snapshot's last
+   * entry (figure 13, steps 6 to 8).
+   */
   readonly installed: (me: Me, snapshot: Log) => Me;
 }
 

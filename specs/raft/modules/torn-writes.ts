@@ -15,14 +15,21 @@ import { isOfCore, withTerm } from "../server.ts";
 import type { Chunks } from "./chunks.ts";
 import type { Compaction } from "./compaction.ts";
 
+/** Switch this module on with `tornWrites=true`. */
 export interface TornWrites {
   readonly rules: OwnRules<ServerWith<this>>;
 }
 
 interface OwnRules<Me> {
-  /** Lists the states of the disk between the writes of a step that changes the term or the vote. */
+  /**
+   * Lists the states of the disk between the writes of a step that changes the term or the vote. `before` and `after`
+   * are the server before and after that step.
+   */
   readonly tornVote: (before: Me, after: Me) => readonly Me[];
-  /** Lists the states of the disk between the writes of a step that takes or installs a snapshot. */
+  /**
+   * Lists the states of the disk between the writes of a step that takes or installs a snapshot. `before` and `after`
+   * are the server before and after that step. This rule exists only with snapshots.
+   */
   readonly tornSnapshot: (before: Me, after: Me) => readonly Me[];
 }
 

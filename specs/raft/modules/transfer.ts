@@ -7,10 +7,22 @@
 import { type AnyFeature, allReductions, feature, type ServerWith } from "../feature.ts";
 import type { Header, Node } from "../server.ts";
 
+/** Switch this module on with `transfer=true`. */
 export interface Transfer {
-  readonly fields: { readonly successor: Node | null; readonly hasSentTimeoutNow: boolean };
-  readonly marks: { readonly isTransfer: boolean };
-  readonly messages: { readonly TimeoutNow: Header & { readonly type: "TimeoutNow" } };
+  readonly fields: {
+    /** Used by leaders only: the server that is to take over, or null if no transfer is in progress. */
+    readonly successor: Node | null;
+    /** Used by leaders only: whether the leader has sent TimeoutNow in this transfer. */
+    readonly hasSentTimeoutNow: boolean;
+  };
+  readonly marks: {
+    /** In a RequestVote: whether a TimeoutNow started the election. */
+    readonly isTransfer: boolean;
+  };
+  readonly messages: {
+    /** A leader asks its successor to start an election at once. */
+    readonly TimeoutNow: Header & { readonly type: "TimeoutNow" };
+  };
   readonly rules: OwnRules<ServerWith<this>>;
 }
 
