@@ -47,6 +47,7 @@ const GENERIC_TYPES = [
 ];
 
 const OTHER_TYPES =
+  "The file `server.ts` of the protocol exports the types of servers, messages and their fields. " +
   "`Values` has the values of the packaged parameters, and `P` is the type of your own parameters. " +
   "`List`, `Map` and `Set` are those of Immutable.js. The [reference of the language](../docs/language/REFERENCE.md) explains " +
   "the types of dscheck, such as `State`, `Unordered` and `Value`.";
@@ -84,7 +85,11 @@ function raftOf(read, files) {
           members("protocol.ts", "Rules"),
           "The quotations are from figure 2 of the Raft paper. The [table of rules](../specs/raft/README.md#rules) has the defaults.",
         ),
-        tabled("Server fields", members("server.ts", "ServerFields"), "`me.id` is the server's own id."),
+        tabled(
+          "Server fields",
+          members("server.ts", "ServerFields"),
+          "Their type is `ServerFields`. `me.id` is the server's own id.",
+        ),
         tabled(
           "Messages",
           messages("server.ts", "Message"),
@@ -182,7 +187,7 @@ function zabOf(read) {
           members("protocol.ts", "Rules"),
           "The [table of rules](../specs/zab/README.md#rules) has the defaults.",
         ),
-        tabled("Server fields", members("server.ts", "ServerFields")),
+        tabled("Server fields", members("server.ts", "ServerFields"), "Their type is `ServerFields`."),
         tabled(
           "Messages",
           messages("server.ts", "Message"),
