@@ -4,6 +4,7 @@ import bookkeeper2614 from "./bookkeeper-2614.ts";
 import camunda5356 from "./camunda-5356.ts";
 import camunda5360 from "./camunda-5360.ts";
 import camunda10180 from "./camunda-10180.ts";
+import camunda58304 from "./camunda-58304.ts";
 import cassandra12126 from "./cassandra-12126.ts";
 import ccf3948 from "./ccf-3948.ts";
 import ccf5325 from "./ccf-5325.ts";
@@ -64,6 +65,7 @@ import zabHistory from "./zab-history.ts";
 import zabPromises from "./zab-promises.ts";
 import zabWedge from "./zab-wedge.ts";
 import zk1419 from "./zk-1419.ts";
+import zk1675 from "./zk-1675.ts";
 import zk2162 from "./zk-2162.ts";
 import zk2247 from "./zk-2247.ts";
 import zk2307 from "./zk-2307.ts";
@@ -105,6 +107,7 @@ const bugs: readonly PublishedBug[] = [
   cr320,
   camunda5356,
   camunda5360,
+  camunda58304,
   copycat265,
   or753,
   or1749,
@@ -155,6 +158,7 @@ const bugs: readonly PublishedBug[] = [
   zk2354,
   zkRepairs,
   zk1419,
+  zk1675,
   zk2162,
   zk2247,
   zk2307,
