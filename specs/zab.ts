@@ -54,6 +54,7 @@ import {
   type Model,
   type ParameterValues,
 } from "dscheck";
+import { seesServer } from "./variant/with-server.ts";
 import { BUG_NAMES, type Bug, NEEDS, withBug } from "./zab/bugs.ts";
 import { ELECTIONS, type ElectionName } from "./zab/elections.ts";
 import {
@@ -205,7 +206,7 @@ export function declareZab(m: Model, p: Values, variation: Variation | null): vo
   const changed = variation?.rules(extended) ?? {};
   const replaced = [...new Set([...replacedIn(seeded, version), ...replacedIn(changed, extended)])];
   const rules = { ...extended, ...changed };
-  if (p.election === "coarse" && rules.isQuorum !== isQuorum)
+  if (p.election === "coarse" && (rules.isQuorum !== isQuorum || seesServer(rules, "isQuorum")))
     throw new Error(
       "election=coarse always elects by a majority, so it would ignore the changed rule isQuorum; choose another election",
     );

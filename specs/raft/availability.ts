@@ -11,6 +11,7 @@
  * omits or sends early.
  */
 import type { Environment, Model, StateView, Unordered } from "dscheck";
+import { decide } from "../variant/with-server.ts";
 import type { Cluster } from "./cluster.ts";
 import { type LostRound, type Obstacle, obstacleInWords, type Vote } from "./lost-election.ts";
 import { candidate, isOfPaper, onRequestVote, type Rules, refusal, requestVote } from "./protocol.ts";
@@ -142,7 +143,7 @@ export function declareAvailability(
   const lostElection = (s: StateView, i: Node, me: ServerRecord): LostRound | null => {
     const near = around(s, i);
     const standing = settled(me, candidate(withTerm(me, latestTerm(s, nodes)), i));
-    const asked = rules.peers(i);
+    const asked = decide(rules, "peers", standing, i);
     const voteOf = (j: Node): Vote => {
       if (!near.has(j)) return absent(s, j);
       if (!asked.has(j)) return { by: "candidate", rule: "peers" };
@@ -171,7 +172,7 @@ export function declareAvailability(
       !nodes.subsets().some((group) => isEnough(s, group)),
     {
       meaning:
-        "whenever a majority of the servers is up and connected, there is a leader, or some server could win a new election without any of the messages now in flight",
+        "whenever a quorum is up and connected, there is a leader, or some server could win a new election without any of the messages now in flight",
       explain: (s) =>
         nodes.reduce(
           (text, i) => `${text}\n${obstacleInWords(i, obstacleOf(s, i)!, nodes.others(i))}`,

@@ -17,8 +17,10 @@ import { type AnyFeature, combined, expectKnown, type Feature, feature } from ".
 import { declareGivingUp } from "./giving-up.ts";
 import { MODULE_BUGS } from "./modules/bugs.ts";
 import { declareCatchUp } from "./modules/catch-up.ts";
+import { declareDerivedState } from "./modules/derived-state.ts";
 import { withHiddenEntries } from "./modules/hiding.ts";
 import { BOUNDS, CHANGING, declareModules, hasAny, READING, SWITCHES, USERS } from "./modules/index.ts";
+import { declareReadFinishes, declareReadReachesQuorum } from "./modules/read-progress.ts";
 import { STORAGE, STORAGE_ASSUMPTIONS, snapshotActions, storageModules } from "./modules/storage.ts";
 import { declareProgress } from "./progress.ts";
 import { declareProperties } from "./properties.ts";
@@ -210,7 +212,13 @@ function declareRaft(m: Model, p: Values, { own, changes, prefix, learnIgnored }
       losesMessages: drops || m.hasFault("loss") || m.hasFaultAction("loss"),
     });
   }
-  if (p.lemmas) declareProgress(m, cluster, isQuorum);
+  const confirmsReads = p.readIndex || p.followerReads;
+  if (p.catchUp && confirmsReads) declareReadFinishes(m, cluster, environment);
+  if (p.lemmas) {
+    declareProgress(m, cluster, isQuorum);
+    if (confirmsReads) declareReadReachesQuorum(m, cluster);
+    declareDerivedState(m, cluster, p);
+  }
   m.reachable("EntryCommitted", (s) => nodes.some((i) => s.get(cluster.server, i).commitIndex > 0), {
     expected: p.maxElections > 0 && (p.noOp || p.requests > 0),
   });

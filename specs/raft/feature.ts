@@ -6,6 +6,7 @@
  */
 import type { Model, State } from "dscheck";
 import { Record, type RecordOf } from "immutable";
+import { ruleNameOf, type WithServer, withSecondForms } from "../variant/with-server.ts";
 import type { Cluster } from "./cluster-interface.ts";
 import { LEMMAS, type Lemma } from "./properties.ts";
 import type { Rules } from "./protocol.ts";
@@ -31,6 +32,22 @@ export type MessageWith<A> = (Message | OwnMessage<A>) & Partial<Part<A, "marks"
 export type RulesWith<A> = Rules<ServerWith<A>, MessageWith<A>> & Part<A, "rules">;
 export type ClusterWith<A> = Cluster<ServerWith<A>, MessageWith<A>, RulesWith<A>>;
 
+/** The rules that get no server. Each has a second form that gets it, such as `isUpToDateWithServer(me, term, index, mine)`. */
+export const SERVERLESS = [
+  "peers",
+  "isUpToDate",
+  "appended",
+  "stored",
+  "newCommit",
+  "laterCommit",
+  "laterMatch",
+  "nextAfterSuccess",
+  "executes",
+  "restored",
+] as const;
+
+type SecondForms<All, Me> = WithServer<All, (typeof SERVERLESS)[number], Me>;
+
 export interface Feature<
   A = unknown,
   Me = ServerWith<A>,
@@ -47,7 +64,7 @@ export interface Feature<
    */
   readonly ownRules?: (rules: All) => Partial<Part<A, "rules">>;
   /** Returns replacement rules. `before` holds the rules before this feature applies, and `rules` the final rules. */
-  readonly rules?: (before: All, rules: All) => Partial<All>;
+  readonly rules?: (before: All & SecondForms<All, Me>, rules: All) => Partial<All & SecondForms<All, Me>>;
   /** Returns the fields that a server adds to a message. `cause` is the message that the server is handling. */
   readonly marks?: (me: Me, message: Sent, cause: Sent | undefined, rules: All) => Partial<Part<A, "marks">>;
   /**
@@ -73,12 +90,12 @@ export interface Feature<
    * value lists the rules that the soundness argument needs. If one of those rules is replaced, the reduction is off.
    * The verdict lists the kept reductions as an assumption.
    *
-   * Without `keeps`, a feature that does more than replace rules switches all reductions off. A feature that only
-   * replaces rules switches off:
+   * Without `keeps`, a feature that does more than replace rules and add invariants switches all reductions off. Any other
+   * feature switches off:
    * - `steps`;
    * - every reduction that needs a replaced rule;
-   * - `heartbeats`, if a replaced rule was added by a feature;
-   * - every reduction that changes a field which a replaced rule reads.
+   * - `heartbeats`, if a replaced rule was added by a feature, or is a second form that gets the server;
+   * - every reduction that changes a field which a replaced rule or an added invariant reads.
    *
    * The verdict then lists the other reductions as an assumption.
    */
@@ -278,28 +295,32 @@ function rulesWith(
       one.ownRules === undefined ? {} : returned("ownRules", one.ownRules(rules)),
       `the feature ${one.name} adds the rule`,
     );
-    const changed = one.rules === undefined ? {} : returned("rules", one.rules({ ...rules }, rules));
-    const unknown = Object.keys(changed).find((name) => !(name in rules));
+    const before = withSecondForms(rules, SERVERLESS, rules) as Rules & SecondForms<Rules, ServerRecord>;
+    const changed = one.rules === undefined ? {} : returned("rules", one.rules(before, rules));
+    const unknown = Object.keys(changed).find((name) => !(name in before));
     if (unknown !== undefined)
       throw new Error(
         `the feature ${one.name} replaces the rule ${unknown}, which does not exist; check the name, or enable the module that defines the rule`,
       );
     for (const [name, rule] of Object.entries(changed)) {
-      const wanted = typeof Reflect.get(rules, name);
+      const wanted = typeof Reflect.get(before, name);
       if (typeof rule !== wanted)
         throw new Error(
           `the feature ${one.name} replaces the rule ${name} with a value of the wrong type: expected ${wanted}, got ${typeof rule}`,
         );
-      if (rule !== Reflect.get(rules, name)) replacements.push({ name, rule, by: one });
+      if (rule === Reflect.get(before, name)) continue;
+      replacements.push({ name, rule, by: one });
+      Reflect.set(rules, name, rule);
     }
-    Object.assign(rules, changed);
     expectKnown(
       one,
       "lists in `keeps` the rule",
       Object.values(one.keeps ?? {}).flatMap((names) => names || []),
       Object.keys(rules),
     );
-    if (one.keeps === undefined) replaced.push(...Object.keys(changed));
+    // A second form counts as its rule too, so it switches off the reductions that depend on that rule.
+    if (one.keeps === undefined)
+      replaced.push(...new Set(Object.keys(changed).flatMap((name) => [name, ruleNameOf(name)])));
   }
   return { rules, replaced, replacements };
 }

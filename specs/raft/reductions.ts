@@ -53,9 +53,11 @@
  * None of these conditions notices an edit of the paper's rules themselves. dscheck does: unless all files are as in
  * ../tested-sources.json, it tests each reduction on a small model before a check passes.
  *
- * A feature that does more than replace rules must list in `keeps` the reductions that stay sound; see feature.ts. All
- * other reductions are off. The verdict reports that list as an assumption. `dscheck diff --reductions` tests it on a
- * small model, with the values of cluster/preserved.ts.
+ * cluster/added-invariants.ts decides which reductions an added invariant can observe.
+ *
+ * A feature that does more than replace rules and add invariants must list in `keeps` the reductions that stay sound;
+ * see feature.ts. All other reductions are off. The verdict reports that list as an assumption.
+ * `dscheck diff --reductions` tests it on a small model, with the values of cluster/preserved.ts.
  */
 import type { Model, Network, PerNode } from "dscheck";
 import { isOfPaper, type Rules } from "./protocol.ts";

@@ -1,10 +1,11 @@
 /** Zab: a variant's `change`, which says how a system differs from the packaged Zab. See docs/protocols/ZAB.md. */
 import type { Model, PerNode } from "dscheck";
 import { Record, type RecordOf } from "immutable";
+import { type WithServer, withSecondForms } from "../variant/with-server.ts";
 import type { Variation } from "../zab.ts";
 import { withCountingRules } from "./counting-rules.ts";
 import type { DeclaredEnsemble } from "./ensemble.ts";
-import type { Rules } from "./protocol.ts";
+import { type Rules, SERVERLESS } from "./protocol.ts";
 import { type Message, type Node, Server, type ServerFields, type Zxid } from "./server.ts";
 
 export type NoFields = { readonly [Name in never]: never };
@@ -18,6 +19,10 @@ export interface RulesWith<F extends object> extends Omit<Rules, "promised" | "c
   readonly committedFor: (me: ServerWith<F>, acked: Zxid) => Zxid;
   readonly restarted: (me: ServerWith<F>) => ServerWith<F>;
 }
+
+/** The rules, and the second forms of those that get no server. */
+type Replaceable<F extends object> = RulesWith<F> &
+  WithServer<RulesWith<F>, (typeof SERVERLESS)[number], ServerWith<F>>;
 
 /** The variables and functions from which a variant builds its own actions and properties. */
 export interface EnsembleWith<F extends object>
@@ -37,7 +42,7 @@ export interface Change<F extends object = NoFields> {
   /** The extra fields that survive a restart. The others get their initial values again. */
   readonly persistent?: readonly (keyof NoInfer<F> & string)[];
   /** Returns the rules to replace, given the unchanged rules. */
-  readonly rules?: (rules: RulesWith<NoInfer<F>>) => Partial<RulesWith<NoInfer<F>>>;
+  readonly rules?: (rules: Replaceable<NoInfer<F>>) => Partial<Replaceable<NoInfer<F>>>;
   /** Updates a server that has handled a message. It is not called if the server left, resigned or found an error. */
   readonly afterMessage?: (
     me: ServerWith<NoInfer<F>>,
@@ -99,13 +104,14 @@ function withLostFields(change: Change, rules: Rules): Rules {
 
 function changedRules(name: string, change: Change, rules: Rules): Partial<Rules> {
   if (change.rules === undefined) return {};
-  const replaced = typeof change.rules === "function" ? change.rules({ ...rules }) : null;
+  const old = withSecondForms(rules, SERVERLESS, rules) as Replaceable<NoFields>;
+  const replaced = typeof change.rules === "function" ? change.rules(old) : null;
   if (typeof replaced !== "object" || replaced === null)
     throw new Error(
       `${name}: \`rules\` must be a function that returns an object, as in rules: () => ({ commitsAll: false })`,
     );
-  expectKnown(`${name} replaces the rule`, Object.keys(replaced), Object.keys(rules));
-  checkRuleValues(name, replaced, rules);
+  expectKnown(`${name} replaces the rule`, Object.keys(replaced), Object.getOwnPropertyNames(old));
+  checkRuleValues(name, replaced, old);
   return change.orderedIds === true ? replaced : withCountingRules(replaced, rules);
 }
 

@@ -13,7 +13,7 @@ import type { Election } from "./election-interface.ts";
 import type { QuorumTest } from "./protocol.ts";
 import type { Reductions, Unreduced } from "./reductions.ts";
 import type { Node, ServerRecord } from "./server.ts";
-import { votes } from "./votes.ts";
+import { type QuorumOfServer, votes } from "./votes.ts";
 
 export type { Election } from "./election-interface.ts";
 
@@ -46,7 +46,7 @@ export function declareElection(
   name: ElectionName,
   nodes: IdSet<Node>,
   server: PerNode<Node, ServerRecord>,
-  isQuorum: QuorumTest,
+  isQuorum: QuorumTest | QuorumOfServer,
   reductions: Reductions | Unreduced,
 ): Election {
   if (name === "fast") return votes(m, nodes, server, isQuorum, reductions);

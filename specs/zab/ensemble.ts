@@ -5,6 +5,7 @@
  */
 import { type IdSet, type Model, type State, value } from "dscheck";
 import { Set } from "immutable";
+import { decide, seesServer } from "../variant/with-server.ts";
 import { atomicConnections, lazyConnections } from "./connections.ts";
 import { declareElection, type ElectionName } from "./elections.ts";
 import { type Calm, calmed } from "./liveness.ts";
@@ -26,6 +27,7 @@ import {
   onPROPOSE,
   PAPER,
   propose,
+  type QuorumTest,
   type Rules,
   type Surprise,
   type Turn,
@@ -52,6 +54,7 @@ import {
 } from "./server.ts";
 import { type Numbered, transactionMaker } from "./transactions.ts";
 import { declareHistories, type Histories, type Variables } from "./variables.ts";
+import type { QuorumOfServer } from "./votes.ts";
 
 export type { Commit, Histories, Variables } from "./variables.ts";
 
@@ -152,6 +155,12 @@ function reductionsOf(
   };
 }
 
+/** An election reads a server's record only if the rule needs it, because each read makes the search slower. */
+function quorumInElection(rules: Rules): QuorumTest | QuorumOfServer {
+  if (!seesServer(rules, "isQuorum")) return rules.isQuorum;
+  return { testOf: (me) => (count, servers) => decide(rules, "isQuorum", me, count, servers) };
+}
+
 export function declareEnsemble(
   m: Model,
   nodes: IdSet<Node>,
@@ -169,7 +178,7 @@ export function declareEnsemble(
     asked.has("payload") && !reductions.has("payload") ? m.cell("usedZxids", Set<Zxid>()) : null;
   const server = m.perNode("server", nodes, extension?.initial ?? Server());
   const net = m.network<Message>("network", nodes, { kind: "fifo" });
-  const found = declareElection(m, options.election, nodes, server, rules.isQuorum, reductions);
+  const found = declareElection(m, options.election, nodes, server, quorumInElection(rules), reductions);
   const election = options.calm ? calmed(found, options.calm) : found;
   const requests = m.budget("requests", options.requests);
   const maxEpoch = m.bound("maxEpoch", options.maxEpoch);

@@ -6,7 +6,8 @@
  */
 import type { Bound, Budget, IdSet, Model, PerNode, State, Unordered } from "dscheck";
 import { Set } from "immutable";
-import { accepts, commitAlone, proceedAlone, type QuorumTest, type Rules, type Turn } from "./protocol.ts";
+import { decide, seesServer } from "../variant/with-server.ts";
+import { accepts, commitAlone, proceedAlone, type Rules, type Turn } from "./protocol.ts";
 import type { Node, ServerRecord } from "./server.ts";
 
 interface Leaders {
@@ -22,22 +23,27 @@ interface Leaders {
 /** Declares the actions that the rules allow, and returns their names. */
 export function declareLoneLeader(m: Model, leaders: Leaders): readonly string[] {
   const { nodes, server, rules, requests, maxEpoch, take } = leaders;
-  const aloneBy = (test: QuorumTest): Unordered<Node> => nodes.filter((i) => accepts(test, Set([i])));
+  // A rule that sees the server may accept a single server in some states, or in none.
+  const aloneBy = (rule: "isQuorum" | "mayCommit"): Unordered<Node> =>
+    nodes.filter((i) => seesServer(rules, rule) || accepts(rules[rule], Set([i])));
   const actions = [
-    { name: "ProceedAlone", step: proceedAlone, able: aloneBy(rules.isQuorum) },
-    ...(requests.limit > 0
-      ? [{ name: "CommitAlone", step: commitAlone, able: aloneBy(rules.mayCommit) }]
-      : []),
-  ].filter(({ able }) => able.size > 0);
-  for (const { name, step, able } of actions)
-    m.action(name, { i: nodes }, (s, { i }) => {
+    { name: "ProceedAlone", step: proceedAlone, rule: "isQuorum" as const },
+    ...(requests.limit > 0 ? [{ name: "CommitAlone", step: commitAlone, rule: "mayCommit" as const }] : []),
+  ].filter(({ rule }) => aloneBy(rule).size > 0);
+  for (const { name, step, rule } of actions) {
+    const able = aloneBy(rule);
+    const dependsOnServer = seesServer(rules, rule);
+    const run = (s: State, { i }: { readonly i: Node }): State | undefined => {
       if (!able.has(i)) return;
       const me = s.get(server, i);
-      const turn = me.role === "leading" ? step(me, i, rules) : null;
+      if (me.role !== "leading" || (dependsOnServer && !decide(rules, rule, me, 1, Set([i])))) return;
+      const turn = step(me, i, rules);
       if (turn === null) return;
       const { acceptedEpoch } = turn.me;
       if (acceptedEpoch > me.acceptedEpoch && !s.within(maxEpoch, acceptedEpoch)) return;
       return take(s, i, me, turn);
-    });
+    };
+    m.action(name, { i: nodes }, run, { expected: !dependsOnServer });
+  }
   return actions.map(({ name }) => name);
 }

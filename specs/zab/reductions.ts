@@ -35,6 +35,7 @@
  *                comparisons with `unreduced=notifications` show that this changes no verdict, within their bounds.
  */
 import type { Model } from "dscheck";
+import { ruleNameOf } from "../variant/with-server.ts";
 import { isBetter, type Notification, type Voter } from "./fast-election.ts";
 import { equalEpochOf, type Rules } from "./protocol.ts";
 import { looking, type ServerRecord } from "./server.ts";
@@ -71,7 +72,7 @@ export type Part = keyof Rules | "afterMessage" | "declare";
  * state that `joining` omits. Code that returns a server or a state can create such a server, and `restarted` and
  * `declare` can read one. Such code can also lower an epoch or shorten a history, so that a leader uses a zxid twice.
  */
-const ANY_SERVER = ["forgetting", "joining", "payload"] as const;
+const ANY_SERVER: readonly Reduction[] = ["forgetting", "joining", "payload"];
 
 /** The reductions whose argument a part can break. A rule that never gets a server cannot see what they change. */
 const AFFECTED: { readonly [Name in Part]: readonly Reduction[] } = {
@@ -94,8 +95,9 @@ const AFFECTED: { readonly [Name in Part]: readonly Reduction[] } = {
   declare: ANY_SERVER,
 };
 
+// The second form of a rule gets a server, which is a looking one in an election.
 const affects = (parts: readonly Part[], reduction: Reduction): boolean =>
-  parts.some((part) => AFFECTED[part].includes(reduction));
+  parts.some((part) => (ruleNameOf(part) === part ? AFFECTED[part] : ANY_SERVER).includes(reduction));
 
 /** The reduction that the user has switched off. */
 export type Unreduced = "nothing" | Reduction | "all";

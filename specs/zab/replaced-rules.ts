@@ -1,5 +1,6 @@
 /** Zab: notes for replaced rules that a search never uses. A pass says nothing about such a rule. */
 import type { Model } from "dscheck";
+import { ruleNameOf } from "../variant/with-server.ts";
 import type { Rules } from "./protocol.ts";
 
 type Name = keyof Rules;
@@ -40,7 +41,7 @@ export function replacedIn(rules: Partial<Rules>, old: Rules): Name[] {
 export function notingUnused(m: Model, rules: Rules, replaced: readonly Name[]): Rules {
   const watched = { ...rules };
   for (const name of replaced) {
-    const message = `the replaced rule ${name} is never used, so the verdict says nothing about it; it needs ${NEEDS[name]}`;
+    const message = `the replaced rule ${name} is never used, so the verdict says nothing about it; it needs ${NEEDS[ruleNameOf(name) as Name]}`;
     const rule = rules[name];
     const descriptor =
       typeof rule === "function"

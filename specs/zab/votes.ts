@@ -40,11 +40,16 @@ interface Post {
   readonly settle: (s: State, j: Node) => State;
 }
 
+/** A quorum rule that depends on the deciding server. */
+export interface QuorumOfServer {
+  readonly testOf: (me: ServerRecord) => QuorumTest;
+}
+
 export function votes(
   m: Model,
   nodes: IdSet<Node>,
   server: PerNode<Node, ServerRecord>,
-  isQuorum: QuorumTest,
+  quorum: QuorumTest | QuorumOfServer,
   reductions: Reductions | Unreduced,
 ): Election {
   const voter = m.perNode("voter", nodes, Voter());
@@ -117,6 +122,7 @@ export function votes(
   /** Returns whether server j knows that leader i was elected. */
   const hasFound = (s: State, i: Node, j: Node): boolean => {
     const me = s.get(voter, j);
+    const isQuorum = typeof quorum === "function" ? quorum : quorum.testOf(s.get(server, j));
     return isElected(me, i, isQuorum, j) || isFollowed(me, j, i, isQuorum);
   };
 

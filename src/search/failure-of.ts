@@ -17,20 +17,34 @@ import { CheckpointError } from "./checkpoint/checkpoint.ts";
 import { StorageError } from "./disk/storage.ts";
 import { AddressSpaceError } from "./reserve.ts";
 import { queuesToKeep, restartOf } from "./restart/in-thread.ts";
-import type { Halt } from "./restart/restart.ts";
+import type { Halt, Restart } from "./restart/restart.ts";
 import type { SearchFailure } from "./result.ts";
 
 /** `model`: null if the error was thrown before the model was declared. */
 export function failureOf(error: unknown, model: Model | null): Halt {
   const restart = restartOf(error);
   if (restart !== null)
-    return { kind: "rule", message: messageOf(error), action: null, location: null, restart };
+    return {
+      kind: "rule",
+      message: messageOf(error),
+      action: null,
+      location: null,
+      restart: placed(restart, error, model),
+    };
   const failure = asThrown(error, model);
   const keeping = model && queuesToKeep(error, model);
   if (keeping !== null) return { ...failure, restart: { reason: "ignore-off", networks: keeping.wanted } };
   if (model?.frontEnd == null || !(error instanceof AsymmetryError)) return failure;
   const message = `${error.finding}; remove SYMMETRY from the configuration`;
   return { ...failure, message, restart: { reason: "symmetry-off", remark: symmetryRemark(error, failure) } };
+}
+
+/** Adds the line that prevents rounds to a request for a search without them. */
+function placed(restart: Restart, error: unknown, model: Model | null): Restart {
+  if (restart.reason !== "rounds-off") return restart;
+  const property = model?.properties.find(({ name }) => name === restart.property);
+  const location = (error as RuleError).place ?? property?.location ?? null;
+  return location === null ? restart : { ...restart, location };
 }
 
 /** The warning about SYMMETRY names at most this many asymmetric constructs. */

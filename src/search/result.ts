@@ -228,6 +228,8 @@ export interface SearchResult {
     readonly rounds?: {
       readonly applied: boolean;
       readonly because?: string;
+      /** The declaration of the action or property that prevents the rounds. */
+      readonly location?: Place;
       /** The kinds of behaviour that the search has added. Each violation and each reached goal still has a real trace. */
       readonly added?: readonly AddedBehaviour[];
       /** The call of `m.rounds` that dscheck has inferred, as source code. */

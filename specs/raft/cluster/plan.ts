@@ -13,6 +13,7 @@ import {
   unsupportedIn,
 } from "../reductions.ts";
 import type { Node } from "../server.ts";
+import { observedByInvariants } from "./added-invariants.ts";
 import { howToSwitchOff, keepsRemedy, LEARNING_REMEDY } from "./advice.ts";
 import { type ClusterOptions, hasFault } from "./options.ts";
 import { reads } from "./probe.ts";
@@ -23,6 +24,8 @@ export interface Plan extends Combined {
   readonly features: readonly AnyFeature[];
   /** The features that a variant has supplied. */
   readonly ownFeatures?: readonly AnyFeature[];
+  /** The features without `keeps` that add only rules, invariants and goals, and so keep some reductions. */
+  readonly watching?: readonly AnyFeature[];
   readonly grounds: Grounds;
   /** Whether the search learns which messages to drop. */
   readonly learnsIgnored?: boolean;
@@ -78,6 +81,28 @@ function observedIn(m: Model, options: ClusterOptions, all: Combined, nodes: IdS
   ).filter((reduction) => !m.replaysWith(reduction));
 }
 
+/**
+ * Combines the features. A `declare` that has only invariants and goals switches off only the reductions that these can
+ * observe. That does not apply to a prefix or a replayed trace, which may have the steps of any reduction that is off.
+ */
+function combinedWatching(
+  m: Model,
+  options: ClusterOptions,
+  nodes: IdSet<Node> | undefined,
+  combine: (features: readonly AnyFeature[]) => Combined,
+): Combined & Required<Pick<Plan, "watching">> {
+  const features = unlessParameter(options.features) ?? [];
+  const all = combine(features);
+  if (nodes === undefined || unlessParameter(options.prefix) !== undefined) return { ...all, watching: [] };
+  const observed = features.map((one) => observedByInvariants(one, nodes, all));
+  const watching = features.filter((_, at) => observed[at] !== null);
+  if (watching.length === 0 || m.replaysWith("no shortcuts with added invariants"))
+    return { ...all, watching: [] };
+  const withoutDeclare = ({ declare: _, ...rest }: AnyFeature): AnyFeature => rest;
+  const { undone } = combine(features.map((one) => (watching.includes(one) ? withoutDeclare(one) : one)));
+  return { ...all, watching, undone: [...undone, ...observed.flatMap((some) => some ?? [])] };
+}
+
 /** The reduction `heartbeats` passes `commitFor` the end of the message as a cap. Without it, the rule gets the whole log. */
 function withoutCap(rules: Rules): Rules {
   return { ...rules, commitFor: (me) => rules.commitFor(me, Math.max(me.log.size, me.commitIndex)) };
@@ -99,7 +124,8 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
   // A server that comes back with an empty or corrupt disk violates the paper's rule for restarts.
   const broken = [...(losesData ? ["restarted"] : []), ...(unlessParameter(options.broken) ?? [])];
   const changed = changedRules(core);
-  const first = combined(core, features, [...changed, ...broken]);
+  const combine = (some: readonly AnyFeature[]): Combined => combined(core, some, [...changed, ...broken]);
+  const first = combinedWatching(m, options, nodes, combine);
   const observable = nodes === undefined ? [] : observedIn(m, options, first, nodes);
   const keepsSending = needsSending(unlessParameter(options.prefix) ?? []);
   const observed = observable.filter((reduction) => reduction !== "sending" || !keepsSending);
@@ -121,9 +147,7 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
   const claiming = features.map((one) =>
     unclaimed.includes(one) ? { ...one, keeps: allReductions() } : one,
   );
-  const ifClaimed = groundsWithout(
-    unclaimed.length === 0 ? first : combined(core, claiming, [...changed, ...broken]),
-  );
+  const ifClaimed = groundsWithout(unclaimed.length === 0 ? first : combine(claiming));
   const { ownFeatures = [], learnIgnored } = unlessParameter(options.variant) ?? {};
   const isSound = (name: Reduction): boolean =>
     (name === "ignored" && learnIgnored === true) || groundsWithout(first).reduces(name);
@@ -151,6 +175,7 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
     options,
     features,
     ownFeatures,
+    watching: first.watching,
     grounds,
     learnsIgnored: learnIgnored === true && !off.includes("ignored"),
     seesRefusals: !m.reduces("vote refusals", !needsRefusals, undefined, howToRefuse),
@@ -168,7 +193,7 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
 
 /** Makes the verdict list the reductions that are only assumed to be sound with the features and options. */
 export function declareClaims(m: Model, plan: Plan): void {
-  const { options, features, grounds, seesRefusals } = plan;
+  const { options, features, watching = [], grounds, seesRefusals } = plan;
   // A voter sends no refusal in the candidate's own term, unless `seesRefusals` is true. A feature's
   // `settles` hook might have reacted to such a refusal. The verdict then lists `refusals` as assumed to be sound.
   const hidesRefusals = !seesRefusals && features.some(({ settles }) => settles !== undefined);
@@ -178,18 +203,20 @@ export function declareClaims(m: Model, plan: Plan): void {
       (reduction) => grounds.reduces(reduction) || (reduction === "refusals" && hidesRefusals),
     ),
     {
-      features: features.filter(({ keeps }) => keeps !== undefined).map(({ name }) => name),
+      features: [...new Set(features.filter(({ keeps }) => keeps !== undefined).map(({ name }) => name))],
       options: hooksIn(options),
     },
   );
   declareUncovered(m, REDUCTIONS.filter(grounds.reduces), {
     rules: [...new Set(unclaimedRules(options, plan).map(({ name }) => name))],
-    hasOwnParts: options.hasOnlyFeatures !== true,
+    hasOwnParts: options.hasOnlyFeatures !== true || watching.length > 0,
     hasSwitch: options.unreduced !== undefined,
   });
   const remedy =
     options.unreduced === undefined ? 'pass unreduced: "all" to declareCluster' : "set unreduced=all";
   // A feature without `keeps` makes no claim above, but its own actions and properties could look for such a refusal.
-  if (!seesRefusals && features.some(({ declare, keeps }) => declare !== undefined && keeps === undefined))
+  const mayLook = (one: AnyFeature): boolean =>
+    one.declare !== undefined && one.keeps === undefined && !watching.includes(one);
+  if (!seesRefusals && features.some(mayLook))
     m.assume(`no added action or property looks for a refused vote (${remedy} to drop this assumption)`);
 }

@@ -7,7 +7,7 @@
  */
 import { type IdSet, value } from "dscheck";
 import { List, Set } from "immutable";
-import type { Combined, Replacement } from "../feature.ts";
+import { type Combined, type Replacement, SERVERLESS } from "../feature.ts";
 import { appendEntries, leader, paperRules, type Rules } from "../protocol.ts";
 import { heartbeat } from "../sending.ts";
 import type { Node, ServerFields, ServerRecord } from "../server.ts";
@@ -20,7 +20,7 @@ interface Sample {
 }
 
 /** Returns leader i of term 2 at several points of replication. */
-function leaders(blank: ServerRecord, i: Node, paper: Rules): ServerRecord[] {
+export function leaders(blank: ServerRecord, i: Node, paper: Rules): ServerRecord[] {
   const elected = (terms: readonly number[]): ServerRecord =>
     leader(blank.merge({ currentTerm: 2, votedFor: i, log: List(terms) }), i, paper);
   const replicated = elected([1, 2]).update("matchIndex", (all) => all.map(() => 2));
@@ -55,19 +55,8 @@ function argumentsFor(name: string, { me, i, j }: Sample, paper: Rules): readonl
   return known[name as keyof Rules] ?? [[me]];
 }
 
-/** The rules that get no server. A server in place of their arguments could break a rule of the checker. */
-const SERVERLESS: readonly string[] = [
-  "peers",
-  "isUpToDate",
-  "appended",
-  "stored",
-  "newCommit",
-  "laterCommit",
-  "laterMatch",
-] satisfies (keyof Rules)[];
-
 /** Returns a copy of `me` that reports each read. A record's getters call `get`, and changed copies keep its prototype. */
-function recording(me: ServerRecord, onRead: (field: unknown) => void): ServerRecord {
+export function recording(me: ServerRecord, onRead: (field: unknown) => void): ServerRecord {
   function get(this: ServerRecord, ...given: readonly unknown[]): unknown {
     onRead(given[0]);
     return Reflect.apply(me.get, this, given);
@@ -96,7 +85,8 @@ export function reads(
   nodes: IdSet<Node>,
   blank: Combined["blank"],
 ): boolean {
-  if (typeof rule !== "function" || SERVERLESS.includes(name)) return false;
+  // A server in place of another argument could break a rule of the checker.
+  if (typeof rule !== "function" || SERVERLESS.some((one) => one === name)) return false;
   if (new RegExp(`\\b${field}\\b`).test(String(rule))) return true;
   const paper = paperRules(nodes);
   return nodes.some((i) =>

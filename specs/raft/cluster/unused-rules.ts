@@ -1,5 +1,6 @@
 /** Raft: notes for replaced rules that a search never uses. A pass says nothing about such a rule. */
 import type { Model } from "dscheck";
+import { ruleNameOf } from "../../variant/with-server.ts";
 import type { Rules } from "../protocol.ts";
 
 const ELECTION = "an election, such as --set maxElections=1";
@@ -29,8 +30,9 @@ const NEEDS: { readonly [rule: string]: string } = {
 };
 
 function messageFor(name: string, core: Rules): string {
+  const rule = ruleNameOf(name);
   const needs =
-    NEEDS[name] ?? (name in core ? REPLICATION : "larger bounds, or a fault that its module handles");
+    NEEDS[rule] ?? (rule in core ? REPLICATION : "larger bounds, or a fault that its module handles");
   return `the replaced rule ${name} is never used, so the verdict says nothing about it; it needs ${needs}`;
 }
 

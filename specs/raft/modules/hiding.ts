@@ -2,7 +2,7 @@
 import { isRecord } from "immutable";
 import { hidden, isCompacted, revealed } from "../compacted.ts";
 import { type AnyFeature, allReductions, feature, type ServerWith } from "../feature.ts";
-import type { Rules } from "../protocol.ts";
+import { isOfPaper, type Rules } from "../protocol.ts";
 import type { Compaction } from "./compaction.ts";
 
 type Me = ServerWith<Compaction>;
@@ -46,12 +46,16 @@ function withGuardedHooks(one: AnyFeature): AnyFeature {
 }
 
 const hiding = feature<{ rules: Pick<Rules, "readableLog"> }>({
-  name: "hidden entries",
+  // The verdict names the features that keep reductions, and a variant has chosen only this switch.
+  name: "compaction",
   // `readableLog` hides the entries from the rules that get a log and no server.
   ownRules: () => ({ readableLog: (me) => me.log }),
   rules: (all) =>
     Object.fromEntries(
-      Object.entries(all).map(([name, rule]) => [name, typeof rule === "function" ? guarded(rule) : rule]),
+      Object.entries(all)
+        // The paper's `timedOut` reads nothing. With any other, Availability assumes that there are timers.
+        .filter(([name]) => name !== "timedOut" || !isOfPaper(all as unknown as Rules, name))
+        .map(([name, rule]) => [name, typeof rule === "function" ? guarded(rule) : rule]),
     ),
   // A guarded rule fails, or returns the same result.
   keeps: allReductions(),

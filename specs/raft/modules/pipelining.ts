@@ -7,6 +7,7 @@
  * so that the leader can recognize stale rejections.
  */
 import { Set } from "immutable";
+import { decide } from "../../variant/with-server.ts";
 import { allReductions, feature, type ServerWith } from "../feature.ts";
 import type { Node } from "../server.ts";
 
@@ -56,7 +57,7 @@ export const pipelining = feature<Pipelining>({
       return isStale ? unmoved : probing(me, j);
     }
     if (match === before.matchIndex.get(j)) return unmoved;
-    const nextIndex = rules.nextAfterSuccess(next, match);
+    const nextIndex = decide(rules, "nextAfterSuccess", me, next, match);
     return me.setIn(["nextIndex", j], nextIndex).merge({
       streaming: me.streaming.add(j),
       awaiting: nextIndex > match + 1 ? me.awaiting.add(j) : me.awaiting,

@@ -9,6 +9,7 @@
  */
 import type { Unordered } from "dscheck";
 import { Set } from "immutable";
+import { decide } from "../../variant/with-server.ts";
 import {
   type AnyFeature,
   feature,
@@ -119,7 +120,9 @@ export const preVote = (
     ownRules: (rules) => ({
       polling: (me) => me.set("preVotes", Set([me.id])),
       grantsPreVote: (me, { term, lastLogTerm, lastLogIndex }) =>
-        me.role !== "leader" && term >= me.currentTerm && rules.isUpToDate(lastLogTerm, lastLogIndex, me.log),
+        me.role !== "leader" &&
+        term >= me.currentTerm &&
+        decide(rules, "isUpToDate", me, lastLogTerm, lastLogIndex, me.log),
       learnsFromRefusal: true,
       simulatedPreVote: (me: Me, voter: Me, others: Unordered<Me>, marked: Marking) =>
         voteOf(inLastRound(me, others, marked, rules), voter, marked, rules),
@@ -174,7 +177,7 @@ export const preVote = (
           ? stand(next, i)
           : next.send(
               net,
-              rules.peers(i).map((to) => marked(me, requestOf(me, to))),
+              decide(rules, "peers", me, i).map((to) => marked(me, requestOf(me, to))),
             );
       });
 

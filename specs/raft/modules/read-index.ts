@@ -31,6 +31,8 @@ export interface ReadIndex {
 }
 
 interface OwnRules<Me> extends ReadRules<Me> {
+  /** Returns the servers to which leader `me` sends the `Confirm` of a read: by default, those that get its entries. */
+  readonly askedToConfirm: (me: Me) => Unordered<Node>;
   /** Returns whether these servers, the leader among them, are enough to confirm a read. */
   readonly isConfirmed: (me: Me, acks: Set<Node>) => boolean;
 }
@@ -55,7 +57,10 @@ export const readIndex = (readers: Readers): AnyFeature =>
   feature<ReadIndex>({
     name: "ReadIndex",
     fields: { pendingReads: Map() },
-    ownRules: (rules) => ({ isConfirmed: (me, acks) => rules.isQuorum(me, (j) => acks.has(j)) }),
+    ownRules: (rules) => ({
+      askedToConfirm: (me) => rules.others(me, me.id),
+      isConfirmed: (me, acks) => rules.isQuorum(me, (j) => acks.has(j)),
+    }),
     settles: (me) => (me.role === "leader" ? me : me.set("pendingReads", Map())),
     ignores: (me, { type, term }, isSilent) =>
       term < me.currentTerm && (type === "ConfirmResponse" || (type === "Confirm" && isSilent)),
@@ -69,7 +74,7 @@ export const readIndex = (readers: Readers): AnyFeature =>
         const before = s.get(server, i);
         if (before.role !== "leader" || !rules.mayRead(before)) return;
         const [next, read] = readers.begin(s);
-        const { me, round } = confirming(before, read, i, rules.others(before, i));
+        const { me, round } = confirming(before, read, i, rules.askedToConfirm(before));
         return say(next, i, me, round);
       });
 

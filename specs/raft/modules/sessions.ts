@@ -9,9 +9,10 @@
  */
 import { type Model, type ModelValue, type State, type Value, value } from "dscheck";
 import { List, Map, Record } from "immutable";
+import { decide } from "../../variant/with-server.ts";
 import { revealed } from "../compacted.ts";
 import { COUNTER } from "../counter.ts";
-import { type AnyFeature, allReductions, feature, type RulesWith } from "../feature.ts";
+import { type AnyFeature, allReductions, feature, type RulesWith, type ServerWith } from "../feature.ts";
 import { withEntry } from "../protocol.ts";
 import type { Entry, Node } from "../server.ts";
 
@@ -39,18 +40,34 @@ export interface Sessions {
 const contentOf = (entry: Entry): Content & { readonly term?: number } =>
   typeof entry === "number" ? {} : entry;
 
-function applied(before: MachineRecord, entry: Entry, rules: RulesWith<Sessions>): MachineRecord {
+type Me = ServerWith<Sessions>;
+
+function applied(before: MachineRecord, entry: Entry, me: Me, rules: RulesWith<Sessions>): MachineRecord {
   const machine = before.set("lastApplied", before.lastApplied + 1);
   const { command, expires } = contentOf(entry);
   const { sessions, executed } = machine;
   if (expires !== undefined) return machine.set("sessions", sessions.set(expires, "expired"));
-  if (command === undefined || !rules.executes(sessions.get(command.client, 0), command.serial))
+  if (
+    command === undefined ||
+    !decide(rules, "executes", me, sessions.get(command.client, 0), command.serial)
+  )
     return machine;
   return machine.merge({
     sessions: sessions.set(command.client, command.serial),
     executed: executed.push(command),
   });
 }
+
+/** Returns the state machine `from`, after it has applied the log of `me` up to `index`. */
+function appliedUpTo(me: Me, index: number, from: MachineRecord, rules: RulesWith<Sessions>): MachineRecord {
+  return revealed(me.log)
+    .slice(from.lastApplied, index)
+    .reduce((made, entry) => applied(made, entry, me, rules), from);
+}
+
+/** Returns the state machine that results from the first `index` entries of a server's log, without any snapshot. */
+export const machineFromLog = (me: Me, index: number, rules: RulesWith<Sessions>): MachineRecord =>
+  appliedUpTo(me, index, Machine(), rules);
 
 export function declareSessions(
   m: Model,
@@ -83,12 +100,12 @@ export function declareSessions(
     }),
     settles: (me, { rules }) => {
       // A snapshot holds the state machine. The model rebuilds it from the compacted entries.
-      const log = revealed(me.log);
-      const upTo = (index: number, from: MachineRecord): MachineRecord =>
-        log.slice(from.lastApplied, index).reduce((made, entry) => applied(made, entry, rules), from);
       const offset = rules.offset(me);
-      const start = me.machine.lastApplied < offset ? rules.restored(upTo(offset, Machine())) : me.machine;
-      return me.set("machine", upTo(me.commitIndex, start));
+      const start =
+        me.machine.lastApplied < offset
+          ? decide(rules, "restored", me, machineFromLog(me, offset, rules))
+          : me.machine;
+      return me.set("machine", appliedUpTo(me, me.commitIndex, start, rules));
     },
     committed: (s, _, entry, leader) => {
       const { command } = contentOf(entry);

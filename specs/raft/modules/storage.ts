@@ -22,7 +22,7 @@ export const STORAGE = {
   tears: integer({ default: 1, max: 9, meaning: "number of crashes between two writes" }),
   catchUp: flag({
     default: false,
-    meaning: "check that a connected follower eventually gets the leader's log",
+    meaning: "check that a connected follower eventually gets the leader's log, and that reads finish",
   }),
 };
 

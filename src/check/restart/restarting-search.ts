@@ -62,16 +62,20 @@ function restartAfter(
 function withAdjustments(
   result: SearchResult,
   { skipsIdle }: SearchOptions,
-  { reduceOff, roundsOff, idleOff, symmetryOff, ignoreOff = [], whyWhole }: Adjustments,
+  { reduceOff, roundsOff, roundsLocation, idleOff, symmetryOff, ignoreOff = [], whyWhole }: Adjustments,
 ): SearchResult {
   const skipping = idleOff === undefined ? { applied: true } : { applied: false, because: idleOff };
+  const rounds = roundsOff !== undefined && {
+    applied: false,
+    because: roundsOff,
+    ...(roundsLocation && { location: roundsLocation }),
+  };
   return {
     ...result,
     ...(whyWhole && { whyWhole }),
     ...(ignoreOff.length > 0 && { ignoreOff }),
     ...(symmetryOff && { symmetryOff }),
-    ...(roundsOff !== undefined &&
-      result.reduce && { reduce: { ...result.reduce, rounds: { applied: false, because: roundsOff } } }),
+    ...(rounds && result.reduce && { reduce: { ...result.reduce, rounds } }),
     ...(reduceOff !== undefined && {
       reduce: {
         applied: false,

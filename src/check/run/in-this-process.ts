@@ -369,8 +369,19 @@ function withSourcePlaces(
     ...(symmetryOff && {
       symmetryOff: { ...symmetryOff, location: sourcePlace(symmetryOff.location, bundled) },
     }),
-    ...(reduce?.whySlow && { reduce: { ...reduce, whySlow: bundled.rewrite(reduce.whySlow) } }),
+    ...(reduce && { reduce: reduceInSource(reduce, bundled) }),
     ...(result.whyWhole && { whyWhole: placedFailure(result.whyWhole, bundled) }),
+  };
+}
+
+type Reduce = NonNullable<SearchResult["reduce"]>;
+
+function reduceInSource(reduce: Reduce, bundled: Bundle): Reduce {
+  const { whySlow, rounds } = reduce;
+  return {
+    ...reduce,
+    ...(whySlow && { whySlow: bundled.rewrite(whySlow) }),
+    ...(rounds?.location && { rounds: { ...rounds, location: sourcePlace(rounds.location, bundled)! } }),
   };
 }
 

@@ -92,8 +92,28 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
       affects: ({ module, words }) =>
         imports(module, "specs/plain/zab-star.ts") && words.some((word) => /^election=\s*free\b/.test(word)),
     },
+    { subject: "the properties of Raft's modules", affects: lacksModuleProperties },
+    {
+      subject: "Raft's shortcuts with added invariants",
+      affects: ({ module }) =>
+        imports(module, "specs/raft/feature.ts") &&
+        names(module, ["declare"]) &&
+        names(module, ["invariant", "reachable"]),
+    },
   ],
 };
+
+/** Whether a search has the module for membership, sessions, reads or compaction, and selects that module's properties. */
+function lacksModuleProperties({ module, search: { model }, words }: Evidence): boolean {
+  const hasModule =
+    model.actions.some((name) => ["Retire", "Submit", "AnswerRead"].includes(name)) ||
+    words.some((word) => /^compaction\b/.test(word)) ||
+    names(module, ["compaction"]);
+  const isSelected = words.includes("--property") || hasOption(words, "--only", "guarantees");
+  // With `catchUp`, the answer to a read is a fair action.
+  const hasFairness = model.checks.some(([, name]) => name === "FollowerCatchesUp");
+  return imports(module, "specs/raft/define.ts") && hasModule && (!isSelected || hasFairness);
+}
 
 function isSymmetric({ model }: Evidence["search"]): boolean {
   return model.sets.some(([, , isRenamed]) => isRenamed);

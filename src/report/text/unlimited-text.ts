@@ -48,8 +48,9 @@ export function unlimitedInWords(
 
 export function roundsRows({ reduce, violations }: SearchResult): [label: string, text: string][] {
   if (reduce?.rounds === undefined) return [];
-  const { applied, because, added = [], inferred } = reduce.rounds;
-  if (!applied) return [["Rounds", `m.rounds was off, because ${because}`]];
+  const { applied, because, location, added = [], inferred } = reduce.rounds;
+  const at = location === undefined ? "" : ` (${location.file}:${location.line})`;
+  if (!applied) return [["Rounds", `m.rounds was off, because ${because}${at}`]];
   const order = `steps were taken in the order of ${inferred === undefined ? "m.rounds" : "an inferred m.rounds"}`;
   // A trace has only real steps.
   if (added.length === 0 || violations.length > 0) return [["Rounds", order]];

@@ -5,6 +5,7 @@
  * The main thread imports this file, so it must not load the engine.
  */
 import type { Plans } from "../../engine/split/plan.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
 import type { IgnoreOff, Learned } from "../../spec/state/ignoring.ts";
 import { LEVELS } from "../kind/search-kind.ts";
 import type { Remark, SearchFailure, SearchOptions, SearchResult } from "../result.ts";
@@ -40,6 +41,8 @@ export type Restart =
       readonly reason: "rounds-off";
       readonly because: string;
       readonly property?: string;
+      /** The declaration of the action or property that breaks the condition, in the bundle. */
+      readonly location?: SourceLocation;
       readonly bounded?: BoundedCheck;
     };
 
@@ -73,6 +76,7 @@ export interface Adjustments {
   readonly reduceOff?: string | undefined;
   readonly roundsOff?: string | undefined;
   readonly roundsObstacle?: string | undefined;
+  readonly roundsLocation?: SourceLocation | undefined;
   readonly runsOwnTests?: true | undefined;
   readonly compactOff?: SearchOptions["compactOff"];
   readonly relaxed?: Relaxed | undefined;
@@ -127,7 +131,12 @@ export function afterRestart(earlier: Adjustments, restart: Restart): Adjustment
         ? { ...kept, pileUp: "found", relaxed: "with-early-sends" }
         : { pileUp: "ignored" };
     case "rounds-off":
-      return { ...kept, roundsOff: restart.because, roundsObstacle: restart.property };
+      return {
+        ...kept,
+        roundsOff: restart.because,
+        roundsObstacle: restart.property,
+        roundsLocation: restart.location,
+      };
     case "reduce-off":
       return { reduceOff: restart.because };
   }
