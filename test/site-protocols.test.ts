@@ -105,6 +105,8 @@ test.each([
   ["raft", "function configurationAt(me: Me, index = me.log.size): Configuration"],
   ["raft", "`.outgoing` | `Set<Node>` | The voters of C(old)"],
   ["raft", "| `InstallSnapshot` |  | A leader sends its snapshot"],
+  ["raft", "isUpToDateWithServer: (me, lastLogTerm, lastLogIndex, mine) => ..."],
+  ["zab", "newEpochWithServer: (me, heard) => ..."],
   ["zab", 'import { lastZxid } from "dscheck/specs/zab/server.ts";'],
   ["zab", "| `ACK, COMMIT` |"],
 ] as const)("the page of %s shows %s", (name, text) => {

@@ -111,6 +111,18 @@ export class Declarations {
   }
 
   /**
+   * Returns the strings of a list that is declared `as const`.
+   * @param {CompilerSymbol} symbol
+   */
+  stringsOf(symbol) {
+    return [
+      ...nodeOf(symbol)
+        .getText()
+        .matchAll(/"(\w+)"/g),
+    ].map(([, text]) => text);
+  }
+
+  /**
    * Describes a member or an exported value.
    * @param {CompilerSymbol} symbol
    * @returns {Entry}

@@ -27,28 +27,21 @@ function sectionBlocks({ heading, module, groups }) {
           ...paragraphs(module.comment),
           ...paragraphs(module.header),
         ];
-  // Only the groups of the core are in the page's outline, which has the levels 2 and 3.
-  const level = module === undefined ? "###" : "####";
   return [
     `## ${heading}`,
     ...about,
-    ...groups.flatMap((group) => [
-      `${level} ${group.heading}`,
-      group.note ?? "",
-      ...groupBlocks(group, level),
-    ]),
+    ...groups.flatMap((group) => [`### ${group.heading}`, group.note ?? "", ...groupBlocks(group)]),
   ];
 }
 
 /**
  * @param {Group} group
- * @param {string} level
  * @returns {string[]}
  */
-function groupBlocks({ layout, entries, isImported }, level) {
+function groupBlocks({ layout, entries, isImported }) {
   if (layout === "table") return [table(["name", "type", "meaning"], entries.flatMap(rowsOf))];
   return entries.flatMap(({ name, file, declaration, comment }) => [
-    `${level}# ${code(name)}`,
+    `#### ${code(name)}`,
     typescript((isImported ? `import { ${name} } from "dscheck/${file}";\n` : "") + declaration),
     ...paragraphs(comment),
   ]);

@@ -44,7 +44,14 @@ const GENERIC_TYPES = [
   "ServerRecord",
   "AnyServer",
   "AnyFeature",
+  "SecondForms",
+  "Replaceable",
 ];
+
+const SECOND_FORMS =
+  "A rule without `me` has a second form, whose name ends in `WithServer`. It gets the deciding server first, and then the " +
+  "rule's arguments. If a variant defines that form, the protocol calls it instead of the rule. The key `rules` gets and " +
+  "returns both forms.";
 
 const OTHER_TYPES =
   "The file `server.ts` of the protocol exports the types of servers, messages and their fields. " +
@@ -120,9 +127,10 @@ function raftOf(read, files) {
         "immutable record of the type `Me` or `ServerRecord`: read `me.log`, and make a changed copy with `me.set` or `me.merge`. " +
         "`Sent` and `Received` stand for any message, and `All` and `AllRules` for the rules of the core and the modules. " +
         "Log indexes count from 1.",
+      SECOND_FORMS,
       OTHER_TYPES,
     ],
-    sections: withTypes(read, sections),
+    sections: withTypes(read, withSecondForms(read, "specs/raft/feature.ts", sections)),
   };
 }
 
@@ -204,9 +212,10 @@ function zabOf(read) {
       "The argument `me` is the server that decides or acts, `s` is the state of the model, and `m` is the model. A server is an " +
         "immutable record of the type `ServerRecord`, or `ServerWith<F>` with your fields: read `me.history`, " +
         "and make a changed copy with `me.set` or `me.merge`.",
+      SECOND_FORMS,
       OTHER_TYPES,
     ],
-    sections: withTypes(read, sections),
+    sections: withTypes(read, withSecondForms(read, "specs/zab/protocol.ts", sections)),
   };
 }
 
@@ -231,6 +240,28 @@ function readersIn(read, folder) {
         (helper) => read.entry(helper),
       ),
   };
+}
+
+/**
+ * Adds its second form to the declaration of each rule that the list SERVERLESS of `file` names.
+ * @param {Declarations} read
+ * @param {string} file
+ * @param {Section[]} sections
+ * @returns {Section[]}
+ */
+function withSecondForms(read, file, sections) {
+  const serverless = read.stringsOf(read.exported(file, "SERVERLESS"));
+  /** @type {(rule: Entry) => Entry} */
+  const withSecondForm = (rule) => {
+    const form = `${rule.name}WithServer: (${["me", ...rule.parameters].join(", ")}) => ...`;
+    return serverless.includes(rule.name) ? { ...rule, declaration: `${rule.declaration}\n${form}` } : rule;
+  };
+  return sections.map((section) => ({
+    ...section,
+    groups: section.groups.map((group) =>
+      group.heading === "Rules" ? { ...group, entries: group.entries.map(withSecondForm) } : group,
+    ),
+  }));
 }
 
 /**

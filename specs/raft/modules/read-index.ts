@@ -30,7 +30,7 @@ type Pending = Value<{
 /** Switch this module on with `readIndex=true`. The type includes the rules of `Reads`. */
 export interface ReadIndex {
   readonly fields: {
-    /** Used by leaders only: the reads that it has not answered, by their numbers. */
+    /** Used by leaders only: the unanswered reads, by their numbers. */
     readonly pendingReads: Map<number, Pending>;
   };
   readonly messages: {

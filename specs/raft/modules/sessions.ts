@@ -85,7 +85,7 @@ function appliedUpTo(me: Me, index: number, from: MachineRecord, rules: RulesWit
     .reduce((made, entry) => applied(made, entry, me, rules), from);
 }
 
-/** Returns the state machine that results from the first `index` entries of a server's log, without any snapshot. */
+/** Returns the state machine that these rules make of the first `index` entries of a server's log, without a snapshot. */
 export const machineFromLog = (me: Me, index: number, rules: RulesWith<Sessions>): MachineRecord =>
   appliedUpTo(me, index, Machine(), rules);
 
