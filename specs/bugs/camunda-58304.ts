@@ -14,7 +14,7 @@ export default {
   happened:
     "When a partition shrank from two replicas to one, the remaining follower often had the final configuration only as an uncommitted entry. If it restarted before it became leader, it went back to a configuration with both replicas, and never found a quorum. The repair reads the log at startup.",
   inference:
-    "A crash stands for the departure of the removed server. In the trace, the restarted server goes back to the joint configuration. The model assumes that it recovers when it appends another configuration or learns of the commit, and omits the messages in which Camunda's leader sends configurations apart from the log.",
+    "A crash stands for the departure of the removed server. In the shortest trace, the remaining server is the leader and not a follower, and it goes back to the joint configuration. The model assumes that it recovers when it appends another configuration or learns of the commit, and omits the messages in which Camunda's leader sends configurations apart from the log.",
   sources: [
     "https://github.com/camunda/camunda/issues/55856",
     "https://github.com/camunda/camunda/pull/58304",

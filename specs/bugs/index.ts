@@ -39,6 +39,7 @@ import microraft6 from "./microraft-6.ts";
 import nats5689 from "./nats-5689.ts";
 import nats7600 from "./nats-7600.ts";
 import nats7698 from "./nats-7698.ts";
+import nuraft668 from "./nuraft-668.ts";
 import or559 from "./or-559.ts";
 import or753 from "./or-753.ts";
 import or1749 from "./or-1749.ts";
@@ -57,6 +58,7 @@ import rr14 from "./rr-14.ts";
 import rr17 from "./rr-17.ts";
 import rr52 from "./rr-52.ts";
 import sc10618 from "./sc-10618.ts";
+import sc29226 from "./sc-29226.ts";
 import tikv9239 from "./tikv-9239.ts";
 import zabBroadcast from "./zab-broadcast.ts";
 import zabDisk from "./zab-disk.ts";
@@ -115,6 +117,7 @@ const bugs: readonly PublishedBug[] = [
   or1808,
   or2091,
   sc10618,
+  sc29226,
   tikv9239,
   raftRs128,
   nats5689,
@@ -127,6 +130,7 @@ const bugs: readonly PublishedBug[] = [
   redislabs49,
   camunda10180,
   or559,
+  nuraft668,
   pysyncobjChunk,
   ra637,
   ccf5325,
