@@ -164,11 +164,16 @@ export function declareAvailability(
     return (rules.standsAtTimeout ? null : lostPreVote(s, i, me)) ?? lostElection(s, i, me);
   };
 
+  // A rule fails an assertion if it reads a compacted entry. `some` would reach that failure in only some orders of the
+  // servers, which looks like an asymmetry.
+  const isTrueOfSome = (test: (i: Node) => boolean): boolean =>
+    rules.readableLog === undefined ? nodes.some(test) : nodes.count(test) > 0;
+
   m.invariant(
     "Availability",
     (s) =>
-      nodes.some((i) => leads(s, i)) ||
-      nodes.some((i) => obstacleOf(s, i) === null) ||
+      isTrueOfSome((i) => leads(s, i)) ||
+      isTrueOfSome((i) => obstacleOf(s, i) === null) ||
       !nodes.subsets().some((group) => isEnough(s, group)),
     {
       meaning:

@@ -26,3 +26,7 @@ test("a new trace of that variant has the step, and replays too", () => {
 test("a gate without requests passes, although SendAppendEntries is never enabled", () => {
   expect(dscheck(["ci", "--config", "hearing.config.ts"], scratch.directory).code).toBe(0);
 });
+
+test("a trace of 2254af55, which had no shortcuts with an added invariant, replays with its step that sends", () => {
+  expect(replayed("watching.yaml")).toEqual({ code: 0, isMet: true, sends: true });
+});

@@ -82,3 +82,9 @@ test("a search with a false violation of Availability restarts and holds, and th
   expect(stderr).toContain("won and refused pre-votes\ndscheck: the search restarts");
   expect(readFileSync(manifest, "utf8")).toBe(before);
 });
+
+test("a search of 2254af55 with a module restarts, and checks the lemma that it lacked", () => {
+  const { stdout, stderr } = resumedInProject("lost-commands");
+  expect(JSON.parse(stdout).violations).toMatchObject([{ property: "MachineIsFromLog" }]);
+  expect(stderr).toContain("the properties of Raft's modules\ndscheck: the search restarts");
+});
