@@ -29,7 +29,8 @@ type OwnMessage<A> = Extract<Part<A, "messages">[keyof Part<A, "messages">], Hea
 export type AnyServer = ServerRecord & { readonly id: Node };
 export type ServerWith<A> = RecordOf<ServerFields & { readonly id: Node } & Part<A, "fields">> & ServerRecord;
 export type MessageWith<A> = (Message | OwnMessage<A>) & Partial<Part<A, "marks">>;
-export type RulesWith<A> = Rules<ServerWith<A>, MessageWith<A>> & Part<A, "rules">;
+type FirstForms<A> = Rules<ServerWith<A>, MessageWith<A>> & Part<A, "rules">;
+export type RulesWith<A> = FirstForms<A> & SecondForms<FirstForms<A>, ServerWith<A>>;
 export type ClusterWith<A> = Cluster<ServerWith<A>, MessageWith<A>, RulesWith<A>>;
 
 /** The rules that get no server. Each has a second form that gets it, such as `isUpToDateWithServer(me, term, index, mine)`. */
@@ -64,7 +65,7 @@ export interface Feature<
    */
   readonly ownRules?: (rules: All) => Partial<Part<A, "rules">>;
   /** Returns replacement rules. `before` holds the rules before this feature applies, and `rules` the final rules. */
-  readonly rules?: (before: All & SecondForms<All, Me>, rules: All) => Partial<All & SecondForms<All, Me>>;
+  readonly rules?: (before: All, rules: All) => Partial<All>;
   /** Returns the fields that a server adds to a message. `cause` is the message that the server is handling. */
   readonly marks?: (me: Me, message: Sent, cause: Sent | undefined, rules: All) => Partial<Part<A, "marks">>;
   /**
@@ -295,7 +296,7 @@ function rulesWith(
       one.ownRules === undefined ? {} : returned("ownRules", one.ownRules(rules)),
       `the feature ${one.name} adds the rule`,
     );
-    const before = withSecondForms(rules, SERVERLESS, rules) as Rules & SecondForms<Rules, ServerRecord>;
+    const before = withSecondForms(rules, SERVERLESS, rules);
     const changed = one.rules === undefined ? {} : returned("rules", one.rules(before, rules));
     const unknown = Object.keys(changed).find((name) => !(name in before));
     if (unknown !== undefined)

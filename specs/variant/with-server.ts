@@ -11,7 +11,7 @@ const SUFFIX = "WithServer";
 
 /** The second forms of the rules `Name` of `All`. */
 export type WithServer<All, Name extends string, Me> = {
-  readonly [Rule in keyof All & Name as `${Rule}WithServer`]: (
+  readonly [Rule in keyof All & Name as `${Rule}WithServer`]?: (
     me: Me,
     ...given: ArgumentsOf<All[Rule]>
   ) => ResultOf<All[Rule]>;

@@ -73,7 +73,7 @@ describe("reads", () => {
   test("ReadAsksEnoughServers fails if a leader does not ask the outgoing voters", () => {
     const change: Reading = {
       rules: (old) => ({
-        askedToConfirm: (me) => old.askedToConfirm(me).filter((j) => configurationAt(me).voters.has(j)),
+        askedToConfirm: (me) => old.askedToConfirm!(me).filter((j) => configurationAt(me).voters.has(j)),
       }),
     };
     expect(violated(change, values)).toEqual(["ReadAsksEnoughServers"]);

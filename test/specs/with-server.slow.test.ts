@@ -70,7 +70,7 @@ describe("in Raft", () => {
   test("the second form of a module applies the plain rule of a later change", () => {
     const passing = feature({
       name: "passing",
-      rules: (old) => ({ laterMatchWithServer: (...given) => old.laterMatchWithServer(...given) }),
+      rules: (old) => ({ laterMatchWithServer: (...given) => old.laterMatchWithServer!(...given) }),
     });
     const change = { rules: () => ({ laterMatch: (_: number, received: number) => received + 1 }) };
     expect(searched(defineRaft({ name: "mine", modules: [passing] })).violations).toEqual([]);

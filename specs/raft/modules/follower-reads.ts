@@ -47,7 +47,7 @@ export const followerReads = (readers: Readers): AnyFeature =>
         const before = s.get(server, i);
         if (!rules.takes(before, request) || before.pendingReads.has(read)) return s;
         if (before.role !== "leader" || !rules.mayRead(before)) return;
-        const { me, round } = confirming(before, read, from, rules.askedToConfirm(before));
+        const { me, round } = confirming(before, read, from, rules.askedToConfirm!(before));
         return say(s, i, me, round, request);
       });
 

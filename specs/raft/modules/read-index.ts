@@ -31,8 +31,11 @@ export interface ReadIndex {
 }
 
 interface OwnRules<Me> extends ReadRules<Me> {
-  /** Returns the servers to which leader `me` sends the `Confirm` of a read: by default, those that get its entries. */
-  readonly askedToConfirm: (me: Me) => Unordered<Node>;
+  /**
+   * Returns the servers to which leader `me` sends the `Confirm` of a read: by default, those that get its entries. The
+   * module always defines this rule, although its type is optional.
+   */
+  readonly askedToConfirm?: (me: Me) => Unordered<Node>;
   /** Returns whether these servers, the leader among them, are enough to confirm a read. */
   readonly isConfirmed: (me: Me, acks: Set<Node>) => boolean;
 }
@@ -74,7 +77,7 @@ export const readIndex = (readers: Readers): AnyFeature =>
         const before = s.get(server, i);
         if (before.role !== "leader" || !rules.mayRead(before)) return;
         const [next, read] = readers.begin(s);
-        const { me, round } = confirming(before, read, i, rules.askedToConfirm(before));
+        const { me, round } = confirming(before, read, i, rules.askedToConfirm!(before));
         return say(next, i, me, round);
       });
 

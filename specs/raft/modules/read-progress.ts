@@ -17,7 +17,7 @@ export function declareReadReachesQuorum(m: Model, cluster: Cluster): void {
       const me = s.get(server, i);
       if (me.pendingReads.isEmpty()) return true;
       const confirms = (some: Unordered<Node>): boolean => rules.isConfirmed(me, some.toSet().add(i));
-      return confirms(rules.askedToConfirm(me)) || !confirms(rules.others(me, i));
+      return confirms(rules.askedToConfirm!(me)) || !confirms(rules.others(me, i));
     },
     { meaning: "if a leader's followers can confirm a read, then so can the servers that the leader asks" },
   );
@@ -38,7 +38,7 @@ export function declareReadFinishes(m: Model, cluster: Cluster, environment: Env
       const me = s.get(server, i);
       if (me.pendingReads.isEmpty() || environment.isDown(s, i) || environment.isPaused(s, i)) return true;
       if (me.commitIndex < me.log.size || !hasCommittedInTerm(me) || !rules.mayAppend(me)) return true;
-      const asked = rules.askedToConfirm(me);
+      const asked = rules.askedToConfirm!(me);
       return !me.pendingReads.some(({ acks }) => asked.every((j) => j === i || acks.has(j)));
     },
     {
