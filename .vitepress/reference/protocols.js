@@ -44,7 +44,6 @@ const GENERIC_TYPES = [
   "ServerRecord",
   "AnyServer",
   "AnyFeature",
-  "SecondForms",
   "Replaceable",
 ];
 

@@ -16,7 +16,7 @@ export default defineRaft<Compaction, typeof parameters>({
   change: ({ fixed }) => ({
     rules: (old) => ({
       isUpToDateWithServer: (me, term, index, mine) => {
-        if (me.discarded < mine.size) return old.isUpToDateWithServer(me, term, index, mine);
+        if (me.discarded < mine.size) return old.isUpToDate(term, index, mine);
         const ownTerm = fixed ? lastTerm(me.snapshot) : 0;
         return term > ownTerm || (term === ownTerm && index >= mine.size);
       },

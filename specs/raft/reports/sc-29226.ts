@@ -18,7 +18,7 @@ export default defineRaft<Configurations & ReadIndex, typeof parameters>({
     rules: (old) => ({
       askedToConfirm: (me) => {
         const now = configurationAt(me);
-        return old.askedToConfirm(me).filter((j) => (fixed ? hasVote(now, j) : now.voters.has(j)));
+        return old.askedToConfirm!(me).filter((j) => (fixed ? hasVote(now, j) : now.voters.has(j)));
       },
     }),
     keeps: allReductions(),
