@@ -49,6 +49,8 @@ export interface CheckedOptions {
   /** For a simulation: whether walks vary the parameters, and the searches to repeat. */
   readonly varies?: boolean;
   readonly repeat?: readonly Key[];
+  /** Set once a search has listed the neighbours of `--vary`. That declares many models, so later searches omit it. */
+  readonly hasNeighbours?: true;
   /** The parameters to vary, if the user has named them. */
   readonly varied?: readonly string[];
   /** Set if a stall fails a simulation although no property is selected. */

@@ -31,7 +31,8 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     await checkUnlimited(loaded, options);
     const { parameters, model } = variantFor(loaded, options);
     if (needsReduce(model, options)) return { refused: NEEDS_REDUCE };
-    const neighbours = options.varies ? neighboursOf(loaded.spec, { parameters, model }, options) : null;
+    const listsNeighbours = options.varies && !options.hasNeighbours;
+    const neighbours = listsNeighbours ? neighboursOf(loaded.spec, { parameters, model }, options) : null;
     const loadInfo = { ...runInfo(loaded, model, parameters, options), ...(neighbours && { neighbours }) };
     return { spec: { moduleUrl: bundled.url, parameters }, model, loadInfo };
   } catch (error) {

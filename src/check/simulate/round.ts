@@ -39,7 +39,8 @@ export async function searchWith(
         state.widest && { walks: state.totals.coverage(state.widest.found) }),
       ...(search.kind.name === "walks" && state.totals.shrinking && { shrinking: state.totals.shrinking }),
     });
-  const searched = await state.search(options, { ...state.hooks, onProgress, ...hooks }, search);
+  const asked: CheckedOptions = state.widest === null ? options : { ...options, hasNeighbours: true };
+  const searched = await state.search(asked, { ...state.hooks, onProgress, ...hooks }, search);
   const isReloading = state.widest !== null && !state.neighbour && search.kind.name !== "guided";
   const round = isReloading ? withoutSlowLoad(searched) : searched;
   state.peakBytes = Math.max(state.peakBytes, round.found.memory.peakBytes);

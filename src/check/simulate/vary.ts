@@ -18,8 +18,16 @@ export function neighboursOf(spec: Spec, given: Variant, options: CheckedOptions
   if (!canStart(given)) return [];
   for (const name of varied ?? []) expectVariable(name, spec, given, label);
   const variants = new Variants(spec, given, search.properties, { choice: varied ?? "cluster" });
+  const raised = raisedNeighbours(variants, options);
+  // A neighbour already shows an effect, and `expectEffect` declares dozens of models.
+  if (raised.length === 0 || varied !== undefined) expectEffect(spec, variants, varied ?? [], label);
+  return [...raised, ...(dropsFaults(options) ? neighboursWithFewerFaults(variants, options) : [])];
+}
+
+function expectEffect(spec: Spec, variants: Variants, named: readonly string[], label: string): void {
+  const { given } = variants;
   const walked = variants.generous();
-  const unchanged = varied?.find((name) =>
+  const unchanged = named.find((name) =>
     walked.every((one) => one.parameters[name] === given.parameters[name]),
   );
   if (unchanged !== undefined && given.model.frontEnd === null)
@@ -30,10 +38,6 @@ export function neighboursOf(spec: Spec, given: Variant, options: CheckedOptions
     throw wrongOption(
       `${label} has no effect: ${spec.name} has no parameter of a size or a budget that can change; remove the option`,
     );
-  return [
-    ...raisedNeighbours(variants, options),
-    ...(dropsFaults(options) ? neighboursWithFewerFaults(variants, options) : []),
-  ];
 }
 
 /** These neighbours raise all other budgets and bounds by one, because a step that a budget blocks also hides a deadlock. */
