@@ -27,7 +27,7 @@ function weightOf({ others }: Neighbour): number {
   return others === undefined ? 1 : FEWER_FAULTS_WEIGHT;
 }
 
-const NOT_BEGUN = { states: 0, depth: 0, outcome: "seconds", secondsHad: 0 } as const;
+const NOT_BEGUN = { states: 0, depth: 0, outcome: "seconds", secondsHad: 0, statesHad: 0 } as const;
 
 /** Lists the neighbours. The first search has loaded the spec, and so knows them. */
 export function findNeighbours(state: SimulationState): void {
@@ -50,21 +50,29 @@ export function reviseNeighbours(state: SimulationState): void {
   });
 }
 
-/** Returns the neighbours for which more time would cover more. */
-export function openNeighbours({ neighbours }: SimulationState): Neighbour[] {
-  return neighbours.filter(({ outcome }) => outcome === "seconds");
+/** Returns the neighbours for which more time, or the whole budget of states, would cover more. */
+export function openNeighbours({ neighbours, statesMax }: SimulationState): Neighbour[] {
+  return neighbours.filter(
+    ({ outcome, statesHad }) => outcome === "seconds" || (outcome === "states" && statesHad < statesMax),
+  );
 }
 
-/** Gives each open neighbour its share of the time that is left until `until`. */
-export async function searchNeighbours(state: SimulationState, until: number): Promise<Outcome> {
+/** Gives each open neighbour its share of the time that is left until `until`, and a budget of `statesMax` states. */
+export async function searchNeighbours(
+  state: SimulationState,
+  until: number,
+  statesMax = state.statesMax,
+): Promise<Outcome> {
   for (let hasSearched = true; hasSearched; ) {
     hasSearched = false;
     const open = openNeighbours(state);
     for (const [at, neighbour] of open.entries()) {
       const weightLeft = open.slice(at).reduce((sum, one) => sum + weightOf(one), 0);
       const seconds = ((until - state.seconds) * weightOf(neighbour)) / weightLeft;
-      if (state.seconds >= until || seconds <= RETRY_FACTOR * neighbour.secondsHad) continue;
+      const hasMore = seconds > RETRY_FACTOR * neighbour.secondsHad || statesMax > neighbour.statesHad;
+      if (state.seconds >= until || !hasMore) continue;
       neighbour.secondsHad = seconds;
+      neighbour.statesHad = statesMax;
       const outcome = await searchNeighbour(state, neighbour, state.seconds + seconds);
       if (outcome !== null) return outcome;
       hasSearched = true;
@@ -87,7 +95,7 @@ async function searchNeighbour(
   const given = state.options;
   state.options = optionsOf(neighbour, given);
   state.neighbour = neighbour;
-  const round = await searchKeepingFindings(state, until, weightOf(neighbour));
+  const round = await searchKeepingFindings(state, until, weightOf(neighbour) * neighbour.statesHad);
   const { found } = round;
   state.neighbour = null;
   state.noteHolding(round);
@@ -118,16 +126,16 @@ function optionsOf(
 async function searchKeepingFindings(
   state: SimulationState,
   until: number,
-  weight: number,
+  statesMax: number,
 ): Promise<Searched> {
-  const { depthMax, memoryBytesMax, statesMax } = state.options.search;
+  const { depthMax, memoryBytesMax } = state.options.search;
   const key = { depth: depthMax! };
   const onFound = ([failure]: readonly string[]): void =>
     state.noteSuspect({ failure, key, parameters: {} }, "confirming");
   const changes = {
     kind: WHOLE_LEVELS,
     memoryBytesMax: MEMORY_SHARE * memoryBytesMax,
-    statesMax: statesMax && Math.ceil(weight * statesMax),
+    statesMax: Number.isFinite(statesMax) ? Math.ceil(statesMax) : null,
   };
   const round = await searchWith(state, changes, until, { onFound });
   const { stopped, unconfirmed } = round.found;
@@ -138,7 +146,9 @@ async function searchKeepingFindings(
 
 function noteOutcome(neighbour: Neighbour, found: SearchResult): void {
   neighbour.outcome = outcomeOf(found);
-  if (neighbour.outcome === "seconds" && found.states.distinct < neighbour.states) return;
+  // A repeated search may be cut short before it has come as far as the last.
+  const isCut = neighbour.outcome === "seconds" || neighbour.outcome === "interrupt";
+  if (isCut && found.states.distinct < neighbour.states) return;
   neighbour.states = found.states.distinct;
   neighbour.depth = found.states.depth;
   if (neighbour.others && found.waitingForFaults) neighbour.waitingForFaults = found.waitingForFaults;

@@ -2,8 +2,8 @@
  * Alternates between walks and sampled levels. With a time limit, walks get three quarters of the time. Without one,
  * only counts of states decide what runs next, so the result is the same on every machine.
  *
- * While a neighbour of `--vary` is not fully searched, walks get half of the time. Neighbours take no steps from the walks'
- * budget of states.
+ * While a neighbour of `--vary` is not fully searched, walks get half of the time. Without a time limit, neighbours begin
+ * after a few walks, and their budget of states grows with the walks. They take no steps from the walks' budget.
  */
 import type { Outcome } from "./ending.ts";
 import { sampleLevels, WIDENING } from "./levels.ts";
@@ -24,6 +24,12 @@ const CYCLE_SECONDS = 60;
 /** Without a time limit, the first sample follows this many states of walks. The number grows like the samples. */
 const CYCLE_STATES = 100_000;
 
+/** Without a time limit, neighbours begin after this many states of walks: a few seconds for a variant of Raft. */
+const EARLY_STATES = 10_000;
+
+/** A search stores at least this many states in the time in which a walk takes one step. */
+const SEARCHED_PER_STEP = 10;
+
 /** A library's model seems large if its walks have found this many views, and one for each so many steps. */
 const MANY_VIEWS = 1_000;
 const STEPS_PER_VIEW_MAX = 100;
@@ -33,15 +39,32 @@ export function alternate(state: SimulationState): Promise<Outcome> {
 }
 
 async function alternateByStates(state: SimulationState): Promise<Outcome> {
-  const until = state.secondsMax;
+  const early = openNeighbours(state).length > 0 ? await walkThenSearchNeighbours(state, EARLY_STATES) : null;
+  if (early !== null) return early;
   for (let states = CYCLE_STATES; hasWork(state); states *= WIDENING) {
     const outcome =
-      (await walkUntil(state, { until, ...(state.width !== null && { untilStates: states }) })) ??
-      (await searchNeighbours(state, until)) ??
-      (wantsSample(state) ? await sampleLevels(state, state.width!, until) : null);
+      (await walkThenSearchNeighbours(state, states)) ??
+      (wantsSample(state) ? await sampleLevels(state, state.width!, state.secondsMax) : null);
     if (outcome !== null) return outcome;
   }
   return null;
+}
+
+/** Walks until all walks have visited `states` states, or to the end of their budget if no search waits. */
+async function walkThenSearchNeighbours(state: SimulationState, states: number): Promise<Outcome> {
+  const until = state.secondsMax;
+  const isAwaited = state.width !== null || openNeighbours(state).length > 0;
+  return (
+    (await walkUntil(state, { until, ...(isAwaited && { untilStates: states }) })) ??
+    (await searchNeighbours(state, until, budgetOfNeighbours(state, states)))
+  );
+}
+
+/** Keeps a huge neighbour from delaying the others and the walks. `states` is the number that the walks have had. */
+function budgetOfNeighbours({ canWalk, statesMax }: SimulationState, states: number): number {
+  const share = SEARCHED_PER_STEP * states;
+  // A repeated search starts from the beginning, so only a small share of the budget is worth a search of its own.
+  return canWalk && WIDENING * share <= statesMax ? share : statesMax;
 }
 
 async function alternateByTime(state: SimulationState): Promise<Outcome> {

@@ -39,8 +39,9 @@ export type Search = (options: CheckedOptions, hooks: SearchHooks, round: Search
 
 /** A neighbour of the given parameters, and how far its search has come; see neighbours.ts. */
 export type Neighbour = { -readonly [Field in keyof SearchedNeighbour]: SearchedNeighbour[Field] } & {
-  /** The time that its last search was given; 0 before the first. */
+  /** The time and the budget of states that its last search was given; 0 before the first. */
   secondsHad: number;
+  statesHad: number;
 } & NeighbourToSearch;
 
 export interface Failing extends Pick<FoundFailure, "name" | "stage"> {
