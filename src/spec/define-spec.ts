@@ -121,6 +121,12 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     return values;
   }
 
+  /** Returns the assumptions that do not hold for values of the right types. @internal */
+  brokenAssumptions(values: Readonly<Record<string, ParameterValue>>): readonly object[] {
+    const declared = this.#declared(this.withLimits(values));
+    return (this.#definition.assumptions ?? []).filter((assumption) => !assumption.holds(declared));
+  }
+
   /** Returns resolved values as the spec's code gets them: a fault that is "any" becomes Infinity. @internal */
   withLimits(values: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue> {
     const isInteger = (name: string): boolean => this.parameterNamed(name)?.type === "integer";

@@ -1,7 +1,8 @@
 /** The values that `--vary` gives to the sizes of a spec without a parameter `nodes`. */
 import { expect, test } from "vitest";
-import { defineSpec, integer } from "../../src/index.ts";
+import { defineSpec, flag, integer } from "../../src/index.ts";
 import type { VariedChoice } from "../../src/search/walks/round.ts";
+import { Sizes } from "../../src/search/walks/sizes.ts";
 import { Variants } from "../../src/search/walks/variants.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 
@@ -40,4 +41,24 @@ test("two sizes are large together only if the user names them", () => {
 
 test("a named parameter above the usual numbers of nodes gets larger values", () => {
   expect(valuesOf(variantsOf(["maxLog"]), "maxLog")).toEqual(["8", "3", "4", "5", "7", "9", "16"]);
+});
+
+test("the fixed sizes omit the bound of a module that is off, but no size that another size pins", () => {
+  const off = flag({ default: false, meaning: "a module" });
+  const modular = defineSpec({
+    name: "modular",
+    parameters: { servers: count(3), quorum: count(2), ticks: count(1), leases: off, reads: off },
+    assumptions: [
+      { holds: (p) => p.reads || !p.leases, meaning: "leases need reads" },
+      { holds: (p) => p.leases || p.ticks === 1, meaning: "ticks need leases" },
+      { holds: (p) => p.servers === 2 * p.quorum - 1, meaning: "the quorum is a majority" },
+    ],
+    model: (m) => void m.action("Idle", (s) => s),
+  }) as unknown as Spec;
+  const fixedWith = (given: Record<string, boolean>) => {
+    const parameters = modular.resolve(given);
+    return new Sizes(modular, parameters, modular.instantiate(parameters)).fixedIn([], []).parameters;
+  };
+  expect(fixedWith({})).toEqual({ servers: 3, quorum: 2 });
+  expect(fixedWith({ leases: true, reads: true })).toEqual({ servers: 3, quorum: 2, ticks: 1 });
 });

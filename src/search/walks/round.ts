@@ -81,7 +81,7 @@ export const ROUND_STATES_MAX = 2 ** 30;
 
 /** The sizes that `--vary` has left as they were given. */
 export interface FixedSizes {
-  /** The integer parameters with their values, except faults and those that are 0. */
+  /** The integer parameters with their values, except faults, those that are 0, and those of a module that is off. */
   readonly parameters: Readonly<Record<string, number>>;
   /** The sets of ids, with their numbers of members. */
   readonly idSets: Readonly<Record<string, number>>;

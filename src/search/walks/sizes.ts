@@ -75,10 +75,32 @@ export class Sizes {
     return fits && (this.#model.idSets.length === 0 || this.grownBy(name).length === 0);
   }
 
-  /** Returns the sizes that all walked models share. Any integer may be a size, so all candidates count. */
+  /** Whether the assumptions allow no other value of a parameter until a flag changes, as for a bound of a module that is off. */
+  #awaitsFlag(name: string): boolean {
+    const given = this.#parameters;
+    const flags = Object.keys(given).filter((one) => typeof given[one] === "boolean");
+    const others = PROBED_CHANGES.map((change) => ({ ...given, [name]: Number(given[name]) + change }));
+    const isAllowedByFlag = (values: ParameterValues): boolean => {
+      const broken = this.#spec.brokenAssumptions(values);
+      // The flag may break another assumption, because its module needs a second one.
+      return flags.some((flag) => {
+        const stillBroken = this.#spec.brokenAssumptions({ ...values, [flag]: !values[flag] });
+        return broken.every((one) => !stillBroken.includes(one));
+      });
+    };
+    try {
+      const isPinned = others.every((values) => this.#spec.brokenAssumptions(values).length > 0);
+      return isPinned && others.some(isAllowedByFlag);
+    } catch {
+      // An assumption may throw for values that an earlier one refuses. The parameter is then listed.
+      return false;
+    }
+  }
+
+  /** Returns the sizes that all walked models share. Any integer may be a size, so all candidates that are in use count. */
   fixedIn(walked: readonly Model[], varied: readonly string[]): FixedSizes {
     const parameters = this.candidates.filter(
-      (name) => !varied.includes(name) && !isAny(this.#parameters[name]),
+      (name) => !varied.includes(name) && !isAny(this.#parameters[name]) && !this.#awaitsFlag(name),
     );
     const sets = this.#model.idSets.filter(({ name, size }) =>
       walked.every((one) => sizesOf(one).get(name) === size),
