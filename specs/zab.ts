@@ -193,6 +193,9 @@ function reducingVariant(
   return { reductions: reductionsOfVariant(m, p, parts), numberedRequests: numberedInVariant(p, parts) };
 }
 
+const MAJORITIES_EXPECTED =
+  "the properties and goals have no deciding server, so they count majorities in spite of isQuorumWithServer; replace isQuorum too, with the quorums that they should expect";
+
 export function declareZab(m: Model, p: Values, variation: Variation | null): void {
   const isOrdered = variation?.orderedIds === true;
   // In the fast election the greater server id breaks ties, so the ids must be ordered.
@@ -215,7 +218,14 @@ export function declareZab(m: Model, p: Values, variation: Variation | null): vo
       ? // No seeded bug makes one leader use a zxid twice.
         { reductions: reductionsFor(rules, paper, p), numberedRequests: "none" as const }
       : reducingVariant(m, p, variation, replaced);
-  const watched = notingUnused(m, rules, replaced);
+  const isForProperties = (name: string): boolean => name === "isQuorum" && seesServer(rules, name);
+  const watched = notingUnused(
+    m,
+    rules,
+    replaced.filter((name) => !isForProperties(name)),
+  );
+  if (seesServer(rules, "isQuorum") && !replaced.includes("isQuorum"))
+    m.note("isQuorum", MAJORITIES_EXPECTED);
   const calm = p.calm && !isElected(p.election) ? m.cell<Node | null>("calm", null) : null;
   const ensemble = declareEnsemble(m, nodes, { ...p, ...reducing, calm, rules: watched }, variation);
 

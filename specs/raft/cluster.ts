@@ -3,6 +3,7 @@
  * in one file, read ../plain/raft.ts first.
  */
 import type { IdSet, Model } from "dscheck";
+import { declareHidden } from "./cluster/added-invariants.ts";
 import { blameForIgnored } from "./cluster/advice.ts";
 import { type Context, declareContext } from "./cluster/context.ts";
 import { declareLaterActions, hasWork } from "./cluster/later-actions.ts";
@@ -36,6 +37,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOpt
   const cluster = clusterOf(c, declareLaterActions(m, c));
   for (const { name, declare } of c.features)
     if (declare !== undefined) m.feature(name, () => declare(m, cluster));
+  declareHidden(m, c, c.watchers ?? []);
   return cluster;
 }
 

@@ -219,11 +219,17 @@ function declareRaft(m: Model, p: Values, { own, changes, prefix, learnIgnored }
     });
   }
   const confirmsReads = p.readIndex || p.followerReads;
-  if (p.catchUp && confirmsReads) declareReadFinishes(m, cluster, environment);
+  // Such a variant may wait for its own actions, which are not fair.
+  const mayLag = [...own, ...changes].some(({ fields, declare }) => fields && declare);
+  if (p.catchUp && confirmsReads) {
+    if (mayLag && replaced.includes("isConfirmed"))
+      m.assume("a read that waits for the variant's own fields finishes");
+    else declareReadFinishes(m, cluster, environment);
+  }
   if (p.lemmas) {
     declareProgress(m, cluster, isQuorum);
     if (confirmsReads) declareReadReachesQuorum(m, cluster);
-    declareDerivedState(m, cluster, p);
+    declareDerivedState(m, cluster, p, mayLag);
   }
   m.reachable("EntryCommitted", (s) => nodes.some((i) => s.get(cluster.server, i).commitIndex > 0), {
     expected: p.maxElections > 0 && (p.noOp || p.requests > 0),

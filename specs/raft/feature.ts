@@ -6,7 +6,7 @@
  */
 import type { Model, State } from "dscheck";
 import { Record, type RecordOf } from "immutable";
-import { ruleNameOf, type WithServer, withSecondForms } from "../variant/with-server.ts";
+import { ruleNameOf, seesServer, type WithServer, withSecondForms } from "../variant/with-server.ts";
 import type { Cluster } from "./cluster-interface.ts";
 import { LEMMAS, type Lemma } from "./properties.ts";
 import type { Rules } from "./protocol.ts";
@@ -306,7 +306,7 @@ function rulesWith(
       one.ownRules === undefined ? {} : returned("ownRules", one.ownRules(rules)),
       `the feature ${one.name} adds the rule`,
     );
-    const before = withSecondForms(rules, SERVERLESS, rules);
+    const before = withSecondForms(rules, SERVERLESS);
     const changed = one.rules === undefined ? {} : returned("rules", one.rules(before, rules));
     const unknown = Object.keys(changed).find((name) => !(name in before));
     if (unknown !== undefined)
@@ -320,6 +320,10 @@ function rulesWith(
           `the feature ${one.name} replaces the rule ${name} with a value of the wrong type: expected ${wanted}, got ${typeof rule}`,
         );
       if (rule === Reflect.get(before, name)) continue;
+      if (seesServer(rules, name) && !seesServer(changed, name))
+        throw new Error(
+          `the feature ${one.name} replaces the rule ${name}, but an earlier feature has defined ${name}WithServer, which takes its place; replace ${name}WithServer`,
+        );
       replacements.push({ name, rule, by: one });
       Reflect.set(rules, name, rule);
     }

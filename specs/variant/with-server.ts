@@ -41,14 +41,13 @@ export function decide<All extends object, Name extends keyof All & string>(
 
 /**
  * Returns a copy of `rules` in which each of the rules `names` has its second form, for use as the old rules of a variant.
- * A missing form calls the rule in `final`, so it applies later replacements too. It is not enumerable, so `{ ...old }`
- * does not define it.
+ * A missing form calls the rule. It is not enumerable, so `{ ...old }` does not define it.
  */
-export function withSecondForms<All extends object>(rules: All, names: readonly string[], final: All): All {
+export function withSecondForms<All extends object>(rules: All, names: readonly string[]): All {
   const all = { ...rules };
   for (const name of names.filter((one) => one in rules && !seesServer(rules, one))) {
     const value = (_: unknown, ...given: unknown[]): unknown =>
-      Reflect.apply(Reflect.get(final, name) as CallableFunction, final, given);
+      Reflect.apply(Reflect.get(all, name) as CallableFunction, all, given);
     Object.defineProperty(all, name + SUFFIX, { value });
   }
   return all;

@@ -109,7 +109,7 @@ function withLostFields(change: Change, rules: Rules): Rules {
 
 function changedRules(name: string, change: Change, rules: Rules): Partial<Rules> {
   if (change.rules === undefined) return {};
-  const old = withSecondForms(rules, SERVERLESS, rules);
+  const old = withSecondForms(rules, SERVERLESS);
   const replaced = typeof change.rules === "function" ? change.rules(old) : null;
   if (typeof replaced !== "object" || replaced === null)
     throw new Error(

@@ -1,7 +1,7 @@
 /** The lemmas on the modules' derived state, the progress of reads, and the shortcuts of an added invariant. */
 import { changed, type Model } from "dscheck";
 import { Set } from "immutable";
-import { describe, expect, test } from "vitest";
+import { afterAll, describe, expect, test } from "vitest";
 import { defineRaft, type Variant } from "../../specs/raft/define.ts";
 import { allReductions, type ClusterWith } from "../../specs/raft/feature.ts";
 import type { Compaction } from "../../specs/raft/modules/compaction.ts";
@@ -9,8 +9,13 @@ import { type Configurations, configurationAt } from "../../specs/raft/modules/c
 import type { ReadIndex } from "../../specs/raft/modules/read-index.ts";
 import type { Sessions } from "../../specs/raft/modules/sessions.ts";
 import { hasCommittedInTerm, type ServerRecord } from "../../specs/raft/server.ts";
+import { Scratch } from "../cli/binary.ts";
+import { checkedWithoutShortcutTest } from "../support/check.ts";
 import { explore } from "../support/engine.ts";
 import type { Values } from "../support/raft-variants/settings.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
 
 type Change<A = unknown> = NonNullable<Variant<A>["change"]>;
 
@@ -40,6 +45,49 @@ describe("VotersAreFromLog", () => {
       using((me) => changed(configurationAt(me), { outgoing: configurationAt(me, me.commitIndex).voters })),
     ).toEqual([]);
   });
+});
+
+describe("a variant that applies entries in its own action", () => {
+  type Applying = Configurations & ReadIndex & { fields: { applied: number } };
+  const applying: Change<Applying> = {
+    fields: { applied: 0 },
+    declare: (m, { nodes, server, become }) =>
+      m.action("Apply", { i: nodes }, (s, { i }) => {
+        const me = s.get(server, i);
+        return me.applied < me.commitIndex && become(s, i, me.set("applied", me.applied + 1));
+      }),
+  };
+
+  test("may use a configuration from before its snapshot", () => {
+    const change: Change<Applying> = {
+      ...applying,
+      rules: () => ({ configuration: (me) => configurationAt(me, me.applied) }),
+    };
+    expect(violated(change, { singleChanges: true, snapshots: true }, ["VotersAreFromLog"])).toEqual([]);
+  });
+
+  test("may hold reads back, and the verdict assumes that they finish", () => {
+    const change: Change<Applying> = {
+      ...applying,
+      rules: (old) => ({
+        isConfirmed: (me, acks) => old.isConfirmed(me, acks) && me.applied >= me.commitIndex,
+      }),
+    };
+    const values = { readIndex: true, catchUp: true };
+    expect(violated(change, values)).toEqual([]);
+    expect(modelWith(change, values).assumed).toContain(
+      "a read that waits for the variant's own fields finishes",
+    );
+  });
+});
+
+test("MachineIsFromLog allows a rule that consults the server's state machine", () => {
+  const change: Change<Sessions> = {
+    rules: () => ({
+      executesWithServer: (me, _, serial) => !me.machine.executed.some((one) => one.serial === serial),
+    }),
+  };
+  expect(violated(change, { sessions: true })).toEqual([]);
 });
 
 test("MachineIsFromLog fails with one server if a restart loses the executed commands", () => {
@@ -77,6 +125,16 @@ describe("reads", () => {
       }),
     };
     expect(violated(change, values)).toEqual(["ReadAsksEnoughServers"]);
+  });
+
+  test("ReadAsksEnoughServers judges only the step that asks", () => {
+    const change: Reading = {
+      rules: (old) => ({
+        mayRead: (me) => old.mayRead(me) && me.commitIndex === me.log.size,
+        askedToConfirm: (me) => old.askedToConfirm!(me).filter((j) => me.matchIndex.get(j) === me.log.size),
+      }),
+    };
+    expect(violated(change, { readIndex: true, requests: 2 })).toEqual([]);
   });
 
   test("PendingReadFinishes fails if a leader disregards their responses, and needs catchUp", () => {
@@ -127,9 +185,13 @@ describe("an added invariant", () => {
     [
       "a candidate's votes",
       (me) => me.role !== "candidate" || me.votesGranted.size < 9,
-      ["refusals", "steps"],
+      ["heartbeats", "refusals", "steps"],
     ],
-    ["a leader's sends", (me) => me.role !== "leader" || me.awaiting.size < 9, ["sending", "steps"]],
+    [
+      "a leader's sends",
+      (me) => me.role !== "leader" || me.awaiting.size < 9,
+      ["heartbeats", "sending", "steps"],
+    ],
     ["the whole server", (me) => Set(me.toSeq().values()).size > 0, ALL.filter((one) => one !== "ignored")],
   ])("that reads %s switches off only the shortcuts that it can observe", (_, holds, off) => {
     expect(offWith(ofEach(holds))).toEqual(off);
@@ -149,6 +211,27 @@ describe("an added invariant", () => {
       }),
     ).toEqual(ALL);
     expect(offWith(invariant, ["Timeout(n1)"])).toEqual(ALL);
+  });
+
+  test("whose read no sample shows makes the check start again without the shortcut", async () => {
+    // No sample has term 1. With the shortcut, a leader with an entry always waits for a response or has it.
+    const file = scratch.write(
+      "late-read.ts",
+      `import { defineRaft } from "dscheck/specs/raft/define.ts";
+const isBusy = (me) => me.currentTerm !== 1 || me.role !== "leader" || me.log.isEmpty() || me.awaiting.size > 0 || me.commitIndex > 0 || me.matchIndex.includes(1);
+export default defineRaft({
+  name: "late-read",
+  defaults: { nodes: 2, maxElections: 1 },
+  change: { declare: (m, { nodes, server }) => m.invariant("Mine", { i: nodes }, (s, { i }) => isBusy(s.get(server, i))) },
+});`,
+    );
+    for (const options of [{}, { reduce: true }, { simulate: true, maxStates: 2000 }]) {
+      const { violations, shortcuts } = await checkedWithoutShortcutTest(file, options);
+      expect(violations).toMatchObject([{ property: "Mine" }]);
+      expect(shortcuts!.switchedOff).toContainEqual(
+        expect.objectContaining({ shortcut: "sending", readBy: "Mine" }),
+      );
+    }
   });
 
   test("makes the shortcuts that stay on an assumption", () => {

@@ -1,7 +1,7 @@
 /** The second form of a rule, which gets the deciding server. */
 import { assert } from "dscheck";
 import { describe, expect, test } from "vitest";
-import { defineRaft } from "../../specs/raft/define.ts";
+import { defineRaft, type Variant } from "../../specs/raft/define.ts";
 import { feature, SERVERLESS } from "../../specs/raft/feature.ts";
 import type { Compaction } from "../../specs/raft/modules/compaction.ts";
 import { defineZab } from "../../specs/zab/define.ts";
@@ -67,14 +67,20 @@ describe("in Raft", () => {
     expect(searched(spec, { maxElections: 1 }).violations).toEqual([]);
   });
 
-  test("the second form of a module applies the plain rule of a later change", () => {
-    const passing = feature({
-      name: "passing",
+  test("a change must replace the second form of a module, and can call it", () => {
+    const tooHigh = feature({
+      name: "too high",
+      rules: () => ({ laterMatchWithServer: (_me, _known, received) => received + 1 }),
+    });
+    const withChange = (change: NonNullable<Variant<unknown>["change"]>) =>
+      defineRaft({ name: "mine", modules: [tooHigh], change });
+    expect(() => modelOf(withChange({ rules: () => ({ laterMatch: Math.min }) }), {})).toThrow(
+      "an earlier feature has defined laterMatchWithServer, which takes its place",
+    );
+    const passing = withChange({
       rules: (old) => ({ laterMatchWithServer: (...given) => old.laterMatchWithServer!(...given) }),
     });
-    const change = { rules: () => ({ laterMatch: (_: number, received: number) => received + 1 }) };
-    expect(searched(defineRaft({ name: "mine", modules: [passing] })).violations).toEqual([]);
-    expect(searched(defineRaft({ name: "mine", modules: [passing], change })).violations).toHaveLength(1);
+    expect(searched(passing).violations).toHaveLength(1);
   });
 
   test("it switches off the shortcuts of its rule, and heartbeats", () => {
@@ -116,6 +122,14 @@ describe("in Zab", () => {
     const spec = defineZab({ name: "mine", change: failing("isQuorum") });
     expect(firstFailure(spec, { election: "fast" }).message).toContain("a looking server");
     expect(() => modelOf(spec, { election: "coarse" })).toThrow("would ignore the changed rule isQuorum");
+  });
+
+  test("a note says that the properties use the plain isQuorum, unless that is replaced too", () => {
+    const isQuorumWithServer = (_: unknown, count: number) => count >= 2;
+    const notesWith = (rules: object) =>
+      modelOf(defineZab({ name: "mine", change: { rules: () => rules } }), {}).notes.map(({ name }) => name);
+    expect(notesWith({ isQuorumWithServer })).toEqual(["isQuorum"]);
+    expect(notesWith({ isQuorumWithServer, isQuorum: (count: number) => count >= 2 })).toEqual([]);
   });
 
   test("a leader acts alone only in the states in which the rule accepts that", () => {

@@ -3,8 +3,9 @@
  * these can observe.
  *
  * It calls `declare` with a stand-in for the model, and then calls the declared functions with sample servers. It also
- * looks for the names of fields in the text of `declare`. Like probe.ts, it misses a read in a helper function that no
- * sample reaches. So the verdict names the reductions that stay on, and dscheck tests each on a small model.
+ * looks for the names of fields in the text of `declare`. That misses a read in a helper function that no sample
+ * reaches, but `m.hides` catches it during the search. The table of kept fields is an argument, not a proof. So the verdict
+ * names the reductions that stay on, and dscheck tests each on a small model.
  */
 import type { IdSet, Model } from "dscheck";
 import { List } from "immutable";
@@ -15,20 +16,30 @@ import { REDUCTIONS, type Reduction } from "../reductions.ts";
 import type { Node, ServerRecord } from "../server.ts";
 import { leaders, recording } from "./probe.ts";
 
-/** The commit index, and the fields of modules that follow it. */
-const COMMITS = ["commitIndex", "snapshotIndex", "snapshot", "discarded", "machine", "waitingReads"];
+const ELECTION = ["id", "role", "currentTerm", "firstConfiguration"];
+const LOG = ["log", "snapshot", "truncated"];
+const VOTES = ["votedFor", "votesGranted"];
+const REPLICATION = ["commitIndex", "nextIndex", "matchIndex", "awaiting", "commitSent"];
 
-/** The fields in which a reduction omits values, or combinations of values at several servers (../reductions.ts). */
-const CHANGED_FIELDS: { readonly [Name in Reduction]: readonly string[] } = {
-  ignored: [],
+/**
+ * Whether a reduction keeps all values of a field, in all combinations with the other kept fields of all servers
+ * (../reductions.ts). An unknown field counts as changed by every reduction that omits a step.
+ */
+const KEEPS_FIELD: { readonly [Name in Reduction]: (field: string) => boolean } = {
+  ignored: () => true,
   // A server can learn a term from a refusal, and so have no vote in it.
-  refusals: ["votedFor", "votesGranted"],
-  sending: ["awaiting", "commitSent", "nextIndex", ...COMMITS],
-  heartbeats: ["commitSent", "votedFor", ...COMMITS],
-  // Any invariant can observe the states that `steps` skips, so that reduction is always off.
-  steps: [],
-  entries: ["log", "snapshot", "truncated"],
+  refusals: (field) => [...ELECTION, ...LOG, ...REPLICATION, "pendingReads"].includes(field),
+  sending: (field) => [...ELECTION, ...VOTES, "log", "pendingReads"].includes(field),
+  heartbeats: (field) => [...ELECTION, "log", "pendingReads"].includes(field),
+  steps: () => false,
+  entries: (field) => !LOG.includes(field),
 };
+
+/** Returns the fields of a cluster's servers that a reduction changes. */
+function fieldsChangedBy(name: Reduction, nodes: IdSet<Node>, { blank }: Pick<Combined, "blank">): string[] {
+  const fields = nodes.toMap((i) => Object.keys((typeof blank === "function" ? blank(i) : blank).toObject()));
+  return [...new Set([...fields.values()].flat())].filter((field) => !KEEPS_FIELD[name](field));
+}
 
 /** Stands for any variable other than `server`. Every reduction changes the network. */
 const OTHER_VARIABLE = "another variable";
@@ -40,21 +51,40 @@ const SERVER = Symbol("server");
 
 /** A function of an invariant or a goal, and the names of its parameters, each of which ranges over the servers. */
 interface Predicate {
+  readonly property: string;
   readonly test: CallableFunction;
   readonly parameters: readonly string[];
 }
 
-/** Returns the reductions that the feature's invariants can observe; null if it has `keeps`, or does more than add them. */
-export function observedByInvariants(one: AnyFeature, nodes: IdSet<Node>, all: Combined): Reduction[] | null {
+export interface AddedInvariants {
+  readonly names: readonly string[];
+  /** The reductions that they were seen to observe. */
+  readonly observed: readonly Reduction[];
+}
+
+/** Returns null if the feature has `keeps`, or does more than add rules, invariants and goals. */
+export function invariantsOf(one: AnyFeature, nodes: IdSet<Node>, all: Combined): AddedInvariants | null {
   const { declare, keeps, settles, marks, committed } = one;
   if (declare === undefined || (keeps ?? settles ?? marks ?? committed) !== undefined) return null;
   const predicates = predicatesOf(declare, nodes, all);
   if (predicates === null) return null;
   const read = new Set([...String(declare).split(/\W+/), ...readsInSamples(predicates, nodes, all)]);
   if ([OTHER_VARIABLE, ...OTHER_WORDS].some((word) => read.has(word))) return null;
-  return REDUCTIONS.filter(
-    (name) => name === "steps" || CHANGED_FIELDS[name].some((field) => read.has(field)),
+  // Any invariant can observe the states that `steps` skips.
+  const observed = REDUCTIONS.filter(
+    (name) => name === "steps" || fieldsChangedBy(name, nodes, all).some((field) => read.has(field)),
   );
+  return { names: [...new Set(predicates.map(({ property }) => property))], observed };
+}
+
+/** Makes the search itself notice if one of these invariants reads a field that a reduction changes. */
+export function declareHidden(
+  m: Model,
+  cluster: Pick<Cluster, "nodes" | "server"> & Pick<Combined, "blank">,
+  names: readonly string[],
+): void {
+  for (const name of names.length === 0 ? [] : REDUCTIONS)
+    m.hides(name, cluster.server, fieldsChangedBy(name, cluster.nodes, cluster), names);
 }
 
 /** Returns an object that has only the given members, and throws at the use of any other. */
@@ -73,13 +103,13 @@ function predicatesOf(
   { rules }: Combined,
 ): Predicate[] | null {
   const predicates: Predicate[] = [];
-  const add = (_: string, ...given: readonly unknown[]): void => {
+  const add = (property: string, ...given: readonly unknown[]): void => {
     const [ranges, test, options] = (typeof given[0] === "function" ? [{}, ...given] : given) as object[];
     if (typeof test !== "function" || Object.values(ranges).some((range) => range !== nodes))
       throw new Error("the samples have no values for this range");
     const premise: unknown = Reflect.get(options ?? {}, "premise");
     for (const one of typeof premise === "function" ? [test, premise] : [test])
-      predicates.push({ test: one, parameters: Object.keys(ranges) });
+      predicates.push({ property, test: one, parameters: Object.keys(ranges) });
   };
   try {
     declare(only<Model>({ invariant: add, reachable: add }), only<Cluster>({ nodes, server: SERVER, rules }));

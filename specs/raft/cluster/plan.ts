@@ -13,7 +13,7 @@ import {
   unsupportedIn,
 } from "../reductions.ts";
 import type { Node } from "../server.ts";
-import { observedByInvariants } from "./added-invariants.ts";
+import { invariantsOf } from "./added-invariants.ts";
 import { howToSwitchOff, keepsRemedy, LEARNING_REMEDY } from "./advice.ts";
 import { type ClusterOptions, hasFault } from "./options.ts";
 import { reads } from "./probe.ts";
@@ -26,6 +26,8 @@ export interface Plan extends Combined {
   readonly ownFeatures?: readonly AnyFeature[];
   /** The features without `keeps` that add only rules, invariants and goals, and so keep some reductions. */
   readonly watching?: readonly AnyFeature[];
+  /** The names of their invariants and goals. */
+  readonly watchers?: readonly string[];
   readonly grounds: Grounds;
   /** Whether the search learns which messages to drop. */
   readonly learnsIgnored?: boolean;
@@ -90,17 +92,17 @@ function combinedWatching(
   options: ClusterOptions,
   nodes: IdSet<Node> | undefined,
   combine: (features: readonly AnyFeature[]) => Combined,
-): Combined & Required<Pick<Plan, "watching">> {
+): Combined & Pick<Plan, "watching" | "watchers"> {
   const features = unlessParameter(options.features) ?? [];
   const all = combine(features);
-  if (nodes === undefined || unlessParameter(options.prefix) !== undefined) return { ...all, watching: [] };
-  const observed = features.map((one) => observedByInvariants(one, nodes, all));
-  const watching = features.filter((_, at) => observed[at] !== null);
-  if (watching.length === 0 || m.replaysWith("no shortcuts with added invariants"))
-    return { ...all, watching: [] };
+  if (nodes === undefined || unlessParameter(options.prefix) !== undefined) return all;
+  const added = features.map((one) => invariantsOf(one, nodes, all));
+  const watching = features.filter((_, at) => added[at] !== null);
+  if (watching.length === 0 || m.replaysWith("no shortcuts with added invariants")) return all;
   const withoutDeclare = ({ declare: _, ...rest }: AnyFeature): AnyFeature => rest;
   const { undone } = combine(features.map((one) => (watching.includes(one) ? withoutDeclare(one) : one)));
-  return { ...all, watching, undone: [...undone, ...observed.flatMap((some) => some ?? [])] };
+  const watchers = added.flatMap((one) => one?.names ?? []);
+  return { ...all, watching, watchers, undone: [...undone, ...added.flatMap((one) => one?.observed ?? [])] };
 }
 
 /** The reduction `heartbeats` passes `commitFor` the end of the message as a cap. Without it, the rule gets the whole log. */
@@ -175,7 +177,8 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
     options,
     features,
     ownFeatures,
-    watching: first.watching,
+    watching: first.watching ?? [],
+    watchers: first.watchers ?? [],
     grounds,
     learnsIgnored: learnIgnored === true && !off.includes("ignored"),
     seesRefusals: !m.reduces("vote refusals", !needsRefusals, undefined, howToRefuse),

@@ -18,10 +18,10 @@ import { machineFromLog, type Sessions } from "./sessions.ts";
 
 type Switches = ParameterValues<typeof SWITCHES> & { readonly compaction: boolean };
 
-/** Declares the lemmas of the modules that are on. */
-export function declareDerivedState(m: Model, cluster: Cluster, p: Switches): void {
+/** Declares the lemmas of the modules that are on. `mayLag`: whether a variant advances fields in its own actions. */
+export function declareDerivedState(m: Model, cluster: Cluster, p: Switches, mayLag: boolean): void {
   const withModule = <A>() => cluster as unknown as ClusterWith<A>;
-  if (hasAny(p, CHANGING)) declareForConfigurations(m, withModule<Configurations>());
+  if (hasAny(p, CHANGING)) declareForConfigurations(m, withModule<Configurations>(), mayLag);
   if (p.sessions) declareForSessions(m, withModule<Sessions>());
   if (p.compaction) declareForCompaction(m, withModule<Compaction>());
   if (p.readIndex || p.followerReads) declareForReads(m, withModule<ReadIndex>());
@@ -29,15 +29,20 @@ export function declareDerivedState(m: Model, cluster: Cluster, p: Switches): vo
 
 /**
  * A system may use a configuration only once it is committed or applied, or combine two of them during a change. So any
- * configuration from the snapshot's to the latest one is allowed.
+ * configuration from the snapshot's to the latest one is allowed. A variant that applies entries in its own action may
+ * also lag behind its snapshot.
  */
-function declareForConfigurations(m: Model, { nodes, server, rules }: ClusterWith<Configurations>): void {
+function declareForConfigurations(
+  m: Model,
+  { nodes, server, rules }: ClusterWith<Configurations>,
+  mayLag: boolean,
+): void {
   m.invariant(
     "VotersAreFromLog",
     { i: nodes },
     (s, { i }) => {
       const me = s.get(server, i);
-      const indexes = Range(Math.min(rules.offset(me), me.log.size), me.log.size + 1);
+      const indexes = Range(mayLag ? 0 : Math.min(rules.offset(me), me.log.size), me.log.size + 1);
       const known = indexes.toArray().map((index) => configurationAt(me, index));
       const isKnown = (some: Set<Node>): boolean =>
         some.isEmpty() || known.some(({ voters, outgoing }) => some.equals(voters) || some.equals(outgoing));

@@ -7,19 +7,21 @@ import type { ReadIndex } from "./read-index.ts";
 
 const withReads = (cluster: Cluster) => cluster as unknown as ClusterWith<ReadIndex>;
 
-/** Declares the invariant ReadAsksEnoughServers, which needs no fairness. */
+/** Declares the step property ReadAsksEnoughServers, which needs no fairness. */
 export function declareReadReachesQuorum(m: Model, cluster: Cluster): void {
   const { nodes, server, rules } = withReads(cluster);
-  m.invariant(
+  m.stepProperty(
     "ReadAsksEnoughServers",
     { i: nodes },
-    (s, { i }) => {
-      const me = s.get(server, i);
-      if (me.pendingReads.isEmpty()) return true;
+    (before, after, { i }) => {
+      const me = before.get(server, i);
+      if (after.get(server, i).pendingReads.size <= me.pendingReads.size) return true;
       const confirms = (some: Unordered<Node>): boolean => rules.isConfirmed(me, some.toSet().add(i));
       return confirms(rules.askedToConfirm!(me)) || !confirms(rules.others(me, i));
     },
-    { meaning: "if a leader's followers can confirm a read, then so can the servers that the leader asks" },
+    {
+      meaning: "if a leader's followers can confirm a new read, then so can the servers that the leader asks",
+    },
   );
 }
 

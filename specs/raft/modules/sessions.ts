@@ -9,7 +9,7 @@
  */
 import { type Model, type ModelValue, type State, type Value, value } from "dscheck";
 import { List, Map, Record } from "immutable";
-import { decide } from "../../variant/with-server.ts";
+import { decide, seesServer } from "../../variant/with-server.ts";
 import { revealed } from "../compacted.ts";
 import { COUNTER } from "../counter.ts";
 import { type AnyFeature, allReductions, feature, type RulesWith, type ServerWith } from "../feature.ts";
@@ -66,10 +66,11 @@ function applied(before: MachineRecord, entry: Entry, me: Me, rules: RulesWith<S
   const machine = before.set("lastApplied", before.lastApplied + 1);
   const { command, expires } = contentOf(entry);
   const { sessions, executed } = machine;
+  const deciding = seesServer(rules, "executes") ? me.set("machine", before) : me;
   if (expires !== undefined) return machine.set("sessions", sessions.set(expires, "expired"));
   if (
     command === undefined ||
-    !decide(rules, "executes", me, sessions.get(command.client, 0), command.serial)
+    !decide(rules, "executes", deciding, sessions.get(command.client, 0), command.serial)
   )
     return machine;
   return machine.merge({

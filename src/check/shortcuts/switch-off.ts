@@ -2,6 +2,7 @@
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SwitchedOffShortcut } from "../../report/shortcuts/shortcuts.ts";
 import type { ParameterValues } from "../../search/walks/round.ts";
+import type { HiddenRead } from "../../spec/shortcuts/hidden-fields.ts";
 import { SHORTCUTS_OFF, withShortcutsOff } from "../../spec/shortcuts/switch.ts";
 import { wordsFor } from "../options/check-words.ts";
 import type { GivenParameter } from "../options/option-table.ts";
@@ -37,6 +38,15 @@ export function describeHidden(
   const parameters = withoutShortcut(withValues(options.parameters, { ...values, ...changes }), shortcut);
   const command = shellCommand([file, ...wordsFor({ ...options, given, parameters }, false)]);
   return { shortcut, hides: text, command };
+}
+
+export function describeRead(
+  run: RunInfo,
+  options: CheckedOptions,
+  { shortcut, property }: HiddenRead,
+): SwitchedOffShortcut {
+  const hidden = { shortcut, text: `a value that ${property} reads`, parameters: {}, steps: 0 };
+  return { ...describeHidden(run, options, hidden), readBy: property };
 }
 
 export function switchOff(options: CheckedOptions, one: SwitchedOffShortcut): CheckedOptions {

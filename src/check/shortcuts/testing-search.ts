@@ -1,14 +1,17 @@
 /**
  * Withholds the pass of any kind of search until the spec's shortcuts are tested, unless its sources are in the record. If
  * a shortcut hides a failure, the search is repeated without it. So every verdict comes from the user's own model.
+ * It is also repeated if a property has read a value that a shortcut changes (`m.hides`).
  * The test follows the search, because a violation needs none. A large search gets it sooner (early-test.ts).
  */
 import { claimsAbsence } from "../../report/assumptions.ts";
 import { isComplete, type RunInfo } from "../../report/run-info.ts";
 import type { Shortcuts } from "../../report/shortcuts/shortcuts.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
-import type { Note } from "../../spec/notes.ts";
+import type { Note, Observation } from "../../spec/notes.ts";
+import { type HiddenRead, hiddenReadsIn } from "../../spec/shortcuts/hidden-fields.ts";
 import { switchNameOf } from "../../spec/shortcuts/switch.ts";
+import { firstByKey } from "../../util/maps.ts";
 import { orElse } from "../errors.ts";
 import { foundNothing } from "../exit-code.ts";
 import type { Bundle } from "../load/bundle.ts";
@@ -17,7 +20,7 @@ import type { Searched } from "../simulate/state.ts";
 import { EarlyTest, type Test } from "./early-test.ts";
 import { areRecorded } from "./record.ts";
 import { requestOf, testInThread } from "./run-test.ts";
-import { asInCheckpoint, describeHidden, fromTheStart, switchOff } from "./switch-off.ts";
+import { asInCheckpoint, describeHidden, describeRead, fromTheStart, switchOff } from "./switch-off.ts";
 import type { TestResult } from "./test-shortcuts.ts";
 
 interface Check {
@@ -31,8 +34,12 @@ const NO_TESTS: TestResult = { tests: [], untested: [], hidden: [] };
 /** `watch` adds to the hooks of an exhaustive search. */
 type Search<Last> = (options: CheckedOptions, watch: (hooks: SearchHooks) => SearchHooks) => Promise<Last>;
 
+interface Observed extends Searched {
+  readonly notebook: { readonly observations: readonly Observation[] };
+}
+
 /** Returns the last search, with its options. */
-export async function testingShortcuts<Last extends Searched>(
+export async function testingShortcuts<Last extends Observed>(
   { bundling, options: asked, signal }: Check,
   search: Search<Last>,
 ): Promise<Last & { readonly options: CheckedOptions }> {
@@ -55,7 +62,8 @@ export async function testingShortcuts<Last extends Searched>(
     if (run === null) return last;
 
     const isPass = found.failure === null && (claimsAbsence(found) || foundNothing(found));
-    const request = isPass ? requestOf(run, found, options) : null;
+    const reads = isPass ? readsOfShortcuts(last, run) : [];
+    const request = isPass && reads.length === 0 ? requestOf(run, found, options) : null;
     const began = performance.now();
     const tested =
       (await early.resultFor(found, request)) ??
@@ -64,6 +72,13 @@ export async function testingShortcuts<Last extends Searched>(
     const spent = found.seconds + (performance.now() - began) / 1000;
     seconds += spent;
 
+    if (reads.length > 0) {
+      options = fromTheStart(
+        reads.map((one) => describeRead(run, options, one)).reduce(switchOff, options),
+        spent,
+      );
+      continue;
+    }
     const [hidden] = tested.hidden;
     if (hidden !== undefined) {
       options = fromTheStart(switchOff(options, describeHidden(run, options, hidden)), spent);
@@ -75,6 +90,14 @@ export async function testingShortcuts<Last extends Searched>(
     const evidence = { isRecorded: await recording, tests, untested, switchedOff };
     return { ...last, loadedInfo: withShortcuts(run, found, evidence), found: { ...found, seconds } };
   }
+}
+
+/** Returns one read for each shortcut that is on, although a property can observe it. */
+function readsOfShortcuts({ notebook }: Observed, { reductionsOn = [] }: RunInfo): HiddenRead[] {
+  const reads = hiddenReadsIn(notebook.observations).filter(({ shortcut }) =>
+    reductionsOn.includes(shortcut),
+  );
+  return firstByKey(reads, ({ shortcut }) => shortcut);
 }
 
 function asInterrupted(found: SearchResult): SearchResult {
@@ -101,14 +124,16 @@ function withShortcuts(
   if (on.length + simplifications.length + evidence.switchedOff.length === 0) return run;
   // Random walks can miss the failure that the test has found.
   const missed = foundNothing(found) && !isComplete(found) ? evidence.switchedOff : [];
-  const notes = missed.map(
-    ({ shortcut, hides, command }): Note => ({
-      kind: "shortcut",
-      name: switchNameOf(shortcut),
-      message: `this search found nothing, but a small model has ${hides}; run ${command} to see it`,
-      location: null,
-    }),
-  );
+  const notes = missed
+    .filter(({ readBy }) => readBy === undefined)
+    .map(
+      ({ shortcut, hides, command }): Note => ({
+        kind: "shortcut",
+        name: switchNameOf(shortcut),
+        message: `this search found nothing, but a small model has ${hides}; run ${command} to see it`,
+        location: null,
+      }),
+    );
   return {
     ...run,
     shortcuts: { on, simplifications, ...evidence },

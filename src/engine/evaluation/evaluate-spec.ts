@@ -25,6 +25,7 @@ import type {
 } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { note } from "../../spec/notes.ts";
+import { observeHiddenReads } from "../../spec/shortcuts/hidden-fields.ts";
 import { areSameOperations } from "../../spec/state/operations.ts";
 import { type Operation, type Outcome, type Source, State, type StateView } from "../../spec/state/state.ts";
 import type { OperationCode, StateVariable } from "../../spec/state/state-variable.ts";
@@ -340,7 +341,12 @@ export function ask(
     const from = new ObservedSource(copies?.parts(before, true) ?? before, recorder, true, 0);
     const to =
       kind === "step" ? new ObservedSource(copies?.parts(after, true) ?? after, recorder, true, 1) : from;
-    return call(kind, of.name, [from, to], () => asAnswer(answerOf(question, new State(from), to, bound)));
+    return call(kind, of.name, [from, to], () => {
+      const made = asAnswer(answerOf(question, new State(from), to, bound));
+      // Closing a state would add a read of each record that the function got but did not use.
+      if (recorder !== null && "hidden" in of) observeHiddenReads(of.name, of.hidden!, recorder.reads);
+      return made;
+    });
   });
   return answer instanceof Thrown ? answer.error : answer;
 }

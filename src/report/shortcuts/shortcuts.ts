@@ -27,6 +27,8 @@ export interface SwitchedOffShortcut {
   readonly hides: string;
   /** The command that checks the model of the test. */
   readonly command: string;
+  /** Set if no test has failed, but this property has read a field that the shortcut changes (`m.hides`). */
+  readonly readBy?: string;
 }
 
 export interface Shortcuts {
@@ -46,6 +48,8 @@ export function recordedInWords(shortcuts: Shortcuts | undefined): string[] {
   return shortcuts?.isRecorded ? [[...shortcuts.on, ...shortcuts.simplifications].join(", ")] : [];
 }
 
-export function switchedOffInWords({ shortcut, hides }: SwitchedOffShortcut): string {
+export function switchedOffInWords({ shortcut, hides, readBy }: SwitchedOffShortcut): string {
+  if (readBy !== undefined)
+    return `The shortcut "${shortcut}" was switched off, because it changes ${hides}.`;
   return `The shortcut "${shortcut}" was switched off, because it hides ${hides} in a small model.`;
 }

@@ -83,7 +83,9 @@ export function summaryLines(
     ...row("Bounds", hasScope && hasBounds ? [boundsInWords(result, compact)] : []),
     ...row("Faults", hasScope ? faultsInWords(run.faults ?? [], compact) : []),
     ...row("Shortcuts", recordedInWords(run.shortcuts)),
-    ...(violations.length === 0 ? switchedOff : []).map(({ command }) => "Hidden".padEnd(10) + command),
+    ...(violations.length === 0 ? switchedOff : [])
+      .filter(({ readBy }) => readBy === undefined)
+      .map(({ command }) => "Hidden".padEnd(10) + command),
     ...(run.beyond === undefined ? [] : ["Beyond".padEnd(10) + beyondInWords(run.beyond)]),
     ...row("Coverage", coverageInWords(run, result, compact)),
     ...(run.goalNeeds ?? []).flatMap((need, at) => [

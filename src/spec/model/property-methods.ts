@@ -7,6 +7,8 @@ import { addLinearizable, type Operations } from "../linearizable/declare.ts";
 import type { AnyObject } from "../linearizable/monitor.ts";
 import type { BlockingObject } from "../linearizable/objects.ts";
 import type { StateView } from "../state/state.ts";
+import type { PerNode } from "../state/variables.ts";
+import type { Id } from "../values/ids.ts";
 import { Declarations, expectDeclaring } from "./declarations.ts";
 import { addProperty } from "./declare-properties.ts";
 import { checkDeclaration } from "./declared.ts";
@@ -199,6 +201,33 @@ export class PropertyMethods extends Declarations {
       ({ name, restsOn }) => name === reduction && properties.every((one) => restsOn.includes(one)),
     );
     if (!isKnown) this.reductions.push({ name: reduction, restsOn: properties });
+  }
+
+  /**
+   * Says that a shortcut of `m.reduces` changes these fields of a per-node record, and all other variables. If one of the
+   * properties reads any of that, a check that would pass is repeated without the shortcut. Declare the properties first.
+   */
+  hides<Owner extends Id, T>(
+    reduction: string,
+    variable: PerNode<Owner, T>,
+    fields: readonly string[],
+    properties: readonly string[],
+  ): void {
+    expectDeclaring(this, "m.hides()");
+    if (!this.reductionsOn.has(reduction) && !this.reductionsOff.has(reduction))
+      throw new SpecError(`m.hides() names the shortcut ${reduction}, which no earlier m.reduces() declares`);
+    if (variable?.kind === undefined || !Array.isArray(fields) || !Array.isArray(properties))
+      throw new SpecError(
+        'm.hides() takes a shortcut, a variable, its fields and properties, as in m.hides("merged votes", server, ["votes"], ["Mine"])',
+      );
+    for (const name of properties) {
+      const at = this.properties.findIndex((one) => one.name === name);
+      if (at < 0)
+        throw new SpecError(`m.hides() names the property ${name}, which is not declared before it`);
+      const { hidden = [] } = this.properties[at];
+      const added = { shortcut: reduction, variable: variable.kind, fields };
+      this.properties[at] = { ...this.properties[at], hidden: [...hidden, added] };
+    }
   }
 
   /**
