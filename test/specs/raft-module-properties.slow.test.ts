@@ -106,6 +106,14 @@ test("DiscardedIsInSnapshot fails if a restart discards the whole log", () => {
   expect(violated(change, values)).toEqual(["DiscardedIsInSnapshot"]);
 });
 
+test("DiscardedIsInSnapshot has a trace although the next snapshot would take a discarded entry", () => {
+  const change: Change<Compaction> = {
+    settles: (me) => (me.snapshotIndex > 0 ? me.set("discarded", me.commitIndex) : me),
+  };
+  const values = { nodes: 1, requests: 2, snapshots: true, compaction: true };
+  expect(violated(change, values)).toEqual(["DiscardedIsInSnapshot"]);
+});
+
 describe("reads", () => {
   type Reading = Change<Configurations & ReadIndex>;
   const values = { joint: true, readIndex: true };

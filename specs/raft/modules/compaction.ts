@@ -6,6 +6,7 @@
  *
  * A rule that reads a discarded entry fails an assertion (hiding.ts). Entries keep their positions in `log`.
  */
+import { assert } from "dscheck";
 import { List } from "immutable";
 import { feature, restingOn, type ServerWith } from "../feature.ts";
 import { isPrefix, type Log } from "../server.ts";
@@ -46,6 +47,7 @@ export const compaction = feature<
   settles: (me) => {
     const { snapshot, snapshotIndex, log } = me;
     if (snapshotIndex <= snapshot.size) return me;
+    assert(me.discarded <= snapshot.size, "a server takes a snapshot of an entry that it has discarded");
     return me.merge({
       snapshot: snapshot.concat(log.slice(snapshot.size, snapshotIndex)),
       discarded: snapshotIndex,

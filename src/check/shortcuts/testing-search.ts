@@ -62,7 +62,7 @@ export async function testingShortcuts<Last extends Observed>(
     if (run === null) return last;
 
     const isPass = found.failure === null && (claimsAbsence(found) || foundNothing(found));
-    const reads = isPass ? readsOfShortcuts(last, run) : [];
+    const reads = readsOfShortcuts(last, run, isPass);
     const request = isPass && reads.length === 0 ? requestOf(run, found, options) : null;
     const began = performance.now();
     const tested =
@@ -92,10 +92,16 @@ export async function testingShortcuts<Last extends Observed>(
   }
 }
 
-/** Returns one read for each shortcut that is on, although a property can observe it. */
-function readsOfShortcuts({ notebook }: Observed, { reductionsOn = [] }: RunInfo): HiddenRead[] {
-  const reads = hiddenReadsIn(notebook.observations).filter(({ shortcut }) =>
-    reductionsOn.includes(shortcut),
+/**
+ * Returns one read for each shortcut that is on, although a property can observe it. After a failure, only the failed
+ * property counts: it may have failed because the shortcut gives a value another form.
+ */
+function readsOfShortcuts({ notebook, found }: Observed, run: RunInfo, isPass: boolean): HiddenRead[] {
+  const { reductionsOn = [] } = run;
+  const matters = (name: string): boolean =>
+    isPass || found.violations.some(({ property }) => property === name);
+  const reads = hiddenReadsIn(notebook.observations).filter(
+    ({ shortcut, property }) => reductionsOn.includes(shortcut) && matters(property),
   );
   return firstByKey(reads, ({ shortcut }) => shortcut);
 }

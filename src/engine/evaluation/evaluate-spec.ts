@@ -342,10 +342,12 @@ export function ask(
     const to =
       kind === "step" ? new ObservedSource(copies?.parts(after, true) ?? after, recorder, true, 1) : from;
     return call(kind, of.name, [from, to], () => {
-      const made = asAnswer(answerOf(question, new State(from), to, bound));
-      // Closing a state would add a read of each record that the function got but did not use.
-      if (recorder !== null && "hidden" in of) observeHiddenReads(of.name, of.hidden!, recorder.reads);
-      return made;
+      try {
+        return asAnswer(answerOf(question, new State(from), to, bound));
+      } finally {
+        // Closing a state would add a read of each record that the function got but did not use.
+        if (recorder !== null && "hidden" in of) observeHiddenReads(of.name, of.hidden!, recorder.reads);
+      }
     });
   });
   return answer instanceof Thrown ? answer.error : answer;

@@ -205,7 +205,7 @@ export class PropertyMethods extends Declarations {
 
   /**
    * Says that a shortcut of `m.reduces` changes these fields of a per-node record, and all other variables. If one of the
-   * properties reads any of that, a check that would pass is repeated without the shortcut. Declare the properties first.
+   * properties reads any of that, the check is repeated without the shortcut. Declare the properties first.
    */
   hides<Owner extends Id, T>(
     reduction: string,
