@@ -149,9 +149,12 @@ export default defineSpec({
     declareGivingUp(m, cluster, { stepDown, retry }, isCalm);
 
     const once = p.retry + p.duplication === 0;
-    // Without any reduction, a leader may announce a commit index that a periodic heartbeat already carries. That
-    // repeats a message, so SaidOnce does not apply.
-    const isPapers = p.bug === "none" && cluster.isReduced === true;
+    // Without the reductions `sending` and `heartbeats`, a leader may announce a commit index that a periodic heartbeat
+    // already carries. That repeats a message, so SaidOnce does not apply.
+    const repeats = ["SendAppendEntries", "SendHeartbeat"].every((name) =>
+      cluster.laterActions?.includes(name),
+    );
+    const isPapers = p.bug === "none" && cluster.isReduced === true && !repeats;
     declareProperties(m, { ...p, once, isPapers }, { ...cluster, isQuorum: paper.isQuorum });
     if (calm !== null) declareLiveness(m, cluster, calm, p.loss > 0);
     declareRounds(m, cluster);
