@@ -47,7 +47,13 @@ test("a property sees the restart of a Zab server that has nothing to lose", () 
 });
 
 test("a variant with its own declarations assumes that they need no refused vote", () => {
-  const spec = defineRaft({ name: "own", change: { declare: (m) => m.invariant("Own", () => true) } });
+  const spec = defineRaft({
+    name: "own",
+    change: {
+      declare: (m, { nodes, net }) =>
+        m.invariant("Own", { i: nodes }, (s, { i }) => s.mailbox(net, i).size < 9),
+    },
+  });
   const assumed = (unreduced: string) => spec.instantiate(spec.resolve({ unreduced })).assumed.join();
   expect(assumed("nothing")).toContain("refused vote");
   expect(assumed("all")).not.toContain("refused vote");

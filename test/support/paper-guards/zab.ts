@@ -31,7 +31,7 @@ const ATOMIC_WRITE = '[["history", "epoch", "answer"]]';
 function withoutQuorum(waiting: string): Edit {
   const result = `return { me: ${waiting} };`;
   return inProtocol(
-    `if (!accepts(rules.isQuorum, counted.add(i))) ${result}`,
+    `if (!isQuorumFor(me, counted.add(i), rules)) ${result}`,
     `if (counted.isEmpty()) ${result}`,
   );
 }
