@@ -2,16 +2,18 @@
 import { changed, type Model } from "dscheck";
 import { Set } from "immutable";
 import { afterAll, describe, expect, test } from "vitest";
+import { declareCluster } from "../../specs/raft/cluster.ts";
 import { defineRaft, type Variant } from "../../specs/raft/define.ts";
-import { allReductions, type ClusterWith } from "../../specs/raft/feature.ts";
+import { allReductions, type ClusterWith, feature } from "../../specs/raft/feature.ts";
 import type { Compaction } from "../../specs/raft/modules/compaction.ts";
 import { type Configurations, configurationAt } from "../../specs/raft/modules/configurations.ts";
 import type { ReadIndex } from "../../specs/raft/modules/read-index.ts";
 import type { Sessions } from "../../specs/raft/modules/sessions.ts";
+import { paperRules } from "../../specs/raft/protocol.ts";
 import { hasCommittedInTerm, type ServerRecord } from "../../specs/raft/server.ts";
 import { Scratch } from "../cli/binary.ts";
 import { checkedWithoutShortcutTest } from "../support/check.ts";
-import { explore } from "../support/engine.ts";
+import { explore, modelOf } from "../support/engine.ts";
 import type { Values } from "../support/raft-variants/settings.ts";
 
 const scratch = new Scratch();
@@ -219,6 +221,15 @@ describe("an added invariant", () => {
       }),
     ).toEqual(ALL);
     expect(offWith(invariant, ["Timeout(n1)"])).toEqual(ALL);
+  });
+
+  test("of a spec that calls declareCluster switches all off, and may use that spec's model", () => {
+    const model = modelOf((m) => {
+      const nodes = m.scalarset("node", 2);
+      const mine = feature({ name: "mine", declare: () => m.invariant("Mine", () => true) });
+      declareCluster(m, nodes, { rules: paperRules(nodes), features: [mine], maxElections: 1, requests: 1 });
+    });
+    expect([...model.reductionsOff].sort()).toEqual(ALL);
   });
 
   test("whose read no sample shows makes the check start again without the shortcut", async () => {

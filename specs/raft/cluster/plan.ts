@@ -84,8 +84,8 @@ function observedIn(m: Model, options: ClusterOptions, all: Combined, nodes: IdS
 }
 
 /**
- * Combines the features. A `declare` that has only invariants and goals switches off only the reductions that these can
- * observe. That does not apply to a prefix or a replayed trace, which may have the steps of any reduction that is off.
+ * Combines the features. A variant's `declare` that has only invariants and goals switches off only the reductions that
+ * these can observe. That does not apply to a prefix or a replayed trace, which may need any reduction to be off.
  */
 function combinedWatching(
   m: Model,
@@ -96,7 +96,9 @@ function combinedWatching(
   const features = unlessParameter(options.features) ?? [];
   const all = combine(features);
   if (nodes === undefined || unlessParameter(options.prefix) !== undefined) return all;
-  const added = features.map((one) => invariantsOf(one, nodes, all));
+  // The `declare` of any other feature may use the spec's own `m`, so a trial call would declare everything twice.
+  const { ownFeatures = [] } = unlessParameter(options.variant) ?? {};
+  const added = features.map((one) => (ownFeatures.includes(one) ? invariantsOf(one, nodes, all) : null));
   const watching = features.filter((_, at) => added[at] !== null);
   if (watching.length === 0 || m.replaysWith("no shortcuts with added invariants")) return all;
   const withoutDeclare = ({ declare: _, ...rest }: AnyFeature): AnyFeature => rest;
