@@ -17,12 +17,12 @@ function violatedWithout(spec: Spec, values: Record<string, number>, off: string
 }
 
 test.each(pairsOf([...REDUCTIONS, "vote refusals"]))("Raft holds without %s and %s", (...off) => {
-  expect(violatedWithout(raft as Spec, { nodes: 2, requests: 1 }, off)).toEqual([]);
+  expect(violatedWithout(raft as unknown as Spec, { nodes: 2, requests: 1 }, off)).toEqual([]);
 });
 
 test.each(pairsOf(["forgetting", "joining", "payload", "idle restarts"]))(
   "Zab holds without %s and %s",
   (...off) => {
-    expect(violatedWithout(zab as Spec, { nodes: 2, restart: 1 }, off)).toEqual([]);
+    expect(violatedWithout(zab as unknown as Spec, { nodes: 2, restart: 1 }, off)).toEqual([]);
   },
 );

@@ -64,7 +64,7 @@ export const REVISED_FILES: readonly string[] = [
   "raft/cluster/context.ts abe3ee88b10cd609 cb12d6048455dcfb fbbc2db009422b8a@15 abe3ee88b10cd609@16",
   "raft/cluster/later-actions.ts 04e4bb560629c152 d33d1cb3f5361a92 18e554bdeac04703@14 04e4bb560629c152@16",
   "raft/cluster/options.ts 8fcb731474265dbf 6ffe026e4ac41a16 afd34416b845f6d0@14 5b7e4332a119fa68@15 8fcb731474265dbf@16",
-  "raft/cluster/plan.ts fb5c5a46d7862633 c12906a9868743df 4d85c3861fd8a412@14 13365b5fc84ee5e4@15 2d054ad37d68c705@16",
+  "raft/cluster/plan.ts ab5fc1ecbc20eef8 85ee20f8124a0bc8 4d85c3861fd8a412@14 13365b5fc84ee5e4@15 2d054ad37d68c705@16",
   "raft/cluster/preserved.ts 73aa9fb0563538a5 5a5ddba1492fd28c 73aa9fb0563538a5@16",
   "raft/cluster/probe.ts d809032d40a88669 5f4f23a74095ace0 2443b1a6d19d5c20@15 343f23aa6b4c6358@16",
   "raft/cluster/rounds.ts e7ac488487576932 c76f3eee2f46a23b e7ac488487576932@16",
