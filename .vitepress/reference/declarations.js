@@ -24,7 +24,7 @@ import { ROOT } from "./package.js";
  */
 
 /**
- * What a reader needs, for what the compiler needs. In this order.
+ * These replacements shorten the text of a type for the page. They apply in this order.
  * @type {[RegExp, string][]}
  */
 const SHORTER = [

@@ -6,7 +6,7 @@ import type { Socket } from "node:net";
  * Calls `start`. A child that it spawns at once, with an inherited standard error, gets a pipe that we forward instead.
  *
  * esbuild needs this, and has no option for it. If we exit during a build, its process waits for our plugins, and then
- * prints a deadlock with a hundred lines of Go stack traces. An exit handler would not run for a signal or a thread.
+ * prints a deadlock with its Go stack traces. An exit handler would not run for a signal or a thread.
  */
 export function withForwardedErrors<Result>(start: () => Result): Result {
   const { spawn } = childProcess;
