@@ -48,3 +48,10 @@ test.each([
     ),
   ).toThrow(message);
 });
+
+test("a misspelt field is refused, because no read of it would ever count", () => {
+  const holds = () => true;
+  expect(() => modelOf((m) => m.hides("merged votes", declare(m, holds), ["vote"], ["Mine"]))).toThrow(
+    "names the field vote, which server lacks",
+  );
+});

@@ -1,5 +1,6 @@
 /** The methods of a Model that declare properties. */
 
+import { isRecord } from "immutable";
 import { callSite } from "../call-site.ts";
 import { SpecError } from "../errors.ts";
 import { checkFaultKind } from "../faults/kinds.ts";
@@ -219,6 +220,14 @@ export class PropertyMethods extends Declarations {
     if (variable?.kind === undefined || !Array.isArray(fields) || !Array.isArray(properties))
       throw new SpecError(
         'm.hides() takes a shortcut, a variable, its fields and properties, as in m.hides("merged votes", server, ["votes"], ["Mine"])',
+      );
+    const { kind } = variable;
+    const initial = kind.initial(kind.ownerIds(kind.firstSlot));
+    const known = isRecord(initial) ? Object.keys(initial.toObject()) : [];
+    const unknown = fields.find((field) => !known.includes(field));
+    if (unknown !== undefined)
+      throw new SpecError(
+        `m.hides() names the field ${unknown}, which ${kind.name} lacks; give the fields of a per-node Record`,
       );
     for (const name of properties) {
       const at = this.properties.findIndex((one) => one.name === name);
