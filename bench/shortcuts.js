@@ -49,8 +49,10 @@ async function objectionsTo({ spec, faults, parameters, properties, deadlock = t
   // A variant with startAfter names its shortcuts as an assumption in any case.
   const open = untested.filter(({ because }) => because !== NEEDED_TO_START);
   return [
-    ...hidden.map(({ shortcut, text }) => `${shortcut} hides ${text}`),
-    ...open.map(({ shortcut, because }) => `${shortcut} is not tested: ${because}`),
+    ...hidden.map(({ shortcuts, text }) => `${shortcuts.join("+")} hides ${text}`),
+    ...open.map(
+      ({ shortcut, group = [shortcut], because }) => `${group.join("+")} is not tested: ${because}`,
+    ),
   ];
 }
 

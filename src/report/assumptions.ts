@@ -25,11 +25,14 @@ function hideNothing(noun: string, names: readonly string[]): string {
 function assumedOfShortcuts({ isRecorded, simplifications, tests, untested }: Shortcuts): string[] {
   if (isRecorded) return [];
   const searched = [...new Set(tests.map(({ shortcut }) => shortcut))];
-  const tested = searched.filter((name) => !untested.some(({ shortcut }) => shortcut === name));
+  const tested = searched.filter(
+    (name) => !untested.some(({ shortcut, group }) => shortcut === name && !group),
+  );
   return [
     ...(tested.length === 0 ? [] : [`${hideNothing("shortcut", tested)} (tested on a small model)`]),
     ...untested.map(
-      ({ shortcut, because }) => `${hideNothing("shortcut", [shortcut])} (NOT TESTED: ${because})`,
+      ({ shortcut, because, group }) =>
+        `${hideNothing("shortcut", group ?? [shortcut])}${group ? " together" : ""} (NOT TESTED: ${because})`,
     ),
     ...(simplifications.length === 0 ? [] : [hideNothing("simplification", simplifications)]),
   ];

@@ -1,6 +1,6 @@
 /**
  * Mutates every condition and update in the rules of Raft, Zab and the star. No mutant may pass the default check if it
- * fails with a shortcut off. `-t` selects mutants: `npm run test:nightly -- mutants -t raft/sending.ts`.
+ * fails with one shortcut off, or with all. `-t` selects mutants: `npm run test:nightly -- mutants -t raft/sending.ts`.
  */
 // Resumes at any test.
 import { readFileSync } from "node:fs";

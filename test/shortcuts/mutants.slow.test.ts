@@ -1,7 +1,8 @@
 /** A sample of test/nightly/mutants.test.ts, on smaller models. */
 import { expect, test } from "vitest";
+import { checkEdited } from "../support/mutants/edited-spec.ts";
 import { judge } from "../support/mutants/judge.ts";
-import { RAFT, STAR, ZAB } from "../support/mutants/subjects.ts";
+import { candidateKeepsVotes, RAFT, STAR, ZAB } from "../support/mutants/subjects.ts";
 
 test.each([
   ["Math.min(leaderCommit, lastNew) -> leaderCommit", "revealed", RAFT, { maxElections: 1, requests: 1 }],
@@ -12,5 +13,15 @@ test.each([
   const mutant = subject.mutants().find(({ name }) => name.endsWith(edit))!;
   expect(await judge({ ...subject, values: { ...subject.values, ...values } }, mutant)).toMatchObject({
     outcome,
+  });
+});
+
+test("a candidate that keeps its votes in a later term fails, although two shortcuts each hide that", async () => {
+  const options = { set: { requests: 0 }, properties: ["ElectionSafety"] };
+  const group = ["refusals", "steps"];
+  expect(await checkEdited("raft.ts", candidateKeepsVotes(), options)).toMatchObject({
+    exitCode: 12,
+    violations: [{ property: "ElectionSafety" }],
+    shortcuts: { switchedOff: group.map((shortcut) => ({ shortcut, group })) },
   });
 });

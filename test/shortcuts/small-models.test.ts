@@ -66,18 +66,19 @@ test.each<[Values, number, number[][]]>([
 test("a failure that needs the check's own budget is found", () => {
   const { hidden } = tested((m, p) => counter(m, (count) => p.requests < 3 || count !== 3), { requests: 3 });
   expect(hidden).toEqual([
-    { shortcut: "pairs", parameters: { nodes: 3 }, text: "a violation of Good", steps: 3 },
+    { shortcuts: ["pairs"], parameters: { nodes: 3 }, text: "a violation of Good", steps: 3 },
   ]);
 });
 
 test("after cheap tests, a failure that needs the check's own cluster is found", () => {
   const { hidden } = tested((m, p) => counter(m, (count) => p.nodes < 5 || count !== 3));
-  expect(hidden).toEqual([{ shortcut: "pairs", parameters: {}, text: "a violation of Good", steps: 3 }]);
+  expect(hidden).toEqual([{ shortcuts: ["pairs"], parameters: {}, text: "a violation of Good", steps: 3 }]);
 });
 
 test("a small model that fails in any case is replaced by the check's model", () => {
   expect(tested((m, p) => counter(m, () => p.nodes > 3))).toEqual({
     tests: [{ shortcut: "pairs", parameters: {}, states: 10, isComplete: true }],
+    jointTests: [],
     untested: [],
     hidden: [],
   });
@@ -103,7 +104,7 @@ test("m.ignore cannot hide a message that only the test sends", () => {
     m.ignore(net, isBroken, () => true);
     m.invariant("Whole", { i: nodes }, (s, { i }) => !s.get(isBroken, i));
   });
-  expect(hidden).toMatchObject([{ shortcut: "refusals", text: "a violation of Whole", steps: 2 }]);
+  expect(hidden).toMatchObject([{ shortcuts: ["refusals"], text: "a violation of Whole", steps: 2 }]);
 });
 
 test("a temporal property that only the shortcut decides is named", () => {
@@ -134,4 +135,62 @@ test("a search that runs out of memory is no test", () => {
   );
   expect(tests).toEqual([]);
   expect(untested).toEqual([{ shortcut: "short", because: "the test ran out of memory" }]);
+});
+
+/** Counts to 100, and fails at `badAt` unless one of the shortcuts in `hiding` is on. */
+function hiddenBy(m: Model, hiding: readonly string[], badAt: number): void {
+  const on = ["a", "b", "c", "d"].filter((name) => m.reduces(name, true));
+  const count = m.cell("count", 0);
+  m.action("Add", (s) => s.get(count) < 100 && s.set(count, s.get(count) + 1));
+  m.invariant("Good", (s) => s.get(count) !== badAt || hiding.some((name) => on.includes(name)));
+}
+
+test.each([[["b", "d"]], [["a", "b", "c"]]])(
+  "only the shortcuts %j that hide a failure are blamed",
+  (shortcuts) => {
+    expect(tested((m) => hiddenBy(m, shortcuts, 4)).hidden).toMatchObject([{ shortcuts, steps: 4 }]);
+  },
+);
+
+test("pairs find a failure that is too deep for the search without all shortcuts", () => {
+  const { hidden, jointTests } = tested(
+    (m) => {
+      hiddenBy(m, ["a", "b"], 90);
+      if (m.reduces("no noise", true)) return;
+      for (let at = 0; at < 30; at++) {
+        const bit = m.cell<boolean>(`bit${at}`, false);
+        m.action(`Set${at}`, (s) => s.set(bit, true));
+      }
+    },
+    { nodes: 3 },
+  );
+  expect(jointTests).toMatchObject([{ shortcuts: ["a", "b", "c", "d", "no noise"], isComplete: false }]);
+  expect(hidden).toMatchObject([{ shortcuts: ["a", "b"], steps: 90 }]);
+});
+
+test("a complete search without all shortcuts needs no pairs", () => {
+  expect(tested((m) => hiddenBy(m, [], -1), { nodes: 3 }).jointTests).toEqual([
+    { shortcuts: ["a", "b", "c", "d"], parameters: {}, states: 101, isComplete: true },
+  ]);
+});
+
+test("a shortcut that replaces another is switched off too", () => {
+  const { hidden } = tested((m) => {
+    const skips = m.reduces("outer", true) || m.reduces("inner", true);
+    const count = m.cell("count", 0);
+    m.action("Set", (s) => s.set(count, skips ? 2 : 1));
+    m.invariant("Even", (s) => s.get(count) !== 1);
+  });
+  expect(hidden).toMatchObject([{ shortcuts: ["outer", "inner"] }]);
+});
+
+test("shortcuts that cannot be off together are named, and the other pairs are tested", () => {
+  const declare = (badAt: number) => (m: Model) => {
+    hiddenBy(m, ["c", "d"], badAt);
+    if (!m.reduces("a", true) && !m.reduces("b", true)) throw new Error("not modelled");
+  };
+  expect(tested(declare(-1)).untested).toMatchObject([
+    { group: ["a", "b", "c", "d"], because: expect.stringMatching(/^without them, .*not modelled/) },
+  ]);
+  expect(tested(declare(4)).hidden).toMatchObject([{ shortcuts: ["c", "d"] }]);
 });

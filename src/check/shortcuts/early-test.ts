@@ -7,8 +7,8 @@ import { isDeepStrictEqual } from "node:util";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import type { TestRequest, TestResult } from "./model-test.ts";
 import { requestForPass } from "./run-test.ts";
-import type { TestRequest, TestResult } from "./test-shortcuts.ts";
 
 /** Either count takes about as long as the test. */
 const LARGE = { states: 300_000, sets: 5000 };

@@ -8,10 +8,10 @@ import { FalseIgnoreError } from "../../spec/errors.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Violation } from "../../step/trace.ts";
+import { isRetiredLemma } from "../upgrade/retired-lemma.ts";
 
-/** Raft with three servers has about 30 levels. A sample of this width reaches the last one with 15,000 states. */
-const SAMPLE = { name: "sample", width: 400, seed: 1 } as const;
-const SAMPLE_STATES_MAX = 25_000;
+/** A sample stores the successors of its states too. This limit lets it reach about 30 levels of Raft with three servers. */
+const SAMPLE_STATES_PER_WIDTH = 62.5;
 
 const MEMORY_BYTES_MAX = 2 ** 29;
 
@@ -50,8 +50,10 @@ export function searchLevels(declare: () => Model, claim: Claim, statesMax: numb
 }
 
 /** Searches a sample of each level. It seldom contains a loop, and a temporal property would switch `m.ignore` off. */
-export function searchSample(declare: () => Model, claim: Claim): LimitedResult {
-  return search(declare, { ...claim, checksTemporal: false }, { kind: SAMPLE, statesMax: SAMPLE_STATES_MAX });
+export function searchSample(declare: () => Model, claim: Claim, width: number): LimitedResult {
+  const kind = { name: "sample", width, seed: 1 } as const;
+  const statesMax = Math.round(width * SAMPLE_STATES_PER_WIDTH);
+  return search(declare, { ...claim, checksTemporal: false }, { kind, statesMax });
 }
 
 function search(
@@ -62,7 +64,8 @@ function search(
   const model = declare();
   const checked = model
     .checkedProperties(claim.properties)
-    .filter(({ kind }) => claim.checksTemporal || !isTemporal(kind));
+    .filter(({ kind }) => claim.checksTemporal || !isTemporal(kind))
+    .filter(({ name }) => !isRetiredLemma(name, model));
   const chosen: Chosen = {
     ...limits,
     properties: checked.map(({ name }) => name),

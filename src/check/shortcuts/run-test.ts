@@ -6,7 +6,7 @@ import { EXIT, UserError } from "../errors.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import type { TestRequest, TestResult } from "./test-shortcuts.ts";
+import type { TestRequest, TestResult } from "./model-test.ts";
 
 /** Returns the request that tests the claim that every selected property holds. */
 export function requestForPass(run: RunInfo, { search }: CheckedOptions): TestRequest {

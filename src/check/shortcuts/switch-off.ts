@@ -8,7 +8,7 @@ import { wordsFor } from "../options/check-words.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { shellCommand } from "../system/shell.ts";
-import type { Hidden } from "./test-shortcuts.ts";
+import type { Hidden } from "./model-test.ts";
 
 export function withValues(given: readonly GivenParameter[], values: ParameterValues): GivenParameter[] {
   const added = Object.keys(values).filter((name) => !given.some((one) => one.name === name));
@@ -29,15 +29,19 @@ export function withoutShortcut(
 export function describeHidden(
   { file, parameters: all, atDefault = [] }: RunInfo,
   options: CheckedOptions,
-  { shortcut, text, parameters: changes }: Hidden,
-): SwitchedOffShortcut {
+  { shortcuts, text, parameters: changes }: Hidden,
+): SwitchedOffShortcut[] {
   // The command has no --simulate, so it must name the values that a simulation has by default.
   const values = Object.fromEntries(Object.entries(all).filter(([name]) => !atDefault.includes(name)));
   const { properties, skipProperties, only, refines, map } = options.given;
   const given = { properties, skipProperties, only, refines, map, deadlock: options.search.deadlock };
-  const parameters = withoutShortcut(withValues(options.parameters, { ...values, ...changes }), shortcut);
+  const parameters = shortcuts.reduce(
+    withoutShortcut,
+    withValues(options.parameters, { ...values, ...changes }),
+  );
   const command = shellCommand([file, ...wordsFor({ ...options, given, parameters }, false)]);
-  return { shortcut, hides: text, command };
+  const group = shortcuts.length > 1 && { group: shortcuts };
+  return shortcuts.map((shortcut) => ({ shortcut, hides: text, command, ...group }));
 }
 
 export function describeRead(
@@ -45,8 +49,8 @@ export function describeRead(
   options: CheckedOptions,
   { shortcut, property }: HiddenRead,
 ): SwitchedOffShortcut {
-  const hidden = { shortcut, text: `a value that ${property} reads`, parameters: {}, steps: 0 };
-  return { ...describeHidden(run, options, hidden), readBy: property };
+  const hidden = { shortcuts: [shortcut], text: `a value that ${property} reads`, parameters: {}, steps: 0 };
+  return { ...describeHidden(run, options, hidden)[0], readBy: property };
 }
 
 export function switchOff(options: CheckedOptions, one: SwitchedOffShortcut): CheckedOptions {

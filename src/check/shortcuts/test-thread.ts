@@ -2,7 +2,8 @@
 import { mute } from "../../guard/patches/spec-console.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { openSpec } from "../load/load-spec.ts";
-import { type TestRequest, type TestResult, testShortcuts } from "./test-shortcuts.ts";
+import type { TestRequest, TestResult } from "./model-test.ts";
+import { testShortcuts } from "./test-shortcuts.ts";
 
 export async function test(file: string, bundle: BundleFile, request: TestRequest): Promise<TestResult> {
   mute(true);

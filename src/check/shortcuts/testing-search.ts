@@ -6,7 +6,7 @@
  */
 import { claimsAbsence } from "../../report/assumptions.ts";
 import { isComplete, type RunInfo } from "../../report/run-info.ts";
-import type { Shortcuts } from "../../report/shortcuts/shortcuts.ts";
+import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts/shortcuts.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
 import type { Note, Observation } from "../../spec/notes.ts";
 import { type HiddenRead, hiddenReadsIn } from "../../spec/shortcuts/hidden-fields.ts";
@@ -18,10 +18,10 @@ import type { Bundle } from "../load/bundle.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { Searched } from "../simulate/state.ts";
 import { EarlyTest, type Test } from "./early-test.ts";
+import type { TestResult } from "./model-test.ts";
 import { areRecorded } from "./record.ts";
 import { requestOf, testInThread } from "./run-test.ts";
 import { asInCheckpoint, describeHidden, describeRead, fromTheStart, switchOff } from "./switch-off.ts";
-import type { TestResult } from "./test-shortcuts.ts";
 
 interface Check {
   readonly bundling: Promise<Bundle>;
@@ -29,7 +29,7 @@ interface Check {
   readonly signal: AbortSignal | undefined;
 }
 
-const NO_TESTS: TestResult = { tests: [], untested: [], hidden: [] };
+const NO_TESTS: TestResult = { tests: [], jointTests: [], untested: [], hidden: [] };
 
 /** `watch` adds to the hooks of an exhaustive search. */
 type Search<Last> = (options: CheckedOptions, watch: (hooks: SearchHooks) => SearchHooks) => Promise<Last>;
@@ -81,13 +81,19 @@ export async function testingShortcuts<Last extends Observed>(
     }
     const [hidden] = tested.hidden;
     if (hidden !== undefined) {
-      options = fromTheStart(switchOff(options, describeHidden(run, options, hidden)), spent);
+      options = fromTheStart(describeHidden(run, options, hidden).reduce(switchOff, options), spent);
       continue;
     }
     if (!isPass && options.switchedOff === undefined) return last;
-    const { tests, untested } = tested;
+    const { tests, jointTests, untested } = tested;
     const switchedOff = options.switchedOff?.shortcuts ?? [];
-    const evidence = { isRecorded: await recording, tests, untested, switchedOff };
+    const evidence = {
+      isRecorded: await recording,
+      tests,
+      ...(jointTests.length > 0 && { jointTests }),
+      untested,
+      switchedOff,
+    };
     return { ...last, loadedInfo: withShortcuts(run, found, evidence), found: { ...found, seconds } };
   }
 }
@@ -129,7 +135,7 @@ function withShortcuts(
   const { reductionsOn: on = [], simplifications = [] } = run;
   if (on.length + simplifications.length + evidence.switchedOff.length === 0) return run;
   // Random walks can miss the failure that the test has found.
-  const missed = foundNothing(found) && !isComplete(found) ? evidence.switchedOff : [];
+  const missed = foundNothing(found) && !isComplete(found) ? oneOfEachGroup(evidence.switchedOff) : [];
   const notes = missed
     .filter(({ readBy }) => readBy === undefined)
     .map(

@@ -1,4 +1,5 @@
 /** The evidence for the shortcuts of a check, as data and in words. */
+import { listed } from "../layout.ts";
 
 type ParameterValues = Readonly<Record<string, number | boolean | string>>;
 
@@ -12,10 +13,17 @@ export interface ShortcutTest {
   readonly isComplete: boolean;
 }
 
+/** A search without several shortcuts, which found no failure. */
+export interface JointShortcutTest extends Omit<ShortcutTest, "shortcut"> {
+  readonly shortcuts: readonly string[];
+}
+
 /** A shortcut whose test gave no answer. */
 export interface UntestedShortcut {
   readonly shortcut: string;
   readonly because: string;
+  /** Set if only the search without all of these shortcuts gave no answer. `shortcut` is the first of them. */
+  readonly group?: readonly string[];
 }
 
 export const NEEDED_TO_START = "the initial states or the steps of startAfter need it";
@@ -27,6 +35,8 @@ export interface SwitchedOffShortcut {
   readonly hides: string;
   /** The command that checks the model of the test. */
   readonly command: string;
+  /** Set if the finding appears only when all of these shortcuts are off. Each has an entry. */
+  readonly group?: readonly string[];
   /** Set if no test has failed, but this property has read a field that the shortcut changes (`m.hides`). */
   readonly readBy?: string;
 }
@@ -39,6 +49,8 @@ export interface Shortcuts {
   /** Whether the sources are those of a packaged spec. Their shortcuts are not tested again. */
   readonly isRecorded: boolean;
   readonly tests: readonly ShortcutTest[];
+  /** The searches without all shortcuts, and without pairs; absent if none ran. */
+  readonly jointTests?: readonly JointShortcutTest[];
   readonly untested: readonly UntestedShortcut[];
   readonly switchedOff: readonly SwitchedOffShortcut[];
 }
@@ -48,7 +60,16 @@ export function recordedInWords(shortcuts: Shortcuts | undefined): string[] {
   return shortcuts?.isRecorded ? [[...shortcuts.on, ...shortcuts.simplifications].join(", ")] : [];
 }
 
-export function switchedOffInWords({ shortcut, hides, readBy }: SwitchedOffShortcut): string {
+/** Returns one entry for each shortcut or group of shortcuts that was switched off. */
+export function oneOfEachGroup(switchedOff: readonly SwitchedOffShortcut[] = []): SwitchedOffShortcut[] {
+  return switchedOff.filter(({ shortcut, group }) => group === undefined || group[0] === shortcut);
+}
+
+export function switchedOffInWords({ shortcut, hides, group, readBy }: SwitchedOffShortcut): string {
+  if (group !== undefined) {
+    const names = listed(group.map((name) => `"${name}"`));
+    return `The shortcuts ${names} were switched off, because they hide ${hides} in a small model.`;
+  }
   if (readBy !== undefined)
     return `The shortcut "${shortcut}" was switched off, because it changes ${hides}.`;
   return `The shortcut "${shortcut}" was switched off, because it hides ${hides} in a small model.`;

@@ -5,7 +5,7 @@ import { setsInWords } from "../counts.ts";
 import { bytes, duration, grouped, hang, listed, plural } from "../layout.ts";
 import { noteFields } from "../notes.ts";
 import { type Beyond, type Expected, isComplete, type RunInfo } from "../run-info.ts";
-import { recordedInWords } from "../shortcuts/shortcuts.ts";
+import { oneOfEachGroup, recordedInWords } from "../shortcuts/shortcuts.ts";
 import { warningsOf, warningText } from "../warnings.ts";
 import { boundsInWords, checkedInWords, coverageInWords, goalNeedInWords } from "./coverage-text.ts";
 import { faultsInWords } from "./faults-text.ts";
@@ -64,7 +64,7 @@ export function summaryLines(
   const hasBounds = result.bounds.some(({ hit }) => hit || !compact) || (!compact && isComplete(result));
   const outlook = run.next && outlookOf(run.next, result);
   const exhaustive = result.simulation?.exhaustive;
-  const switchedOff = run.shortcuts?.switchedOff ?? [];
+  const switchedOff = oneOfEachGroup(run.shortcuts?.switchedOff);
   const details = [
     ...row("Outlook", outlook ? [outlook.text] : []),
     // Commands are not wrapped, so that they can be copied.

@@ -6,7 +6,7 @@ import { assumptionsText, claimsAbsence } from "../assumptions.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
 import { isComplete, isLeftOut, isOnlyCounted, REFINES, type RunInfo } from "../run-info.ts";
-import { switchedOffInWords } from "../shortcuts/shortcuts.ts";
+import { oneOfEachGroup, switchedOffInWords } from "../shortcuts/shortcuts.ts";
 import { causesInWords, hasOnlyKnown } from "./findings.ts";
 import {
   findingsInWords,
@@ -27,7 +27,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     ...causesInWords(result),
     ...toleratedInWords(result),
     ...skippingInWords({ run, result }),
-    ...(run.shortcuts?.switchedOff ?? []).map(switchedOffInWords),
+    ...oneOfEachGroup(run.shortcuts?.switchedOff).map(switchedOffInWords),
   ].join(" ");
   const isAbsent = claimsAbsence(result);
   const isAuditCut =

@@ -36,6 +36,13 @@ export function mutantsOf(file: string, end?: string): EditedFile[] {
     });
 }
 
+/** Returns a file with one passage replaced. */
+export function edited(file: string, old: string, replacement: string): EditedFile {
+  const source = readFileSync(inSpecs(file), "utf8");
+  if (!source.includes(old)) throw new Error(`${file} lacks the text ${old}`);
+  return { name: `${file} ${brief(replacement)}`, file, text: source.replace(old, replacement) };
+}
+
 /** Loads an edited spec in this thread, which is many times faster than a check. */
 export async function loadEdited(spec: string, { file, text }: EditedFile): Promise<Spec> {
   const { outputFiles } = await build({

@@ -2,6 +2,7 @@
 import { STOP } from "../../../src/engine/stop.ts";
 import type { SearchOptions } from "../../../src/search/result.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
+import { switchNameOf } from "../../../src/spec/shortcuts/switch.ts";
 import { searched as searchSets } from "../../search/reduce/reduced.ts";
 import { explore, memoryFor } from "../engine.ts";
 import { checkEdited, type EditedFile, loadEdited } from "./edited-spec.ts";
@@ -56,8 +57,9 @@ export async function judge(
     const why = `${failure} with ${JSON.stringify(off)}`;
     const { exitCode, shortcuts } = await checkEdited(subject.spec, mutant, { set: values, reduce });
     if (exitCode !== 0) return { outcome: "revealed", why };
-    const isNamed = shortcuts?.untested.some(({ shortcut }) =>
-      [shortcut, "all"].includes(String(off.unreduced)),
+    const names = String(off.unreduced ?? off["shortcuts-off"]).split("+");
+    const isNamed = shortcuts?.untested.some(
+      ({ shortcut }) => names.includes("all") || names.includes(switchNameOf(shortcut)),
     );
     return { outcome: isNamed && failure.startsWith("RuleError") ? "named" : "hidden", why };
   }

@@ -1,5 +1,5 @@
 /** The packaged specs whose rules are mutated, with the settings that switch their shortcuts off. */
-import { type EditedFile, mutantsOf } from "./edited-spec.ts";
+import { type EditedFile, edited, mutantsOf } from "./edited-spec.ts";
 
 export type Values = Readonly<Record<string, number | boolean | string>>;
 
@@ -10,21 +10,34 @@ export interface Subject {
   readonly values: Values;
   /** Whether that check has `--reduce`. The other searches never have it. */
   readonly reduce?: true;
-  /** Changes of these parameters. The models of `sampled` are too large for a whole search. */
+  /** Changes of these parameters. `searched` gets its first levels, and `sampled` a sample of each level. */
   readonly searched: readonly Values[];
   readonly sampled: readonly Values[];
 }
 
 const unreduced = (...names: string[]): Values[] => names.map((name) => ({ unreduced: name }));
 
+/** Only a Raft without both `refusals` and `steps` shows this mistake. */
+export const candidateKeepsVotes = (): EditedFile =>
+  edited(
+    "raft/protocol.ts",
+    "return withTerm(me, term);\n  if (!answer.granted",
+    'return me.role === "candidate" ? me.set("currentTerm", term) : withTerm(me, term);\n  if (!answer.granted',
+  );
+
 export const RAFT: Subject = {
   spec: "raft.ts",
-  mutants: () =>
-    ["protocol", "server", "sending", "handlers"].flatMap((name) => mutantsOf(`raft/${name}.ts`)),
+  mutants: () => [
+    ...["protocol", "server", "sending", "handlers"].flatMap((name) => mutantsOf(`raft/${name}.ts`)),
+    candidateKeepsVotes(),
+  ],
   values: {},
   searched: [
     ...unreduced("heartbeats", "steps", "sending", "entries", "refusals"),
     { "shortcuts-off": "vote-refusals" },
+    // The audit tests `ignored`. With it, the first levels of this search reach deeper.
+    { "shortcuts-off": "refusals+sending+heartbeats+steps+entries+vote-refusals" },
+    ...unreduced("all"),
   ],
   sampled: unreduced("ignored", "all"),
 };
@@ -34,7 +47,7 @@ export const ZAB: Subject = {
   mutants: () => ["protocol", "server"].flatMap((name) => mutantsOf(`zab/${name}.ts`)),
   // The correct spec stays below this bound, but some mutants would not end without it.
   values: { maxEpoch: 3 },
-  searched: unreduced("all"),
+  searched: [...unreduced("all"), { "shortcuts-off": "forgetting+joining+payload" }],
   sampled: [],
 };
 

@@ -1,0 +1,205 @@
+/** The searches of one model without some of its shortcuts: each alone, all together, and in pairs. */
+import { listed } from "../../report/layout.ts";
+import {
+  type JointShortcutTest,
+  NEEDED_TO_START,
+  type ShortcutTest,
+  type UntestedShortcut,
+} from "../../report/shortcuts/shortcuts.ts";
+import type { ParameterValues } from "../../search/walks/round.ts";
+import { canStart, type Variant } from "../../search/walks/variants.ts";
+import type { Spec } from "../../spec/define-spec.ts";
+import { SpecError } from "../../spec/errors.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { withShortcutsOff } from "../../spec/shortcuts/switch.ts";
+import { describeThrown, oneLine, orElse } from "../errors.ts";
+import {
+  type Claim,
+  type Contradiction,
+  type LimitedResult,
+  searchLevels,
+  searchSample,
+} from "./limited-search.ts";
+
+/** A model is small if it has at most this many states with its shortcuts. Raft's default model has 3,449. */
+export const SMALL_STATES = 5000;
+
+/** The size of one test. A small model gets a search of its first levels; any other gets it only for temporal properties. */
+interface Effort {
+  readonly levelStates: number;
+  readonly levelStatesForLoops: number;
+  readonly sampleWidth: number;
+}
+
+/** Raft's default model has at most 48,858 states without one shortcut. The sample reaches the last of its 30 levels. */
+const THOROUGH: Effort = { levelStates: 60_000, levelStatesForLoops: 15_000, sampleWidth: 400 };
+
+/** For a pair of shortcuts. The search without all shortcuts has covered the first levels. */
+const DEEP: Effort = { levelStates: 0, levelStatesForLoops: 5000, sampleWidth: 150 };
+
+export interface TestRequest {
+  readonly parameters: ParameterValues;
+  readonly claim: Claim;
+  /** The distinct states of the check; null if it did not count all of them. */
+  readonly states: number | null;
+  readonly isAudited: boolean;
+}
+
+/** A contradiction that appears once all of `shortcuts` are off. */
+export interface Hidden extends Contradiction, Pick<JointShortcutTest, "shortcuts" | "parameters"> {}
+
+export interface TestResult {
+  readonly tests: ShortcutTest[];
+  readonly jointTests: JointShortcutTest[];
+  readonly untested: UntestedShortcut[];
+  /** Sorted by steps, because the search at the user's size finds a shallow failure soonest. */
+  readonly hidden: Hidden[];
+}
+
+export class ModelTest {
+  readonly result: TestResult = { tests: [], jointTests: [], untested: [], hidden: [] };
+  readonly #spec: Spec;
+  readonly #variant: Variant;
+  readonly #claim: Claim;
+  /** The parameters that differ from those of the check. */
+  readonly #changes: ParameterValues;
+  /** The shortcuts that `testAll` has switched off, unless its search was complete. */
+  #forPairs: readonly string[] = [];
+  #firstLevels: LimitedResult | undefined;
+  #withShortcuts: LimitedResult | undefined;
+
+  constructor(spec: Spec, variant: Variant, { claim, parameters, states }: TestRequest) {
+    this.#spec = spec;
+    this.#variant = variant;
+    this.#claim = claim;
+    const changes = Object.entries(variant.parameters).filter(([name, value]) => parameters[name] !== value);
+    this.#changes = Object.fromEntries(changes);
+    if (changes.length > 0 || states === null) return;
+    // The check has searched this very model.
+    this.#withShortcuts = { states, isComplete: true, contradiction: null, undecided: [] };
+    this.#firstLevels = { ...this.#withShortcuts, isComplete: states <= SMALL_STATES };
+  }
+
+  get hasFailure(): boolean {
+    return this.result.hidden.length > 0;
+  }
+
+  get needsPairs(): boolean {
+    return this.#forPairs.length > 2;
+  }
+
+  testEach(names: readonly string[]): void {
+    for (const name of names) if (this.#variant.model.reductionsOn.has(name)) this.#attempt([name], THOROUGH);
+  }
+
+  /** Call `testEach` first. A shortcut stays on if the spec cannot be searched without it. */
+  testAll(names: readonly string[]): void {
+    const { tests, jointTests, untested } = this.result;
+    const isNeeded = (name: string): boolean =>
+      untested.some(({ shortcut }) => shortcut === name) && !tests.some(({ shortcut }) => shortcut === name);
+    const all = this.#withNested(
+      names.filter((name) => this.#variant.model.reductionsOn.has(name) && !isNeeded(name)),
+    );
+    if (all.length < 2) return;
+    this.#attempt(all, THOROUGH);
+    if (jointTests[0]?.isComplete !== true) this.#forPairs = all;
+  }
+
+  testPairs(): void {
+    const names = this.#forPairs;
+    const pairs = names.flatMap((one, at) => names.slice(at + 1).map((other) => [one, other]));
+    for (const pair of pairs) if (!this.hasFailure) this.#attempt(pair, DEEP);
+  }
+
+  /** Adds the shortcuts that the spec uses only once others are off, as in `m.reduces(a) || m.reduces(b)`. */
+  #withNested(off: readonly string[]): readonly string[] {
+    const on = orElse(() => [...this.#without(off).model.reductionsOn.keys()], []);
+    const nested = on.filter((name) => !this.#variant.model.reductionsOn.has(name));
+    return nested.length === 0 ? off : this.#withNested([...off, ...nested]);
+  }
+
+  #without(off: readonly string[]): Variant {
+    const given = this.#variant.parameters;
+    const parameters = off.length === 0 ? given : withShortcutsOff(given, off);
+    return { parameters, model: this.#spec.instantiate(parameters) };
+  }
+
+  /** A correct spec may be unable to work without a shortcut, and may say so with any error. */
+  #attempt(off: readonly string[], effort: Effort): void {
+    let because: string | null;
+    try {
+      because = this.#test(off, effort);
+    } catch (error) {
+      const message = error instanceof SpecError ? error.message : describeThrown(error);
+      because = `${withoutInWords(off)}, the spec has an error: ${oneLine(message)}`;
+    }
+    const group = off.length > 1 && { group: off };
+    if (because !== null) this.result.untested.push({ shortcut: off[0], because, ...group });
+  }
+
+  /** Adds to the result. Returns why the test gave no answer, or null. */
+  #test(off: readonly string[], effort: Effort): string | null {
+    if (!canStart(this.#without(off))) return NEEDED_TO_START;
+    const { tests, jointTests, hidden } = this.result;
+    const searched = this.#search(off, effort, hidden[0]?.steps);
+    const { states, isComplete, lacksMemory, contradiction, undecided } = searched;
+    const parameters = this.#changes;
+    if (contradiction !== null) {
+      const anyway = this.#baseline().contradiction;
+      if (anyway !== null) return `the test finds ${anyway.text} even with all shortcuts`;
+      hidden.push(this.#withFewest({ shortcuts: off, parameters, ...contradiction }));
+      hidden.sort((a, b) => a.steps - b.steps);
+      return null;
+    }
+    if (lacksMemory) return "the test ran out of memory";
+    if (off.length === 1) tests.push({ shortcut: off[0], parameters, states, isComplete });
+    else jointTests.push({ shortcuts: off, parameters, states, isComplete });
+    const open = undecided.filter((name) => !this.#baseline().undecided.includes(name));
+    return open.length === 0 ? null : `${withoutInWords(off)}, the bounds leave ${listed(open)} undecided`;
+  }
+
+  /** Keeps each shortcut that does not hide the failure. Without all of them, the user's check might never reach it. */
+  #withFewest(found: Hidden): Hidden {
+    let fewest = found;
+    for (const name of found.shortcuts) {
+      // Each shortcut has passed its test alone.
+      if (fewest.shortcuts.length <= 2) break;
+      const shortcuts = fewest.shortcuts.filter((other) => other !== name);
+      const contradiction = orElse(
+        () => this.#search(shortcuts, THOROUGH, found.steps + 1).contradiction,
+        null,
+      );
+      if (contradiction !== null) fewest = { ...found, shortcuts, ...contradiction };
+    }
+    return fewest;
+  }
+
+  #baseline(): LimitedResult {
+    this.#withShortcuts ??= this.#isSmall() ? this.#firstLevels! : this.#search([], THOROUGH, undefined);
+    return this.#withShortcuts;
+  }
+
+  #isSmall(): boolean {
+    this.#firstLevels ??= searchLevels(() => this.#without([]).model, this.#claim, SMALL_STATES);
+    return this.#firstLevels.isComplete;
+  }
+
+  #search(off: readonly string[], effort: Effort, depthMax: number | undefined): LimitedResult {
+    const declare = (): Model => this.#without(off).model;
+    const claim = { ...this.#claim, depthMax };
+    // A sample has the first levels too, but finds no loops.
+    const levelStates = Math.max(
+      this.#isSmall() ? effort.levelStates : 0,
+      claim.checksTemporal ? effort.levelStatesForLoops : 0,
+    );
+    if (levelStates === 0) return searchSample(declare, claim, effort.sampleWidth);
+    const levels = searchLevels(declare, claim, levelStates);
+    if (levels.isComplete || levels.contradiction !== null) return levels;
+    const sample = searchSample(declare, claim, effort.sampleWidth);
+    return { ...levels, ...sample, states: levels.states + sample.states, isComplete: false };
+  }
+}
+
+function withoutInWords(off: readonly string[]): string {
+  return off.length === 1 ? "without it" : "without them";
+}
