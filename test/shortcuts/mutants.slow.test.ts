@@ -18,7 +18,7 @@ test.each([
 
 test("a candidate that keeps its votes in a later term fails, although two shortcuts each hide that", async () => {
   const options = { set: { requests: 0 }, properties: ["ElectionSafety"] };
-  const group = ["refusals", "steps"];
+  const group = ["steps", "vote refusals"];
   expect(await checkEdited("raft.ts", candidateKeepsVotes(), options)).toMatchObject({
     exitCode: 12,
     violations: [{ property: "ElectionSafety" }],

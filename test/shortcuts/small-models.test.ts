@@ -157,7 +157,7 @@ test("pairs find a failure that is too deep for the search without all shortcuts
     (m) => {
       hiddenBy(m, ["a", "b"], 90);
       if (m.reduces("no noise", true)) return;
-      for (let at = 0; at < 30; at++) {
+      for (let at = 0; at < 60; at++) {
         const bit = m.cell<boolean>(`bit${at}`, false);
         m.action(`Set${at}`, (s) => s.set(bit, true));
       }

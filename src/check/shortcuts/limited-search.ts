@@ -4,14 +4,12 @@ import { STOP } from "../../engine/stop.ts";
 import { type Chosen, type Searched, searchHere } from "../../search/here/search-here.ts";
 import { LEVELS } from "../../search/kind/search-kind.ts";
 import type { SearchOptions } from "../../search/result.ts";
+import { collectGarbage } from "../../search/system/reserved.ts";
 import { FalseIgnoreError } from "../../spec/errors.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Violation } from "../../step/trace.ts";
 import { isRetiredLemma } from "../upgrade/retired-lemma.ts";
-
-/** A sample stores the successors of its states too. This limit lets it reach about 30 levels of Raft with three servers. */
-const SAMPLE_STATES_PER_WIDTH = 62.5;
 
 const MEMORY_BYTES_MAX = 2 ** 29;
 
@@ -37,11 +35,19 @@ export interface LimitedResult {
   readonly states: number;
   /** Whether all states were searched, up to `depthMax`. */
   readonly isComplete: boolean;
+  /** Set if a sample has reached its last level. */
+  readonly hasAllLevels?: true;
   /** Set if the search stopped before its limit on states. */
   readonly lacksMemory?: true;
   readonly contradiction: Contradiction | null;
   /** The temporal properties that the bounds of a complete search leave undecided. */
   readonly undecided: readonly string[];
+}
+
+export interface SampleSize {
+  /** The states of each level that are expanded. */
+  readonly width: number;
+  readonly statesMax: number;
 }
 
 /** Searches the first levels. `declare` returns a new model. Throws if the spec breaks a rule. */
@@ -50,9 +56,12 @@ export function searchLevels(declare: () => Model, claim: Claim, statesMax: numb
 }
 
 /** Searches a sample of each level. It seldom contains a loop, and a temporal property would switch `m.ignore` off. */
-export function searchSample(declare: () => Model, claim: Claim, width: number): LimitedResult {
+export function searchSample(
+  declare: () => Model,
+  claim: Claim,
+  { width, statesMax }: SampleSize,
+): LimitedResult {
   const kind = { name: "sample", width, seed: 1 } as const;
-  const statesMax = Math.round(width * SAMPLE_STATES_PER_WIDTH);
   return search(declare, { ...claim, checksTemporal: false }, { kind, statesMax });
 }
 
@@ -61,6 +70,8 @@ function search(
   claim: Claim,
   limits: Pick<Chosen, "kind" | "statesMax">,
 ): LimitedResult {
+  // Each search reserves gigabytes of address space, which only a collection frees.
+  collectGarbage();
   const model = declare();
   const checked = model
     .checkedProperties(claim.properties)
@@ -103,6 +114,7 @@ function resultOf(
   return {
     states: distinct,
     isComplete: stop === STOP.none || stop === STOP.bounds || stop === STOP.depth,
+    ...(stop === STOP.sample && { hasAllLevels: true }),
     ...((stop === STOP.memory || stop === STOP.capacity) && { lacksMemory: true }),
     contradiction,
     undecided: undecided.map(({ name }) => name),

@@ -17,6 +17,7 @@ import {
   type Claim,
   type Contradiction,
   type LimitedResult,
+  type SampleSize,
   searchLevels,
   searchSample,
 } from "./limited-search.ts";
@@ -28,14 +29,25 @@ export const SMALL_STATES = 5000;
 interface Effort {
   readonly levelStates: number;
   readonly levelStatesForLoops: number;
-  readonly sampleWidth: number;
+  readonly sample: SampleSize;
 }
 
 /** Raft's default model has at most 48,858 states without one shortcut. The sample reaches the last of its 30 levels. */
-const THOROUGH: Effort = { levelStates: 60_000, levelStatesForLoops: 15_000, sampleWidth: 400 };
+const THOROUGH: Effort = {
+  levelStates: 60_000,
+  levelStatesForLoops: 15_000,
+  sample: { width: 400, statesMax: 25_000 },
+};
 
-/** For a pair of shortcuts. The search without all shortcuts has covered the first levels. */
-const DEEP: Effort = { levelStates: 0, levelStatesForLoops: 5000, sampleWidth: 150 };
+/** Without all shortcuts, that model has millions of states in 68 levels. Its sample ends after about 100,000. */
+const LONG: Effort = { ...THOROUGH, sample: { width: 400, statesMax: 150_000 } };
+
+/** For a pair of shortcuts that has many states. The search without all shortcuts has covered the first levels. */
+const NARROW: Effort = {
+  levelStates: 0,
+  levelStatesForLoops: 5000,
+  sample: { width: 150, statesMax: 10_000 },
+};
 
 export interface TestRequest {
   readonly parameters: ParameterValues;
@@ -65,6 +77,8 @@ export class ModelTest {
   readonly #changes: ParameterValues;
   /** The shortcuts that `testAll` has switched off, unless its search was complete. */
   #forPairs: readonly string[] = [];
+  /** Whether the sample of `testAll` has reached its last level. */
+  #hasAllLevels = false;
   #firstLevels: LimitedResult | undefined;
   #withShortcuts: LimitedResult | undefined;
 
@@ -94,21 +108,32 @@ export class ModelTest {
 
   /** Call `testEach` first. A shortcut stays on if the spec cannot be searched without it. */
   testAll(names: readonly string[]): void {
-    const { tests, jointTests, untested } = this.result;
+    const { tests, untested } = this.result;
     const isNeeded = (name: string): boolean =>
       untested.some(({ shortcut }) => shortcut === name) && !tests.some(({ shortcut }) => shortcut === name);
     const all = this.#withNested(
       names.filter((name) => this.#variant.model.reductionsOn.has(name) && !isNeeded(name)),
     );
     if (all.length < 2) return;
-    this.#attempt(all, THOROUGH);
-    if (jointTests[0]?.isComplete !== true) this.#forPairs = all;
+    const searched = this.#attempt(all, LONG);
+    if (searched?.isComplete !== true) this.#forPairs = all;
+    this.#hasAllLevels = searched?.hasAllLevels === true;
   }
 
+  /**
+   * A pair with few states can be searched whole. Any other pair gets only a sample, which adds little if the sample of
+   * `testAll` has reached its last level.
+   */
   testPairs(): void {
     const names = this.#forPairs;
     const pairs = names.flatMap((one, at) => names.slice(at + 1).map((other) => [one, other]));
-    for (const pair of pairs) if (!this.hasFailure) this.#attempt(pair, DEEP);
+    const small = this.result.tests.filter(({ states, isComplete }) => isComplete && states <= SMALL_STATES);
+    for (const pair of pairs) {
+      if (pair.every((name) => small.some(({ shortcut }) => shortcut === name)))
+        this.#attempt(pair, THOROUGH);
+      else if (!this.#hasAllLevels) this.#attempt(pair, NARROW);
+      if (this.hasFailure) return;
+    }
   }
 
   /** Adds the shortcuts that the spec uses only once others are off, as in `m.reduces(a) || m.reduces(b)`. */
@@ -124,24 +149,25 @@ export class ModelTest {
     return { parameters, model: this.#spec.instantiate(parameters) };
   }
 
-  /** A correct spec may be unable to work without a shortcut, and may say so with any error. */
-  #attempt(off: readonly string[], effort: Effort): void {
+  /** Returns null if the search cannot run. A correct spec may need a shortcut, and may say so with any error. */
+  #attempt(off: readonly string[], effort: Effort): LimitedResult | null {
+    let searched: LimitedResult | null = null;
     let because: string | null;
     try {
-      because = this.#test(off, effort);
+      if (canStart(this.#without(off))) searched = this.#search(off, effort, this.result.hidden[0]?.steps);
+      because = searched === null ? NEEDED_TO_START : this.#record(off, searched);
     } catch (error) {
       const message = error instanceof SpecError ? error.message : describeThrown(error);
       because = `${withoutInWords(off)}, the spec has an error: ${oneLine(message)}`;
     }
     const group = off.length > 1 && { group: off };
     if (because !== null) this.result.untested.push({ shortcut: off[0], because, ...group });
+    return searched;
   }
 
   /** Adds to the result. Returns why the test gave no answer, or null. */
-  #test(off: readonly string[], effort: Effort): string | null {
-    if (!canStart(this.#without(off))) return NEEDED_TO_START;
+  #record(off: readonly string[], searched: LimitedResult): string | null {
     const { tests, jointTests, hidden } = this.result;
-    const searched = this.#search(off, effort, hidden[0]?.steps);
     const { states, isComplete, lacksMemory, contradiction, undecided } = searched;
     const parameters = this.#changes;
     if (contradiction !== null) {
@@ -192,10 +218,10 @@ export class ModelTest {
       this.#isSmall() ? effort.levelStates : 0,
       claim.checksTemporal ? effort.levelStatesForLoops : 0,
     );
-    if (levelStates === 0) return searchSample(declare, claim, effort.sampleWidth);
+    if (levelStates === 0) return searchSample(declare, claim, effort.sample);
     const levels = searchLevels(declare, claim, levelStates);
     if (levels.isComplete || levels.contradiction !== null) return levels;
-    const sample = searchSample(declare, claim, effort.sampleWidth);
+    const sample = searchSample(declare, claim, effort.sample);
     return { ...levels, ...sample, states: levels.states + sample.states, isComplete: false };
   }
 }

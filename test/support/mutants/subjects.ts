@@ -17,7 +17,7 @@ export interface Subject {
 
 const unreduced = (...names: string[]): Values[] => names.map((name) => ({ unreduced: name }));
 
-/** Only a Raft without both `refusals` and `steps` shows this mistake. */
+/** Only a Raft that sends refused votes, and has `steps` off, shows this mistake. */
 export const candidateKeepsVotes = (): EditedFile =>
   edited(
     "raft/protocol.ts",
