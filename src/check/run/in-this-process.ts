@@ -8,43 +8,29 @@ import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { warningsOf } from "../../report/warnings.ts";
-import { type SearchOutcome, withoutRestart } from "../../search/restart/restart.ts";
-import type {
-  SearchFailure,
-  SearchHooks,
-  SearchOptions,
-  SearchResult,
-  UnloadedSpec,
-} from "../../search/result.ts";
-import { NeverLoaded, RefusedSpec, search as searchInThreads } from "../../search/search.ts";
+import type { SearchFailure, SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
+import { search as searchInThreads } from "../../search/search.ts";
 import { isNameList, type PropertySelection } from "../../spec/selection.ts";
 import { isOfAction, type Violation } from "../../step/trace.ts";
+import { type SearchWith, searchForVerdict } from "../attempts/search-for-verdict.ts";
 import { mayHaveRepair } from "../compare/repair.ts";
-import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import { bundleSpec } from "../load/bundle-spec.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
 import { fileWarnings } from "../load/data-files.ts";
 import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
-import { neverLoaded, strayError } from "../load/stray-error.ts";
 import { isTla } from "../load/tla-files.ts";
-import { Notebook } from "../notes/notebook.ts";
 import { commandFor } from "../options/check-words.ts";
-import { NEEDS_REDUCE, ReduceNeeded, selectingReduce } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";
 import { keysText } from "../options/repeat-keys.ts";
 import { displayPath } from "../paths.ts";
-import { restartingSearch } from "../restart/restarting-search.ts";
-import { restartingSimulation } from "../restart/restarting-simulation.ts";
 import { splittingSearch } from "../restart/splitting-search.ts";
 import { RoundsAdvice } from "../rounds/advice.ts";
-import { testingShortcuts } from "../shortcuts/testing-search.ts";
 import type { Traced } from "../simulate/cause-book.ts";
 import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
-import type { Searched } from "../simulate/state.ts";
 import { packageVersion } from "../version.ts";
 import { withoutObstacles } from "./advice/without-obstacles.ts";
 import { withAdvice, withPlacesInProgress } from "./advising.ts";
@@ -52,9 +38,8 @@ import type { Pass } from "./beyond.ts";
 import { FailureProgress } from "./failure-progress.ts";
 import { NeedsAdvice } from "./needs-advice.ts";
 import { nextCommands } from "./next-commands.ts";
-import type { CheckRequest } from "./prepare.ts";
 import { strongestCheck } from "./strongest.ts";
-import { withoutFallback } from "./unlimited-rounds.ts";
+import { unloadedSpec } from "./unloaded-spec.ts";
 
 export interface FinishedRun
   extends Pick<
@@ -75,13 +60,6 @@ export interface CheckHooks extends SearchHooks {
   readonly onEnding?: () => void;
 }
 
-/** Runs one search: with threads of this process, or on a cluster. */
-export type SearchWith = (
-  spec: UnloadedSpec,
-  options: SearchOptions,
-  hooks: SearchHooks,
-) => Promise<SearchOutcome>;
-
 /** Checks the spec at `path`. Throws a UserError only for wrong inputs; the search's findings are in the result. */
 export async function checkHere(
   path: string,
@@ -95,15 +73,15 @@ export async function checkHere(
   const progress = new FailureProgress(hooks);
   const roundsAdvice = new RoundsAdvice(bundling, asked);
   const needsAdvice = new NeedsAdvice(bundling, hooks.signal);
+  const advising = (watched: SearchHooks, options: CheckedOptions): SearchHooks => {
+    const explain = options.printsText ? needsAdvice.ofShortcuts : undefined;
+    return withAdvice(withPlacesInProgress(roundsAdvice.watching(watched), bundling), options, explain);
+  };
   try {
     const { options, loadedInfo, found, repeating, tolerated, causes, notebook, watched } =
-      await selectingReduce(asked, (selected) =>
-        testingShortcuts({ bundling, options: selected, signal: hooks.signal }, (now, watch) =>
-          searchOrSimulate(
-            { file, bundling, options: now },
-            { path, hooks, progress, roundsAdvice, needsAdvice, searchWith, watch },
-          ),
-        ),
+      await searchForVerdict(
+        { file, bundling, options: asked },
+        { path, hooks, progress, searchWith, advising },
       );
     const bundled = await bundling;
     const info =
@@ -165,60 +143,6 @@ export async function checkHere(
   }
 }
 
-interface Surroundings {
-  readonly path: string;
-  readonly hooks: CheckHooks;
-  readonly progress: FailureProgress;
-  readonly roundsAdvice: RoundsAdvice;
-  readonly needsAdvice: NeedsAdvice;
-  readonly searchWith: SearchWith;
-  readonly watch: (hooks: SearchHooks) => SearchHooks;
-}
-
-/** Runs the search or the simulation that the options ask for, with its checkpoints and restarts. */
-async function searchOrSimulate(
-  { file, bundling, options }: SpecToCheck,
-  { path, hooks, progress, roundsAdvice, needsAdvice, searchWith, watch }: Surroundings,
-) {
-  const notebook = new Notebook(path);
-  let checkpointing = { options, hooks: {} };
-  if (options.search.checkpoint !== undefined) {
-    const bundled = await bundling;
-    const { prepareCheckpointing } = await import("./checkpointed-search.ts");
-    const spec = unloadedSpec({ file, bundling, options });
-    const searchOnce = (round: SearchOptions) =>
-      searchInThreads(spec, round, {
-        ...(hooks.signal && { signal: hooks.signal }),
-        onObserved: notebook.add,
-      }).then(withoutRestart, (error) => Promise.reject(refusal(file, error)));
-    checkpointing = await prepareCheckpointing({ path, bundled, options, notebook, searchOnce });
-  }
-  const search = (given: CheckedOptions, searchHooks: SearchHooks, round = given.search) =>
-    searched(
-      { file, bundling, options: given },
-      round,
-      { ...searchHooks, ...checkpointing.hooks, onObserved: notebook.add },
-      searchWith,
-    );
-  const watched = progress.hooksFor(file, options);
-  const explain = options.printsText ? needsAdvice.ofShortcuts : undefined;
-  const outcome =
-    options.seed === null
-      ? {
-          ...(await search(
-            checkpointing.options,
-            watch(
-              withAdvice(withPlacesInProgress(roundsAdvice.watching(watched), bundling), options, explain),
-            ),
-          )),
-          repeating: options,
-          tolerated: [],
-          causes: null,
-        }
-      : await progress.repeatedDuring(restartingSimulation(options, options.seed, watched, search));
-  return { ...outcome, notebook, watched };
-}
-
 /** Adds to a pass within bounds what lies beyond them, if a text report will show it. */
 async function withBeyond(pass: Pass, { signal }: CheckHooks): Promise<RunInfo> {
   if (pass.result.verdict !== "holds-within" || pass.options.printsText !== true) return pass.run;
@@ -238,62 +162,6 @@ async function comparedWithRepair(
   if (holding.length === 0 && !mayHaveRepair(run.parameters)) return result;
   const { withComparison } = await import("../compare/compare.ts");
   return withComparison(run, result, { bundle: bundleData(bundled), holding }, signal);
-}
-
-interface SpecToCheck {
-  readonly file: string;
-  readonly bundling: Promise<Bundle>;
-  /** The options as the user gave them. The rounds of a simulation search with other limits. */
-  readonly options: CheckedOptions;
-}
-
-function unloadedSpec({ file, bundling, options }: SpecToCheck): UnloadedSpec {
-  return {
-    preparedBy: new URL("./prepare.js", import.meta.url).href,
-    ask: bundling.then((bundled): CheckRequest => ({ file, bundle: bundleData(bundled), options })),
-  };
-}
-
-/** Runs the search. The RunInfo is null if the first worker never loaded the spec. Locations refer to the bundle. */
-async function searched(
-  toCheck: SpecToCheck,
-  round: SearchOptions,
-  hooks: SearchHooks,
-  searchWith: SearchWith,
-): Promise<Searched> {
-  const { file } = toCheck;
-  const spec = unloadedSpec(toCheck);
-  let loadedInfo: RunInfo | null = null;
-  const onLoaded = (loaded: unknown): void => {
-    loadedInfo = loaded as RunInfo;
-    hooks.onLoaded?.(loaded);
-  };
-  try {
-    // All restarts share one start time, so that they share the time limit.
-    const all = { startedAt: performance.now(), ...hooks, onLoaded };
-    const found = await restartingSearch(round, all, async (now) => {
-      const outcome = await searchWith(spec, now, all);
-      return withoutFallback(outcome, loadedInfo, toCheck.options);
-    });
-    return { found: withoutRefuted(found, loadedInfo), loadedInfo };
-  } catch (error) {
-    throw refusal(file, error);
-  }
-}
-
-/** A spec that breaks a rule may cause false findings, so they are not named. A driver that dies does not refute one. */
-function withoutRefuted(found: SearchResult, run: RunInfo | null): SearchResult {
-  const { unconfirmed, ...others } = found;
-  const isRefused =
-    found.failure !== null && found.failure.kind !== "system" && run?.implementation === undefined;
-  return isRefused ? others : found;
-}
-
-/** Converts an error from loading or searching the spec into the error to show to the user. */
-function refusal(file: string, error: unknown): unknown {
-  if (error instanceof RefusedSpec)
-    return error.cause === NEEDS_REDUCE ? new ReduceNeeded() : thrownFrom(error.cause as ErrorData);
-  return error instanceof NeverLoaded ? neverLoaded(file) : strayError(error);
 }
 
 /** Returns the RunInfo of a run that ended before its spec was loaded. */

@@ -1,0 +1,18 @@
+import type { UnloadedSpec } from "../../search/result.ts";
+import { type Bundle, bundleData } from "../load/bundle.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import type { CheckRequest } from "./prepare.ts";
+
+export interface SpecToCheck {
+  readonly file: string;
+  readonly bundling: Promise<Bundle>;
+  /** The options as the user gave them. The rounds of a simulation search with other limits. */
+  readonly options: CheckedOptions;
+}
+
+export function unloadedSpec({ file, bundling, options }: SpecToCheck): UnloadedSpec {
+  return {
+    preparedBy: new URL("./prepare.js", import.meta.url).href,
+    ask: bundling.then((bundled): CheckRequest => ({ file, bundle: bundleData(bundled), options })),
+  };
+}
