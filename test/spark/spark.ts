@@ -5,7 +5,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { SearchWith } from "../../src/check/run/in-this-process.ts";
+import type { SearchWith } from "../../src/check/attempts/search-for-verdict.ts";
 import type { CheckReport } from "../../src/report/formats/json.ts";
 
 export const EXECUTORS = "local-cluster[2,1,1024]";

@@ -1,3 +1,4 @@
+/** The spec of a check, before a worker has loaded it. */
 import type { UnloadedSpec } from "../../search/result.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import type { CheckedOptions } from "../options/options.ts";

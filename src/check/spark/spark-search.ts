@@ -11,7 +11,7 @@ import { EXIT, UserError } from "../errors.ts";
 import { locator } from "../load/source-map.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import { Notebook } from "../notes/notebook.ts";
-import type { SearchWith } from "../run/in-this-process.ts";
+import type { SearchWith } from "../attempts/search-for-verdict.ts";
 import type { CheckRequest } from "../run/prepare.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { presentSpec } from "../upgrade/evidence.ts";
