@@ -1,0 +1,65 @@
+/** The searches that a check starts, in their order. `vitest -u` rewrites attempts.txt; read its diff as prose. */
+import { createRequire } from "node:module";
+import { afterAll, expect, test } from "vitest";
+import type { SearchWith } from "../../src/check/attempts/search-for-verdict.ts";
+import type { CheckRequest } from "../../src/check/run/prepare.ts";
+import type { SearchOptions, SearchResult } from "../../src/search/result.ts";
+import { Scratch } from "../cli/binary.ts";
+import { CASES, type Case } from "./cases.ts";
+
+const require = createRequire(import.meta.url);
+const { checkHere } = require("../../dist/check/run/in-this-process.js");
+const { checkOptions } = require("../../dist/check/options/options.js");
+const { splittingSearch } = require("../../dist/check/restart/splitting-search.js");
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+function inWords(options: SearchOptions, { options: { switchedOff } }: CheckRequest): string {
+  const words = [
+    options.kind.name,
+    options.roundsOff && "without rounds",
+    options.relaxed ? "relaxed" : options.compactOff && "basic",
+    options.relaxed === "without-early-sends" && "no early sends",
+    options.plans && "split",
+    options.split === false && "never split",
+    options.learned && `learned test ${options.learned.rounds}`,
+    options.skipsIdle && "skips idle steps",
+    !options.symmetry && "no symmetry",
+    ...(options.ignoreOff ?? []).map(({ network }) => `all messages of ${network}`),
+    ...(switchedOff?.shortcuts ?? []).map(({ shortcut }) => `without "${shortcut}"`),
+    options.statesMax !== null && `at most ${options.statesMax} states`,
+  ];
+  return words.filter(Boolean).join(", ");
+}
+
+function ending({ verdict, failure, states, reduce }: SearchResult): string {
+  if (failure !== null)
+    return failure.message
+      .replace(/\S*spec\.(ts|mjs)(:\d+)*/g, "SPEC")
+      .slice(0, 100)
+      .trim();
+  return `${verdict} with ${reduce?.sets ? `${reduce.sets.stored} sets` : `${states.distinct} states`}`;
+}
+
+async function attemptsOf({ name, text, cfg, options }: Case): Promise<string> {
+  const lines = [`# ${name}`];
+  const search: SearchWith = async (spec, now, hooks) => {
+    lines.push(inWords(now, (await spec.ask) as CheckRequest));
+    // A tiny spec has too few tests of numberings to need a tester.
+    const outcome = await splittingSearch(spec, { ownTestsMax: 0, ...now }, hooks);
+    lines.push(`    ${ending(outcome.abandoned ?? outcome)}`);
+    return outcome;
+  };
+  if (cfg !== undefined) scratch.write("spec.cfg", cfg);
+  const file = scratch.write(cfg === undefined ? "spec.ts" : "spec.tla", text);
+  const checked = checkOptions({ workers: 1, deadlock: false, ...options }, "program");
+  const { result, report } = await checkHere(file, { ...checked, maySelectReduce: true }, {}, search);
+  return [...lines, `exit ${report.exitCode}: ${ending(result)}`, ""].join("\n");
+}
+
+test("each objection leads to the recorded searches", { timeout: 600_000 }, async () => {
+  const texts = [];
+  for (const one of CASES) texts.push(await attemptsOf(one));
+  await expect(texts.join("\n")).toMatchFileSnapshot("attempts.txt");
+});
