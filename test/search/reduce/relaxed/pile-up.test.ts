@@ -11,6 +11,7 @@ function exactRounds(freeSender: string | null): Rounds {
 
 test("only a large search with copies from a free sender gives way", () => {
   expect(() => expectNoPileUp(exactRounds("Beat"), 2, 10_000)).toThrow(MessagesPileUp);
+  expect(() => expectNoPileUp(exactRounds("Beat"), 16, 100)).toThrow(MessagesPileUp);
   expect(() => expectNoPileUp(exactRounds("Beat"), 2, 9_999)).not.toThrow();
   expect(() => expectNoPileUp(exactRounds("Beat"), 1, 10_000)).not.toThrow();
   expect(() => expectNoPileUp(exactRounds(null), 9, 10_000)).not.toThrow();

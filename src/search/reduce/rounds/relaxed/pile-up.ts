@@ -9,6 +9,9 @@ const COPIES_MAX = 3;
 /** An exact search that cannot pass can still find a violation. It looks for one until it has this many boxes. */
 const EXACT_BOXES = 10_000;
 
+/** With few nodes, the boxes grow faster than their number, so this many copies end that search too. */
+const EXACT_COPIES = 16;
+
 /** `copies`: the most copies of one message that a link has had. */
 export function expectNoPileUp(
   { acts, relaxation, renumbering }: Rounds,
@@ -19,6 +22,7 @@ export function expectNoPileUp(
   const sender = acts.freeSender;
   if (relaxation !== null && (sender !== null || copies > COPIES_MAX)) relaxation.needLasting();
   // With a second copy, `m.ignore` does not drop every such message at once.
-  if (relaxation === null && sender !== null && copies > 1 && boxCount >= EXACT_BOXES)
+  const isPiledUp = (copies > 1 && boxCount >= EXACT_BOXES) || copies >= EXACT_COPIES;
+  if (relaxation === null && sender !== null && isPiledUp)
     throw new MessagesPileUp(`action ${sender} sends ever more copies of a message`);
 }
