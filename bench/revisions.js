@@ -25,7 +25,7 @@ import { specFilesOf, writeTable } from "./revisions/table.js";
 /** @typedef {import("./revisions/decide.js").Check} Check */
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const LAST_RELEASE = "2254af55";
+const LAST_RELEASE = "0512539c";
 
 /** @param {string} directory */
 function builtRelease(directory) {
