@@ -33,12 +33,17 @@ interface Candidate extends Omit<ClockGuess, "steps"> {
   readonly values: Set<number>;
 }
 
+/** The models whose walks have found nothing. Those walks are the longest, and a refusal would repeat them. */
+const clockless = new WeakSet<Model>();
+
 /** Returns null if no such number grows in a short walk. */
 export function guessClock(model: Model): ClockGuess | null {
+  if (clockless.has(model)) return null;
   for (const seed of SEEDS) {
     const guess = guessWith(new SampleWalk(model, seed));
     if (guess !== null) return guess;
   }
+  clockless.add(model);
   return null;
 }
 

@@ -12,10 +12,14 @@ import { type Parts, Stepper, type Successor } from "../../../../step/stepper.ts
 import { cached } from "../../../../util/maps.ts";
 import { Random } from "../../../walks/random.ts";
 import { fieldOf } from "../fields.ts";
+import { WorkLimit } from "./work-limit.ts";
 
 /** The walk draws a new chance for each action after this many tries. So timeouts come in bursts, between calm phases. */
 const PHASE_TRIES = 80;
 const CHANCES = [1, 1, 0.2, 0.05];
+
+/** The limit of work, as an average over all tries. The guess of Raft's clock needs less than 1 % of its limit. */
+const VALUES_PER_TRY = 300;
 
 const DELIVERY_CHANCE = 0.6;
 
@@ -57,11 +61,14 @@ export class SampleWalk {
     const { stepper } = this;
     const instances = stepper.instances.filter(({ action }) => takesFaults || action.fault === null);
     const actions = instances.filter(({ slot }) => slot < 0);
+    const work = new WorkLimit(this.start, VALUES_PER_TRY * tries);
     let state = this.start;
-    for (let count = 0; count < tries && actions.length > 0; count++) {
+    for (let count = 0; count < tries && actions.length > 0 && !work.isReached; count++) {
       if (count % PHASE_TRIES === 0) this.#chances.clear();
       const delivers = this.#inFlight.length > 0 && this.#random.chance(DELIVERY_CHANCE);
-      const step = delivers ? this.#deliver(state, instances) : this.#act(state, this.#random.pick(actions));
+      const step = delivers
+        ? this.#deliver(state, instances, work)
+        : this.#act(state, this.#random.pick(actions), work);
       if (step === undefined) continue;
       yield step;
       this.#inFlight.push(...sendsOf(step));
@@ -71,13 +78,15 @@ export class SampleWalk {
     }
   }
 
-  #act(state: Parts, instance: Instance): Successor | undefined {
+  #act(state: Parts, instance: Instance, work: WorkLimit): Successor | undefined {
     const chance = cached(this.#chances, instance.action.ordinal, () => this.#random.pick(CHANCES));
     if (!this.#random.chance(chance)) return undefined;
-    return this.#random.pick(this.stepper.expandBy(instance, null, state).successors);
+    const { successors } = this.stepper.expandBy(instance, null, state);
+    work.noteSteps(successors);
+    return this.#random.pick(successors);
   }
 
-  #deliver(state: Parts, instances: readonly Instance[]): Successor | undefined {
+  #deliver(state: Parts, instances: readonly Instance[], work: WorkLimit): Successor | undefined {
     const random = this.#random;
     const { length } = this.#inFlight;
     const age = random.below(random.chance(RECENT.chance) ? Math.min(RECENT.count, length) : length);
@@ -87,6 +96,7 @@ export class SampleWalk {
     const steps = instances
       .filter(({ slot, action }) => slot === send.slot && (action.receive!.type ?? type) === type)
       .flatMap((instance) => this.stepper.expandBy(instance, send.operand, holding).successors);
+    work.noteSteps(steps);
     const step: Successor | undefined = random.pick(steps);
     if (step === undefined) this.#inFlight.unshift(send);
     else if (step.operations.every(({ code }) => code !== "remove")) this.#inFlight.push(send);
