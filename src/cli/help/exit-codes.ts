@@ -84,6 +84,10 @@ const CODES: Readonly<Record<Command, Codes>> = {
   ],
   check: [
     ...CODES_OF_CHECK,
+    [
+      `${EXIT.rule}`,
+      'the spec is impure or treats interchangeable ids differently, a driver failed, or "any" number of rounds was refused',
+    ],
     [`${EXIT.different}`, "the outcome does not match --expect, or --minimal-faults found a violation"],
     [`${EXIT.noProgress}`, "a simulation found no progress towards a temporal property"],
   ],

@@ -46,12 +46,21 @@ export function unlimitedInWords(
   return [];
 }
 
-export function roundsRows({ reduce, violations }: SearchResult): [label: string, text: string][] {
-  if (reduce?.rounds === undefined) return [];
+export function roundsRows({
+  reduce,
+  violations,
+  failure,
+  stopped,
+}: SearchResult): [label: string, text: string][] {
+  if (reduce?.rounds === undefined || reduce.sets?.generated === 0) return [];
   const { applied, because, location, added = [], inferred } = reduce.rounds;
   const at = location === undefined ? "" : ` (${location.file}:${location.line})`;
   if (!applied) return [["Rounds", `m.rounds was off, because ${because}${at}`]];
-  const order = `steps were taken in the order of ${inferred === undefined ? "m.rounds" : "an inferred m.rounds"}`;
+  // No set was expanded.
+  if (reduce.sets !== undefined && reduce.sets.queued === reduce.sets.stored) return [];
+  // A worker that has failed or was terminated does not report whether it has inferred the declaration.
+  const declared = failure === null && stopped === null ? "m.rounds" : "their rounds";
+  const order = `steps were taken in the order of ${inferred === undefined ? declared : "an inferred m.rounds"}`;
   // A trace has only real steps.
   if (added.length === 0 || violations.length > 0) return [["Rounds", order]];
   return [["Rounds", `${order}. The search also covered behaviours in which ${addedInWords(added)}`]];

@@ -98,6 +98,8 @@ function reduceInWords({ reduce, failure, properties }: SearchResult): string[] 
   return reduce.applied ? [unchecked] : [unchecked, `The ordinary search ran, because ${reduce.because}.`];
 }
 
+const ENDS_IN_COMMAND = /: npx dscheck (?!.*[.;] )/;
+
 /** Returns the outcome in one sentence. A run that stopped at a limit says that it has no verdict. */
 function outcomeInWords(run: RunInfo, result: SearchResult): string {
   const { failure, stopped, violations } = result;
@@ -105,7 +107,10 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
     const where =
       failure.action === null || failure.message.includes(failure.action) ? "" : `action ${failure.action}: `;
     const report = failure.kind === "internal" ? " This is a bug in dscheck; please report it." : "";
-    return `FAILED: ${where}${unbroken(failure.message)}.${report}`.replace(/([.!?])\.(?= |$)/, "$1");
+    const message = unbroken(failure.message);
+    // A user would copy a full stop with the command.
+    if (report === "" && ENDS_IN_COMMAND.test(message)) return `FAILED: ${where}${message}`;
+    return `FAILED: ${where}${message}.${report}`.replace(/([.!?])\.(?= |$)/, "$1");
   }
   const refinement = run.files?.refines === undefined ? null : refinementInWords(run, result);
   if (refinement !== null) return refinement;
