@@ -5,16 +5,14 @@ import { mute } from "../../guard/patches/spec-console.ts";
 import { whyNotReduced } from "../../search/reduce/reduce-off.ts";
 import { inferRounds } from "../../search/reduce/rounds/infer/inferred-rounds.ts";
 import { obstaclesOf } from "../../search/reduce/rounds/infer/refusal.ts";
+import { hasUnfitStructure } from "../../search/reduce/rounds/infer/structure.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
-import { plainIntegers } from "../../spec/unlimited/parameters.ts";
+import { mentionsRounds, plainIntegers } from "../../spec/unlimited/parameters.ts";
 import { orElse } from "../errors.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { type LoadedFile, openSpec } from "../load/load-spec.ts";
-
-/** A walk for a wrong parameter takes seconds, so only those are tried whose name or meaning has such a word. */
-const OF_ROUNDS = /term|round|ballot|epoch|view|election|timeout|generation/i;
 
 export interface AdviceRequest {
   readonly file: string;
@@ -28,7 +26,8 @@ export async function parameterOfRounds(request: AdviceRequest): Promise<string 
   mute(true);
   const loaded = await openSpec(request.file, openBundle(request.bundle));
   const found = plainIntegers(loaded.spec.parameters)
-    .filter(([name, { allowsAny, meaning }]) => allowsAny ?? OF_ROUNDS.test(`${name} ${meaning}`))
+    // A walk for a wrong parameter takes seconds.
+    .filter(([name, one]) => one.allowsAny ?? mentionsRounds(name, one))
     .find(([name]) => orElse(() => suits(loaded, name, request), false));
   return found?.[0] ?? null;
 }
@@ -36,7 +35,7 @@ export async function parameterOfRounds(request: AdviceRequest): Promise<string 
 function suits(loaded: LoadedFile, name: string, { parameters, properties }: AdviceRequest): boolean {
   dismissSpecError();
   const model = loaded.instantiate(loaded.resolve({ ...parameters, [name]: ANY }));
-  if (whyNotReduced(model, { properties }) !== null) return false;
+  if (whyNotReduced(model, { properties }) !== null || hasUnfitStructure(model)) return false;
   if (model.roundsDefinition?.renumber == null) inferRounds(model);
   return obstaclesOf(model, properties).length === 0;
 }

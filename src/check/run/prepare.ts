@@ -45,7 +45,7 @@ async function checkUnlimited(loaded: LoadedFile, options: CheckedOptions): Prom
   const parameters = loaded.resolve(givenParameters(spec, options));
   if (undeclaredAny(spec.parameters, spec.withLimits(parameters)).length === 0) return;
   const { expectLimitsRounds } = await import("../rounds/limits-rounds.ts");
-  expectLimitsRounds(loaded, parameters);
+  expectLimitsRounds(loaded, parameters, options.seed === null && options.search.depthMax === null);
 }
 
 /** Declares the model that the options ask for. Throws if the spec refuses them. */

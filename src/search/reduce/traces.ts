@@ -16,6 +16,7 @@ import { Shrinker } from "../walks/shrink.ts";
 import type { Path, Step } from "../walks/system.ts";
 import { WorkerProgram } from "../worker.ts";
 import type { BoxSearch } from "./box-search.ts";
+import { deepFailure } from "./rounds/confirm/deep-failure.ts";
 import { RealSearch } from "./rounds/confirm/real-search.ts";
 import { ABSENT, PairMap } from "./tables.ts";
 import type { StatePath } from "./witnesses.ts";
@@ -35,7 +36,7 @@ export function tracingProgram(
   const { engine, options } = context;
   const guided = new Set<number>();
   const isRelaxed = search.rounds?.relaxation != null;
-  const goals = engine.model.properties.flatMap(({ kind, name }) => (kind === "reachable" ? name : []));
+  const goals = goalsOf(engine);
   for (const [name, states] of search.paths) {
     // The guided search checks all initial states, also those that a constraint excludes.
     if (states?.length === 0) continue;
@@ -45,12 +46,37 @@ export function tracingProgram(
     const path = isRelaxed ? confirmed(system, search, name, context) : replayedIn(system, search, states);
     if (path === null && isRelaxed) continue;
     if (path === null) return null;
-    const shrinker = new Shrinker(system, new Random(SEED, 0), () => context.mustStop);
-    // With rounds, the real states may lack the failure.
-    const { start, steps } = path.failure === null ? path : shrinker.shrunk(path);
-    for (const state of [system.starts[start], ...steps.map(({ to }) => to)])
-      guided.add(hashOfState(system.engine.parts, state, SEED));
+    for (const hash of hashesAlong(path, system, context)) guided.add(hash);
   }
+  return guidedProgram(context, guided, reporter);
+}
+
+/** Like `tracingProgram`, for a failure that walks find beyond the stored boxes. Returns null if they find none. */
+export function deepTracingProgram(context: WorkerContext, reporter: Reporter): WorkerProgram | null {
+  const goals = goalsOf(context.engine);
+  const system = systemFor(context, (name) => !goals.includes(name));
+  const path = deepFailure(system, () => context.mustStop);
+  return path && guidedProgram(context, new Set(hashesAlong(path, system, context)), reporter);
+}
+
+function goalsOf({ model }: Engine): string[] {
+  return model.properties.flatMap(({ kind, name }) => (kind === "reachable" ? name : []));
+}
+
+/** Shrinks a path, and returns the hashes of its states. */
+function hashesAlong(path: Path<Ids>, system: ModelSystem, context: WorkerContext): number[] {
+  const shrinker = new Shrinker(system, new Random(SEED, 0), () => context.mustStop);
+  // With rounds, the real states may lack the failure.
+  const { start, steps } = path.failure === null ? path : shrinker.shrunk(path);
+  const states = [system.starts[start], ...steps.map(({ to }) => to)];
+  return states.map((state) => hashOfState(system.engine.parts, state, SEED));
+}
+
+function guidedProgram(
+  { engine, options }: WorkerContext,
+  guided: Set<number>,
+  reporter: Reporter,
+): WorkerProgram {
   const kind: GuidedKind = { name: "guided", guide: "", seed: SEED, known: [], keepsIgnored: false };
   const memory = engineMemory(engine.model, options, ENGINE_COUNT);
   const tracing = { ...options, kind, symmetry: false, statesMax: null };

@@ -27,6 +27,9 @@ const RELAXED_REFUSAL_BOXES = 1000;
 
 type Asked = Pick<SearchOptions, "statesMax" | "secondsMax" | "expectedFailure">;
 
+/** The refusal of a value that collects rounds. A violation may still lie in later rounds than the search has reached. */
+export class GrowthRefused extends RoundsRefused {}
+
 export class Growth {
   readonly #model: Model;
   /** Whether the user has chosen how long the search runs, or expects a violation. */
@@ -75,9 +78,9 @@ export class Growth {
     ];
   }
 
-  #refusal(because: string): RoundsRefused {
+  #refusal(because: string): GrowthRefused {
     const { network, isInferred } = this.#model.roundsDefinition!;
-    return new RoundsRefused(because, null, { hasRounds: network.network === "bag" && isInferred !== true });
+    return new GrowthRefused(because, null, { hasRounds: network.network === "bag" && isInferred !== true });
   }
 
   #find(): GrowingValue | null {

@@ -12,16 +12,16 @@ import { fieldOf, fieldsOf, isControl } from "../fields.ts";
 import { type ClockGuess, carriersOf, guessClock } from "./clock-guess.ts";
 import { quietly } from "./sample-walk.ts";
 
+export const NO_CLOCK =
+  "a random walk showed no growing number that the nodes keep and their messages carry; declare it with m.rounds and its option renumber";
+
 type Role = readonly [field: string, value: string | boolean];
 
 /** Gives the model a guessed declaration, in place of one without `renumber`. Throws a RoundsOffWanted if there is none. */
 export function inferRounds(model: Model): InferredRounds {
   model.roundsDefinition = null;
   const guess = guessOrRefuse(model);
-  if (guess === null)
-    throw new RoundsOffWanted(
-      "a random walk showed no growing number that the nodes keep and their messages carry; declare it with m.rounds and its option renumber",
-    );
+  if (guess === null) throw new RoundsOffWanted(NO_CLOCK);
   const inferred = new InferredRounds(guess);
   model.roundsDefinition = inferred.definition;
   return inferred;

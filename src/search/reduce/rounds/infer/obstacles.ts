@@ -12,6 +12,7 @@ import { guessClock } from "./clock-guess.ts";
 import { type Obstacle, REMEDIES } from "./remedies.ts";
 import { SampleWalk, unnoticed } from "./sample-walk.ts";
 import { StepObstacles, sharingIn } from "./step-obstacles.ts";
+import { declaredObstacles, hasUnfitStructure } from "./structure.ts";
 
 /** Budgets run out early in a walk, so several short walks show more than a long one. */
 const WALKS = { count: 6, tries: 400 };
@@ -22,10 +23,11 @@ const PROPERTY_INTERVAL = 40;
 /** Returns one obstacle for each subject and kind. A walk that fails still gives those that it has found. */
 export function sampleObstacles(model: Model, properties: readonly PropertyDefinition[]): Obstacle[] {
   const found = declaredObstacles(model);
+  if (hasUnfitStructure(model)) return found;
   const definition = model.roundsDefinition;
   const guess = definition === null ? unnoticed(model, () => guessClock(model)) : null;
   const variable = definition?.variable.kind ?? guess?.variable;
-  if (variable === undefined) return found;
+  if (variable === undefined) return [...found, ...usesOfCells(model)];
   const ofClock = { subject: variable.name, place: variable.place };
   if (guess?.path.length === 0)
     found.push({ ...ofClock, kind: "variables", does: "holds the round outside a record" });
@@ -42,11 +44,25 @@ export function sampleObstacles(model: Model, properties: readonly PropertyDefin
           found.push(...properties.flatMap((property) => obstaclesIn(property, step, walk.stepper)));
       }
     });
-  found.push(...growthIn(model));
   // A node with several variables may have several clocks, so the order of its steps is unknown.
   const hasSeveral = found.some(({ kind }) => kind === "variables");
+  if (!hasSeveral) found.push(...growthIn(model));
   const sure = found.filter(({ kind }) => !hasSeveral || !["stale", "early", "unstamped"].includes(kind));
   return firstByKey(sure, ({ kind, subject }) => `${kind} ${subject}`);
+}
+
+/** Returns the actions that use a cell in a short walk. They are obstacles wherever the spec keeps its rounds. */
+export function usesOfCells(model: Model): Obstacle[] {
+  const found: Obstacle[] = [];
+  if (model.variables.every(({ role }) => role !== "cell")) return found;
+  unnoticed(model, () => {
+    const walk = new SampleWalk(model, 1);
+    for (const step of walk.steps(WALKS.tries, false)) found.push(...sharingIn(step, walk.stepper, null));
+  });
+  return firstByKey(
+    found.filter(({ kind }) => kind === "variables"),
+    ({ subject }) => subject,
+  );
 }
 
 /** Returns a text for each kind, with all its places and one remedy. It can follow the word "because". */
@@ -71,38 +87,6 @@ function growthIn(model: Model): Obstacle[] {
       place: action.location,
       does: `lets ${name} grow with every round`,
     },
-  ];
-}
-
-function declaredObstacles({ variables, constraints }: Model): Obstacle[] {
-  const networks = variables.filter(({ network }) => network !== null);
-  return [
-    ...networks
-      .filter(({ role }) => role === "channel")
-      .map(
-        ({ name, place, network }): Obstacle => ({
-          kind: "fifo",
-          subject: name,
-          place,
-          does: `is a ${network} network`,
-        }),
-      ),
-    ...networks.slice(1).map(
-      ({ name, place }): Obstacle => ({
-        kind: "networks",
-        subject: name,
-        place,
-        does: "is a further network",
-      }),
-    ),
-    ...constraints.map(
-      ({ name, location }): Obstacle => ({
-        kind: "constraint",
-        subject: name,
-        place: location,
-        does: "is a constraint",
-      }),
-    ),
   ];
 }
 

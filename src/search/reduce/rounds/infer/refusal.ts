@@ -8,8 +8,16 @@ import type { PropertySelection } from "../../../../spec/selection.ts";
 import { atPlace } from "../../advice/place.ts";
 import { RoundsRefused } from "../../reduce-off.ts";
 import { NAMED_FIELDS } from "../renumbering/numbers.ts";
+import { NO_CLOCK } from "./inferred-rounds.ts";
 import { obstaclesInWords, sampleObstacles } from "./obstacles.ts";
 import { type Obstacle, preventsRounds } from "./remedies.ts";
+import { declaredObstacles, hasUnfitStructure } from "./structure.ts";
+
+/** Refuses a model whose declarations rule out any number of rounds. Call it before any walk or search. */
+export function expectFitStructure(model: Model): void {
+  if (!hasUnfitStructure(model)) return;
+  throw new RoundsRefused(numbered(obstaclesInWords(declaredObstacles(model))), null, { hasRounds: false });
+}
 
 export function obstaclesOf(model: Model, selection: PropertySelection): Obstacle[] {
   dismissSpecError();
@@ -32,18 +40,20 @@ export function wholeRefusal(
     (one) =>
       error.message.startsWith(`${one.subject} `) ||
       (one.kind === "unstamped" && error.message.startsWith("`ofMessage`")) ||
+      (one.kind === "variables" && error.message === NO_CLOCK) ||
       (place !== null && atPlace(one.place) === atPlace(place)),
   );
   const isWritten = model.roundsDefinition !== null && model.roundsDefinition.isInferred !== true;
   const cause = isWritten ? error.message : error.message.replace(NAMED_FIELDS, "");
   const placed = place === null ? cause : `${cause} (${atPlace(place).trim()})`;
-  const all = [...obstaclesInWords(obstacles), ...(isListed ? [] : [placed])];
-  const because =
-    all.length === 1
-      ? all[0]
-      : `of ${all.length} obstacles. ${all.map((text, at) => `(${at + 1}) ${text}`).join(". ")}`;
+  const because = numbered([...obstaclesInWords(obstacles), ...(isListed ? [] : [placed])]);
   const hasRounds = isWritten && isExact && !obstacles.some(preventsRounds);
   // No selection leaves out the property of `--refines`.
   const maySkip = model.checkedProperties([]).every(({ name }) => name !== error.culprit);
   return new RoundsRefused(because, maySkip && obstacles.length === 0 ? error.culprit : null, { hasRounds });
+}
+
+function numbered(reasons: readonly string[]): string {
+  if (reasons.length === 1) return reasons[0];
+  return `of ${reasons.length} obstacles. ${reasons.map((text, at) => `(${at + 1}) ${text}`).join(". ")}`;
 }

@@ -3,6 +3,8 @@ import type { SourceLocation } from "../../../../spec/call-site.ts";
 
 export const REMEDIES = {
   fifo: 'Declare it as a "sent-set", which allows every order. A protocol that relies on the order needs a bound',
+  unconnected:
+    "Send the messages on an unordered network. A protocol that relies on ordered links or on shared data needs a bound",
   networks: "Send all messages on one network",
   constraint: "Test a bound in the actions instead, with m.bound and s.within",
   variables: "Keep all data of a node in one record, and data that only properties read in an m.history",

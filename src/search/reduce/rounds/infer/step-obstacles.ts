@@ -24,8 +24,8 @@ function messageOf({ instance, argument }: Successor): unknown {
   return instance.slot < 0 ? null : argument;
 }
 
-/** Returns the obstacles of a step that uses more than the record of one node, which is in `variable`. */
-export function sharingIn(step: Successor, stepper: Stepper, variable: StateVariable): Obstacle[] {
+/** Returns the obstacles of a step that uses more than the record of one node, which is in `variable` if that is known. */
+export function sharingIn(step: Successor, stepper: Stepper, variable: StateVariable | null): Obstacle[] {
   // A built-in fault touches whatever the spec has declared, so the cause is elsewhere.
   if (step.instance.action.isStandardFault || step.instance.action.transport !== null) return [];
   const recorder = new Recorder();
@@ -33,10 +33,11 @@ export function sharingIn(step: Successor, stepper: Stepper, variable: StateVari
   const written = step.operations.filter(({ kind }) => kind.network === null);
   const slots = [...new Set([...recorder.reads, ...written].map(({ slot }) => slot))];
   const used = slots.map((slot) => stepper.variableAt(slot));
-  const other = used.find((one) => one !== variable && ["cell", "perNode"].includes(one.role));
+  const roles = variable === null ? ["cell"] : ["cell", "perNode"];
+  const other = used.find((one) => one !== variable && roles.includes(one.role));
   const found: Obstacle[] = [];
   if (other !== undefined) found.push(obstacleIn(step, "variables", `uses ${other.name}`));
-  if (used.filter((one) => one === variable).length > 1)
+  if (variable !== null && used.filter((one) => one === variable).length > 1)
     found.push(obstacleIn(step, "others", `uses ${variable.name} of another node`));
   if (used.some(({ network }) => network !== null))
     found.push(obstacleIn(step, "mailbox", "reads the network"));

@@ -1,0 +1,57 @@
+/** A check for any number of rounds ends, and a refusal names the obstacle that the user must remove. */
+import { expect, test } from "vitest";
+import { EXIT } from "../../../../src/check/errors.ts";
+import { findGrowingValue } from "../../../../src/search/reduce/advice/growing-value.ts";
+import { SampleWalk } from "../../../../src/search/reduce/rounds/infer/sample-walk.ts";
+import { dscheck } from "../../../cli/binary.ts";
+import { acting, checked, endless } from "../renumbering/endless.ts";
+
+const JOINS = "test/fixtures/rounds/joins.ts --set maxRound=any";
+
+function check(words: string) {
+  const { code, stdout, stderr } = dscheck([...words.split(" "), "--workers", "1"]);
+  return { code, text: (stdout + stderr).replaceAll(/\s+/g, " ") };
+}
+
+test.for<[string, RegExp]>([
+  [`${JOINS} --set central=true --set answers=true`, /action Start at \S+ uses latest\./],
+  [`${JOINS} --set central=true`, /because action Start at \S+ uses latest\./],
+  ["specs/zab.ts --set maxEpoch=any", /because network at \S+ is a fifo network\./],
+  ["specs/plain/zab-star.ts --set maxEpoch=any", /because the spec has no m\.network\./],
+])("%s is refused for its structure", ([words, reason]) => {
+  const { code, text } = check(words);
+  expect(text).toMatch(reason);
+  expect(text).toContain("--simulate Sets 0 generated");
+  expect(text).not.toMatch(/steps were taken|m\.rounds/);
+  expect(code).toBe(EXIT.rule);
+});
+
+test("a constraint is refused before any action runs", () => {
+  let callCount = 0;
+  const counting = acting("Count", (me) => ++callCount < 0 && me);
+  const model = endless([counting, (m) => m.constraint("Small", () => true)]);
+  expect(checked(model)).toMatch(/^Small .*is a constraint/);
+  expect(callCount).toBe(0);
+});
+
+test("an unused cell is no obstacle, and a violation behind a growing log is found after 1,000 sets", () => {
+  const { code, stdout } = dscheck(`${JOINS} --continue --format json --workers 1`.split(" "));
+  const { properties, reduce } = JSON.parse(stdout);
+  expect(properties).toMatchObject([
+    { name: "ShortLog", verdict: "violated" },
+    { name: "NotNegative", verdict: "undecided" },
+  ]);
+  expect(reduce.sets.stored).toBeCloseTo(1000, -2);
+  expect(code).toBe(EXIT.invariant);
+});
+
+test("the walks end although a value doubles with each step", () => {
+  const model = endless([acting("Double", (me) => me.set("log", me.log.concat(me.log).push(0)))]);
+  expect([...new SampleWalk(model, 1).steps(400, false)].length).toBeGreaterThan(10);
+  expect(findGrowingValue(model, model.roundsDefinition!)).toBeNull();
+});
+
+test("the help explains the exit code of a refusal", () => {
+  const help = dscheck(["help", "check"]).stdout.replaceAll(/\s+/g, " ");
+  expect(help).toMatch(/ 78 \D*"any" number of rounds was refused/);
+});
