@@ -54,6 +54,7 @@ type Layer =
   | "util"
   | "formats"
   | "spec"
+  | "plan"
   | "store"
   | "engine"
   | "guard"
@@ -76,7 +77,7 @@ function layerOf(file: string): Layer | null {
   if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
-  return (/^(?:src\/(util|spec|tla|engine|guard|step|conform|diff|mutate|driver|search|report|viewer|explore|check|cli)|(specs))\//
+  return (/^(?:src\/(util|spec|plan|tla|engine|guard|step|conform|diff|mutate|driver|search|report|viewer|explore|check|cli)|(specs))\//
     .exec(file)
     ?.slice(1)
     .find(Boolean) ?? null) as Layer | null;
@@ -94,8 +95,10 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   formats: [],
   spec: ["src/spec/", "immutable", "acorn"],
   tla: ["src/tla/", "src/spec/", PATCHES, "immutable"],
+  // A plan holds the splits of variables, as data.
+  plan: ["src/plan/", "src/spec/", "src/engine/split/plan.ts"],
   store: ["src/engine/store/"],
-  engine: ["src/engine/", "src/spec/", "immutable"],
+  engine: ["src/plan/", "src/engine/", "src/spec/", "immutable"],
   guard: ["src/guard/", "src/engine/", "src/step/", "src/spec/", "immutable", "acorn", "eslint-scope"],
   step: ["src/step/", "src/engine/", "src/spec/", "immutable"],
   conform: ["src/conform/", "src/step/", "src/engine/", "src/spec/", "immutable"],
@@ -122,6 +125,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "immutable",
   ],
   search: [
+    "src/plan/",
     FORMATS,
     "src/search/",
     "src/guard/",
@@ -135,6 +139,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     FORMATS,
     "src/report/",
     "src/search/result.ts",
+    "src/plan/objection.ts",
     "src/step/trace.ts",
     // What the trace viewer shows, as data.
     "src/viewer/source.ts",
@@ -168,9 +173,10 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "preact/hooks",
     "@preact/signals",
   ],
-  explore: ["src/explore/", "src/search/", "src/step/", "src/report/", "src/spec/"],
+  explore: ["src/plan/", "src/explore/", "src/search/", "src/step/", "src/report/", "src/spec/"],
   // For programs; the command is its user.
   check: [
+    "src/plan/",
     FORMATS,
     "src/check/",
     "src/guard/",

@@ -9,7 +9,7 @@ import type { ActionOutcome } from "../engine/evaluation/error-places.ts";
 import { evaluateAction } from "../engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
 import { Recorder } from "../engine/evaluation/observe.ts";
-import { IgnoreOffWanted, offForAction } from "../engine/ignore/ignore-off.ts";
+import { needsMessages, offForAction } from "../engine/ignore/ignore-off.ts";
 import { droppedFrom } from "../engine/ignore/ignored.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { Operation } from "../spec/state/state.ts";
@@ -76,7 +76,7 @@ export class MemoizedSteps {
 
   /**
    * Returns the successors in the order of `Stepper.expand`, and whether a bound or budget blocked a step. An action
-   * that throws has no outcomes. Throws a RuleError on a spec error, and IgnoreOffWanted if an action depends on
+   * that throws has no outcomes. Throws a RuleError on a spec error, and an objection if an action depends on
    * ignored messages.
    */
   expand(numbers: Numbers): { readonly successors: readonly NumberedSuccessor[]; readonly cut: boolean } {
@@ -106,7 +106,7 @@ export class MemoizedSteps {
     const recorder = new Recorder();
     const made = this.#evaluate(instance, numbers, recorder);
     const wanted = offForAction(this.#stepper.model, instance.action, recorder.reads);
-    if (wanted.length > 0) throw new IgnoreOffWanted(wanted);
+    if (wanted.length > 0) throw needsMessages(wanted);
     let [siblings, at] = [this.#trees, instance.ordinal];
     for (const slot of [...recorder.reads.map((read) => read.slot), -1]) {
       const child = siblings[at] ?? { slot, next: [], result: slot === -1 ? made : null };

@@ -3,15 +3,12 @@
  * searches the spec as it was loaded, even if the file has changed since.
  */
 
+import { followPlan } from "../plan/follow-plan.ts";
+import type { Objection } from "../plan/objection.ts";
 import { duration, grouped, plural } from "../report/layout.ts";
-import {
-  type Adjustments,
-  adjusted,
-  afterRestart,
-  type Restart,
-  withoutRestart,
-} from "../search/restart/restart.ts";
-import type { LoadedSpec, SearchOptions, SearchResult } from "../search/result.ts";
+import { planOf, withPlan } from "../search/attempt/options.ts";
+import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../search/attempt/outcome.ts";
+import type { LoadedSpec, SearchHooks, SearchOptions, SearchResult } from "../search/result.ts";
 import { search } from "../search/search.ts";
 import { messageOf } from "../spec/errors.ts";
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
@@ -45,27 +42,31 @@ export function backgroundSearch(session: Session, spec: LoadedSpec, given: Sear
     await running;
   }
 
-  async function run(adjustments: Adjustments = {}): Promise<void> {
+  async function run(): Promise<void> {
+    const hooks: SearchHooks = {
+      signal: abort.signal,
+      startedAt: performance.now(),
+      onProgress: ({ distinct, depth, seconds }) => {
+        status = { state: "running", distinct, depth, seconds };
+      },
+    };
     try {
-      const outcome = await search(spec, adjusted(given, adjustments), {
-        signal: abort.signal,
-        onProgress: ({ distinct, depth, seconds }) => {
-          status = { state: "running", distinct, depth, seconds };
-        },
+      const last = await followPlan<SearchOutcome>(planOf(given), async (plan) => {
+        const result = await search(spec, withPlan(given, plan), hooks);
+        const objection = objectionOfAttempt(result);
+        // The Session keeps the messages that a learned test drops, so only this objection needs no reload.
+        return { plan, result, objection: objection?.reason === "wrong-drop" ? objection : null };
       });
-      const restart = "restart" in outcome ? outcome.restart : null;
-      // The Session keeps the messages that a learned test drops, so only this restart needs no reload.
-      if (restart?.reason === "learned") return run(afterRestart(adjustments, restart));
-      status = statusAfter(withoutRestart(outcome), restart);
+      status = statusAfter(resultOfAttempt(last.result), objectionOfAttempt(last.result));
     } catch (error) {
       status = { state: "failed", message: messageOf(error) };
     }
   }
 
-  function statusAfter(result: SearchResult, restart: Restart | null): SearchStatus {
+  function statusAfter(result: SearchResult, objection: Objection | null): SearchStatus {
     const { failure, violations } = result;
-    if (restart?.reason === "ignore-off") {
-      ignoreOffWanted = [...(given.ignoreOff ?? []), ...restart.networks];
+    if (objection?.reason === "needs-messages") {
+      ignoreOffWanted = [...(given.ignoreOff ?? []), ...objection.networks];
       const message = `${failure!.message}. Reload the spec and search again; after the reload, dscheck keeps the messages that m.ignore dropped`;
       return { state: "failed", message, needsReload: true };
     }

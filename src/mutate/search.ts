@@ -11,7 +11,7 @@ import { CapacityError } from "../engine/parts/capacity-error.ts";
 import { STOP } from "../engine/stop.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
 import { StepsHash } from "../search/bfs/steps-hash.ts";
-import { type Attempt, searchHere } from "../search/here/search-here.ts";
+import { type AttemptSetup, searchHere } from "../search/here/search-here.ts";
 import { reserve } from "../search/reserve.ts";
 import type { SearchOptions, StateCounts } from "../search/result.ts";
 import { callBegins, callEnds } from "../search/spec-calls.ts";
@@ -105,7 +105,7 @@ export function placesRun(): Uint8Array {
 export function search(mutant: number | null, audit: boolean): Searched {
   current = mutant ?? -1;
   let steps = new StepsHash();
-  const attempt = (): Attempt => {
+  const attempt = (): AttemptSetup => {
     const model = spec.instantiate(setup.parameters);
     running.length = 0;
     steps = new StepsHash();

@@ -14,6 +14,7 @@ import { searchedView } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { FailedPath } from "../step/causes.ts";
 import type { Cause, Violation } from "../step/trace.ts";
+import { planOf } from "./attempt/options.ts";
 import { AuditHooks } from "./audit/hooks.ts";
 import { statesAt } from "./bfs/levels.ts";
 import { type ViewFilter, viewFilter } from "./bfs/view-filter.ts";
@@ -113,7 +114,7 @@ export class WorkerContext {
     }
     this.specErrors = new SpecErrors(memory.control);
     this.savepoint = options.checkpoint === undefined ? null : new Savepoint(memory);
-    const learner = model.learnedNetworks.size === 0 ? null : new Learner(engine, options.learned);
+    const learner = model.learnedNetworks.size === 0 ? null : new Learner(engine, planOf(options).learned);
     engine.ignored.learned = learner;
     engine.noteSpecErrors(this.specErrors);
     watchBroadcasts(engine);

@@ -1,11 +1,14 @@
-/** Converts an error that was thrown during a search into the failure that is reported, or into a restart. */
+/** Converts an error that was thrown during a search into the failure that is reported, or into an objection. */
 
+import { queuesToKeep } from "../engine/ignore/ignore-off.ts";
+import { SplitWanted } from "../engine/split/split-wanted.ts";
+import type { Objection } from "../plan/objection.ts";
+import { ObjectionError } from "../plan/objection-error.ts";
 import { callSite, ownPlaceOf } from "../spec/call-site.ts";
 import {
   AsymmetryError,
   EvaluationError,
   FalseIgnoreError,
-  messageOf,
   PlainValueError,
   RuleError,
   SpecError,
@@ -13,38 +16,32 @@ import {
 } from "../spec/errors.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
+import type { Halt } from "./attempt/outcome.ts";
 import { CheckpointError } from "./checkpoint/checkpoint.ts";
 import { StorageError } from "./disk/storage.ts";
 import { AddressSpaceError } from "./reserve.ts";
-import { queuesToKeep, restartOf } from "./restart/in-thread.ts";
-import type { Halt, Restart } from "./restart/restart.ts";
 import type { SearchFailure } from "./result.ts";
 
 /** `model`: null if the error was thrown before the model was declared. */
 export function failureOf(error: unknown, model: Model | null): Halt {
-  const restart = restartOf(error);
-  if (restart !== null)
-    return {
-      kind: "rule",
-      message: messageOf(error),
-      action: null,
-      location: null,
-      restart: placed(restart, error, model),
-    };
+  if (error instanceof ObjectionError || error instanceof SplitWanted) {
+    const objection = placed(error.objection, model);
+    return { kind: "rule", message: error.message, action: null, location: null, objection };
+  }
   const failure = asThrown(error, model);
   const keeping = model && queuesToKeep(error, model);
-  if (keeping !== null) return { ...failure, restart: { reason: "ignore-off", networks: keeping.wanted } };
+  if (keeping !== null) return { ...failure, objection: keeping.objection };
   if (model?.frontEnd == null || !(error instanceof AsymmetryError)) return failure;
   const message = `${error.finding}; remove SYMMETRY from the configuration`;
-  return { ...failure, message, restart: { reason: "symmetry-off", remark: symmetryRemark(error, failure) } };
+  const remark = symmetryRemark(error, failure);
+  return { ...failure, message, objection: { reason: "asymmetric", because: error.finding, remark } };
 }
 
-/** Adds the line that prevents rounds to a request for a search without them. */
-function placed(restart: Restart, error: unknown, model: Model | null): Restart {
-  if (restart.reason !== "rounds-off") return restart;
-  const property = model?.properties.find(({ name }) => name === restart.property);
-  const location = (error as RuleError).place ?? property?.location ?? null;
-  return location === null ? restart : { ...restart, location };
+/** Adds the line of the property that an objection names. */
+function placed(objection: Objection, model: Model | null): Objection {
+  if (!("property" in objection)) return objection;
+  const location = model?.properties.find(({ name }) => name === objection.property)?.location;
+  return { ...(location && { location }), ...objection };
 }
 
 /** The warning about SYMMETRY names at most this many asymmetric constructs. */

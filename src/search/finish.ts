@@ -4,11 +4,11 @@ import { STOP } from "../engine/stop.ts";
 import { CONTROL } from "../engine/store/memory.ts";
 import { appliedView } from "../spec/model/front-end.ts";
 import { TAG } from "../spec/values/tags.ts";
+import { obstaclesToLearning } from "./attempt/obstacles.ts";
 import { growing } from "./bfs/unbounded.ts";
 import type { WorkerContext } from "./context.ts";
 import { concluded } from "./ordered/conclusion.ts";
 import { PHASE, type PhaseId } from "./phase.ts";
-import { obstaclesToLearning } from "./restart/obstacles.ts";
 
 export function finish(context: WorkerContext): PhaseId {
   const { engine, options, resultData, isOnDisk } = context;

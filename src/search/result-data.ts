@@ -2,8 +2,8 @@
 
 import type { Engine } from "../engine/engine.ts";
 import { specWarningsIn, VALUES_MAX } from "../engine/evaluation/spec-warnings.ts";
-import { handlesMessages, IgnoreOffWanted, off, reducedNetworks } from "../engine/ignore/ignore-off.ts";
-import { FIRST_ROUND } from "../engine/ignore/learner.ts";
+import { handlesMessages, needsMessages, off, reducedNetworks } from "../engine/ignore/ignore-off.ts";
+import { FIRST_ATTEMPT } from "../engine/ignore/learner.ts";
 import type { Check } from "../engine/properties/check.ts";
 import { perNodeValuesOf, storedValuesOf } from "../engine/split/stored-values.ts";
 import { STOP } from "../engine/stop.ts";
@@ -14,11 +14,12 @@ import { appliedView } from "../spec/model/front-end.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";
 import { note } from "../spec/notes.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
+import { planOf } from "./attempt/options.ts";
+import type { RelaxedRounds } from "./attempt/relaxed.ts";
 import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
 import { sampleOf } from "./kind/search-kind.ts";
 import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
-import type { RelaxedRounds } from "./restart/relaxed.ts";
 import type {
   BoundResult,
   PropertyResult,
@@ -127,7 +128,7 @@ export class ResultData {
     if (depth > 0 && levels[2 * depth + 1] === 0) depth--;
     const actionNames = model.actions.map(({ name }) => name);
     const networks = [...model.learnedNetworks].map(({ name }) => name);
-    const { rounds, keptTypes } = this.#options.learned ?? FIRST_ROUND;
+    const { rounds, keptTypes } = planOf(this.#options).learned ?? FIRST_ATTEMPT;
     return {
       stop: this.stop,
       ...given,
@@ -183,7 +184,7 @@ export class ResultData {
     return model.learnedNetworks.size > 0 && memory.control[AUDIT.unshown] !== 0;
   }
 
-  /** Throws an IgnoreOffWanted if a step property may be vacuous only because a learned `m.ignore` dropped messages. */
+  /** Throws an objection if a step property may be vacuous only because a learned `m.ignore` dropped messages. */
   expectRealVacuity(): void {
     const { model } = this.#engine;
     for (const { name, kind, verdict } of this.#properties()) {
@@ -191,7 +192,7 @@ export class ResultData {
       const { except } = model.properties.find((one) => one.name === name)!;
       for (const network of model.learnedNetworks)
         if (model.actions.some((one) => !except.includes(one.name) && handlesMessages(one, network)))
-          throw new IgnoreOffWanted(off([network], `step property ${name} would be vacuous`, name));
+          throw needsMessages(off([network], `step property ${name} would be vacuous`, name));
     }
   }
 

@@ -1,7 +1,7 @@
 /** The options and the result of a search, as plain data that can cross threads and be printed. */
 
-import type { Plans } from "../engine/split/plan.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
+import type { Attempt, Method, Plan } from "../plan/plan.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { Remark } from "../spec/model/front-end.ts";
@@ -9,16 +9,16 @@ import type { Note, Observation } from "../spec/notes.ts";
 import type { PropertySelection } from "../spec/selection.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
+import type { AddedBehaviour } from "./attempt/relaxed.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
-import type { AddedBehaviour, PileUp, Relaxed } from "./restart/relaxed.ts";
 import type { ExplainedFailure } from "./walks/dependencies/dependencies.ts";
 import type { RepairSearch } from "./walks/lowering/needed.ts";
 import type { ProgressObstacle } from "./walks/progress/answers.ts";
 import type { FixedSizes, WalkReport } from "./walks/round.ts";
 
 // Reports may import types from this file, but not from the spec layer.
-export { addedInWords } from "./restart/relaxed.ts";
+export { addedInWords } from "./attempt/relaxed.ts";
 export type { AppliedFault, Note, Remark, Sample };
 
 export interface SearchOptions {
@@ -50,17 +50,8 @@ export interface SearchOptions {
   readonly split?: false;
   /** Whether to skip idle steps (engine/idle). `deadlock` must then be false. */
   readonly skipsIdle?: boolean;
-  /** Set if a reduced search must not apply `m.rounds`. */
-  readonly roundsOff?: true;
-  /** The property that has switched the rounds off, if one has. */
-  readonly roundsObstacle?: string;
   /** How many cases a compact search tests itself, if not the default of reduce/rounds/apart/tests-apart.ts. */
   readonly ownTestsMax?: number;
-  /** Set if a search for any number of rounds must be the basic one: why the compact search has ended. */
-  readonly compactOff?: { readonly because: string; readonly property: string | null };
-  /** Set if a search for any number of rounds must be a relaxed one. */
-  readonly relaxed?: Relaxed;
-  readonly pileUp?: PileUp;
   /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */
   readonly trustsView?: boolean;
   /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */
@@ -75,10 +66,8 @@ export interface SearchOptions {
   readonly secondsGiven?: number | null;
   /** The networks on which `m.ignore` is switched off; absent for none. */
   readonly ignoreOff?: readonly IgnoreOff[];
-  /** The messages to keep, as learned by earlier rounds of an `m.ignore` without a test; absent in the first round. */
-  readonly learned?: Learned | undefined;
-  /** The variables that are split; absent for none. */
-  readonly plans?: Plans;
+  /** Read it with `planOf`, which supplies the first plan. Set it with `withPlan`, which also adapts the other options. */
+  readonly plan?: Plan;
   /** The search asks for a split if Sets and Maps have this many values in a level. If absent, it never does. */
   readonly splitFrom?: number;
   /** Absent if no checkpoint is written. */
@@ -164,6 +153,10 @@ export type StateCounts = SearchResult["states"];
 
 export interface SearchResult {
   readonly verdict: Verdict;
+  /** The method of this search; absent if it has ended before the spec was loaded. */
+  readonly method?: Method;
+  /** The searches of the whole check, in order. The last one has given this result. */
+  readonly attempts?: readonly Attempt[];
   /** The id sets that symmetry reduction permuted. */
   readonly symmetry: readonly string[];
   readonly workers: number;

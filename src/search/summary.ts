@@ -3,9 +3,9 @@
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import type { Violation } from "../step/trace.ts";
+import type { Halt } from "./attempt/outcome.ts";
 import { isDepthFirst, type SearchKind, sampleOf } from "./kind/search-kind.ts";
 import { REDUCE } from "./reduce/control.ts";
-import type { Halt } from "./restart/restart.ts";
 import type { Sample, SearchOptions, SearchResult, StateCounts, Verdict } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { stoppedAt } from "./stopped.ts";

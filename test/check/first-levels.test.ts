@@ -118,9 +118,9 @@ test.for([{ stopped: { by: "interrupt" } }, { failure: { kind: "system" } }])(
 
 test("the repetition has the reductions that the stored search ended up with", async () => {
   const usual = { ...DEFAULTS, depthMax: 2, ignoreOff: [] };
-  expect((await repeated({}, {})).asked).toEqual([usual]);
+  expect((await repeated({}, {})).asked).toMatchObject([{ ...usual, plan: { splits: "when-large" } }]);
   const stored = { model: { plans: {} }, manifest: { symmetryOff: {}, idleOff: "a reason" } };
-  expect((await repeated(stored, {})).asked).toEqual([
-    { ...usual, plans: {}, symmetry: false, skipsIdle: false },
+  expect((await repeated(stored, {})).asked).toMatchObject([
+    { ...usual, plan: { splits: expect.any(Object) }, symmetry: false, skipsIdle: false },
   ]);
 });

@@ -2,7 +2,7 @@
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { withoutRestart } from "../../src/search/restart/restart.ts";
+import { resultOfAttempt } from "../../src/search/attempt/outcome.ts";
 import { bundled, bundledText, DEFAULTS } from "../support/engine.ts";
 import { keeping } from "../support/resumption.ts";
 import { withAndWithoutLearning, writtenSpec } from "../support/written/written-spec.ts";
@@ -92,8 +92,10 @@ test("an endless round is also refuted when its states are on disk", async () =>
       form: "endless after a wrong drop",
       learn: true,
     });
-    expect(outcome).toMatchObject({ restart: { reason: "learned", learned: { rounds: 2, earlyRounds: 1 } } });
-    expect(withoutRestart(outcome).states.distinct).toBeLessThan(100_000);
+    expect(outcome).toMatchObject({
+      objection: { reason: "wrong-drop", learned: { rounds: 2, earlyRounds: 1 } },
+    });
+    expect(resultOfAttempt(outcome).states.distinct).toBeLessThan(100_000);
   } finally {
     spec.dispose();
   }

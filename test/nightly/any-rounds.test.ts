@@ -5,7 +5,6 @@ import { expect, test } from "vitest";
 import { withEdits } from "../../bench/gate/edits.js";
 import { MISTAKES } from "../../bench/gate/mistakes.js";
 import manifest from "../../specs/manifest.ts";
-import { RoundsOffWanted } from "../../src/search/reduce/reduce-off.ts";
 import { seedsFrom } from "../search/reduce/compare.ts";
 import { reduced } from "../search/reduce/reduced.ts";
 import { expectRelaxedAgreement } from "../search/reduce/relaxed/random.ts";
@@ -39,13 +38,8 @@ function written(name: string, text: string): string {
 /** Returns "holds", the violated property, or the reason why there is no verdict. */
 async function outcomeOf(row: Row, maxElections: number | "any", properties = GUARANTEES): Promise<string> {
   const model = await modelOfRow({ ...row, parameters: { ...row.parameters, maxElections } });
-  try {
-    const found = reduced(model, { properties, audit: false }, memoryFor(model, MEMORY_BYTES));
-    return typeof found === "string" ? found : (found.violations[0]?.property ?? "holds");
-  } catch (error) {
-    if (error instanceof RoundsOffWanted) return error.message;
-    throw error;
-  }
+  const found = reduced(model, { properties, audit: false }, memoryFor(model, MEMORY_BYTES));
+  return typeof found === "string" ? found : (found.violations[0]?.property ?? "holds");
 }
 
 async function expectNoFalsePass(name: string, row: Row, elections: number): Promise<void> {

@@ -3,6 +3,8 @@ import { createRequire } from "node:module";
 import { afterAll, expect, test } from "vitest";
 import type { SearchWith } from "../../src/check/attempts/search-for-verdict.ts";
 import type { CheckRequest } from "../../src/check/run/prepare.ts";
+import { type Attempt, splitsOf } from "../../src/plan/plan.ts";
+import { planOf } from "../../src/search/attempt/options.ts";
 import type { SearchOptions, SearchResult } from "../../src/search/result.ts";
 import { Scratch } from "../cli/binary.ts";
 import { CASES, type Case } from "./cases.ts";
@@ -10,20 +12,21 @@ import { CASES, type Case } from "./cases.ts";
 const require = createRequire(import.meta.url);
 const { checkHere } = require("../../dist/check/run/in-this-process.js");
 const { checkOptions } = require("../../dist/check/options/options.js");
-const { splittingSearch } = require("../../dist/check/restart/splitting-search.js");
+const { splittingSearch } = require("../../dist/check/attempts/splitting-search.js");
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 function inWords(options: SearchOptions, { options: { switchedOff } }: CheckRequest): string {
+  const plan = planOf(options);
   const words = [
     options.kind.name,
-    options.roundsOff && "without rounds",
-    options.relaxed ? "relaxed" : options.compactOff && "basic",
-    options.relaxed === "without-early-sends" && "no early sends",
-    options.plans && "split",
-    options.split === false && "never split",
-    options.learned && `learned test ${options.learned.rounds}`,
+    plan.givenUp.rounds && "without rounds",
+    ["relaxed", "basic"].includes(plan.method) && plan.method,
+    !plan.sendsEarly && "no early sends",
+    splitsOf(plan) && "split",
+    plan.splits === "never" && "never split",
+    plan.learned && `learned test ${plan.learned.rounds}`,
     options.skipsIdle && "skips idle steps",
     !options.symmetry && "no symmetry",
     ...(options.ignoreOff ?? []).map(({ network }) => `all messages of ${network}`),
@@ -55,7 +58,14 @@ async function attemptsOf({ name, text, cfg, options }: Case): Promise<string> {
   const file = scratch.write(cfg === undefined ? "spec.ts" : "spec.tla", text);
   const checked = checkOptions({ workers: 1, deadlock: false, ...options }, "program");
   const { result, report } = await checkHere(file, { ...checked, maySelectReduce: true }, {}, search);
-  return [...lines, `exit ${report.exitCode}: ${ending(result)}`, ""].join("\n");
+  // The report lists the same searches.
+  expect(report.attempts).toHaveLength(lines.filter((line) => /^\w/.test(line)).length);
+  const history = report.attempts.map(
+    ({ method, objection }: Attempt) => method + (objection ? ` (${objection.reason})` : ""),
+  );
+  return [...lines, `attempts: ${history.join(", ")}`, `exit ${report.exitCode}: ${ending(result)}`, ""].join(
+    "\n",
+  );
 }
 
 test("each objection leads to the recorded searches", { timeout: 600_000 }, async () => {

@@ -6,8 +6,9 @@ import { coordinatorOf } from "../../src/check/spark/coordinator.ts";
 import type { Counted, Progressed } from "../../src/check/spark/counts.ts";
 import { Expander, type Level, type Marked } from "../../src/check/spark/expander.ts";
 import { Merge } from "../../src/check/spark/merge.ts";
-import { afterError } from "../../src/search/restart/in-thread.ts";
-import type { Adjustments } from "../../src/search/restart/restart.ts";
+import { followPlan } from "../../src/plan/follow-plan.ts";
+import { objectionIn } from "../../src/plan/objection-error.ts";
+import { planOf } from "../../src/search/attempt/options.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
@@ -84,13 +85,15 @@ export async function exploreOnCluster(
   given: Partial<SearchOptions>,
   tasks: Tasks,
 ): Promise<Explored> {
-  for (let adjustments: Adjustments = {}; ; ) {
-    try {
-      return await exploreOnce(model.switchIgnoreOff(adjustments.ignoreOff), given, tasks);
-    } catch (error) {
-      adjustments = afterError(adjustments, error, ["ignore-off"]);
-    }
-  }
+  const last = await followPlan<Promise<Explored>>(planOf({ ...DEFAULTS, ...given }), async (plan) => {
+    const result = exploreOnce(model.switchIgnoreOff(plan.ignoreOff), given, tasks);
+    const objection = await result.then(
+      () => null,
+      (error) => objectionIn(error, ["needs-messages"]),
+    );
+    return { plan, result, objection };
+  });
+  return last.result;
 }
 
 async function exploreOnce(model: Model, given: Partial<SearchOptions>, tasks: Tasks): Promise<Explored> {

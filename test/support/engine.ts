@@ -8,15 +8,15 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { restartingSearch } from "../../src/check/restart/restarting-search.ts";
+import { searchByPlan } from "../../src/check/attempts/search-by-plan.ts";
 import { splittingOf } from "../../src/engine/split/split-model.ts";
 import { reserveMemory, type SharedMemory, STATS, savepointWords } from "../../src/engine/store/memory.ts";
+import type { SearchOutcome } from "../../src/search/attempt/outcome.ts";
 import type { Checkpoint } from "../../src/search/checkpoint/checkpoint.ts";
 import { PARTITIONS } from "../../src/search/disk/state-bytes.ts";
 import { StateFiles } from "../../src/search/disk/state-files.ts";
 import type { Storage } from "../../src/search/disk/storage.ts";
-import { type Attempt, type Searched, searchHere } from "../../src/search/here/search-here.ts";
-import type { SearchOutcome } from "../../src/search/restart/restart.ts";
+import { type AttemptSetup, type Searched, searchHere } from "../../src/search/here/search-here.ts";
 import type { SearchHooks, SearchOptions, SearchResult } from "../../src/search/result.ts";
 import { memoryNeeds, wipeMemory } from "../../src/search/worker.ts";
 import { defineSpec } from "../../src/spec/define-spec.ts";
@@ -99,7 +99,7 @@ export function explore(
   kept: (() => Checkpoint) | null = null,
 ): Explored {
   let isFirst = true;
-  const attempt = (): Attempt => {
+  const attempt = (): AttemptSetup => {
     if (!isFirst) wipeMemory(memory);
     const openCheckpoint = isFirst ? kept : null;
     isFirst = false;
@@ -143,7 +143,9 @@ export async function bundled(file: string): Promise<BundledSpec> {
   const searchOnce: Search<SearchOutcome> = (options = {}, parameters = {}, hooks = {}) =>
     built.search({ moduleUrl: url, parameters }, { ...defaults, ...options }, hooks);
   const search: Search<SearchResult> = (options = {}, parameters = {}, hooks = {}) =>
-    restartingSearch({ ...defaults, ...options }, hooks, (now) => searchOnce(now, parameters, hooks));
+    searchByPlan({ ...defaults, ...options }, hooks, (now) => searchOnce(now, parameters, hooks)).then(
+      ({ result }) => result,
+    );
   return { search, searchOnce, dispose };
 }
 

@@ -1,122 +1,90 @@
-import type { RunInfo } from "../../report/run-info.ts";
-import { type SearchOutcome, withoutRestart } from "../../search/restart/restart.ts";
-import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../../search/result.ts";
-import { NeverLoaded, RefusedSpec, search as searchInThreads } from "../../search/search.ts";
-import { type ErrorData, thrownFrom } from "../error-data.ts";
-import { neverLoaded, strayError } from "../load/stray-error.ts";
-import { Notebook } from "../notes/notebook.ts";
-import { NEEDS_REDUCE, ReduceNeeded, selectingReduce } from "../options/implied-reduce.ts";
+/**
+ * Runs the attempts of one check. This file follows the objections that change the check's options: it selects `--reduce`,
+ * switches shortcuts off, or starts a simulation again. search-by-plan.ts follows all others. plan/next-plan.ts decides both.
+ */
+import { type Attempted, followPlan } from "../../plan/follow-plan.ts";
+import { attemptsOf } from "../../plan/next-plan.ts";
+import { type Attempt, firstPlan, type Plan } from "../../plan/plan.ts";
+import { planOf } from "../../search/attempt/options.ts";
+import type { Bundle } from "../load/bundle.ts";
+import { UNLIMITED_ROUNDS, withReduce } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { restartingSearch } from "../restart/restarting-search.ts";
-import { restartingSimulation } from "../restart/restarting-simulation.ts";
-import type { FailureProgress } from "../run/failure-progress.ts";
-import { withoutFallback } from "../run/unlimited-rounds.ts";
-import { type SpecToCheck, unloadedSpec } from "../run/unloaded-spec.ts";
-import { testingShortcuts } from "../shortcuts/testing-search.ts";
-import type { Searched } from "../simulate/state.ts";
+import type { SpecToCheck } from "../run/unloaded-spec.ts";
+import { asInCheckpoint, switchOff } from "../shortcuts/switch-off.ts";
+import { ShortcutTester } from "../shortcuts/testing-search.ts";
+import { hasUnlimitedRounds, type ModelSearched, type Surroundings, searchModel } from "./search-model.ts";
 
-/** Runs one search: with threads of this process, or on a cluster. */
-export type SearchWith = (
-  spec: UnloadedSpec,
-  options: SearchOptions,
-  hooks: SearchHooks,
-) => Promise<SearchOutcome>;
+export type { SearchWith } from "./search-model.ts";
 
-export function searchForVerdict(spec: SpecToCheck, surroundings: Surroundings) {
-  const { signal } = surroundings.hooks;
-  return selectingReduce(spec.options, (selected) =>
-    testingShortcuts({ bundling: spec.bundling, options: selected, signal }, (options, watch) =>
-      searchOrSimulate({ ...spec, options }, surroundings, watch),
-    ),
+export interface LastSearch extends ModelSearched {
+  readonly options: CheckedOptions;
+}
+
+export async function searchForVerdict(spec: SpecToCheck, surroundings: Surroundings): Promise<LastSearch> {
+  const tester = new ShortcutTester({ ...spec, signal: surroundings.hooks.signal });
+  const asked = await asInCheckpoint(spec.options);
+  let seconds = 0;
+  const { plan, result, objection } = await followPlan<LastSearch | null>(
+    planFor(asked),
+    async (plan, before) => {
+      const options = optionsFor(plan, asked, secondsLeft(asked, before));
+      try {
+        const { searched, objection } = await tester.tested(options, (watch) =>
+          searchModel({ ...spec, options }, plan, surroundings, watch),
+        );
+        seconds += searched.found.seconds;
+        return {
+          plan: searched.plan,
+          result: { ...searched, options },
+          objection: objection ?? searched.objection,
+        };
+      } catch (error) {
+        if (!hasUnlimitedRounds(error)) throw error;
+        return { plan, result: null, objection: UNLIMITED_ROUNDS };
+      }
+    },
   );
+  // Only a failed result may stand for a refusal. A pass that has an objection would be a wrong verdict.
+  if (result === null || (objection !== null && result.found.failure === null))
+    throw new Error(`no plan follows the objection that ${objection?.because}`);
+  const bundled = await spec.bundling;
+  const attempts = attemptsOf(plan, objection).map((one) => inSource(one, bundled));
+  return { ...result, found: { ...result.found, seconds, attempts } };
 }
 
-interface Surroundings {
-  readonly path: string;
-  readonly hooks: SearchHooks;
-  readonly progress: FailureProgress;
-  readonly searchWith: SearchWith;
-  /** Adds advice to the progress of an exhaustive search. */
-  readonly advising: (hooks: SearchHooks, options: CheckedOptions) => SearchHooks;
+function planFor({ search, seed, switchedOff }: CheckedOptions): Plan {
+  const first = firstPlan({ ...planOf(search).asked, ...(seed !== null && { method: "simulation" }) });
+  return { ...first, shortcutsOff: switchedOff?.shortcuts ?? [] };
 }
 
-/** Runs the search or the simulation that the options ask for, with its checkpoints and restarts. */
-async function searchOrSimulate(
-  { file, bundling, options }: SpecToCheck,
-  { path, hooks, progress, searchWith, advising }: Surroundings,
-  watch: (hooks: SearchHooks) => SearchHooks,
-) {
-  const notebook = new Notebook(path);
-  let checkpointing = { options, hooks: {} };
-  if (options.search.checkpoint !== undefined) {
-    const bundled = await bundling;
-    const { prepareCheckpointing } = await import("../run/checkpointed-search.ts");
-    const spec = unloadedSpec({ file, bundling, options });
-    const searchOnce = (round: SearchOptions) =>
-      searchInThreads(spec, round, {
-        ...(hooks.signal && { signal: hooks.signal }),
-        onObserved: notebook.add,
-      }).then(withoutRestart, (error) => Promise.reject(refusal(file, error)));
-    checkpointing = await prepareCheckpointing({ path, bundled, options, notebook, searchOnce });
-  }
-  const search = (given: CheckedOptions, searchHooks: SearchHooks, round = given.search) =>
-    searched(
-      { file, bundling, options: given },
-      round,
-      { ...searchHooks, ...checkpointing.hooks, onObserved: notebook.add },
-      searchWith,
-    );
-  const watched = progress.hooksFor(file, options);
-  const outcome =
-    options.seed === null
-      ? {
-          ...(await search(checkpointing.options, watch(advising(watched, options)))),
-          repeating: options,
-          tolerated: [],
-          causes: null,
-        }
-      : await progress.repeatedDuring(restartingSimulation(options, options.seed, watched, search));
-  return { ...outcome, notebook, watched };
-}
-
-/** Runs the search. The RunInfo is null if the first worker never loaded the spec. Locations refer to the bundle. */
-async function searched(
-  toCheck: SpecToCheck,
-  round: SearchOptions,
-  hooks: SearchHooks,
-  searchWith: SearchWith,
-): Promise<Searched> {
-  const { file } = toCheck;
-  const spec = unloadedSpec(toCheck);
-  let loadedInfo: RunInfo | null = null;
-  const onLoaded = (loaded: unknown): void => {
-    loadedInfo = loaded as RunInfo;
-    hooks.onLoaded?.(loaded);
+function optionsFor(plan: Plan, asked: CheckedOptions, secondsMax: number | null): CheckedOptions {
+  const selected = plan.asked.method === planFor(asked).method ? asked : withReduce(asked);
+  const newlyOff = plan.shortcutsOff.slice(asked.switchedOff?.shortcuts.length ?? 0);
+  const { checkpoint, secondsGiven = asked.search.secondsMax } = selected.search;
+  const search = {
+    ...selected.search,
+    ...(secondsMax !== asked.search.secondsMax && { secondsMax, secondsGiven }),
+    ...(checkpoint && newlyOff.length > 0 && { checkpoint: { ...checkpoint, resume: false } }),
   };
-  try {
-    // All restarts share one start time, so that they share the time limit.
-    const all = { startedAt: performance.now(), ...hooks, onLoaded };
-    const found = await restartingSearch(round, all, async (now) => {
-      const outcome = await searchWith(spec, now, all);
-      return withoutFallback(outcome, loadedInfo, toCheck.options);
-    });
-    return { found: withoutRefuted(found, loadedInfo), loadedInfo };
-  } catch (error) {
-    throw refusal(file, error);
-  }
+  return newlyOff.reduce(switchOff, { ...selected, search });
 }
 
-/** A spec that breaks a rule may cause false findings, so they are not named. A driver that dies does not refute one. */
-function withoutRefuted(found: SearchResult, run: RunInfo | null): SearchResult {
-  const { unconfirmed, ...others } = found;
-  const isRefused =
-    found.failure !== null && found.failure.kind !== "system" && run?.implementation === undefined;
-  return isRefused ? others : found;
+/**
+ * An attempt gets the rest of the time, and at least a second. But a simulation that finds nothing spends all its time before
+ * its shortcuts are tested. So it gets that time again, or it would miss the failure that the test has shown.
+ */
+function secondsLeft(
+  { search, seed }: CheckedOptions,
+  before: Attempted<LastSearch | null> | null,
+): number | null {
+  if (search.secondsMax === null || before?.result == null) return search.secondsMax;
+  if (seed !== null && before.objection?.reason === "hiding-shortcuts") return search.secondsMax;
+  return Math.max(1, before.result.options.search.secondsMax! - before.result.found.seconds);
 }
 
-/** Converts an error from loading or searching the spec into the error to show to the user. */
-function refusal(file: string, error: unknown): unknown {
-  if (error instanceof RefusedSpec)
-    return error.cause === NEEDS_REDUCE ? new ReduceNeeded() : thrownFrom(error.cause as ErrorData);
-  return error instanceof NeverLoaded ? neverLoaded(file) : strayError(error);
+function inSource({ method, objection }: Attempt, bundled: Bundle): Attempt {
+  return {
+    method,
+    ...(objection && { objection: { ...objection, because: bundled.rewrite(objection.because) } }),
+  };
 }

@@ -1,15 +1,17 @@
 /**
  * Any number of rounds selects `--reduce`, because the ordinary search would never end. Only the loaded model shows whether
- * its rounds are unlimited. So the first worker answers with NEEDS_REDUCE, and the check starts again with that option.
+ * its rounds are unlimited. So the first worker raises an objection, and the next plan has that option.
  *
  * The main thread imports this file, so it must not load the engine.
  */
+
+import type { Objection } from "../../plan/objection.ts";
 import { type CheckedOptions, checkOptions } from "./options.ts";
 
-export const NEEDS_REDUCE = "needs --reduce";
-
-/** The form of NEEDS_REDUCE in the main thread. */
-export class ReduceNeeded extends Error {}
+export const UNLIMITED_ROUNDS: Objection = {
+  reason: "unlimited-rounds",
+  because: "the model has any number of rounds",
+};
 
 /** Marks the options of a command that accepts `--reduce`. */
 export function allowingReduce(options: CheckedOptions): CheckedOptions {
@@ -28,17 +30,4 @@ export function withReduce(options: CheckedOptions): CheckedOptions {
 export function requiredOptions({ given, search }: CheckedOptions): CheckedOptions["given"] {
   const { checkpoint, checkpointMinutes, resume, ...others } = given;
   return search.checkpoint?.isOptional ? others : given;
-}
-
-/** Calls `search`, and calls it again with `--reduce` if the model needs that. */
-export async function selectingReduce<Result>(
-  options: CheckedOptions,
-  search: (options: CheckedOptions) => Promise<Result>,
-): Promise<Result> {
-  try {
-    return await search(options);
-  } catch (error) {
-    if (!(error instanceof ReduceNeeded)) throw error;
-    return search(withReduce(options));
-  }
 }

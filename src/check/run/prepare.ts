@@ -8,7 +8,7 @@ import { errorData } from "../error-data.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { allowWrites } from "../load/data-files.ts";
 import { type LoadedFile, openSpec } from "../load/load-spec.ts";
-import { NEEDS_REDUCE } from "../options/implied-reduce.ts";
+import { UNLIMITED_ROUNDS } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { checkAgainstModel, givenParameters, needsReduce } from "../options/options-for-spec.ts";
 import { neighboursOf } from "../simulate/vary.ts";
@@ -21,7 +21,7 @@ export interface CheckRequest {
   readonly options: CheckedOptions;
 }
 
-/** Returns the RunInfo of the check, NEEDS_REDUCE, or an ErrorData that says why there is nothing to search. */
+/** Returns the RunInfo of the check, UNLIMITED_ROUNDS, or an ErrorData that says why there is nothing to search. */
 export async function prepare({ file, bundle, options }: CheckRequest): Promise<Prepared> {
   try {
     watchEnvironment(bundle.file);
@@ -30,7 +30,7 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     const loaded = await openSpec(file, bundled);
     await checkUnlimited(loaded, options);
     const { parameters, model } = variantFor(loaded, options);
-    if (needsReduce(model, options)) return { refused: NEEDS_REDUCE };
+    if (needsReduce(model, options)) return { refused: UNLIMITED_ROUNDS };
     const listsNeighbours = options.varies && !options.hasNeighbours;
     const neighbours = listsNeighbours ? neighboursOf(loaded.spec, { parameters, model }, options) : null;
     const loadInfo = { ...runInfo(loaded, model, parameters, options), ...(neighbours && { neighbours }) };

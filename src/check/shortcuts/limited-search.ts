@@ -1,11 +1,10 @@
 /** The searches that test a shortcut. Only states limit them, so their results do not depend on the machine. */
-import { off } from "../../engine/ignore/ignore-off.ts";
 import { STOP } from "../../engine/stop.ts";
+import { FOR_MESSAGES } from "../../search/attempt/in-thread.ts";
 import { type Chosen, type Searched, searchHere } from "../../search/here/search-here.ts";
 import { LEVELS } from "../../search/kind/search-kind.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import { collectGarbage } from "../../search/system/reserved.ts";
-import { FalseIgnoreError } from "../../spec/errors.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Violation } from "../../step/trace.ts";
@@ -88,14 +87,8 @@ function search(
     // Without a shortcut, the model has messages on which the check has not tested `m.ignore`.
     auditsIgnore: true,
   };
-  try {
-    return resultOf(searchHere(model, chosen), claim);
-  } catch (error) {
-    if (!(error instanceof FalseIgnoreError)) throw error;
-    const networks = model.variables.filter(({ name }) => name === error.network);
-    const kept = [...model.ignoreOff, ...off(networks, "its test is false")];
-    return search(() => declare().switchIgnoreOff(kept), claim, limits);
-  }
+  const attempt = () => ({ model: declare() });
+  return resultOf(searchHere(attempt, chosen, [...FOR_MESSAGES, "false-ignore"]), claim);
 }
 
 function resultOf(

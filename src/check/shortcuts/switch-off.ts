@@ -70,15 +70,3 @@ export async function asInCheckpoint(options: CheckedOptions): Promise<CheckedOp
   const { switchedOff = [] } = checkpointIn(checkpoint.directory).about;
   return switchedOff.reduce(switchOff, options);
 }
-
-/** Returns the options for a new search, after one that has taken `seconds`. A simulation gets its whole time again. */
-export function fromTheStart(options: CheckedOptions, seconds: number): CheckedOptions {
-  const { checkpoint, secondsMax, secondsGiven = secondsMax } = options.search;
-  const sharesTime = secondsMax !== null && options.seed === null;
-  const search = {
-    ...options.search,
-    ...(sharesTime && { secondsMax: Math.max(1, secondsMax - seconds), secondsGiven }),
-    ...(checkpoint && { checkpoint: { ...checkpoint, resume: false } }),
-  };
-  return { ...options, search };
-}

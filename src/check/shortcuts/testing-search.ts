@@ -1,9 +1,11 @@
 /**
  * Withholds the pass of any kind of search until the spec's shortcuts are tested, unless its sources are in the record. If
- * a shortcut hides a failure, the search is repeated without it. So every verdict comes from the user's own model.
- * It is also repeated if a property has read a value that a shortcut changes (`m.hides`).
+ * a shortcut hides a failure, or a property has read a value that it changes (`m.hides`), the attempt gets an objection.
+ * So every verdict comes from the user's own model.
  * The test follows the search, because a violation needs none. A large search gets it sooner (early-test.ts).
  */
+
+import type { Objection, SwitchedOffShortcut } from "../../plan/objection.ts";
 import { claimsAbsence } from "../../report/assumptions.ts";
 import { isComplete, type RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts/shortcuts.ts";
@@ -21,7 +23,7 @@ import { EarlyTest, type Test } from "./early-test.ts";
 import type { TestResult } from "./model-test.ts";
 import { areRecorded } from "./record.ts";
 import { requestOf, testInThread } from "./run-test.ts";
-import { asInCheckpoint, describeHidden, describeRead, fromTheStart, switchOff } from "./switch-off.ts";
+import { describeHidden, describeRead } from "./switch-off.ts";
 
 interface Check {
   readonly bundling: Promise<Bundle>;
@@ -32,34 +34,39 @@ interface Check {
 const NO_TESTS: TestResult = { tests: [], jointTests: [], untested: [], hidden: [] };
 
 /** `watch` adds to the hooks of an exhaustive search. */
-type Search<Last> = (options: CheckedOptions, watch: (hooks: SearchHooks) => SearchHooks) => Promise<Last>;
+type Search<Last> = (watch: (hooks: SearchHooks) => SearchHooks) => Promise<Last>;
 
 interface Observed extends Searched {
   readonly notebook: { readonly observations: readonly Observation[] };
 }
 
-/** Returns the last search, with its options. */
-export async function testingShortcuts<Last extends Observed>(
-  { bundling, options: asked, signal }: Check,
-  search: Search<Last>,
-): Promise<Last & { readonly options: CheckedOptions }> {
-  // Read the sources now, because the user may edit them during the search. Unreadable ones count as unknown.
-  const recording = bundling.then(
-    ({ inputs }) => orElse(() => areRecorded(inputs), false),
-    () => false,
-  );
-  const test: Test = async (run, request, stop) =>
-    run.reductionsOn === undefined || asked.keepsShortcuts || (await recording)
-      ? NO_TESTS
-      : testInThread(run.file, await bundling, request, stop);
-  let options = await asInCheckpoint(asked);
-  let seconds = 0;
-  for (;;) {
-    const early = new EarlyTest(options, test, signal);
-    const searched = await search(options, early.watch).catch(early.cancel);
-    const last = { ...searched, options };
+export interface Tested<Last> {
+  /** Its `seconds` include those of the test. */
+  readonly searched: Last;
+  readonly objection: Objection | null;
+}
+
+/** The tests of one check. */
+export class ShortcutTester {
+  readonly #check: Check;
+  readonly #recording: Promise<boolean>;
+
+  constructor(check: Check) {
+    this.#check = check;
+    // Read the sources now, because the user may edit them during the search. Unreadable ones count as unknown.
+    this.#recording = check.bundling.then(
+      ({ inputs }) => orElse(() => areRecorded(inputs), false),
+      () => false,
+    );
+  }
+
+  /** Runs a search, and tests the shortcuts that it had on. */
+  async tested<Last extends Observed>(options: CheckedOptions, search: Search<Last>): Promise<Tested<Last>> {
+    const { signal } = this.#check;
+    const early = new EarlyTest(options, this.#test, signal);
+    const last = await search(early.watch).catch(early.cancel);
     const { loadedInfo: run, found } = last;
-    if (run === null) return last;
+    if (run === null) return { searched: last, objection: null };
 
     const isPass = found.failure === null && (claimsAbsence(found) || foundNothing(found));
     const reads = readsOfShortcuts(last, run, isPass);
@@ -67,35 +74,42 @@ export async function testingShortcuts<Last extends Observed>(
     const began = performance.now();
     const tested =
       (await early.resultFor(found, request)) ??
-      (request === null ? NO_TESTS : await test(run, request, signal));
-    if (tested === null) return { ...last, found: asInterrupted(found) };
-    const spent = found.seconds + (performance.now() - began) / 1000;
-    seconds += spent;
+      (request === null ? NO_TESTS : await this.#test(run, request, signal));
+    if (tested === null) return { searched: { ...last, found: asInterrupted(found) }, objection: null };
+    const timed = {
+      ...last,
+      found: { ...found, seconds: found.seconds + (performance.now() - began) / 1000 },
+    };
 
-    if (reads.length > 0) {
-      options = fromTheStart(
-        reads.map((one) => describeRead(run, options, one)).reduce(switchOff, options),
-        spent,
-      );
-      continue;
-    }
-    const [hidden] = tested.hidden;
-    if (hidden !== undefined) {
-      options = fromTheStart(describeHidden(run, options, hidden).reduce(switchOff, options), spent);
-      continue;
-    }
-    if (!isPass && options.switchedOff === undefined) return last;
+    const shortcuts =
+      reads.length > 0
+        ? reads.map((one) => describeRead(run, options, one))
+        : tested.hidden.slice(0, 1).flatMap((one) => describeHidden(run, options, one));
+    if (shortcuts.length > 0) return { searched: timed, objection: objectionTo(shortcuts) };
+    if (!isPass && options.switchedOff === undefined) return { searched: last, objection: null };
     const { tests, jointTests, untested } = tested;
-    const switchedOff = options.switchedOff?.shortcuts ?? [];
     const evidence = {
-      isRecorded: await recording,
+      isRecorded: await this.#recording,
       tests,
       ...(jointTests.length > 0 && { jointTests }),
       untested,
-      switchedOff,
+      switchedOff: options.switchedOff?.shortcuts ?? [],
     };
-    return { ...last, loadedInfo: withShortcuts(run, found, evidence), found: { ...found, seconds } };
+    return { searched: { ...timed, loadedInfo: withShortcuts(run, found, evidence) }, objection: null };
   }
+
+  readonly #test: Test = async (run, request, stop) => {
+    const { bundling, options } = this.#check;
+    if (run.reductionsOn === undefined || options.keepsShortcuts || (await this.#recording)) return NO_TESTS;
+    return testInThread(run.file, await bundling, request, stop);
+  };
+}
+
+function objectionTo(shortcuts: readonly SwitchedOffShortcut[]): Objection {
+  const because = shortcuts
+    .map(({ shortcut, hides }) => `the shortcut "${shortcut}" hides ${hides}`)
+    .join("; ");
+  return { reason: "hiding-shortcuts", because, shortcuts };
 }
 
 /**

@@ -1,8 +1,8 @@
 /** The counts and findings of a search on a cluster, as plain data that can be summed across processes. */
 import { STATS } from "../../engine/store/memory.ts";
 import type { NamedWords } from "../../engine/store/savepoint.ts";
+import type { Halt } from "../../search/attempt/outcome.ts";
 import type { CheckpointSchema } from "../../search/checkpoint/checkpoint.ts";
-import type { Halt } from "../../search/restart/restart.ts";
 import type { Progress } from "../../search/result.ts";
 
 /** The counts and findings of one process for its share of a level. */

@@ -4,14 +4,14 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { outcomeOf, type SearchOutcome } from "../../search/restart/restart.ts";
+import { outcomeOf, type SearchOutcome } from "../../search/attempt/outcome.ts";
 import type { SearchHooks, SearchOptions, UnloadedSpec } from "../../search/result.ts";
+import type { SearchWith } from "../attempts/search-for-verdict.ts";
 import { searchedSpec } from "../checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { locator } from "../load/source-map.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import { Notebook } from "../notes/notebook.ts";
-import type { SearchWith } from "../attempts/search-for-verdict.ts";
 import type { CheckRequest } from "../run/prepare.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { presentSpec } from "../upgrade/evidence.ts";

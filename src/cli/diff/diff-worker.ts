@@ -16,8 +16,9 @@ import { modelObserver, type Observation } from "../../diff/observation.ts";
 import type { Reductions, Trial } from "../../diff/reductions/reductions-report.ts";
 import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
+import { firstPlan } from "../../plan/plan.ts";
+import { FOR_MESSAGES, followPlanHere } from "../../search/attempt/in-thread.ts";
 import { suitsReduce } from "../../search/reduce/reduce-off.ts";
-import { FOR_MESSAGES, withRestarts } from "../../search/restart/in-thread.ts";
 import { canStart } from "../../search/walks/variants.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
@@ -78,7 +79,8 @@ export function explore(
 ): ExploredVersion {
   const observed = observation.variables.map(({ name }) => name);
   version.model!.switchIgnoreOff(offForObserved(version.model!, observed));
-  return withRestarts(FOR_MESSAGES, ({ ignoreOff }) => {
+  const first = firstPlan({ method: "levels", symmetry: false, skipsIdle: false });
+  return followPlanHere(first, FOR_MESSAGES, ({ ignoreOff }) => {
     version.stepper = new Stepper(version.model!.switchIgnoreOff(ignoreOff));
     const observer = modelObserver(version.model!, observation, namesNetworks);
     version.system = behavioursOf(version.stepper!, observer, statesMax);

@@ -16,7 +16,7 @@
  * and the search loop needs no knowledge of this reduction. Each worker has its own IdleSteps.
  */
 
-import { RuleError } from "../../spec/errors.ts";
+import { ObjectionError } from "../../plan/objection-error.ts";
 import { type ActionDefinition, isTemporal } from "../../spec/model/definitions.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Basis } from "../basis.ts";
@@ -46,8 +46,9 @@ const OFF_PLACE = RESTART_PLACE - 2;
 
 const NO_WRITES = new Int32Array(0);
 
-/** Ends a search that must restart with all steps. The message is the reason, as the end of a sentence. */
-export class IdleOffWanted extends RuleError {}
+function needsIdleSteps(because: string): ObjectionError {
+  return new ObjectionError({ reason: "needs-idle-steps", because });
+}
 
 interface Watched extends Basis {
   readonly checks: Checks;
@@ -100,7 +101,7 @@ export class IdleSteps {
           this.#off(`step property ${check.name} may fail on a step of ${name} that changes only messages`);
   }
 
-  /** Throws an IdleOffWanted if a skipped step might have enabled an action that a complete search never took. */
+  /** Throws an objection if a skipped step might have enabled an action that a complete search never took. */
   expectRealCoverage(): void {
     const { model, memory } = this.#engine;
     const coverage = coverageOf(
@@ -109,7 +110,7 @@ export class IdleSteps {
     );
     const action = this.#noted(NOTE.sendsOnce).find(({ name }) => coverage[name].enabled === 0);
     if (action !== undefined)
-      throw new IdleOffWanted(`action ${action.name} calls sendOnce(), and would never be enabled`);
+      throw needsIdleSteps(`action ${action.name} calls sendOnce(), and would never be enabled`);
   }
 
   #noted(tag: number): ActionDefinition[] {
@@ -179,6 +180,6 @@ export class IdleSteps {
   }
 
   #off(because: string, place = OFF_PLACE): void {
-    this.#specErrors.note(place, new IdleOffWanted(because));
+    this.#specErrors.note(place, needsIdleSteps(because));
   }
 }

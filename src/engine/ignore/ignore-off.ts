@@ -5,7 +5,8 @@
  * of the reduced search, then it gives the same result whatever the network and those budgets hold.
  */
 
-import { RuleError } from "../../spec/errors.ts";
+import { ObjectionError } from "../../plan/objection-error.ts";
+import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import { type ActionDefinition, isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { seesAction } from "../../spec/model/sees.ts";
@@ -16,13 +17,20 @@ import { inWords } from "../evaluation/call-frame.ts";
 import type { Question } from "../evaluation/evaluate-spec.ts";
 import type { Read } from "../evaluation/observe.ts";
 
-/** Ends a search that must restart with `m.ignore` off. Like a spec error, it is reported when the level ends. */
-export class IgnoreOffWanted extends RuleError {
-  readonly wanted: readonly IgnoreOff[];
-  constructor(wanted: readonly IgnoreOff[]) {
-    super(wanted.map(({ network, because }) => `cannot apply m.ignore(${network}): ${because}`).join("; "));
-    this.wanted = wanted;
-  }
+export function needsMessages(networks: readonly IgnoreOff[]): ObjectionError {
+  const because = networks.map((one) => `cannot apply m.ignore(${one.network}): ${one.because}`).join("; ");
+  return new ObjectionError({ reason: "needs-messages", because, networks });
+}
+
+/**
+ * A learned test may wrongly drop a message from the middle of a queue, and so lead to a state that is unreachable. If an
+ * error of the spec may be due to that, returns an objection that keeps the messages of those queues. Otherwise returns null.
+ */
+export function queuesToKeep(error: unknown, model: Model): ObjectionError | null {
+  const queues = [...model.learnedNetworks].filter(({ role }) => role === "channel");
+  const isOfSpec = error instanceof RuleError || error instanceof EvaluationError;
+  if (!isOfSpec || error instanceof ObjectionError || queues.length === 0) return null;
+  return needsMessages(off(queues, "the spec failed while messages were dropped from its queues"));
 }
 
 /** Returns the networks from which ignored messages are dropped. */

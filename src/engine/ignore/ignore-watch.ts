@@ -15,9 +15,9 @@ import { type ActionEvaluation, writesOf } from "../transitions/action-evaluatio
 import type { Transitions } from "../transitions/transitions.ts";
 import {
   handlesMessages,
-  IgnoreOffWanted,
   isOfFaults,
   isRead,
+  needsMessages,
   off,
   offForAction,
   offForQuestion,
@@ -122,6 +122,6 @@ export function watchIgnored(engine: Watched, specErrors: SpecErrors, selected: 
   }
 
   function want(wanted: readonly IgnoreOff[], place = RESTART_PLACE): void {
-    if (wanted.length > 0) specErrors.note(place, new IgnoreOffWanted(wanted));
+    if (wanted.length > 0) specErrors.note(place, needsMessages(wanted));
   }
 }

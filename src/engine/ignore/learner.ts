@@ -13,7 +13,8 @@
  * States are stored renamed, so a drop and a later change may be noted under different names. Both are therefore closed
  * under renaming. The notes are in shared memory, so one worker can verify them all, and checkpoints include them.
  */
-import { RuleError } from "../../spec/errors.ts";
+
+import { ObjectionError } from "../../plan/objection-error.ts";
 import type { Learned } from "../../spec/state/ignoring.ts";
 import type { Engine } from "../engine.ts";
 import { KeySet } from "../key-set.ts";
@@ -24,7 +25,7 @@ import { type Renaming, swapsOf } from "../symmetry/renamings.ts";
 import type { LearnedTest, Link } from "./ignored.ts";
 import { NoEffect } from "./no-effect.ts";
 
-export const FIRST_ROUND: Learned = { rounds: 1, kept: [], keptTypes: [] };
+export const FIRST_ATTEMPT: Learned = { rounds: 1, kept: [], keptTypes: [] };
 
 /** From this round on, a wrong drop keeps all messages of its type. Otherwise each message could cost a round. */
 const TYPES_FROM_ROUND = 3;
@@ -34,15 +35,6 @@ const EARLY_ROUNDS_MAX = 8;
 
 /** The tags of notes (see `saveNote`): [change, slot, after, before] and [drop, ordinal of the link, message, value]. */
 const NOTE = NOTE_TAGS.learner;
-
-/** Ends a search that must be repeated with `learned`. */
-export class RoundRefuted extends RuleError {
-  readonly learned: Learned;
-  constructor(learned: Learned) {
-    super("m.ignore dropped a message that has an effect later");
-    this.learned = learned;
-  }
-}
 
 type Triple = readonly [number, number, number];
 type Rename = (one: Triple, swap: Renaming) => Triple;
@@ -58,7 +50,7 @@ export class Learner implements LearnedTest {
   readonly #saved = new KeySet(4);
   readonly #key = new Int32Array(4);
 
-  constructor(engine: Engine, learned = FIRST_ROUND) {
+  constructor(engine: Engine, learned = FIRST_ATTEMPT) {
     this.#engine = engine;
     this.#learned = learned;
     this.#kept = new Set(learned.kept);
@@ -92,7 +84,7 @@ export class Learner implements LearnedTest {
   }
 
   /** Tests all drops of the round so far. Returns null if none is refuted, and "unknown" if `mustEnd` cut it short. */
-  verify(mustEnd: () => boolean, isEarly = false): RoundRefuted | "unknown" | null {
+  verify(mustEnd: () => boolean, isEarly = false): ObjectionError | "unknown" | null {
     const { parts, ignored } = this.#engine;
     const earlier = this.#closed(NOTE.change, mustEnd, ([slot, after, before], swap) => {
       const kind = parts.kindAt[slot];
@@ -123,7 +115,11 @@ export class Learner implements LearnedTest {
       }
     if (!isRefuted) return null;
     const keeps = { kept: [...kept], keptTypes: [...keptTypes].sort() };
-    return new RoundRefuted({ rounds: rounds + 1, earlyRounds: early, ...keeps });
+    return new ObjectionError({
+      reason: "wrong-drop",
+      because: "m.ignore dropped a message that has an effect later",
+      learned: { rounds: rounds + 1, earlyRounds: early, ...keeps },
+    });
   }
 
   /** Returns the notes with a tag, and all their renamings; null if `mustEnd` cut that short. */

@@ -8,7 +8,7 @@ import { Unordered } from "../../spec/values/unordered.ts";
 import { argumentsOf, isValueObject } from "../../spec/values/value.ts";
 import type { ObservedParts, ObservedSource, PartAt } from "../evaluation/observe.ts";
 import { fieldOfKey, KEY_OF_ENTRY, KEY_POSITION, SIZE, SIZE_POSITION } from "../split/key-reads.ts";
-import { type Plans, UNSPLIT } from "../split/plan.ts";
+import { type Splits, UNSPLIT } from "../split/plan.ts";
 import { type Entry, type PartReader, PlanMismatch, type Split, type Write } from "../split/split.ts";
 import { splittingOf } from "../split/split-model.ts";
 import { SplitWanted } from "../split/split-wanted.ts";
@@ -19,7 +19,7 @@ import type { PartStore } from "./part-store.ts";
 export class StateValues {
   /** The model as the spec declares it, without split variables. */
   readonly declared: Model;
-  readonly plans: Plans;
+  readonly plans: Splits;
   readonly isSplit: boolean;
   readonly #model: Model;
   readonly #parts: PartStore;

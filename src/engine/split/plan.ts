@@ -11,7 +11,7 @@ import { idsIn, isName, type Name, namesIn } from "./buckets.ts";
 import { isPlainMap, isPlainSet } from "./split.ts";
 
 /** How a value is split. It is JSON, because threads and checkpoints share it. Id sets are given by ordinal. */
-export type Plan =
+export type SplitRule =
   | { readonly by: "nothing" }
   | { readonly by: "id"; readonly set: number }
   | { readonly by: "key"; readonly keys: readonly (string | number)[] }
@@ -26,13 +26,13 @@ export type Plan =
       readonly by: "field";
       /** The name of the record type; null for value objects. */
       readonly type: string | null;
-      readonly fields: readonly (readonly [string, Plan])[];
+      readonly fields: readonly (readonly [string, SplitRule])[];
     };
 
 /** The plans of the split variables, by ordinal. UNSPLIT marks a variable that must stay whole. */
-export type Plans = Readonly<Record<number, Plan>>;
+export type Splits = Readonly<Record<number, SplitRule>>;
 
-export const UNSPLIT: Plan = { by: "nothing" };
+export const UNSPLIT: SplitRule = { by: "nothing" };
 
 /** A state variable that is added by splitting has at most this many slots. */
 const PARTS_MAX = 100;
@@ -44,7 +44,7 @@ const NAMES_MAX = 7;
 const SIMPLE_MEMBERS_MAX = 8;
 
 /** Returns a splitting plan that fits all the sample `values`. Their order does not affect the result. */
-export function planFor(values: readonly unknown[], sets: readonly IdSet[]): Plan {
+export function planFor(values: readonly unknown[], sets: readonly IdSet[]): SplitRule {
   if (values.every(isPlainMap)) return planForMaps(values, sets);
   if (values.every(isPlainSet)) return planForSets(values, sets);
   const [first] = values;
@@ -60,14 +60,14 @@ export function planFor(values: readonly unknown[], sets: readonly IdSet[]): Pla
 }
 
 /** Like `planFor`, for a per-node variable. Each node's Set or Map gets one bucket, so that it can be read by key. */
-export function planForEachNode(values: readonly unknown[]): Plan {
+export function planForEachNode(values: readonly unknown[]): SplitRule {
   const isMap = values.every(isPlainMap);
   if (isMap ? values.every(({ size }) => size === 0) : !values.every(isPlainSet) || areFewAndSimple(values))
     return UNSPLIT;
   return { by: "member", isMap, buckets: [[]] };
 }
 
-function planForMaps(maps: readonly ImmutableMap<unknown, unknown>[], sets: readonly IdSet[]): Plan {
+function planForMaps(maps: readonly ImmutableMap<unknown, unknown>[], sets: readonly IdSet[]): SplitRule {
   const keys = [...new Set(maps.flatMap((map) => [...map.keys()]))];
   if (keys.length === 0) return UNSPLIT;
   const set = sets.find((one) => keys.every((key) => isId(key) && one.has(key)));
@@ -77,7 +77,7 @@ function planForMaps(maps: readonly ImmutableMap<unknown, unknown>[], sets: read
   return { by: "member", isMap: true, buckets: bucketsFor(keys, sets), ...namesFor(keys) };
 }
 
-function planForSets(all: readonly ImmutableSet<unknown>[], sets: readonly IdSet[]): Plan {
+function planForSets(all: readonly ImmutableSet<unknown>[], sets: readonly IdSet[]): SplitRule {
   if (areFewAndSimple(all)) return UNSPLIT;
   const members = all.flatMap((set) => [...set]);
   const buckets = members.every(isSimple) ? [[]] : bucketsFor(members, sets);
@@ -117,7 +117,7 @@ function namesFor(keys: readonly unknown[]): { readonly names?: Name[] } {
 }
 
 /** Returns a number that is greater for a plan that splits more. */
-export function finenessOf(plan: Plan): number {
+export function finenessOf(plan: SplitRule): number {
   if (plan.by === "field") return plan.fields.reduce((sum, [, field]) => sum + finenessOf(field), 0);
   if (plan.by === "member") return plan.buckets.length + (plan.names?.length ?? 0) ** 2;
   return plan.by === "nothing" ? 0 : 1;

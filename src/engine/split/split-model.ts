@@ -14,12 +14,12 @@ import { byField } from "./by-field.ts";
 import { byKey, type Slot } from "./by-key.ts";
 import { ByMember } from "./by-member.ts";
 import { forEachMember } from "./member-actions.ts";
-import type { Plan, Plans } from "./plan.ts";
+import type { SplitRule, Splits } from "./plan.ts";
 import { inOnePart, type Split } from "./split.ts";
 
 export interface Splitting {
   readonly declared: Model;
-  readonly plans: Plans;
+  readonly plans: Splits;
   /** By the slot of the split variable. */
   readonly splits: ReadonlyMap<number, Split>;
 }
@@ -34,7 +34,7 @@ export function splittingOf(model: Model): Splitting {
   return splittings.get(model) ?? { declared: model, plans: {}, splits: new Map() };
 }
 
-export function splitModel(declared: Model, plans: Plans = {}): Model {
+export function splitModel(declared: Model, plans: Splits = {}): Model {
   if (Object.keys(plans).length === 0) return declared;
   const all = [...declared.variables];
   let { slotCount } = declared;
@@ -59,7 +59,7 @@ export function splitModel(declared: Model, plans: Plans = {}): Model {
   return model;
 
   /** Adds the slots that store one value inside the variable `of`. `name` is the path to that value. */
-  function splitOf(of: StateVariable, name: string, plan: Plan): Split {
+  function splitOf(of: StateVariable, name: string, plan: SplitRule): Split {
     switch (plan.by) {
       case "nothing":
         return inOnePart(add(of, name, []));

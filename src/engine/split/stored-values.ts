@@ -4,11 +4,16 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import type { StateValues } from "../parts/state-values.ts";
 import type { StateTable } from "../state-table.ts";
-import type { Plan } from "./plan.ts";
+import type { SplitRule } from "./plan.ts";
 import type { Entry } from "./split.ts";
 
 /** Returns the Sets or Maps that the buckets of a per-node variable have held; null if there are over `max`. */
-export function perNodeValuesOf(parts: PartStore, plan: Plan, kind: number, max: number): unknown[] | null {
+export function perNodeValuesOf(
+  parts: PartStore,
+  plan: SplitRule,
+  kind: number,
+  max: number,
+): unknown[] | null {
   if (parts.countOf(kind) > max) return null;
   return Array.from({ length: parts.countOf(kind) }, (_, id) => {
     const entries = (parts.value(kind, id) as ImmutableMap<Entry, 1>).keySeq();

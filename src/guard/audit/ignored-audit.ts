@@ -19,7 +19,7 @@
  */
 
 import type { Engine } from "../../engine/engine.ts";
-import { IgnoreOffWanted, isOfFaults, off } from "../../engine/ignore/ignore-off.ts";
+import { isOfFaults, needsMessages, off } from "../../engine/ignore/ignore-off.ts";
 import { swapsOf } from "../../engine/symmetry/renamings.ts";
 import { type ActionEvaluation, writesOf } from "../../engine/transitions/action-evaluations.ts";
 import type { RuleError } from "../../spec/errors.ts";
@@ -129,7 +129,7 @@ export class IgnoredAudit {
       if (found === "unknown") return false;
       if (found !== null) this.#report(found);
       else if (hasDeadlock && this.#claims.untaken.has(network.ordinal))
-        this.#report(new IgnoreOffWanted(off([network], UNTAKEN)));
+        this.#report(needsMessages(off([network], UNTAKEN)));
     }
     return this.#claims.tryLooks(this.#report);
   }

@@ -152,6 +152,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly leftOut?: readonly string[];
   /** The networks on which `m.ignore` was turned off, each with the reason; absent if none. */
   readonly ignoreOff?: SearchResult["ignoreOff"];
+  /** The searches that this run has started, in order. The last one has given the verdict. Releases may add methods and reasons. */
+  readonly attempts?: SearchResult["attempts"];
   /** Present with the option `skipIdle`: whether it was applied or why not, and that deadlocks were not checked. */
   readonly skipIdle?: SearchResult["skipIdle"];
   /** Present with the option `reduce`: the counts of sets of states, which replace `states`, or why it was not applied. */
@@ -268,6 +270,7 @@ export function checkReport(
     properties: result.properties,
     ...(run.selected?.added === undefined ? {} : { added: run.selected.added }),
     ...(run.selected?.leftOut && { leftOut: run.selected.leftOut }),
+    ...(result.attempts && { attempts: result.attempts }),
     ...(result.ignoreOff === undefined ? {} : { ignoreOff: result.ignoreOff }),
     ...(result.skipIdle && { skipIdle: result.skipIdle }),
     ...(result.reduce && { reduce: result.reduce }),

@@ -1,4 +1,6 @@
 /** The evidence for the shortcuts of a check, as data and in words. */
+
+import type { SwitchedOffShortcut } from "../../plan/objection.ts";
 import { listed } from "../layout.ts";
 
 type ParameterValues = Readonly<Record<string, number | boolean | string>>;
@@ -28,18 +30,7 @@ export interface UntestedShortcut {
 
 export const NEEDED_TO_START = "the initial states or the steps of startAfter need it";
 
-/** A shortcut that dscheck has switched off for the check. */
-export interface SwitchedOffShortcut {
-  readonly shortcut: string;
-  /** The finding of the test, such as "a violation of ElectionSafety". */
-  readonly hides: string;
-  /** The command that checks the model of the test. */
-  readonly command: string;
-  /** Set if the finding appears only when all of these shortcuts are off. Each has an entry. */
-  readonly group?: readonly string[];
-  /** Set if no test has failed, but this property has read a field that the shortcut changes (`m.hides`). */
-  readonly readBy?: string;
-}
+export type { SwitchedOffShortcut };
 
 export interface Shortcuts {
   /** The names of `m.reduces` that were on. */

@@ -14,9 +14,11 @@ import { crossCheck } from "../../guard/audit/cross-check.ts";
 import { settle } from "../../guard/audit/disagreement.ts";
 import { IgnoredAudit } from "../../guard/audit/ignored-audit.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
+import { splitsOf } from "../../plan/plan.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { runningCopy } from "../../spec/values/record-types.ts";
+import { planOf } from "../attempt/options.ts";
 import { BFS } from "../bfs/control.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import type { SearchOptions } from "../result.ts";
@@ -67,7 +69,9 @@ export class AuditHooks {
     this.#plan = new AuditPlan(engine, {
       isSample: options.audit === "sample",
       isFull:
-        options.audit === "full" || model.picksByOrder || memoizesCalls(model, options.plans !== undefined),
+        options.audit === "full" ||
+        model.picksByOrder ||
+        memoizesCalls(model, splitsOf(planOf(options)) !== undefined),
     });
     const audit = new Audit(auditContext(engine), this.#plan, specErrors);
     this.audit = audit;

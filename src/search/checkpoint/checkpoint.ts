@@ -19,7 +19,7 @@ import {
   persistedKinds,
   restoreParts,
 } from "../../engine/parts/part-checkpoint.ts";
-import type { Plans } from "../../engine/split/plan.ts";
+import type { Splits } from "../../engine/split/plan.ts";
 import { CONTROL, headerOf, type SharedMemory, STATS } from "../../engine/store/memory.ts";
 import { PairTable } from "../../engine/store/pair-table.ts";
 import { beginningOf, type NamedWords, type Saved } from "../../engine/store/savepoint.ts";
@@ -58,7 +58,7 @@ interface ModelSchema {
   readonly limits: readonly string[];
   readonly kinds: readonly Pick<PersistedKind, "kind" | "form" | "members">[];
   /** Absent if no variable is split. */
-  readonly plans?: Plans;
+  readonly plans?: Splits;
   /** Absent unless `m.ignore` is switched off on some network. */
   readonly ignoreOff?: readonly IgnoreOff[];
   /** Absent unless an `m.ignore` without a test is past its first round. */

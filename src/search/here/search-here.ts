@@ -1,10 +1,12 @@
 /** Runs a search with one worker in this thread. That starts sooner, and the caller's properties can keep data. */
+
+import { queuesToKeep } from "../../engine/ignore/ignore-off.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Violation } from "../../step/trace.ts";
+import { FOR_MESSAGES, followPlanHere } from "../attempt/in-thread.ts";
+import { planOf, withPlan } from "../attempt/options.ts";
 import type { WorkerSetup } from "../context.ts";
 import { reserve } from "../reserve.ts";
-import { FOR_MESSAGES, queuesToKeep, restartOf, withRestarts } from "../restart/in-thread.ts";
-import { adjusted } from "../restart/restart.ts";
 import type { SearchOptions } from "../result.ts";
 import { memoryNeeds, type Outcomes, WorkerProgram } from "../worker.ts";
 
@@ -15,7 +17,7 @@ export type Chosen = Pick<
   Partial<SearchOptions>;
 
 /** The model and setup of one attempt. Without `memory`, the search reserves new memory. */
-export interface Attempt extends Partial<Omit<WorkerSetup, "worker" | "options">> {
+export interface AttemptSetup extends Partial<Omit<WorkerSetup, "worker" | "options">> {
   readonly model: Model;
 }
 
@@ -34,23 +36,28 @@ const DEFAULTS = {
 } as const;
 
 /**
- * By default, finds all violations, without the audit. Throws if the spec breaks a rule. The search restarts if it must
- * keep more messages, so a function as `subject` is called before each attempt.
+ * By default, finds all violations, without the audit. Throws if the spec breaks a rule. Another attempt follows an
+ * objection with one of these `reasons`, so a function as `subject` is called before each attempt.
  */
-export function searchHere(subject: Model | (() => Attempt), chosen: Chosen): Searched {
-  return withRestarts(FOR_MESSAGES, (adjustments) => {
+export function searchHere(
+  subject: Model | (() => AttemptSetup),
+  chosen: Chosen,
+  reasons = FOR_MESSAGES,
+): Searched {
+  const options = { ...DEFAULTS, ...chosen, workers: 1 };
+  return followPlanHere(planOf(options), reasons, (plan) => {
     const attempt = typeof subject === "function" ? subject() : { model: subject };
     // For a split model, this call returns the unsplit model, so its result must not be searched.
-    attempt.model.switchIgnoreOff(adjustments.ignoreOff);
+    attempt.model.switchIgnoreOff(plan.ignoreOff);
     try {
-      return searchOnce(attempt, adjusted({ ...DEFAULTS, ...chosen, workers: 1 }, adjustments));
+      return searchOnce(attempt, withPlan(options, plan));
     } catch (error) {
-      throw restartOf(error) === null ? (queuesToKeep(error, attempt.model) ?? error) : error;
+      throw queuesToKeep(error, attempt.model) ?? error;
     }
   });
 }
 
-function searchOnce({ model, ...given }: Attempt, options: SearchOptions): Searched {
+function searchOnce({ model, ...given }: AttemptSetup, options: SearchOptions): Searched {
   const memory = given.memory ?? reserve(options.memoryBytesMax, 1, memoryNeeds(model));
   const setup = { ...given, memory, worker: 0, options };
   const violations: Violation[] = [];

@@ -6,7 +6,7 @@
  * a deadlock. A step that delivers it, and has no other effect, is then added.
  */
 import type { Engine } from "../../engine/engine.ts";
-import { IgnoreOffWanted, off } from "../../engine/ignore/ignore-off.ts";
+import { needsMessages, off } from "../../engine/ignore/ignore-off.ts";
 import { writesOf } from "../../engine/transitions/action-evaluations.ts";
 import type { ReplayedStep } from "../../engine/transitions/replay.ts";
 import { initialStates } from "../bfs/initial-states.ts";
@@ -18,7 +18,7 @@ interface Rules {
   readonly isEnd: (ids: Int32Array) => boolean;
 }
 
-/** Throws an IgnoreOffWanted if the path is no behaviour with all messages, e.g. because a fault blocks a delivery. */
+/** Throws an objection if the path is no behaviour with all messages, e.g. because a fault blocks a delivery. */
 export function withAllMessages(
   engine: Engine,
   reducedStart: Int32Array,
@@ -51,7 +51,7 @@ export function withAllMessages(
   };
   const take = (step: ReplayedStep | undefined): void => {
     const because = "a counterexample may depend on a message that was dropped";
-    if (step === undefined) throw new IgnoreOffWanted(off([...model.learnedNetworks], because));
+    if (step === undefined) throw needsMessages(off([...model.learnedNetworks], because));
     steps.push(step);
     ids = step.to;
   };

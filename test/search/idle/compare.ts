@@ -1,6 +1,6 @@
 /** Compares a search that skips idle steps with one that takes them all. */
 import { expect } from "vitest";
-import { IdleOffWanted } from "../../../src/engine/idle/idle-steps.ts";
+import { objectionIn } from "../../../src/plan/objection-error.ts";
 import type { SearchOptions } from "../../../src/search/result.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { type Explored, explore } from "../../support/engine.ts";
@@ -12,7 +12,7 @@ export function skipping(model: Model, options: Partial<SearchOptions> = {}): Ex
   try {
     return explore(model, { ...ALL_STEPS, ...options, skipsIdle: true });
   } catch (error) {
-    if (error instanceof IdleOffWanted) return error.message;
+    if (objectionIn(error, ["needs-idle-steps"])) return (error as Error).message;
     throw error;
   }
 }

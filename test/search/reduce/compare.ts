@@ -92,7 +92,7 @@ export function compareRounds(declare: () => Model, seed: number): boolean {
   if (ordered.hasRounds === undefined) return false;
   // The next search reuses the memory.
   const lasting = lastingFrontierOf(ordered);
-  const unordered = searched(declare(), { ...options, roundsOff: true });
+  const unordered = searched(declare(), { ...options, first: { method: "sets" } });
   expect(ordered.properties, `seed ${seed}`).toEqual(unordered.properties);
   expect(lasting, `seed ${seed}`).toEqual(lastingFrontierOf(unordered));
   return true;

@@ -1,16 +1,19 @@
 /** The reduced search in this thread, and the states that its sets contain. */
 import type { SharedMemory } from "../../../src/engine/store/memory.ts";
+import type { Reason } from "../../../src/plan/objection.ts";
+import { ObjectionError } from "../../../src/plan/objection-error.ts";
+import type { Plan } from "../../../src/plan/plan.ts";
+import { FOR_MESSAGES, followPlanHere } from "../../../src/search/attempt/in-thread.ts";
+import { methodOn } from "../../../src/search/attempt/method.ts";
+import { planOf, withPlan } from "../../../src/search/attempt/options.ts";
 import type { BoxSearch } from "../../../src/search/reduce/box-search.ts";
 import type { Box } from "../../../src/search/reduce/local-sets.ts";
 import { ReducedProgram } from "../../../src/search/reduce/program.ts";
-import { ReduceOffWanted } from "../../../src/search/reduce/reduce-off.ts";
-import { FOR_MESSAGES, withRestarts } from "../../../src/search/restart/in-thread.ts";
-import { adjusted } from "../../../src/search/restart/restart.ts";
+import { OF_ROUNDS } from "../../../src/search/reduce/reduce-off.ts";
 import type { SearchOptions } from "../../../src/search/result.ts";
 import { type Outcomes, wipeMemory } from "../../../src/search/worker.ts";
 import { takeSpecError } from "../../../src/spec/errors.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
-import { unlimitedRoundsOf } from "../../../src/spec/rounds.ts";
 import type { Violation } from "../../../src/step/trace.ts";
 import { DEFAULTS, type Explored, reusedMemory } from "../../support/engine.ts";
 
@@ -22,34 +25,52 @@ export interface Reduced extends Explored {
   readonly roundsOff?: string | undefined;
 }
 
-/** Returns the search, or the reason why the reduction does not apply. Switches `m.ignore` off where a check would. */
+export interface ReducedOptions extends Partial<SearchOptions> {
+  /** Changes the first plan. */
+  readonly first?: Partial<Plan>;
+  /** Whether a relaxed search may follow an exact one. */
+  readonly mayRelax?: true;
+}
+
+const OF_SETS: readonly Reason[] = ["unfit-model", "unfit-steps", "large-closure"];
+const FOLLOWED: readonly Reason[] = [
+  ...FOR_MESSAGES,
+  ...OF_ROUNDS,
+  ...OF_SETS,
+  "tester-disagrees",
+  "pile-up",
+];
+
+/** Follows the plan of a check. Returns the search, or the reason why the plan gives up sets of states or exact rounds. */
 export function reduced(
   model: Model,
-  options: Partial<SearchOptions> = {},
+  { first, mayRelax, ...options }: ReducedOptions = {},
   memory = reusedMemory(model, 1),
 ): Reduced | string {
+  const given: SearchOptions = { ...DEFAULTS, kind: { name: "reduced" }, deadlock: false, ...options };
+  const asked = { ...planOf(given), ...first };
+  const method = methodOn(model, withPlan(given, asked));
   try {
-    const fallback = unlimitedRoundsOf(model) === null ? "rounds-off" : "compact-off";
-    return withRestarts(
-      [...FOR_MESSAGES, "own-tests", fallback],
-      ({ ignoreOff, roundsOff, roundsObstacle, compactOff, runsOwnTests }) => {
-        if ((ignoreOff ?? roundsOff ?? compactOff ?? runsOwnTests) !== undefined) wipeMemory(memory);
-        model.switchIgnoreOff(ignoreOff);
-        const given: SearchOptions = { ...DEFAULTS, kind: { name: "reduced" }, deadlock: false, ...options };
-        return {
-          ...reducedOnce(
-            model,
-            adjusted(given, { roundsOff, roundsObstacle, compactOff, runsOwnTests }),
-            memory,
-          ),
-          roundsOff,
-        };
-      },
-    );
+    return followPlanHere({ ...asked, method }, FOLLOWED, (plan) => {
+      const isRelaxed = plan.method === "relaxed" && method !== "relaxed";
+      if (plan.method === "levels" || (isRelaxed && !mayRelax)) return reasonsOf(plan);
+      if (plan.history.length > 0) wipeMemory(memory);
+      model.switchIgnoreOff(plan.ignoreOff);
+      return {
+        ...reducedOnce(model, withPlan(given, plan), memory),
+        roundsOff: plan.givenUp.rounds?.because,
+      };
+    });
   } catch (error) {
-    if (error instanceof ReduceOffWanted) return error.message;
+    if (error instanceof ObjectionError) return error.message;
     throw error;
   }
+}
+
+/** Returns the last objection. The basic search refuses more properties than the compact one, so it gives both reasons. */
+function reasonsOf({ history }: Plan): string {
+  const ofCompact = history.findLast(({ method }) => method === "compact");
+  return [...new Set([history.at(-1), ofCompact].flatMap((one) => one?.objection?.because ?? []))].join("\n");
 }
 
 /** Like `reduced`, for a model to which the reduction applies. */

@@ -212,7 +212,7 @@ test("rounds apply to numbers, without `forget`", () => {
 });
 
 test("a spec that meets the conditions has fewer sets with rounds", () => {
-  const [ordered, unordered] = [{}, { roundsOff: true } as const].map((options) =>
+  const [ordered, unordered] = [{}, { first: { method: "sets" } } as const].map((options) =>
     searched(
       terms(() => {}, { startCount: 4 }),
       options,

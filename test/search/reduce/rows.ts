@@ -28,7 +28,7 @@ export async function compareCount(row: RecordedCheck): Promise<string | null> {
   const properties = row.properties ?? null;
   if (model.checkedProperties(properties).some(({ kind }) => isTemporal(kind)) && model.ignores.length > 0)
     return "the recorded search kept the ignored messages";
-  const found = unsubsumed(() => searched(row, model, { properties, roundsOff: true }));
+  const found = unsubsumed(() => searched(row, model, { properties, first: { method: "sets" } }));
   if (typeof found === "string") return found;
   expect(found.violations).toEqual([]);
   expect(found.properties.filter(({ verdict }) => verdict === "unreached")).toEqual([]);

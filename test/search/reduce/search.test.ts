@@ -150,7 +150,7 @@ describe("the audit", () => {
       const past = m.history("past", false, (_, i: Node) => nodes.find(() => true) === i);
       m.action("Mark", { i: nodes }, (s, { i }) => s.spend(once).record(past, i));
     });
-    expect(() => reduced(model, { roundsOff: true })).toThrow(/not symmetric/);
+    expect(() => reduced(model, { first: { method: "sets" } })).toThrow(/not symmetric/);
   });
 
   test("refuses an asymmetric local delivery", () => {
@@ -316,7 +316,7 @@ describe("a limit gives no verdict", () => {
   test("if it ends the search, although the sets so far are fine", () => {
     const model = terms((m) => m.invariant("Always", () => true));
     const verdictAt = (statesMax: number) =>
-      searched(model, { statesMax, roundsOff: true }).properties[0].verdict;
+      searched(model, { statesMax, first: { method: "sets" } }).properties[0].verdict;
     expect([verdictAt(2), verdictAt(99)]).toEqual(["undecided", "holds"]);
   });
 });

@@ -1,7 +1,7 @@
 /** One worker applies a view and decides liveness, whichever workers found the states. */
 import { createRequire } from "node:module";
 import { afterAll, expect, test } from "vitest";
-import { withoutRestart } from "../../../src/search/restart/restart.ts";
+import { resultOfAttempt } from "../../../src/search/attempt/outcome.ts";
 import { Scratch } from "../../cli/binary.ts";
 import { DEFAULTS } from "../../support/engine.ts";
 import { filesOf } from "../temporal/cases.ts";
@@ -35,7 +35,7 @@ P == n[1] + n[2] = 5 ~> n[3] = 1`,
       { ...DEFAULTS, workers, keepGoing: true },
       {},
     );
-    const { states, violations } = withoutRestart(outcome);
+    const { states, violations } = resultOfAttempt(outcome);
     return { states, violations };
   };
   const [alone, together] = [await resultWith(1), await resultWith(3)];

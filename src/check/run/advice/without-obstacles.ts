@@ -1,15 +1,17 @@
 /**
- * Builds the command that leaves out the properties which prevent a reduction (search/restart/obstacles.ts). A search drops
+ * Builds the command that leaves out the properties which prevent a reduction (search/attempt/obstacles.ts). A search drops
  * the reduction at its first obstacle, so it cannot know whether an action is one too. A trial of the command shows that.
  */
+
+import type { Objection, Reason } from "../../../plan/objection.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
-import { type Restart, type SearchOutcome, withoutRestart } from "../../../search/restart/restart.ts";
+import { resultOfAttempt, type SearchOutcome } from "../../../search/attempt/outcome.ts";
 import type { Obstacles, SearchOptions, SearchResult } from "../../../search/result.ts";
 import { NeverLoaded, RefusedSpec } from "../../../search/search.ts";
 import { filterOf, isNameList } from "../../../spec/selection.ts";
+import { searchByPlan } from "../../attempts/search-by-plan.ts";
 import { decisive, wordsFor } from "../../options/check-words.ts";
 import { type CheckedOptions, checkOptions } from "../../options/options.ts";
-import { restartingSearch } from "../../restart/restarting-search.ts";
 import { shellCommand } from "../../system/shell.ts";
 
 /** The limit of a trial: sets for rounds, and states for learning. Either takes a few seconds with Raft. */
@@ -71,17 +73,26 @@ function trialOptions(advised: CheckedOptions, { reduction }: Obstacles): Checke
 /** The trial ends as soon as it loses the reduction. */
 async function tryAdvice({ result, search }: Obstructed, options: CheckedOptions) {
   let furtherObstacle: string | undefined;
-  const trial = await restartingSearch(options.search, {}, async (now) => {
+  const { result: trial } = await searchByPlan(options.search, {}, async (now) => {
     const outcome = await search(options, now);
-    if ("restart" in outcome) furtherObstacle ??= obstacleIn(outcome.restart, result);
-    return furtherObstacle === undefined ? outcome : { ...withoutRestart(outcome), failure: null };
+    if ("objection" in outcome) furtherObstacle ??= obstacleIn(outcome.objection, result);
+    return furtherObstacle === undefined ? outcome : { ...resultOfAttempt(outcome), failure: null };
   });
   return { trial, furtherObstacle };
 }
 
-function obstacleIn(restart: Restart, { ignoreOff = [], obstacles }: SearchResult): string | undefined {
-  if (restart.reason === "rounds-off" || restart.reason === "reduce-off") return restart.because;
-  if (restart.reason !== "ignore-off" || obstacles!.reduction !== "learning") return undefined;
+/** After these objections, the plan gives up the rounds or the sets. */
+const AGAINST_ROUNDS: readonly Reason[] = [
+  "breaks-rounds",
+  "stale-effect",
+  "unfit-model",
+  "unfit-steps",
+  "large-closure",
+];
+
+function obstacleIn(objection: Objection, { ignoreOff = [], obstacles }: SearchResult): string | undefined {
+  if (AGAINST_ROUNDS.includes(objection.reason)) return objection.because;
+  if (objection.reason !== "needs-messages" || obstacles!.reduction !== "learning") return undefined;
   const wanted = ignoreOff.filter(({ property }) => property !== undefined).map(({ network }) => network);
-  return restart.networks.find(({ network }) => wanted.includes(network))?.because;
+  return objection.networks.find(({ network }) => wanted.includes(network))?.because;
 }

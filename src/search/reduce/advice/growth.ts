@@ -6,10 +6,10 @@
  * never replaces a pass. Any other growth may stop at a bound, and only gets advice.
  */
 
+import { ObjectionError } from "../../../plan/objection-error.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { unlimitedRoundsOf } from "../../../spec/rounds.ts";
 import type { SearchOptions } from "../../result.ts";
-import { type RoundsOffWanted, RoundsRefused } from "../reduce-off.ts";
 import { REMEDIES } from "../rounds/infer/remedies.ts";
 import { unnoticed } from "../rounds/infer/sample-walk.ts";
 import { CLOSED_MAX } from "../rounds/renumbering/numbers.ts";
@@ -27,9 +27,6 @@ const RELAXED_REFUSAL_BOXES = 1000;
 
 type Asked = Pick<SearchOptions, "statesMax" | "secondsMax" | "expectedFailure">;
 
-/** The refusal of a value that collects rounds. A violation may still lie in later rounds than the search has reached. */
-export class GrowthRefused extends RoundsRefused {}
-
 export class Growth {
   readonly #model: Model;
   /** Whether the user has chosen how long the search runs, or expects a violation. */
@@ -45,7 +42,7 @@ export class Growth {
     this.#needsWalk = unlimitedRoundsOf(model) !== null;
   }
 
-  /** Throws a RoundsOffWanted if the search should give up. It never does after a violation, which would be lost. */
+  /** Throws an objection if the search should give up. It never does after a violation, which would be lost. */
   expectEnd(boxCount: number, hasViolation: boolean): void {
     if (boxCount < WALK_BOXES) return;
     const growing = this.#find();
@@ -57,7 +54,7 @@ export class Growth {
   }
 
   /** Adds the name and the place of the value to the search's own refusal, if the walk finds them. */
-  placed(refusal: RoundsOffWanted): RoundsOffWanted {
+  placed(refusal: ObjectionError): ObjectionError {
     const growing = this.#find();
     return growing?.hasTooManyRounds
       ? this.#refusal(`${collecting(growing)}. ${REMEDIES[growing.kind]}`)
@@ -78,9 +75,10 @@ export class Growth {
     ];
   }
 
-  #refusal(because: string): GrowthRefused {
+  #refusal(because: string): ObjectionError {
     const { network, isInferred } = this.#model.roundsDefinition!;
-    return new GrowthRefused(because, null, { hasRounds: network.network === "bag" && isInferred !== true });
+    const bounded = { hasRounds: network.network === "bag" && isInferred !== true };
+    return new ObjectionError({ reason: "endless-growth", because, bounded });
   }
 
   #find(): GrowingValue | null {

@@ -4,10 +4,10 @@
  * model has finitely many different messages, so some link collects ever more copies of one of them.
  */
 import type { Engine } from "../../../engine/engine.ts";
-import { IgnoreOffWanted, off, reducedNetworks } from "../../../engine/ignore/ignore-off.ts";
+import { needsMessages, off, reducedNetworks } from "../../../engine/ignore/ignore-off.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
-import { ReduceOffWanted } from "../reduce-off.ts";
+import { unfitSteps } from "../reduce-off.ts";
 
 const BECAUSE = "--reduce does not learn its test";
 
@@ -19,14 +19,14 @@ const COPIES_MAX = 6;
 
 /** Asks for a restart without each `m.ignore` that has no test. */
 export function expectNoLearning({ learnedNetworks }: Model): void {
-  if (learnedNetworks.size > 0) throw new IgnoreOffWanted(off([...learnedNetworks], BECAUSE));
+  if (learnedNetworks.size > 0) throw needsMessages(off([...learnedNetworks], BECAUSE));
 }
 
 /** Asks a search for any number of rounds to restart without any `m.ignore`. */
 export function expectNoIgnore(model: Model, because: string): void {
   const networks = reducedNetworks(model);
   if (networks.length > 0)
-    throw new IgnoreOffWanted(off(networks, `the number of rounds is unlimited, and ${because}`));
+    throw needsMessages(off(networks, `the number of rounds is unlimited, and ${because}`));
 }
 
 /** Returns the names of the networks on which only the ordinary search drops messages. */
@@ -48,12 +48,12 @@ export function expectFewCopies(engine: Engine, variable: StateVariable, part: n
   const { model } = engine;
   if (model.ignoreOff.length === 0 || !keptNetworks(model).includes(variable.name)) return;
   if (copiesIn(engine, variable, part).some((count) => count > COPIES_MAX))
-    throw new ReduceOffWanted(`copies of a message pile up, and m.ignore(${variable.name}) has no test`);
+    throw unfitSteps(`copies of a message pile up, and m.ignore(${variable.name}) has no test`);
 }
 
 /** Ends a reduced search that has reached `--max-states` with kept messages. The ordinary search may fit that limit. */
 export function expectNoKeptMessages(model: Model): void {
   const [network] = keptNetworks(model);
   if (network !== undefined)
-    throw new ReduceOffWanted(`the sets reached --max-states, and m.ignore(${network}) has no test`);
+    throw unfitSteps(`the sets reached --max-states, and m.ignore(${network}) has no test`);
 }

@@ -6,13 +6,14 @@
  */
 import type { Engine } from "../../../engine/engine.ts";
 import { writesOf } from "../../../engine/transitions/action-evaluations.ts";
+import type { ObjectionError } from "../../../plan/objection-error.ts";
 import { SENDING } from "../../../spec/state/state-variable.ts";
 import type { BoxSpace } from "../box-space.ts";
 import type { Call, Effect } from "../calls.ts";
 import type { Changes } from "../changes.ts";
 import type { Cell, Components } from "../components.ts";
 import type { View } from "../local-sets.ts";
-import { RoundsOffWanted } from "../reduce-off.ts";
+import { breaksRounds } from "../reduce-off.ts";
 import { ABSENT, PairMap } from "../tables.ts";
 import type { Clock } from "./clock.ts";
 import type { Relaxation } from "./relaxed/relaxation.ts";
@@ -153,7 +154,7 @@ export function isOfAction({ cell }: View): boolean {
   return cell.variable.role !== "history";
 }
 
-export function off({ instance }: Pick<Call, "instance">, what: string): RoundsOffWanted {
+export function off({ instance }: Pick<Call, "instance">, what: string): ObjectionError {
   const { name, location, isStandardFault } = instance.action;
-  return new RoundsOffWanted(`action ${name} ${what}`, null, isStandardFault ? null : location);
+  return breaksRounds(`action ${name} ${what}`, null, isStandardFault ? null : location);
 }

@@ -9,7 +9,7 @@ import type { StateView } from "../../../spec/state/state.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { show } from "../../../spec/values/show.ts";
 import { ALL_FIELDS, type FieldMask, maskOf, NO_FIELDS, unionOf } from "../field-mask.ts";
-import { RoundsOffWanted } from "../reduce-off.ts";
+import { breaksRounds } from "../reduce-off.ts";
 import { ABSENT, IdMap, PairMap } from "../tables.ts";
 
 const ROUND_MAX = 2 ** 30;
@@ -46,7 +46,7 @@ export class Clock {
     const round = this.#askRecord(record);
     for (const swap of this.swaps)
       if (this.#askRecord(this.#engine.parts.rename(this.variable.ordinal, record, swap)) !== round)
-        throw new RoundsOffWanted("the function `of` is not symmetric");
+        throw breaksRounds("the function `of` is not symmetric");
     return this.#ofRecord.set(record, round);
   }
 
@@ -68,9 +68,7 @@ export class Clock {
     const forgotten = this.#forget(slot, record);
     if (forgotten !== record) {
       if (this.ofRecord(forgotten) !== this.ofRecord(record) || this.#forget(slot, forgotten) !== forgotten)
-        throw new RoundsOffWanted(
-          `\`forget\` changes the round of ${this.showRecord(record)}, or its own result`,
-        );
+        throw breaksRounds(`\`forget\` changes the round of ${this.showRecord(record)}, or its own result`);
       this.fieldsForgotten = unionOf(this.fieldsForgotten, this.difference(record, forgotten));
       this.forgettings.push({ slot, record, forgotten });
     }
@@ -130,12 +128,12 @@ export class Clock {
     const { ordinal } = this.variable;
     const [node] = this.variable.ownerIds(slot);
     const forgotten = attempted(() => parts.intern(ordinal, forget(parts.value(ordinal, record), node)));
-    if (forgotten === null) throw new RoundsOffWanted(`\`forget\` fails for ${this.showRecord(record)}`);
+    if (forgotten === null) throw breaksRounds(`\`forget\` fails for ${this.showRecord(record)}`);
     return forgotten;
   }
 }
 
 function expectRound(round: unknown, name: string, given: () => unknown): number {
   if (typeof round === "number" && Number.isInteger(round) && round >= 0 && round < ROUND_MAX) return round;
-  throw new RoundsOffWanted(`\`${name}\` gives no whole number from 0 to 2^30 for ${show(given())}`);
+  throw breaksRounds(`\`${name}\` gives no whole number from 0 to 2^30 for ${show(given())}`);
 }

@@ -8,7 +8,7 @@
 import type { Engine } from "../../../engine/engine.ts";
 import { attempted } from "../../../engine/evaluation/attempted.ts";
 import type { Renaming } from "../../../engine/symmetry/renamings.ts";
-import { RoundsOffWanted } from "../reduce-off.ts";
+import { breaksRounds } from "../reduce-off.ts";
 import { ABSENT, PairMap, Rows } from "../tables.ts";
 
 /** The result of an append that throws. */
@@ -70,7 +70,7 @@ export class Events {
     }
     const { model, parts } = this.#engine;
     const rounds = `rounds ${batches.at(earlier, 1)} and ${batches.at(later, 1)}`;
-    throw new RoundsOffWanted(
+    throw breaksRounds(
       `the history ${model.variables[parts.kindAt[slot]].name} depends on the order of the events of ${rounds}`,
     );
   }

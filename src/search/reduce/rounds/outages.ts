@@ -8,7 +8,7 @@ import type { Erasure, Outages } from "../../../spec/faults/outages.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { BFS } from "../../bfs/control.ts";
 import type { BoxSpace } from "../box-space.ts";
-import { RoundsOffWanted } from "../reduce-off.ts";
+import { breaksRounds } from "../reduce-off.ts";
 
 /** Calls `search` with the outages erased, if the model has any that allow it. */
 export function withoutOutages<Search extends { readonly space: BoxSpace }>(
@@ -29,14 +29,14 @@ export function withoutOutages<Search extends { readonly space: BoxSpace }>(
 /** Throws if an evaluation so far has shown that outages do more than disable steps. */
 export function expectErasable({ outages }: Model): void {
   const objection = outages?.erasure.value?.objection ?? null;
-  if (objection !== null) throw new RoundsOffWanted(objection);
+  if (objection !== null) throw breaksRounds(objection);
 }
 
 /** An outage of an initial state may never end, so the behaviours without it are not those of the model. */
 export function expectNoOutage({ model, parts }: Engine, start: Int32Array): void {
   for (const { role, ordinal, firstSlot } of model.outages?.variables ?? [])
     if (role === "cell" && !(parts.value(ordinal, start[firstSlot]) as ImmutableSet<unknown>).isEmpty())
-      throw new RoundsOffWanted("an initial state has a crash, a pause or a partition");
+      throw breaksRounds("an initial state has a crash, a pause or a partition");
 }
 
 /** Call this after a complete search. An action that is never enabled can fail `dscheck ci`. */
@@ -44,7 +44,7 @@ export function expectStepsWithoutOutage(space: BoxSpace): void {
   const { outages, actions } = space.engine.model;
   for (const action of outages?.erasure.value?.idleActions ?? [])
     if (!space.hasStep(action))
-      throw new RoundsOffWanted(
+      throw breaksRounds(
         `action ${actions[action].name} is enabled only during a crash, a pause or a partition`,
       );
 }

@@ -12,7 +12,7 @@ import { holdingObservations, type Observation, observe } from "../../../spec/no
 import { cached } from "../../../util/maps.ts";
 import { BFS } from "../../bfs/control.ts";
 import type { EvaluatedRow } from "../evaluated-row.ts";
-import { RoundsOffWanted } from "../reduce-off.ts";
+import { breaksRounds } from "../reduce-off.ts";
 
 /** The key of an observation, or the bit of a bound or budget. */
 export type Remark = string | number;
@@ -110,7 +110,7 @@ export class Remarks {
   expectNoDoubt(): void {
     const [remark] = this.#doubtful;
     if (remark !== undefined)
-      throw new RoundsOffWanted(`${this.#describe(remark)} only in states that may be unreachable`);
+      throw breaksRounds(`${this.#describe(remark)} only in states that may be unreachable`);
   }
 
   /** Such a remark comes from another function of the spec, such as the test of `m.ignore`. */

@@ -7,7 +7,7 @@ import { CapacityError } from "../../../engine/parts/capacity-error.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import { EvaluationError, RuleError, SpecError } from "../../../spec/errors.ts";
 import type { Violation } from "../../../step/trace.ts";
-import { type Attempt, searchHere } from "../../here/search-here.ts";
+import { type AttemptSetup, searchHere } from "../../here/search-here.ts";
 import type { SearchOptions } from "../../result.ts";
 import { engineMemory } from "../model-subject.ts";
 import { keepMessages, ModelSystem } from "../model-system.ts";
@@ -138,7 +138,7 @@ export class Probes {
   }
 
   #searched({ parameters }: Variant): SearchAnswer {
-    const attempt = (): Attempt => {
+    const attempt = (): AttemptSetup => {
       const model = this.#setup.spec.instantiate(parameters);
       return { model, memory: engineMemory(model, this.#options, 1) };
     };

@@ -1,6 +1,5 @@
 /** A lease with epochs, without `m.rounds`. A node asks for an epoch, and holds the lease once a majority has granted it. */
 import { Record, Set } from "immutable";
-import { RelaxWanted, RoundsOffWanted } from "../../../../src/search/reduce/reduce-off.ts";
 import type { SearchOptions } from "../../../../src/search/result.ts";
 import { defineSpec } from "../../../../src/spec/define-spec.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
@@ -8,7 +7,7 @@ import type { NetworkKind } from "../../../../src/spec/networks/index.ts";
 import { integer } from "../../../../src/spec/parameters.ts";
 import type { Outcome, State } from "../../../../src/spec/state/state.ts";
 import type { ModelValue } from "../../../../src/spec/values/ids.ts";
-import { type Reduced, searched } from "../reduced.ts";
+import { type Reduced, reduced } from "../reduced.ts";
 
 type Node = ModelValue<"node">;
 export type Message = { type: string; from: Node; to: Node; epoch: number; other?: number };
@@ -107,11 +106,5 @@ export function holding(test: (me: Server) => boolean): More {
 
 /** Returns the search, or the reason why it has no verdict. Like a check, it searches again if it is asked to. */
 export function outcomeOf(model: Model, options: Partial<SearchOptions> = {}): Reduced | string {
-  try {
-    return searched(model, { audit: false, ...options });
-  } catch (error) {
-    if (error instanceof RelaxWanted) return outcomeOf(model, { ...options, relaxed: error.relaxed });
-    if (error instanceof RoundsOffWanted) return error.message;
-    throw error;
-  }
+  return reduced(model, { audit: false, mayRelax: true, ...options });
 }

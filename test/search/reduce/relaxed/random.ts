@@ -1,10 +1,9 @@
 /** Compares the relaxed search with a bounded ordinary search, on random protocols. */
 import { expect } from "vitest";
-import { RelaxWanted, RoundsOffWanted } from "../../../../src/search/reduce/reduce-off.ts";
-import type { AddedBehaviour, Relaxed } from "../../../../src/search/restart/relaxed.ts";
+import type { AddedBehaviour } from "../../../../src/search/attempt/relaxed.ts";
 import { ordinary, tracedIn } from "../agreement.ts";
 import { chooser, type Watch } from "../combinations/watch.ts";
-import { type Reduced, searched } from "../reduced.ts";
+import { type Reduced, reduced } from "../reduced.ts";
 import { type Plan, protocol } from "./random-protocol.ts";
 
 const BOUNDED = { roundCount: 4, statesMax: 4000 };
@@ -34,22 +33,16 @@ interface Comparison {
 }
 
 /** Returns the search, or the reason why it has no verdict. Every fifth protocol gets the audit. */
-function relaxedSearch(plan: Plan, watch: Watch, relaxed: Relaxed = "with-early-sends"): Reduced | string {
-  try {
-    const found = searched(protocol(plan, watch), {
-      relaxed,
-      audit: plan.seed % 5 === 0,
-      statesMax: BOXES_MAX,
-      memoryBytesMax: MEMORY_BYTES,
-    });
-    const isOpen = found.properties.every(({ verdict }) => verdict === "undecided");
-    return isOpen && found.distinct >= BOXES_MAX ? "the search is too large" : found;
-  } catch (error) {
-    if (error instanceof RelaxWanted && error.relaxed !== relaxed)
-      return relaxedSearch(plan, watch, error.relaxed);
-    if (error instanceof RoundsOffWanted) return error.message;
-    throw error;
-  }
+function relaxedSearch(plan: Plan, watch: Watch, sendsEarly = true): Reduced | string {
+  const found = reduced(protocol(plan, watch), {
+    first: { method: "relaxed", sendsEarly },
+    audit: plan.seed % 5 === 0,
+    statesMax: BOXES_MAX,
+    memoryBytesMax: MEMORY_BYTES,
+  });
+  if (typeof found === "string") return found;
+  const isOpen = found.properties.every(({ verdict }) => verdict === "undecided");
+  return isOpen && found.distinct >= BOXES_MAX ? "the search is too large" : found;
 }
 
 function collecting(combinations: Set<string>): Watch {
@@ -62,9 +55,9 @@ function reachableIn(plan: Plan): string[] {
   return [...reachable];
 }
 
-function expectAllSeen(plan: Plan, reachable: readonly string[], relaxed: Relaxed): Reduced | string {
+function expectAllSeen(plan: Plan, reachable: readonly string[], sendsEarly: boolean): Reduced | string {
   const seen = new Set<string>();
-  const found = relaxedSearch(plan, collecting(seen), relaxed);
+  const found = relaxedSearch(plan, collecting(seen), sendsEarly);
   if (typeof found === "string") return found;
   const subject = `${JSON.stringify(plan)} ${relaxed}`;
   expect(
@@ -93,7 +86,7 @@ function expectNoPass(plan: Plan, forbidden: string, { rules, traced, undecided 
 /** Forbids the deepest combination and some others, one at a time. */
 export function compareRelaxed(plan: Plan, forbiddenCount: number): Comparison {
   const reachable = reachableIn(plan);
-  const found = expectAllSeen(plan, reachable, "with-early-sends");
+  const found = expectAllSeen(plan, reachable, true);
   if (typeof found === "string") return { refusal: found, rules: new Set(), traced: [], undecided: [] };
   const comparison: Comparison = {
     refusal: null,
@@ -101,7 +94,7 @@ export function compareRelaxed(plan: Plan, forbiddenCount: number): Comparison {
     traced: [],
     undecided: [],
   };
-  if (comparison.rules.has("early-sends")) expectAllSeen(plan, reachable, "without-early-sends");
+  if (comparison.rules.has("early-sends")) expectAllSeen(plan, reachable, false);
   const choose = chooser(plan.seed);
   const forbidden = Array.from(
     { length: forbiddenCount },

@@ -34,7 +34,7 @@ test.each([
   const results = [];
   for (const workers of [1, 2]) {
     const found = await searchWith(onGrant, { workers });
-    if ("restart" in found) throw new Error(JSON.stringify(found.restart));
+    if ("objection" in found) throw new Error(JSON.stringify(found.objection));
     expect([found.verdict, found.workers]).toEqual([verdict, workers]);
     results.push([
       found.reduce,
@@ -50,7 +50,9 @@ test.each([
   ["a read of the order of ids", "if (term === 5) for (const i of nodes) if (i === to) break"],
 ])("%s in one round makes the search run its own tests", async (_, onGrant) => {
   for (const workers of [1, 2])
-    expect(await searchWith(onGrant, { workers })).toMatchObject({ restart: { reason: "own-tests" } });
+    expect(await searchWith(onGrant, { workers })).toMatchObject({
+      objection: { reason: "tester-disagrees" },
+    });
 });
 
 test("there is no pass while a test is open", async () => {

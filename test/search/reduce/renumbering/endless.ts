@@ -1,12 +1,10 @@
 /** A tiny spec with any number of terms. A node starts a term, and the others follow. Each test adds to it. */
 import { List, Map, Record } from "immutable";
-import { RoundsOffWanted } from "../../../../src/search/reduce/reduce-off.ts";
-import type { SearchOptions } from "../../../../src/search/result.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import type { State } from "../../../../src/spec/state/state.ts";
 import type { ModelValue } from "../../../../src/spec/values/ids.ts";
 import { modelOf } from "../../../support/engine.ts";
-import { type Reduced, searched } from "../reduced.ts";
+import { type Reduced, type ReducedOptions, reduced } from "../reduced.ts";
 
 export type Node = ModelValue<"node">;
 export type Message = { type: string; from: Node; to: Node; term: number; last: number };
@@ -137,16 +135,9 @@ export function winning(test: (wins: Wins, me: Server) => boolean, append = coun
 }
 
 /** Makes a search the basic one from its start. */
-export const BASIC: Partial<SearchOptions> = {
-  compactOff: { because: "a test asks for it", property: null },
-};
+export const BASIC: ReducedOptions = { first: { method: "basic" } };
 
 /** Returns the search, or the reason why it has no verdict. */
-export function checked(model: Model, options: Partial<SearchOptions> = {}): Reduced | string {
-  try {
-    return searched(model, { audit: false, ...options });
-  } catch (error) {
-    if (error instanceof RoundsOffWanted) return error.message;
-    throw error;
-  }
+export function checked(model: Model, options: ReducedOptions = {}): Reduced | string {
+  return reduced(model, { audit: false, ...options });
 }

@@ -5,8 +5,9 @@
  */
 import { STOP } from "../../../../engine/stop.ts";
 import { CONTROL } from "../../../../engine/store/memory.ts";
+import { ObjectionError } from "../../../../plan/objection-error.ts";
+import { planOf } from "../../../attempt/options.ts";
 import type { WorkerContext } from "../../../context.ts";
-import { OwnTestsWanted } from "../../reduce-off.ts";
 import type { Assumed, TestTaker } from "../renumbering/action-tests.ts";
 import type { Case } from "../renumbering/patterns.ts";
 import { SecondWorker } from "./second-worker.ts";
@@ -35,7 +36,7 @@ export class TestsApart implements TestTaker {
 
   takes(one: Case, assumed: Assumed): boolean {
     const { engine, options, reporter } = this.#context;
-    if (this.#kept.has(one.instance.action.ordinal)) return false;
+    if (!planOf(options).usesTester || this.#kept.has(one.instance.action.ordinal)) return false;
     if (this.#caseCount++ < (options.ownTestsMax ?? OWN_TESTS)) return false;
     if (this.#tester === null) reporter.wantsTester?.();
     this.#tester ??= new Tester(engine.model, options);
@@ -70,6 +71,9 @@ export class TestsApart implements TestTaker {
 
   expectNoFailure(): void {
     if (this.#hasFailedHere || this.#second.hasFailed)
-      throw new OwnTestsWanted("a test of numberings has not confirmed what the search assumed");
+      throw new ObjectionError({
+        reason: "tester-disagrees",
+        because: "a test of numberings has not confirmed what the search assumed",
+      });
   }
 }

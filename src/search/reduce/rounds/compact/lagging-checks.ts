@@ -8,11 +8,12 @@
  */
 import type { Check, CheckInstance } from "../../../../engine/properties/check.ts";
 import type { AskedCheck, CheckAnswer, Path } from "../../../../engine/properties/checks.ts";
+import type { ObjectionError } from "../../../../plan/objection-error.ts";
 import { cached } from "../../../../util/maps.ts";
 import { isAll, maskOf, overlaps } from "../../field-mask.ts";
 import type { View } from "../../local-sets.ts";
 import { LocalityChanged } from "../../locality.ts";
-import { RoundsOffWanted } from "../../reduce-off.ts";
+import { breaksRounds } from "../../reduce-off.ts";
 import type { Relaxation } from "../relaxed/relaxation.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { ascending, LAGGING, LAGGING_REMEDY } from "../renumbering/numbers.ts";
@@ -161,7 +162,7 @@ export class LaggingChecks {
     for (const slot of lagging) reads.push(...space.trees.views(slot, frame.keepingOf(state[slot]).fields));
     const placements = placementsOf(nodes, this.#closedRoundsIn(ownReads, states), numbers.initial);
     if (placements !== null) return placements;
-    throw new RoundsOffWanted(
+    throw breaksRounds(
       `${check.name} reads the rounds of ${nodes.length} nodes that lag, which have too many orders; compare two nodes at a time`,
       check.name,
     );
@@ -200,6 +201,6 @@ function agree([first, ...others]: readonly Answered[]): boolean {
   );
 }
 
-function dependsOnLag({ name }: Check): RoundsOffWanted {
-  return new RoundsOffWanted(`${name} depends on the round of a node that lags; ${LAGGING_REMEDY}`, name);
+function dependsOnLag({ name }: Check): ObjectionError {
+  return breaksRounds(`${name} depends on the round of a node that lags; ${LAGGING_REMEDY}`, name);
 }

@@ -7,7 +7,7 @@ import type { RoundsDefinition } from "../../../../spec/model/definitions.ts";
 import type { Model } from "../../../../spec/model/model.ts";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
 import { cached, groups } from "../../../../util/maps.ts";
-import { RoundsOffWanted } from "../../reduce-off.ts";
+import { breaksRounds } from "../../reduce-off.ts";
 import { fieldOf, fieldsOf, isControl } from "../fields.ts";
 import { type ClockGuess, carriersOf, guessClock } from "./clock-guess.ts";
 import { quietly } from "./sample-walk.ts";
@@ -17,11 +17,11 @@ export const NO_CLOCK =
 
 type Role = readonly [field: string, value: string | boolean];
 
-/** Gives the model a guessed declaration, in place of one without `renumber`. Throws a RoundsOffWanted if there is none. */
+/** Gives the model a guessed declaration, in place of one without `renumber`. Throws an objection if there is none. */
 export function inferRounds(model: Model): InferredRounds {
   model.roundsDefinition = null;
   const guess = guessOrRefuse(model);
-  if (guess === null) throw new RoundsOffWanted(NO_CLOCK);
+  if (guess === null) throw breaksRounds(NO_CLOCK);
   const inferred = new InferredRounds(guess);
   model.roundsDefinition = inferred.definition;
   return inferred;
@@ -32,7 +32,7 @@ function guessOrRefuse(model: Model): ClockGuess | null {
     return quietly(model, () => guessClock(model));
   } catch (error) {
     if (!(error instanceof SpecError || error instanceof EvaluationError)) throw error;
-    throw new RoundsOffWanted(`the spec failed in a random walk: ${messageOf(error).split("\n", 1)[0]}`);
+    throw breaksRounds(`the spec failed in a random walk: ${messageOf(error).split("\n", 1)[0]}`);
   }
 }
 
@@ -47,15 +47,15 @@ export class InferredRounds {
   readonly #initial: unknown;
   readonly #leading: Role | null;
 
-  /** Throws a RoundsOffWanted if no declaration can describe the clock. */
+  /** Throws an objection if no declaration can describe the clock. */
   constructor(guess: ClockGuess) {
     const { variable, path } = guess;
     const [roundField] = path;
     const network = carriersOf(guess).find(({ fields }) => fields.length > 0)?.send.kind;
     if (path.length !== 1)
-      throw new RoundsOffWanted("the round is not a number in a node's record", null, variable.place);
+      throw breaksRounds("the round is not a number in a node's record", null, variable.place);
     if (network?.owners.every((set) => set === variable.owners[0]) !== true)
-      throw new RoundsOffWanted(`no network connects the nodes of ${variable.name} with each other`);
+      throw breaksRounds(`no network connects the nodes of ${variable.name} with each other`);
     const stamps = stampsOf(guess);
     const leading = leadingRole(guess);
     this.#roundField = roundField;

@@ -1,12 +1,12 @@
 /** Words the last refusal of a check for any number of rounds. */
 
 import { dismissSpecError } from "../../../../engine/evaluation/evaluate-spec.ts";
-import type { RuleError } from "../../../../spec/errors.ts";
+import type { AboutSets } from "../../../../plan/objection.ts";
+import { ObjectionError } from "../../../../plan/objection-error.ts";
 import { isTemporal } from "../../../../spec/model/definitions.ts";
 import type { Model } from "../../../../spec/model/model.ts";
 import type { PropertySelection } from "../../../../spec/selection.ts";
 import { atPlace } from "../../advice/place.ts";
-import { RoundsRefused } from "../../reduce-off.ts";
 import { NAMED_FIELDS } from "../renumbering/numbers.ts";
 import { NO_CLOCK } from "./inferred-rounds.ts";
 import { obstaclesInWords, sampleObstacles } from "./obstacles.ts";
@@ -16,7 +16,8 @@ import { declaredObstacles, hasUnfitStructure } from "./structure.ts";
 /** Refuses a model whose declarations rule out any number of rounds. Call it before any walk or search. */
 export function expectFitStructure(model: Model): void {
   if (!hasUnfitStructure(model)) return;
-  throw new RoundsRefused(numbered(obstaclesInWords(declaredObstacles(model))), null, { hasRounds: false });
+  const because = numbered(obstaclesInWords(declaredObstacles(model)));
+  throw new ObjectionError({ reason: "unfit-model", because, bounded: { hasRounds: false } });
 }
 
 export function obstaclesOf(model: Model, selection: PropertySelection): Obstacle[] {
@@ -29,11 +30,11 @@ export function obstaclesOf(model: Model, selection: PropertySelection): Obstacl
 
 /** Adds the other obstacles to the one that has ended the search. `isExact`: whether the search has needed no added behaviour. */
 export function wholeRefusal(
-  error: RuleError,
+  error: ObjectionError,
   model: Model,
   selection: PropertySelection,
   isExact: boolean,
-): RoundsRefused {
+): ObjectionError {
   const obstacles = obstaclesOf(model, selection);
   const place = error.place ?? model.properties.find(({ name }) => name === error.culprit)?.location ?? null;
   const isListed = obstacles.some(
@@ -50,7 +51,14 @@ export function wholeRefusal(
   const hasRounds = isWritten && isExact && !obstacles.some(preventsRounds);
   // No selection leaves out the property of `--refines`.
   const maySkip = model.checkedProperties([]).every(({ name }) => name !== error.culprit);
-  return new RoundsRefused(because, maySkip && obstacles.length === 0 ? error.culprit : null, { hasRounds });
+  const property = maySkip && obstacles.length === 0 ? error.culprit : null;
+  const { reason } = error.objection as AboutSets;
+  return new ObjectionError({
+    reason,
+    because,
+    ...(property !== null && { property }),
+    bounded: { hasRounds },
+  });
 }
 
 function numbered(reasons: readonly string[]): string {

@@ -1,7 +1,8 @@
 /** Runs the trials of stale messages during a relaxed search, because a new answer starts the search again. */
 
 import { dismissSpecError } from "../../../../engine/evaluation/evaluate-spec.ts";
-import { RoundsOffWanted } from "../../reduce-off.ts";
+import { objectionIn } from "../../../../plan/objection-error.ts";
+import { OF_ROUNDS } from "../../reduce-off.ts";
 import type { Rounds } from "../rounds.ts";
 
 /** The trials run at this many boxes, and then whenever the store has grown by the factor. */
@@ -29,7 +30,7 @@ export class EarlyTrials {
     try {
       this.#rounds.runTrials(this.#mustEnd);
     } catch (error) {
-      if (!hasFailure || !(error instanceof RoundsOffWanted)) throw error;
+      if (!hasFailure || !objectionIn(error, OF_ROUNDS)) throw error;
       dismissSpecError();
     }
   }

@@ -1,6 +1,6 @@
 /** Notices that copies of a message pile up on a `bag`, as with free heartbeats. Only lasting messages make such a search end. */
 
-import { MessagesPileUp } from "../../reduce-off.ts";
+import { ObjectionError } from "../../../../plan/objection-error.ts";
 import type { Rounds } from "../rounds.ts";
 
 /** Retries and equal replies put a few copies on a link of a finite model. */
@@ -24,5 +24,8 @@ export function expectNoPileUp(
   // With a second copy, `m.ignore` does not drop every such message at once.
   const isPiledUp = (copies > 1 && boxCount >= EXACT_BOXES) || copies >= EXACT_COPIES;
   if (relaxation === null && sender !== null && isPiledUp)
-    throw new MessagesPileUp(`action ${sender} sends ever more copies of a message`);
+    throw new ObjectionError({
+      reason: "pile-up",
+      because: `action ${sender} sends ever more copies of a message`,
+    });
 }

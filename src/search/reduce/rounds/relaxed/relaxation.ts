@@ -3,7 +3,7 @@
  * ARCHITECTURE.md ("The relaxed search") has the argument for each rule.
  */
 import type { Check } from "../../../../engine/properties/check.ts";
-import type { AddedBehaviour } from "../../../restart/relaxed.ts";
+import type { AddedBehaviour } from "../../../attempt/relaxed.ts";
 import type { FieldMask } from "../../field-mask.ts";
 import { LocalityChanged } from "../../locality.ts";
 import type { Waypoint } from "../confirm/waypoint.ts";

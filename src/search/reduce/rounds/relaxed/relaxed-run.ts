@@ -1,14 +1,16 @@
 /** The parts of a reduced search's program that only a relaxed search needs: its set-up, its goals, and its end. */
 import type { Check } from "../../../../engine/properties/check.ts";
+import { ObjectionError } from "../../../../plan/objection-error.ts";
 import type { RoundsDefinition } from "../../../../spec/model/definitions.ts";
 import type { Model } from "../../../../spec/model/model.ts";
-import { unlimitedRoundsOf } from "../../../../spec/rounds.ts";
+import { hasWrittenRenumbering } from "../../../attempt/method.ts";
+import { planOf } from "../../../attempt/options.ts";
+import { addedInWords, type RelaxedRounds } from "../../../attempt/relaxed.ts";
 import type { WorkerContext } from "../../../context.ts";
-import { addedInWords, type RelaxedRounds } from "../../../restart/relaxed.ts";
 import type { SearchOptions } from "../../../result.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import { expectNoIgnore } from "../../checks/kept-messages.ts";
-import { RelaxWanted, RoundsOffWanted, RoundsRefused } from "../../reduce-off.ts";
+import { breaksRounds } from "../../reduce-off.ts";
 import { systemFor } from "../../traces.ts";
 import { RealSearch } from "../confirm/real-search.ts";
 import { inferRounds } from "../infer/inferred-rounds.ts";
@@ -17,17 +19,13 @@ import { AnyAmounts } from "./any-amounts.ts";
 import { learnedForget } from "./live-fields.ts";
 import { Relaxation } from "./relaxation.ts";
 
-/** Returns null if the search must be exact. Changes the model, so call it before the engine exists. */
-export function relaxedRunOf(model: Model, options: SearchOptions): RelaxedRun | null {
-  const definition = model.roundsDefinition;
-  const isWritten = definition?.renumber != null && definition.isInferred !== true;
-  const mayBeExact = isWritten && definition.network.network === "bag" && options.relaxed === undefined;
-  if (unlimitedRoundsOf(model) === null || mayBeExact) return null;
+/** Changes the model, so call it before the engine exists. */
+export function relaxedRunOf(model: Model, options: SearchOptions): RelaxedRun {
   expectNoIgnore(model, "the search keeps the messages of one round");
   try {
-    return new RelaxedRun(model, options, isWritten);
+    return new RelaxedRun(model, options);
   } catch (error) {
-    throw error instanceof RoundsOffWanted ? wholeRefusal(error, model, options.properties, false) : error;
+    throw error instanceof ObjectionError ? wholeRefusal(error, model, options.properties, false) : error;
   }
 }
 
@@ -36,12 +34,12 @@ export class RelaxedRun {
   readonly definition: RoundsDefinition;
   readonly #amounts: AnyAmounts;
 
-  constructor(model: Model, options: SearchOptions, isWritten: boolean) {
-    const inferred = isWritten ? null : inferRounds(model);
+  constructor(model: Model, options: SearchOptions) {
+    const inferred = hasWrittenRenumbering(model) ? null : inferRounds(model);
     const declared = model.roundsDefinition!;
     const { name, network, role, place } = declared.network;
-    if (role === "channel") throw new RoundsOffWanted(`${name} is a ${network} network`, null, place);
-    this.relaxation = new Relaxation(options.relaxed !== "without-early-sends", inferred);
+    if (role === "channel") throw breaksRounds(`${name} is a ${network} network`, null, place);
+    this.relaxation = new Relaxation(planOf(options).sendsEarly, inferred);
     if (network !== "bag") this.relaxation.rules.add("lasting-messages");
     this.definition = { ...declared, forget: learnedForget(declared, this.relaxation) };
     this.#amounts = new AnyAmounts(model, () => this.relaxation.rules.add("any-amounts"));
@@ -78,7 +76,7 @@ export class RelaxedRun {
   }
 
   /** Returns the error that ends the search if a failure, goal or premise has no real path. */
-  unconfirmed(finding: string | Check): RoundsOffWanted {
+  unconfirmed(finding: string | Check): ObjectionError {
     const { rules, waypoints } = this.relaxation;
     const subject =
       typeof finding === "string"
@@ -86,8 +84,12 @@ export class RelaxedRun {
         : `${finding.kind === "premise" ? "the premise of" : "the goal"} ${finding.name} may be unreachable: it is true`;
     const adding = rules.size === 0 ? "" : ` if ${addedInWords([...rules].sort())}`;
     const because = `${subject} in the search${adding}, but dscheck found no real trace for that`;
-    if (rules.has("early-sends")) return new RelaxWanted(because, null, "without-early-sends");
-    const bounded = { hasRounds: false, rounds: waypoints.get(finding)?.length ?? 0 };
-    return new RoundsRefused(because, typeof finding === "string" ? null : finding.name, bounded);
+    return new ObjectionError({
+      reason: "no-real-trace",
+      because,
+      hasSentEarly: rules.has("early-sends"),
+      ...(typeof finding !== "string" && { property: finding.name }),
+      bounded: { hasRounds: false, rounds: waypoints.get(finding)?.length ?? 0 },
+    });
   }
 }

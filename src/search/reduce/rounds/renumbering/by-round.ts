@@ -7,7 +7,7 @@
 import { type Map as ImmutableMap, isMap, isOrdered, List } from "immutable";
 import { TESTED_ROUNDS } from "../../../../spec/rounds.ts";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
-import { RoundsOffWanted } from "../../reduce-off.ts";
+import { breaksRounds } from "../../reduce-off.ts";
 import { WIDEST_GAP } from "./test-numbers.ts";
 
 type Entries = ImmutableMap<unknown, unknown>;
@@ -20,7 +20,7 @@ const SUPPOSED_KEYS = [...Array.from({ length: TESTED_ROUNDS }, (_, at) => at + 
 
 export function entriesOf({ name }: StateVariable, history: unknown): Entries {
   if (isMap(history) && !isOrdered(history as unknown)) return history;
-  throw new RoundsOffWanted(`the history ${name} is no Map, but \`renumber.byRound\` lists it`);
+  throw breaksRounds(`the history ${name} is no Map, but \`renumber.byRound\` lists it`);
 }
 
 export function merged(entries: Entries, keepsKey: (round: number) => boolean): Entries {

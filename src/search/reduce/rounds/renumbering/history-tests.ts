@@ -5,7 +5,7 @@
  */
 import { applied } from "../../../../engine/evaluation/evaluate-spec.ts";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
-import { RoundsOffWanted } from "../../reduce-off.ts";
+import { breaksRounds } from "../../reduce-off.ts";
 import type { Append } from "../events.ts";
 import { entriesOf, StandIns } from "./by-round.ts";
 import { type Frame, supposed } from "./frame.ts";
@@ -35,7 +35,7 @@ export class HistoryTests {
     };
     const isComputed = content.roundsIn(result).some((round) => !rounds.includes(round));
     if (isComputed || !numbers.numberings(rounds).every(corresponds))
-      throw new RoundsOffWanted(
+      throw breaksRounds(
         `the history ${variable.name} depends on the numbers of rounds; ${ONLY_ORDER}, and \`renumber.byRound\` each Map with rounds as keys`,
       );
   }
@@ -67,7 +67,7 @@ export class HistoryTests {
         return;
     }
     const rounds = `rounds ${earlier.round} and ${later.round}`;
-    throw new RoundsOffWanted(
+    throw breaksRounds(
       `the history ${this.#variableOf(later).name} depends on the order of the events of ${rounds}`,
     );
   }
@@ -81,7 +81,7 @@ export class HistoryTests {
       events.reduce((part, event) => applied(variable, part, "record", event), before),
     );
     if (standIns.misused !== null || !standIns.has(after))
-      throw new RoundsOffWanted(
+      throw breaksRounds(
         `the history ${variable.name} is in \`renumber.byRound\`, so it may only get, set or update the entry of the step's round`,
       );
   }

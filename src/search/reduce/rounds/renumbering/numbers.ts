@@ -3,8 +3,8 @@
  * constants, and are never renumbered.
  */
 
+import { ObjectionError } from "../../../../plan/objection-error.ts";
 import { assert } from "../../../../util/assert.ts";
-import { RoundsOffWanted } from "../../reduce-off.ts";
 
 /** The open round. */
 export const OPEN = 1000;
@@ -26,8 +26,6 @@ export const INITIAL_MAX = 9;
 /** A box with more closed rounds probably collects them forever. */
 export const CLOSED_MAX = 14;
 
-export class TooManyRounds extends RoundsOffWanted {}
-
 /** The new number of each round. A round without an entry keeps its number. */
 export type Numbering = ReadonlyMap<number, number>;
 
@@ -46,9 +44,10 @@ export function closedNumbering(
   inHistories: readonly number[],
 ): Numbering {
   if (all.length > CLOSED_MAX)
-    throw new TooManyRounds(
-      `the records and histories store more than ${CLOSED_MAX} different rounds, so they may grow forever`,
-    );
+    throw new ObjectionError({
+      reason: "too-many-rounds",
+      because: `the records and histories store more than ${CLOSED_MAX} different rounds, so they may grow forever`,
+    });
   const numbering = new Map<number, number>();
   let last = CLOSED_BASE;
   for (const round of all) {

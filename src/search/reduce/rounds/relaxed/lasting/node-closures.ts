@@ -2,10 +2,12 @@
  * Closes the records of one node under its local moves: those that leave the centre alone, and send only messages that the
  * box already has. The other moves are grouped into offers, each of which leads to another box.
  */
+
+import type { ObjectionError } from "../../../../../plan/objection-error.ts";
 import { addTo, groups } from "../../../../../util/maps.ts";
 import { CLOSURE_MAX } from "../../../closure.ts";
 import type { LocalSets } from "../../../local-sets.ts";
-import { ReduceOffWanted } from "../../../reduce-off.ts";
+import { unfitSteps } from "../../../reduce-off.ts";
 import { Rows } from "../../../tables.ts";
 import type { Relaxation } from "../relaxation.ts";
 import type { Move, Moves } from "./moves.ts";
@@ -146,10 +148,10 @@ function reached(starts: Iterable<number>, edges: Edges): Set<number> {
   return all;
 }
 
-function tooManyRecords(moves: readonly Move[]): ReduceOffWanted {
+function tooManyRecords(moves: readonly Move[]): ObjectionError {
   const last = moves.reduce((one, other) => (other.target > one.target ? other : one));
   const { name, location } = last.call.instance.action;
-  return new ReduceOffWanted(
+  return unfitSteps(
     `action ${name} gives a node more than ${CLOSURE_MAX.toLocaleString("en-US")} records in one round if a message may arrive repeatedly; if it counts messages, collect their senders in a Set`,
     null,
     location,

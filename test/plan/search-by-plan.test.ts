@@ -1,13 +1,14 @@
 /** The order in which a check restarts its search. No spec causes a bug or all restarts, so the search is a mock. */
 import { afterEach, expect, test, vi } from "vitest";
-import { restartingSearch } from "../../src/check/restart/restarting-search.ts";
-import { IdleOffWanted } from "../../src/engine/idle/idle-steps.ts";
-import { IgnoreOffWanted } from "../../src/engine/ignore/ignore-off.ts";
-import { FIRST_ROUND, RoundRefuted } from "../../src/engine/ignore/learner.ts";
+import { searchByPlan } from "../../src/check/attempts/search-by-plan.ts";
+import { needsMessages } from "../../src/engine/ignore/ignore-off.ts";
+import { FIRST_ATTEMPT } from "../../src/engine/ignore/learner.ts";
 import { SplitWanted } from "../../src/engine/split/split-wanted.ts";
+import { ObjectionError } from "../../src/plan/objection-error.ts";
+import { splitsOf } from "../../src/plan/plan.ts";
 import { speedAdvice } from "../../src/report/text/speed-advice.ts";
+import { type Halt, outcomeOf } from "../../src/search/attempt/outcome.ts";
 import { failureOf } from "../../src/search/failure-of.ts";
-import { type Halt, outcomeOf } from "../../src/search/restart/restart.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
 import { FalseIgnoreError, RuleError, SpecError } from "../../src/spec/errors.ts";
 import { result } from "../report/results.ts";
@@ -20,7 +21,7 @@ async function restarted(errors: readonly (Error | Halt)[], given: Partial<Searc
   const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   const halts = errors.map((error) => (error instanceof Error ? failureOf(error, null) : error));
   const searches: SearchOptions[] = [];
-  const found = await restartingSearch({ ...DEFAULTS, ...given }, {}, async (options) => {
+  const { result: found } = await searchByPlan({ ...DEFAULTS, ...given }, {}, async (options) => {
     const halt = halts[searches.push(options) - 1] ?? null;
     return outcomeOf(result({ verdict: halt === null ? "holds" : "failed", failure: halt }), halt);
   });
@@ -28,7 +29,7 @@ async function restarted(errors: readonly (Error | Halt)[], given: Partial<Searc
 }
 
 const SPLIT = new SplitWanted({});
-const offOn = (network: string) => new IgnoreOffWanted([{ network, because: "a property reads it" }]);
+const offOn = (network: string) => needsMessages([{ network, because: "a property reads it" }]);
 
 test("an internal error of a split search is reported with its stack, although the search recovers", async () => {
   const { found, advice, stderr } = await restarted([SPLIT, new TypeError("no bucket")]);
@@ -40,7 +41,7 @@ test("an internal error of a split search is reported with its stack, although t
 test("a spec that cannot be split gets only advice", async () => {
   const { found, searches, advice, stderr } = await restarted([SPLIT, new SpecError("iterates")]);
   expect(found).toMatchObject({ verdict: "holds", failure: null });
-  expect(searches.map(({ plans, split }) => [plans, split])).toEqual([
+  expect(searches.map(({ plan, split }) => [splitsOf(plan!), split])).toEqual([
     [undefined, undefined],
     [{}, undefined],
     [undefined, false],
@@ -61,17 +62,32 @@ test("only an unsplit search switches m.ignore off, and the next search may spli
 });
 
 test("the networks without m.ignore add up, and the learned test stays", async () => {
-  const learned = { ...FIRST_ROUND, rounds: 2 };
-  const { found, searches } = await restarted([offOn("a"), new RoundRefuted(learned), offOn("b")]);
-  expect(searches.at(-1)).toMatchObject({ learned, ignoreOff: [{ network: "a" }, { network: "b" }] });
+  const learned = { ...FIRST_ATTEMPT, rounds: 2 };
+  const { found, searches } = await restarted([
+    offOn("a"),
+    new ObjectionError({ reason: "wrong-drop", because: "", learned }),
+    offOn("b"),
+  ]);
+  expect(searches.at(-1)).toMatchObject({
+    plan: { learned },
+    ignoreOff: [{ network: "a" }, { network: "b" }],
+  });
   expect(found.ignoreOff).toMatchObject([{ network: "a" }, { network: "b" }]);
 });
 
 test("a search with all idle steps starts without the earlier decisions", async () => {
-  const { found, searches } = await restarted([offOn("a"), SPLIT, new IdleOffWanted("a goal counts")], {
-    skipsIdle: true,
+  const { found, searches } = await restarted(
+    [offOn("a"), SPLIT, new ObjectionError({ reason: "needs-idle-steps", because: "a goal counts" })],
+    {
+      skipsIdle: true,
+    },
+  );
+  expect(searches.at(-1)).toMatchObject({
+    ...DEFAULTS,
+    skipsIdle: false,
+    ignoreOff: [],
+    plan: { splits: "when-large" },
   });
-  expect(searches.at(-1)).toEqual({ ...DEFAULTS, skipsIdle: false, ignoreOff: [] });
   expect(found.skipIdle).toEqual({ applied: false, because: "a goal counts", deadlockChecked: false });
 });
 
@@ -84,7 +100,7 @@ test("a broken rule counts only if the search with all idle steps breaks it too"
 test("a search that is asymmetric even without SYMMETRY fails", async () => {
   const failure = failureOf(new RuleError("not symmetric"), null);
   const remark = { name: "SYMMETRY", message: "not applied", location: null };
-  const asymmetric: Halt = { ...failure, restart: { reason: "symmetry-off", remark } };
+  const asymmetric: Halt = { ...failure, objection: { reason: "asymmetric", because: "", remark } };
   const { found, searches } = await restarted([asymmetric, asymmetric]);
   expect(searches.map(({ symmetry }) => symmetry)).toEqual([true, false]);
   expect(found.failure).toEqual(failure);

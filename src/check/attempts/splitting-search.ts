@@ -1,10 +1,13 @@
 /**
  * A search in threads that may ask to split a Set or Map by key, if storing it as one value is slow. The split search may
  * fail with an unsupported operation, a spec error or a failed cross-check. An unsplit search then decides the verdict
- * (restarting-search.ts), and `whyWhole` in the result holds the failure.
+ * (plan/next-plan.ts), and `whyWhole` in the result holds the failure.
  */
+
+import { splitsOf } from "../../plan/plan.ts";
+import { planOf } from "../../search/attempt/options.ts";
+import type { SearchOutcome } from "../../search/attempt/outcome.ts";
 import { traitsOf } from "../../search/kind/search-kind.ts";
-import type { SearchOutcome } from "../../search/restart/restart.ts";
 import type { SearchHooks, SearchOptions, UnloadedSpec } from "../../search/result.ts";
 import { search } from "../../search/search.ts";
 
@@ -21,6 +24,6 @@ export function splittingSearch(
 ): Promise<SearchOutcome> {
   // A resumed search keeps the split of its checkpoint, even with --no-split.
   const maySplit =
-    traitsOf(options.kind).maySplit && (options.split !== false || options.plans !== undefined);
+    traitsOf(options.kind).maySplit && (options.split !== false || splitsOf(planOf(options)) !== undefined);
   return search(spec, maySplit ? { ...options, splitFrom: VALUES_MIN } : options, hooks);
 }

@@ -4,27 +4,8 @@
  * unless that search finds a violation. So a spec with a false test never passes.
  */
 import { plural } from "../../report/layout.ts";
-import type { Restart } from "../../search/restart/restart.ts";
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
-
-/** With all messages a model may be infinite, and the error must still appear. So the next search has a limit. */
-const STATES_FACTOR = 20;
-const STATES_MIN = 1_000_000;
-
-/** Returns the network on which `m.ignore` must be off, if a false test has ended a search; else null. */
-export function falseIgnoreOf({ failure }: SearchResult): IgnoreOff | null {
-  if (failure?.falseIgnore === undefined) return null;
-  const because = "its test is true for a message that may have an effect";
-  const { falseIgnore: network, falseReduction: reduction, message: refusal } = failure;
-  return { network, because, refusal, ...(reduction !== undefined && { reduction }) };
-}
-
-export function restartForFalseIgnore(result: SearchResult): Restart | null {
-  const network = falseIgnoreOf(result);
-  const statesMax = Math.max(STATES_MIN, STATES_FACTOR * result.states.distinct);
-  return network && { reason: "ignore-false", network, statesMax };
-}
 
 /** Turns the result of a search without a false `m.ignore` into the error about that test, unless it has a finding. */
 export function withRefusal(result: SearchResult): SearchResult {

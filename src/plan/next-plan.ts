@@ -1,0 +1,135 @@
+/**
+ * Decides which search follows an objection. The first row that fits applies.
+ *
+ *   plan                     objection                      next plan
+ *   -----------------------  -----------------------------  ------------------------------------------------------
+ *   levels                   unlimited-rounds               starts over with --reduce
+ *   any                      hiding-shortcuts               starts over without these shortcuts
+ *   skips idle steps         needs-idle-steps               starts over with idle steps
+ *   may split                large-collection               splits the collection
+ *   splits                   any other                      never splits, because the split may be the cause
+ *   any                      needs-messages                 keeps all messages of these networks
+ *   any                      wrong-drop                     keeps these messages too
+ *   has symmetry             asymmetric                     has no symmetry
+ *   skips idle steps         broken-rule, false-ignore      starts over with idle steps
+ *   levels, simulation       false-ignore                   keeps all messages, to look for a violation
+ *   any                      broken-rule, error             REFUSED
+ *
+ *   rounds                   breaks-rounds, stale-effect    sets
+ *   rounds, sets             any other                      starts over with levels
+ *
+ *   compact, basic, relaxed  unfit-model, false-ignore      REFUSED
+ *   compact, with a tester   tester-disagrees               compact, without a tester
+ *   compact, basic           endless-growth                 REFUSED
+ *   compact, basic           pile-up                        relaxed
+ *   compact                  stale-effect                   relaxed
+ *   compact                  any other                      basic
+ *   basic                    any other                      relaxed
+ *   relaxed, has sent early  no-real-trace                  relaxed, without early sends
+ *   relaxed, after pile-up   any other                      starts over with compact, which may still find a violation
+ *   relaxed                  any other                      REFUSED
+ *
+ * A plan that starts over gets back the reductions that earlier attempts have given up, except for shortcuts. Any other new
+ * plan tries splitting again. A refused check fails with the objection as its error.
+ */
+import type { IgnoreOff } from "../spec/state/ignoring.ts";
+import type { Objection, SwitchedOffShortcut } from "./objection.ts";
+import { firstPlan, isForAnyRounds, type Plan, splitsOf } from "./plan.ts";
+
+export const REFUSED = "refused";
+
+/** Most rows give something up, and so can apply only once. The two that refine a split or a learned test have this limit. */
+export const REFINEMENTS_MAX = 1000;
+
+/** With all messages a model may be infinite, and the error of a false `m.ignore` must still appear. So that search has a limit. */
+const STATES_FACTOR = 20;
+const STATES_MIN = 1_000_000;
+
+type Change = Partial<Plan> | typeof REFUSED;
+
+export function nextPlan(plan: Plan, objection: Objection): Plan | typeof REFUSED {
+  const change = changeFor(plan, objection);
+  if (change === REFUSED) return REFUSED;
+  return { ...plan, splits: "when-large", ...change, history: attemptsOf(plan, objection) };
+}
+
+/** Returns all attempts, up to the one that had this plan. */
+export function attemptsOf({ history, method }: Plan, objection: Objection | null): Plan["history"] {
+  const brief = objection && { objection: { reason: objection.reason, because: objection.because } };
+  return [...history, { method, ...brief }];
+}
+
+function changeFor(plan: Plan, objection: Objection): Change {
+  const { reason, because } = objection;
+  const mayRefine = plan.history.length < REFINEMENTS_MAX;
+  if (reason === "unlimited-rounds")
+    return plan.asked.method === "levels"
+      ? startingOver({ ...plan, asked: { ...plan.asked, method: "reduce" } })
+      : REFUSED;
+  if (reason === "hiding-shortcuts") return withoutShortcuts(plan, objection.shortcuts);
+  if (reason === "needs-idle-steps") return withIdleSteps(plan, because);
+  if (reason === "large-collection")
+    return plan.splits === "never" ? REFUSED : { splits: mayRefine ? objection.splits : "never" };
+  if (splitsOf(plan) !== undefined) return { splits: "never" };
+  if (reason === "needs-messages") return withMessages(plan, objection.networks);
+  if (reason === "wrong-drop") return mayRefine ? { learned: objection.learned } : REFUSED;
+  if (reason === "asymmetric" && plan.givenUp.symmetry === undefined)
+    return { symmetry: false, givenUp: { ...plan.givenUp, symmetry: objection.remark } };
+  // Properties are also evaluated with fewer messages. Such a state may be unreachable, so an error there proves nothing.
+  if (reason === "broken-rule" || reason === "asymmetric" || (reason === "false-ignore" && plan.skipsIdle))
+    return withIdleSteps(plan, "the spec broke a rule of dscheck while steps were skipped");
+  if (reason === "error") return REFUSED;
+  if (plan.method === "sets" || plan.method === "rounds") return afterSets(plan, objection);
+  if (isForAnyRounds(plan.method)) return afterAnyRounds(plan, objection);
+  if (reason !== "false-ignore") return REFUSED;
+  const statesMax = Math.max(STATES_MIN, STATES_FACTOR * objection.statesSearched);
+  return withMessages({ ...plan, ...(plan.method === "levels" && { statesMax }) }, [objection.network]);
+}
+
+function afterSets(plan: Plan, objection: Objection): Change {
+  if (
+    plan.method === "rounds" &&
+    (objection.reason === "breaks-rounds" || objection.reason === "stale-effect")
+  )
+    return { method: "sets", givenUp: { ...plan.givenUp, rounds: objection } };
+  return { ...startingOver(plan), method: "levels", givenUp: { reduce: objection.because } };
+}
+
+/** The model is infinite, so no other exhaustive search can take over. */
+function afterAnyRounds(plan: Plan, objection: Objection): Change {
+  const { reason } = objection;
+  if (reason === "unfit-model" || reason === "false-ignore") return REFUSED;
+  if (plan.method === "relaxed") {
+    if (reason === "no-real-trace" && objection.hasSentEarly && plan.sendsEarly) return { sendsEarly: false };
+    return plan.pileUp === "found"
+      ? { ...startingOver(plan), method: "compact", pileUp: "tolerated" }
+      : REFUSED;
+  }
+  if (reason === "tester-disagrees" && plan.usesTester) return { usesTester: false };
+  if (reason === "endless-growth") return REFUSED;
+  if (reason === "pile-up" && plan.pileUp === "unseen") return { method: "relaxed", pileUp: "found" };
+  // The basic search would find a stale effect too.
+  return { method: plan.method === "compact" && reason !== "stale-effect" ? "basic" : "relaxed" };
+}
+
+function startingOver({ asked, shortcutsOff }: Plan): Plan {
+  return { ...firstPlan(asked), shortcutsOff };
+}
+
+function withoutShortcuts(plan: Plan, hiding: readonly SwitchedOffShortcut[]): Change {
+  const added = hiding.filter((one) => plan.shortcutsOff.every(({ shortcut }) => shortcut !== one.shortcut));
+  return added.length === 0
+    ? REFUSED
+    : { ...startingOver(plan), shortcutsOff: [...plan.shortcutsOff, ...added] };
+}
+
+/** `--reduce` skips no idle steps, so its method has none to give up. */
+function withIdleSteps(plan: Plan, because: string): Change {
+  if (!plan.skipsIdle || plan.asked.method === "reduce") return REFUSED;
+  return { ...startingOver(plan), skipsIdle: false, givenUp: { skipIdle: because } };
+}
+
+function withMessages({ ignoreOff, statesMax }: Plan, networks: readonly IgnoreOff[]): Change {
+  const hasNew = networks.some((one) => ignoreOff.every(({ network }) => network !== one.network));
+  return hasNew ? { ignoreOff: [...ignoreOff, ...networks], statesMax } : REFUSED;
+}

@@ -1,0 +1,116 @@
+/**
+ * A plan says which method and which reductions a search uses. A check makes one attempt after another, each with its own
+ * plan, until an attempt ends without an objection. Only that last attempt gives the verdict.
+ */
+import type { Splits } from "../engine/split/plan.ts";
+import type { Remark } from "../spec/model/front-end.ts";
+import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
+import type { AboutSets, Reason, SwitchedOffShortcut } from "./objection.ts";
+
+export type Method =
+  /** The default: a breadth-first search of all states. */
+  | "levels"
+  /** A search of all states in TLC's order, for a TLA+ spec that depends on that order. */
+  | "ordered"
+  /** `--simulate`: samples of levels, and random walks. */
+  | "simulation"
+  /** `--reduce`, until the spec is loaded. `reducedMethod` then chooses one of the five methods below. */
+  | "reduce"
+  /** A search of sets of states. */
+  | "sets"
+  /** The same, with the steps in the order of `m.rounds`. */
+  | "rounds"
+  /** The fastest search for any number of rounds. It omits the rounds of nodes that lag. */
+  | "compact"
+  /** A search for any number of rounds that accepts more specs, but applies no `m.ignore`. */
+  | "basic"
+  /** A search for any number of rounds that adds behaviours, so each of its findings needs a real trace. */
+  | "relaxed";
+
+/** The choices of the user. */
+export interface Asked {
+  readonly method: Method;
+  readonly symmetry: boolean;
+  readonly skipsIdle: boolean;
+}
+
+export interface Plan extends Asked {
+  readonly asked: Asked;
+  readonly shortcutsOff: readonly SwitchedOffShortcut[];
+  /** The networks on which `m.ignore` is off. */
+  readonly ignoreOff: readonly IgnoreOff[];
+  /** The messages that a learned `m.ignore` test keeps; undefined in the first attempt. */
+  readonly learned: Learned | undefined;
+  /** How Sets and Maps are stored by key. With "when-large" and "never", they are stored whole. */
+  readonly splits: Splits | "when-large" | "never";
+  /** Whether the compact search may leave tests to a tester. */
+  readonly usesTester: boolean;
+  /** Whether the relaxed search may let heartbeats leave early. */
+  readonly sendsEarly: boolean;
+  /** "found": the relaxed search runs only because messages pile up. "tolerated": it had no verdict, so they now may. */
+  readonly pileUp: "unseen" | "found" | "tolerated";
+  /** Applies if the user has given no limit on states. */
+  readonly statesMax: number | null;
+  readonly givenUp: GivenUp;
+  /** The earlier attempts. */
+  readonly history: readonly Attempt[];
+}
+
+/** Why the plan lacks a reduction that the user or the spec has asked for. */
+export interface GivenUp {
+  readonly skipIdle?: string | undefined;
+  readonly symmetry?: Remark | undefined;
+  readonly reduce?: string;
+  readonly rounds?: AboutSets & { readonly because: string };
+}
+
+/** One search of a check. */
+export interface Attempt {
+  readonly method: Method;
+  /** Why this search could not give the verdict; absent if it could. */
+  readonly objection?: { readonly reason: Reason; readonly because: string };
+}
+
+/** The first plan has every reduction that the user allows. */
+export function firstPlan(asked: Asked): Plan {
+  return {
+    ...asked,
+    asked,
+    shortcutsOff: [],
+    ignoreOff: [],
+    learned: undefined,
+    splits: "when-large",
+    usesTester: true,
+    sendsEarly: true,
+    pileUp: "unseen",
+    statesMax: null,
+    givenUp: {},
+    history: [],
+  };
+}
+
+/** The rounds of a loaded model. "any-declared" needs a written `m.rounds` with the option `renumber`, on a `bag` network. */
+export type RoundsOfModel = "none" | "bounded" | "any-declared" | "any-other";
+
+/** Returns the method that `--reduce` uses on a model. */
+export function reducedMethod(planned: Method, rounds: RoundsOfModel): Method {
+  switch (rounds) {
+    case "none":
+      return "sets";
+    case "bounded":
+      return planned === "sets" ? "sets" : "rounds";
+    case "any-declared":
+      return isForAnyRounds(planned) ? planned : "compact";
+    case "any-other":
+      return "relaxed";
+  }
+}
+
+export function isForAnyRounds(method: Method): boolean {
+  return method === "compact" || method === "basic" || method === "relaxed";
+}
+
+/** Returns undefined if the plan stores all Sets and Maps whole. */
+export function splitsOf({ splits }: Plan): Splits | undefined {
+  return typeof splits === "string" ? undefined : splits;
+}

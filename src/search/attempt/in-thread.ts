@@ -1,0 +1,27 @@
+/** Follows a plan in the thread that evaluates the spec. There, an attempt reports its objection by throwing an error. */
+import { nextPlan, REFUSED } from "../../plan/next-plan.ts";
+import type { Reason } from "../../plan/objection.ts";
+import type { Plan } from "../../plan/plan.ts";
+import { failureOf } from "../failure-of.ts";
+import { objectionOfFailure } from "./outcome.ts";
+
+/** The objections after which a search keeps more of the messages that `m.ignore` drops. */
+export const FOR_MESSAGES: readonly Reason[] = ["needs-messages", "wrong-drop"];
+
+/** Throws the error of the last attempt if the plan is refused, or if the objection has none of these reasons. */
+export function followPlanHere<Result>(
+  first: Plan,
+  reasons: readonly Reason[],
+  attempt: (plan: Plan) => Result,
+): Result {
+  for (let plan = first; ; ) {
+    try {
+      return attempt(plan);
+    } catch (error) {
+      const objection = objectionOfFailure(failureOf(error, null), 0);
+      const next = objection && reasons.includes(objection.reason) ? nextPlan(plan, objection) : REFUSED;
+      if (next === REFUSED) throw error;
+      plan = next;
+    }
+  }
+}

@@ -1,0 +1,21 @@
+/** The method that a plan has on a loaded model. */
+import { type Method, type RoundsOfModel, reducedMethod } from "../../plan/plan.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { unlimitedRoundsOf } from "../../spec/rounds.ts";
+import type { SearchOptions } from "../result.ts";
+import { planOf } from "./options.ts";
+
+export function methodOn(model: Model, options: SearchOptions): Method {
+  const { method } = planOf(options);
+  return options.kind.name === "reduced" ? reducedMethod(method, roundsOf(model)) : method;
+}
+
+function roundsOf(model: Model): RoundsOfModel {
+  const definition = model.roundsDefinition;
+  if (unlimitedRoundsOf(model) === null) return definition === null ? "none" : "bounded";
+  return hasWrittenRenumbering(model) && definition!.network.network === "bag" ? "any-declared" : "any-other";
+}
+
+export function hasWrittenRenumbering({ roundsDefinition: definition }: Model): boolean {
+  return definition?.renumber != null && definition.isInferred !== true;
+}

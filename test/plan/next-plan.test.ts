@@ -1,0 +1,101 @@
+/** Properties of the table of plans, on every plan that any sequence of objections reaches. */
+import { expect, test } from "vitest";
+import { storedPlan } from "../../src/check/attempts/stored-plan.ts";
+import { nextPlan, REFINEMENTS_MAX, REFUSED } from "../../src/plan/next-plan.ts";
+import type { Objection, Reason } from "../../src/plan/objection.ts";
+import {
+  firstPlan,
+  isForAnyRounds,
+  type Plan,
+  type RoundsOfModel,
+  reducedMethod,
+  splitsOf,
+} from "../../src/plan/plan.ts";
+import { withPlan } from "../../src/search/attempt/options.ts";
+import type { Manifest } from "../../src/search/checkpoint/checkpoint-file.ts";
+import { DEFAULTS } from "../support/engine.ts";
+
+const network = { network: "net", because: "" };
+
+/** The compiler demands a row for each reason. A spec has finitely many shortcuts and networks; this one has one of each. */
+const DETAILS: Record<Reason, object> = {
+  "unlimited-rounds": {},
+  "hiding-shortcuts": { shortcuts: [{ shortcut: "one" }] },
+  "large-collection": { splits: {} },
+  "needs-idle-steps": {},
+  "needs-messages": { networks: [network] },
+  "wrong-drop": { learned: { rounds: 2 } },
+  "false-ignore": { network, statesSearched: 1 },
+  asymmetric: { remark: {} },
+  "broken-rule": {},
+  error: {},
+  "unfit-model": {},
+  "unfit-steps": {},
+  "large-closure": {},
+  "breaks-rounds": {},
+  "stale-effect": {},
+  "too-many-rounds": {},
+  "endless-growth": {},
+  "pile-up": {},
+  "tester-disagrees": {},
+  "no-real-trace": { hasSentEarly: true },
+};
+
+const OBJECTIONS = Object.entries(DETAILS).map(
+  ([reason, details]) => ({ reason, because: "x", ...details }) as Objection,
+);
+
+const FIRST_PLANS = (["levels", "ordered", "simulation", "reduce"] as const).flatMap((method) =>
+  [false, true].map((skipsIdle) => firstPlan({ method, skipsIdle, symmetry: true })),
+);
+
+const ROUNDS: readonly RoundsOfModel[] = ["none", "bounded", "any-declared", "any-other"];
+
+const keyOf = ({ history: _, ...plan }: Plan): string => JSON.stringify(plan);
+
+/** Returns the plans that can follow, after so many attempts. */
+function successors(plan: Plan, rounds: RoundsOfModel, attemptCount: number): Plan[] {
+  const method = plan.method === "reduce" ? reducedMethod(plan.method, rounds) : plan.method;
+  const running = { ...plan, method, history: Array(attemptCount).fill({ method }) };
+  return OBJECTIONS.map((one) => nextPlan(running, one)).filter((next) => next !== REFUSED);
+}
+
+function reachable(rounds: RoundsOfModel): Plan[] {
+  const all = new Map(FIRST_PLANS.map((plan) => [keyOf(plan), plan]));
+  for (const plan of all.values()) for (const next of successors(plan, rounds, 0)) all.set(keyOf(next), next);
+  return [...all.values()];
+}
+
+// Each attempt extends the history. So an endless sequence would have a cycle after REFINEMENTS_MAX attempts.
+test.each(ROUNDS)("no sequence of objections is endless, with the rounds %s", (rounds) => {
+  const hasEnd = new Map<string, boolean>();
+  const ends = (plan: Plan): boolean => {
+    const key = keyOf(plan);
+    if (!hasEnd.has(key)) {
+      hasEnd.set(key, false);
+      hasEnd.set(key, successors(plan, rounds, REFINEMENTS_MAX).every(ends));
+    }
+    return hasEnd.get(key)!;
+  };
+  expect(reachable(rounds).find((plan) => !ends(plan))).toBeUndefined();
+});
+
+test("no bounded search follows one for any number of rounds, and no shortcut comes back", () => {
+  const plans = reachable("any-declared").filter(({ method }) => isForAnyRounds(method));
+  const steps = plans.flatMap((plan) => successors(plan, "any-declared", 0).map((next) => [plan, next]));
+  expect(new Set(steps.map(([, next]) => next.method))).toEqual(
+    new Set(["reduce", "compact", "basic", "relaxed"]),
+  );
+  expect(steps.find(([plan, next]) => next.shortcutsOff.length < plan.shortcutsOff.length)).toBeUndefined();
+});
+
+test("a checkpoint restores the reductions of its plan", () => {
+  const checkpoint = { directory: "", everySeconds: 1, resume: false, isDisk: false };
+  for (const plan of reachable("none").filter(({ asked }) => asked.method === "levels")) {
+    const model = { ignoreOff: plan.ignoreOff, learned: plan.learned, plans: splitsOf(plan) };
+    const manifest = { ...withPlan({ ...DEFAULTS, checkpoint }, plan).checkpoint, search: { model } };
+    // The description of the check has the shortcuts.
+    const expected = { ...plan, shortcutsOff: [], statesMax: null, history: [] };
+    expect(storedPlan(firstPlan(plan.asked), manifest as unknown as Manifest)).toEqual(expected);
+  }
+});
