@@ -41,9 +41,9 @@ test("the thread that watches a search does not load Immutable.js", () => {
 });
 
 /** Runs a module in a new process, and returns the JSON value that it prints. */
-function printedBy(program: string, cwd: string): unknown {
+function printedBy(program: string, cwd: string, flags: readonly string[] = []): unknown {
   const options = { cwd, input: program, env: cleanEnvironment(), encoding: "utf8" } as const;
-  const { stdout, stderr } = spawnSync(process.execPath, ["--input-type=module"], options);
+  const { stdout, stderr } = spawnSync(process.execPath, [...flags, "--input-type=module"], options);
   expect(stderr).toBe("");
   return JSON.parse(stdout);
 }
@@ -58,6 +58,17 @@ test("the entry for test runners gives a context the exports that Node.js has lo
     const own = await import("./dist/index.js");
     console.log(JSON.stringify(Object.keys(own).filter((name) => context.exports[name] !== own[name])));`;
   expect(printedBy(program, ROOT)).toEqual([]);
+});
+
+test.each([
+  ["dscheck", ["--no-experimental-require-module"]],
+  ["./dist/native.mjs", []],
+])("an import of %s gives all exports, with the flags %j", (entry, flags) => {
+  const program = `
+    import * as entry from "${entry}";
+    const own = await import("./dist/index.js");
+    console.log(JSON.stringify(Object.keys(own).filter((name) => entry[name] !== own[name])));`;
+  expect(printedBy(program, ROOT, ["--no-warnings", ...flags])).toEqual([]);
 });
 
 test("a program shares the installed Immutable.js with dscheck, and can pass values of its CommonJS build", () => {

@@ -14,6 +14,7 @@ const INSTALL_MS = 180_000;
 /** Made by src/viewer/build.js and src/build/immutable-types.js, not by the compiler. */
 const BUNDLED = [
   "dist/native.cjs",
+  "dist/native.mjs",
   ...["explore.js", "viewer.css", "viewer.js"].map((name) => `dist/viewer/${name}`),
   "dist/check/types/immutable.d.cts",
 ];
