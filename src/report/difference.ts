@@ -12,6 +12,8 @@ const EFFECTS_LENGTH_MAX = 240;
 export function comparisonSentences(comparison: Comparison, trace: readonly TraceStep[]): string[] {
   if ("failure" in comparison)
     return [`The comparison with the correct version failed: ${comparison.failure}.`];
+  if ("sharedWith" in comparison)
+    return [`This failure does not need the variant's change: ${comparison.sharedWith} has it too.`];
   const { version, step, effects, obstacle } = comparison;
   const opening = `Step ${step}, ${stepName(trace[step])}, is the first that differs from ${version}.`;
   // A fault that would change nothing does not happen.

@@ -182,8 +182,14 @@ export interface FirstDifference {
   readonly obstacle?: Obstacle;
 }
 
-/** The result of replaying a trace on a correct `version`, such as "the spec with bug=none", or why the replay failed. */
-export type Comparison = (FirstDifference & { readonly version: string }) | { readonly failure: string };
+/**
+ * The result of replaying a trace on a correct `version`, such as "the spec with bug=none", or why the replay failed.
+ * `sharedWith` names a version without the variant's change that fails in the same way.
+ */
+export type Comparison =
+  | (FirstDifference & { readonly version: string })
+  | { readonly sharedWith: string }
+  | { readonly failure: string };
 
 /** The loop of a lasso. The steps after `loopTo` repeat forever; if there are none, the behaviour stutters. */
 export interface Ending {

@@ -136,3 +136,19 @@ test("ci --base compares at the number of nodes that vary has chosen", () => {
   });
   expect(summary("--base", "HEAD")).toMatch(/HandleRequestVoteResponse\(\S+\), is the first that differs/);
 });
+
+test("a variant is not blamed for a failure that the packaged spec has too", () => {
+  const { code, differsAt, story } = explained("test/fixtures/inherited-failure.ts");
+  expect([code, differsAt]).toEqual([12, undefined]);
+  expect(story).toMatch(/^This failure does not need .* changed=false, requests=1 has it too/);
+});
+
+test.each([
+  ["p.changed ? 1 : 0", undefined],
+  ["p.changed ? 1 : 7", 2],
+])("a changed step is blamed only if the failure needs it: %s", (saved, step) => {
+  const text = storeText(saved)
+    .replace("choice,", "flag,")
+    .replace(/bug: choice.*?\}\)/, 'changed: flag({ default: true, meaning: "" })');
+  expect(explained(scratch.write("changed.ts", text)).differsAt).toBe(step);
+});

@@ -6,7 +6,8 @@ import { type LoadedFile, loadSpec, openSpec } from "../load/load-spec.ts";
 import { checkOptions, type RawOptions } from "../options/options.ts";
 import { givenParameters } from "../options/options-for-spec.ts";
 import { firstDifference, hasSameReductions } from "./first-difference.ts";
-import { repairsOf, type Values } from "./repair.ts";
+import { repairsOf, type Values, versionName } from "./repair.ts";
+import { type Counterexample, sameFailureWith } from "./same-failure.ts";
 
 /**
  * The failing spec with other parameters (see `repairsOf`), or another file with the options of its own check.
@@ -27,14 +28,44 @@ interface LoadedVersion {
   readonly values: Values;
 }
 
-/** Returns the result for each trace, from the first correct version that differs in a step of that trace. */
 export async function compare(
   correct: CorrectVersion,
   run: RunInfo,
-  traces: readonly (readonly TraceStep[])[],
+  failures: readonly Counterexample[],
 ): Promise<(Comparison | null)[]> {
+  const versions = await load(correct, run);
+  const traces = failures.map(({ trace }) => trace);
+  const found = firstDifferences(correct, versions, run, traces);
+  if ("path" in correct || run.parameters.changed !== true) return found;
+  return found.map((one, at) => withoutFalseBlame(one, versions[0].loaded, run, failures[at]));
+}
+
+/** Replaces a step that the variant has changed, if the failure does not need the variant. */
+function withoutFalseBlame(
+  found: Comparison | null,
+  loaded: LoadedFile,
+  run: RunInfo,
+  failure: Counterexample,
+): Comparison | null {
+  const unchanged = { changed: false };
+  const changes = sameFailureWith(unchanged, loaded, run, failure);
+  if (changes === null) return found;
+  const shared = { sharedWith: versionName(changes) };
+  if (found === null || !("step" in found)) return shared;
+  // A step that differs for another switch, such as a seeded bug, still explains the failure.
+  const model = loaded.instantiate(loaded.resolve({ ...run.parameters, ...unchanged }), run.reductionsOff);
+  return firstDifference(model, failure.trace)?.step === found.step ? shared : found;
+}
+
+/** Returns the result for each trace, from the first correct version that differs in a step of that trace. */
+function firstDifferences(
+  correct: CorrectVersion,
+  versions: readonly LoadedVersion[],
+  run: RunInfo,
+  traces: readonly (readonly TraceStep[])[],
+): (Comparison | null)[] {
   const found: (Comparison | null)[] = traces.map(() => null);
-  for (const { name, loaded, values } of await load(correct, run)) {
+  for (const { name, loaded, values } of versions) {
     if (!found.includes(null)) break;
     const model = loaded.instantiate(loaded.resolve(values), run.reductionsOff);
     if (!hasSameReductions(model, run)) continue;
@@ -62,8 +93,9 @@ async function load(correct: CorrectVersion, run: RunInfo): Promise<LoadedVersio
     return [{ name, loaded, values: { ...given, ...Object.fromEntries(chosen) } }];
   }
   const loaded = await openSpec(run.file, openBundle(correct.bundle));
-  return repairsOf(loaded.spec, run.parameters, correct.holding).map((repair) => {
-    const settings = Object.entries(repair).map(([name, value]) => `${name}=${value}`);
-    return { name: `the spec with ${settings.join(", ")}`, loaded, values: { ...run.parameters, ...repair } };
-  });
+  return repairsOf(loaded.spec, run.parameters, correct.holding).map((repair) => ({
+    name: versionName(repair),
+    loaded,
+    values: { ...run.parameters, ...repair },
+  }));
 }

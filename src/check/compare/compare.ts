@@ -33,7 +33,7 @@ export async function withComparison(
 
 /** Whether a comparison names a step that is not among the causes of the failure. */
 function isInnocent(comparison: Comparison | null, { trace, causes = [] }: Violation): boolean {
-  if (comparison === null || "failure" in comparison) return false;
+  if (comparison === null || !("step" in comparison)) return false;
   return !trace[comparison.step].relevant && !causes.some(({ step }) => step === comparison.step);
 }
 
@@ -59,8 +59,7 @@ async function compareInThread(
   });
   signal?.addEventListener("abort", thread.interrupt);
   try {
-    const traces = violations.map(({ trace }) => trace);
-    return await Promise.race([thread.call("compare", correct, run, traces), timeUp]);
+    return await Promise.race([thread.call("compare", correct, run, violations), timeUp]);
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener("abort", thread.interrupt);
@@ -77,7 +76,7 @@ function failureOf(error: unknown): Comparison | null {
 
 function explained(violation: Violation, comparison: Comparison | null): Violation {
   if (comparison === null) return violation;
-  if ("failure" in comparison) return { ...violation, comparison };
+  if (!("step" in comparison)) return { ...violation, comparison };
   const trace = violation.trace.map((one) =>
     one.step === comparison.step ? { ...one, relevant: true } : one,
   );

@@ -142,7 +142,7 @@ function successorsLike(stepper: Stepper, states: readonly Parts[], step: TraceS
   return successors.length === 0 && expansions.some(isPrevented) ? null : successors;
 }
 
-function expansionsOf(stepper: Stepper, parts: Parts, { actionName }: TraceStep): Expansion[] {
+export function expansionsOf(stepper: Stepper, parts: Parts, { actionName }: TraceStep): Expansion[] {
   return stepper.instances
     .filter(({ action }) => action.name === actionName)
     .flatMap((instance) =>

@@ -49,3 +49,9 @@ function nearestHolding(spec: Spec, values: Values, holding: readonly Values[]):
     .sort((a, b) => a.length - b.length);
   return nearest;
 }
+
+/** Returns a text such as "the spec with bug=none". */
+export function versionName(changes: Values): string {
+  const settings = Object.entries(changes).map(([name, value]) => `${name}=${value}`);
+  return `the spec with ${settings.join(", ")}`;
+}

@@ -1,0 +1,93 @@
+/**
+ * Tests whether another version of a spec fails along the steps of a counterexample, whatever their effects are. Any one
+ * step, or none, may stand for an action that this version lacks. Each path is a real one, so a failure is certain. But the
+ * test is no search, and it follows no loop: it can miss a failure.
+ */
+import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { Path } from "../../step/evaluate.ts";
+import { findingsAt } from "../../step/scenario.ts";
+import { Stepper } from "../../step/stepper.ts";
+import type { TraceStep, Violation } from "../../step/trace.ts";
+import { firstByKey } from "../../util/maps.ts";
+import { orElse } from "../errors.ts";
+import type { LoadedFile } from "../load/load-spec.ts";
+import { expansionsOf } from "./first-difference.ts";
+import type { Values } from "./repair.ts";
+
+const PATHS_MAX = 30;
+
+export type Counterexample = Pick<Violation, "kind" | "property" | "trace">;
+
+/** The parameters of the failing check, and the shortcuts that it had off. */
+export interface FailingModel {
+  readonly parameters: Values;
+  readonly reductionsOff?: readonly string[] | undefined;
+}
+
+/**
+ * Returns the changed parameters with which the spec fails in the same way, or null. They include `switches`. A variant
+ * often replaces an action by setting its budget to 0, so each such budget is tried too.
+ */
+export function sameFailureWith(
+  switches: Values,
+  { spec, resolve, instantiate }: LoadedFile,
+  { parameters, reductionsOff }: FailingModel,
+  failure: Counterexample,
+): Values | null {
+  if (failure.kind === "temporal" || failure.kind === "no-progress") return null;
+  // A spec may refuse a value with any error.
+  const declared = (changes: Values) =>
+    orElse(() => instantiate(resolve({ ...parameters, ...changes }), reductionsOff), null);
+  const fails = (model: Model | null) =>
+    model !== null && supposing(() => failsAlong(model, failure)) === true;
+  const model = declared(switches);
+  if (model === null) return null;
+  const ownSteps = failure.trace.slice(1).filter((step) => !hasAction(model, step)).length;
+  // The lack of an action may itself cause a deadlock.
+  if (ownSteps > 0 && failure.kind === "deadlock") return null;
+  if (fails(model)) return switches;
+  if (ownSteps === 0) return null;
+  const raised = Object.entries(spec.parameters).flatMap(([name, one]): Values[] =>
+    one.type === "integer" && !one.fault && parameters[name] === 0
+      ? [{ ...switches, [name]: Math.min(ownSteps, one.max) }]
+      : [],
+  );
+  return raised.find((changes) => fails(declared(changes))) ?? null;
+}
+
+function hasAction({ actions }: Model, { actionName }: TraceStep): boolean {
+  return actions.some(({ name }) => name === actionName);
+}
+
+function failsAlong(model: Model, { kind, property, trace }: Counterexample): boolean {
+  const stepper = new Stepper(model, { keepsIgnored: true });
+  let paths = stepper
+    .initialStates()
+    .slice(0, PATHS_MAX)
+    .map((parts): Path => ({ states: [parts], actions: [], label: null }));
+  for (const step of trace.slice(1)) {
+    const longer = paths.flatMap((path) => continuations(stepper, path, step));
+    paths = firstByKey(longer, ({ states }) => stepper.keyOf(states.at(-1)!)).slice(0, PATHS_MAX);
+  }
+  return paths.some((path) =>
+    findingsAt(stepper, path).some((one) => one.kind === kind && one.name === property),
+  );
+}
+
+function continuations(stepper: Stepper, path: Path, step: TraceStep): Path[] {
+  const last = path.states.at(-1)!;
+  if (!stepper.isInside(last)) return [];
+  const isShared = hasAction(stepper.model, step);
+  const successors = isShared
+    ? expansionsOf(stepper, last, step).flatMap((one) =>
+        one.successors.filter(({ text }) => text === step.action),
+      )
+    : stepper.expand(last).successors;
+  const longer = successors.map((made) => ({
+    states: [...path.states, made.parts],
+    actions: [...path.actions, made.instance.action.name],
+    label: stepper.labelOf(made),
+  }));
+  return isShared ? longer : [path, ...longer];
+}
