@@ -152,3 +152,50 @@ test("a spec with a fixed number of nodes is checked at that size only", () => {
   const report = reportOf("reproduce", "epaxos-20", "--max-nodes", "4");
   expect(report).toMatchObject({ exitCode: 0, countedSizes: [3], refusedSizes: [4] });
 });
+
+/** Both versions deadlock when no node is left. `loses` is the condition of the bug. */
+function stopping(loses: string, serves = "s.get(alive) > 0"): string {
+  const serve = `${serves} && s.set(lost, ${loses})`;
+  return scratch.write("stopping.ts", SURVIVOR.replace("s.set(lost, s.get(alive) === 1 && !p.fixed)", serve));
+}
+
+test("a deadlock that a raised budget causes in both versions is no evidence, and the next size drops that budget", () => {
+  const report = reportOf("diff", stopping("p.nodes > 2 && !p.fixed"), ...FIXED, "--max-nodes", "3");
+  expect(rowsOf(report)).toEqual([
+    [2, {}, undefined, undefined],
+    [2, { failures: 2 }, 2, "deadlock"],
+    [3, {}, 1, "holds-within"],
+  ]);
+  expect(report).toMatchObject({ exitCode: 152, countedSizes: [3], uncountedSizes: [2] });
+  expect(report.rows[1].unrelated).toContain("raised budgets");
+});
+
+test.each([
+  [152, "a shared deadlock that the bug hides", "p.failures > 1 && !p.fixed", undefined],
+  [1, "a deadlock of its own", "p.failures > 1 && !p.fixed", "(s.get(alive) > 0 || !p.fixed)"],
+  [152, "the bug, which needs a raised budget", "p.failures > 1", undefined],
+  [1, "the bug, with the given budgets", "true", undefined],
+])("a repair gets %i if it has %s", (code, _, loses, serves) => {
+  expect(reportOf("diff", stopping(loses, serves), ...FIXED, "--max-nodes", "2").exitCode).toBe(code);
+});
+
+test("a failure of the packaged spec does not refute the repair of a variant", () => {
+  const report = reportOf("diff", "test/fixtures/inherited-failure.ts", ...FIXED, "--max-nodes", "3");
+  expect(report).toMatchObject({
+    exitCode: 152,
+    rows: [{ unrelated: expect.stringContaining("changed=false") }],
+  });
+});
+
+test.each([
+  [1, "p.changed", 'm.invariant("Kept", (s) => !s.get(lost))'],
+  [1, "!p.changed", 'm.eventually("Lost", (s) => s.get(lost)); m.fair("weak", "Serve")'],
+  [152, "false", 'm.eventually("Lost", (s) => s.get(lost)); m.fair("weak", "Serve")'],
+])("a variant's useless repair gets %i if Serve writes %s: %s", (code, written, property) => {
+  const text = SURVIVOR.replace("s.get(alive) === 1 && !p.fixed", written)
+    .replace("fixed:", 'changed: flag({ default: true, meaning: "variant" }), $&')
+    .replace(/m\.invariant.*/, property);
+  expect(reportOf("diff", scratch.write("variant.ts", text), ...FIXED, "--max-nodes", "2").exitCode).toBe(
+    code,
+  );
+});

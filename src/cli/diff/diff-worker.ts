@@ -2,9 +2,11 @@
  * The thread program for one version of a spec. The command calls `load`, `declare`, `explore` and `trace`, in this
  * order. Each version needs its own thread, because Record types are registered by name and the names would clash.
  * With `--reductions`, the calls after `declare` are `reductions`, `prepareTrials` and `trial`.
- * With `--max-nodes`, they are `dimensions`, and then `fit` for each model.
+ * With `--max-nodes`, they are `dimensions`, and then `fit` for each model, and `sameFailure` if a repair fails.
  */
 
+import type { Values } from "../../check/compare/repair.ts";
+import { type Counterexample, type FailingModel, sameFailureWith } from "../../check/compare/same-failure.ts";
 import { orElse } from "../../check/errors.ts";
 import { codeHash } from "../../check/load/content-hash.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
@@ -18,7 +20,7 @@ import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import { suitsReduce } from "../../search/reduce/reduce-off.ts";
 import { FOR_MESSAGES, withRestarts } from "../../search/restart/in-thread.ts";
-import { canStart } from "../../search/walks/variants.ts";
+import { canStart, type Variant } from "../../search/walks/variants.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
@@ -123,12 +125,26 @@ export function fit(
   given: GivenParameters,
   properties: PropertySelection,
 ): "refused" | "ordinary" | "reduced" {
+  const variant = variantOf(given);
+  if (variant === null || !canStart(variant)) return "refused";
+  return suitsReduce(variant.model, { properties }) ? "reduced" : "ordinary";
+}
+
+export function sameFailure(switches: Values, model: FailingModel, failure: Counterexample): Values | null {
+  return sameFailureWith(switches, version.loaded!, model, failure);
+}
+
+/** Whether the spec accepts these parameters, and then has these properties. */
+export function declares(given: GivenParameters, properties: readonly string[]): boolean {
+  const names = variantOf(given)?.model.properties.map(({ name }) => name);
+  return names !== undefined && properties.every((name) => names.includes(name));
+}
+
+function variantOf(given: GivenParameters): Variant | null {
   const { spec, resolve, instantiate } = version.loaded!;
   // A spec may refuse a value with any error.
-  const variant = orElse(() => {
+  return orElse(() => {
     const parameters = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
     return { parameters, model: instantiate(parameters) };
   }, null);
-  if (variant === null || !canStart(variant)) return "refused";
-  return suitsReduce(variant.model, { properties }) ? "reduced" : "ordinary";
 }

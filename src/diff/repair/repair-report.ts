@@ -36,6 +36,8 @@ export interface RepairRow {
   readonly doubt: string | null;
   /** The actions of the bug's trace that the repair never enables; absent if there are none, or if the repair did not pass. */
   readonly disabledActions?: readonly string[];
+  /** Why a failure of the repair is no evidence against it; absent if it is, or if the repair did not fail. */
+  readonly unrelated?: string;
 }
 
 export interface RepairTable {
@@ -48,7 +50,7 @@ export interface RepairTable {
 }
 
 export interface RepairOutcome {
-  /** True if every accepted size is counted; false if the repair fails in some model; else null. */
+  /** True if every accepted size is counted; false if the repair has a failure that is not `unrelated`; else null. */
   readonly repaired: boolean | null;
   /** The sizes at which the bug fails and the repair holds. */
   readonly countedSizes: readonly number[];
@@ -78,8 +80,8 @@ export function isCounted({ repair, doubt }: RepairRow): boolean {
   return repair !== null && holds(repair.verdict) && doubt === null;
 }
 
-export function refutesRepair({ repair }: RepairRow): boolean {
-  return repair !== null && !holds(repair.verdict) && repair.verdict !== "stopped";
+export function refutesRepair({ repair, unrelated }: RepairRow): boolean {
+  return unrelated === undefined && repair !== null && !holds(repair.verdict) && repair.verdict !== "stopped";
 }
 
 export function repairOutcome({ rows }: RepairTable): RepairOutcome {

@@ -1,6 +1,6 @@
 /**
  * Grows the model of a bug and its repair. At each size, budgets rise until the bug fails, and only that model checks the
- * repair. The next size starts with the budgets of the last failure.
+ * repair. The next size starts with the budgets of the last failure, unless that was unrelated to the bug.
  */
 import { isDeepStrictEqual } from "node:util";
 import { withoutShortcut } from "../../../check/shortcuts/switch-off.ts";
@@ -13,7 +13,9 @@ import {
 } from "../../../diff/repair/repair-report.ts";
 import type { Note } from "../../../report/notes.ts";
 import type { SearchResult } from "../../../search/result.ts";
+import type { Violation } from "../../../step/trace.ts";
 import type { Budget, Size } from "./dimensions.ts";
+import { isSameFailure, whyUnrelated } from "./shared-failure.ts";
 import {
   bothAccept,
   type Changes,
@@ -38,6 +40,8 @@ export class Growth {
   readonly #rows: RepairRow[] = [];
   /** The raised budgets of the last failure. */
   #raised: Changes = {};
+  /** The failures of the bug in the models in which the repair did not fail. */
+  readonly #bugFailures: Violation[] = [];
   /** False until a failure has shown that `--reduce` can find the bug. */
   #mayReduce = false;
 
@@ -105,14 +109,19 @@ export class Growth {
       this.#rows.push({ ...row, repair: null, doubt: null });
       return bug.result;
     }
-    this.#raised = raised;
-    this.#mayReduce = SAFETY.includes(failure.kind) && !bug.result.isAllToAll;
-    const repair = await checkSubject(
-      await withShortcutsOf(bug, this.#pair.repair),
-      changes,
-      this.#mayReduce,
-    );
+    const mayReduce = SAFETY.includes(failure.kind) && !bug.result.isAllToAll;
+    const repair = await checkSubject(await withShortcutsOf(bug, this.#pair.repair), changes, mayReduce);
     this.notes.push(...(repair.run.notes ?? []));
+    const [remaining] = repair.result.violations;
+    const unrelated =
+      remaining && (await whyUnrelated(this.#pair, { bug, repair }, this.#mayBeOfBudgets(remaining, raised)));
+    if (unrelated) {
+      this.#rows.push({ ...row, repair: repair.summary, doubt: null, unrelated });
+      return bug.result;
+    }
+    this.#raised = raised;
+    this.#mayReduce = mayReduce;
+    this.#bugFailures.push(failure);
     const doubt = holds(repair.result.verdict) ? doubtAbout(bug, repair) : null;
     const disabled = holds(repair.result.verdict) ? disabledActions(bug, repair) : [];
     this.#rows.push({
@@ -122,6 +131,13 @@ export class Growth {
       ...(disabled.length > 0 && { disabledActions: disabled }),
     });
     return bug.result;
+  }
+
+  /** A failure that a smaller model has shown to be the bug counts. But further faults may stop any protocol's progress. */
+  #mayBeOfBudgets(failure: Violation, raised: Changes): boolean {
+    if (Object.keys(raised).length === 0) return false;
+    if (!this.#bugFailures.some((one) => isSameFailure(one, failure))) return true;
+    return !SAFETY.includes(failure.kind) && !isDeepStrictEqual(raised, this.#raised);
   }
 }
 

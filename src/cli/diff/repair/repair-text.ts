@@ -44,11 +44,12 @@ function tableLines({ sizeParameter, rows }: RepairReport, paint: Paint): string
   ];
 }
 
-function cellsOf({ size, raised, bug, repair, doubt }: RepairRow): string[] {
+function cellsOf({ size, raised, bug, repair, doubt, unrelated }: RepairRow): string[] {
   const budgets = Object.entries(raised).map(([name, value]) => `${name}=${value}`);
   const ofBug = failureOf(bug) ?? (bug.verdict === "stopped" ? "stopped" : "does not fail");
   const ofRepair = repair === null ? "not checked" : (failureOf(repair) ?? VERDICTS[repair.verdict]);
-  return [String(size), budgets.join(" ") || "-", ofBug, doubt === null ? ofRepair : `not counted: ${doubt}`];
+  const why = unrelated === undefined ? doubt : `${ofRepair}; ${unrelated}`;
+  return [String(size), budgets.join(" ") || "-", ofBug, why === null ? ofRepair : `not counted: ${why}`];
 }
 
 function failureOf({ verdict, failure }: RepairCheck): string | null {
@@ -77,6 +78,10 @@ function caveatsOf(report: RepairReport): string[] {
   const assumed = [...new Set(passes.flatMap((pass) => pass.assumed))];
   const disabled = [...new Set(rows.filter(isCounted).flatMap((row) => row.disabledActions ?? []))];
   const texts: string[] = [];
+  if (rows.some(({ unrelated }) => unrelated !== undefined))
+    texts.push(
+      "A failure that both versions share was not counted. If it is the bug, the repair is wrong. Otherwise leave it out with --property or --no-deadlock of dscheck diff.",
+    );
   if (disabled.length > 0)
     texts.push(
       `NEVER ENABLED in the repair: ${listed(disabled)}. Make sure that the repair does not just block the protocol.`,

@@ -24,6 +24,7 @@ export interface Pair {
 export type Changes = Readonly<Record<string, number>>;
 
 export interface CheckedSubject extends CheckedVersion {
+  readonly parameters: GivenParameters;
   readonly summary: RepairCheck;
 }
 
@@ -62,7 +63,7 @@ export async function checkSubject(
     { ...options, continue: false },
     { adjust: (all) => ({ ...all, holding: null }) },
   );
-  return { ...checked, summary: summaryOf(checked, source.root === null ? command : null) };
+  return { ...checked, parameters, summary: summaryOf(checked, source.root === null ? command : null) };
 }
 
 function summaryOf({ run, result }: CheckedVersion, command: string | null): RepairCheck {
