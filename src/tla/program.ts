@@ -31,6 +31,7 @@ import { parseExpression, parseModule } from "./syntax/parser.ts";
 import { Answers, type Environment } from "./terms/answers.ts";
 import { configure } from "./terms/configure.ts";
 import { useOf } from "./terms/effects.ts";
+import { beginsWithFalse } from "./terms/false-start.ts";
 import { factsOf, LEVEL, levelOf } from "./terms/level.ts";
 import { Modules, type Named } from "./terms/modules.ts";
 import { unfolded } from "./terms/substitute.ts";
@@ -71,7 +72,7 @@ export class Program {
   readonly name: string;
   readonly names: Names;
   readonly variables: readonly Variable[];
-  /** `init` and `next` are null in a module without variables, which only has assumptions. */
+  /** `init` and `next` are null in a module that only tests assumptions. `variables` is then empty. */
   readonly init: Term | null;
   readonly next: Term | null;
   /** The `v` of `[][Next]_v`. */
@@ -141,6 +142,11 @@ export class Program {
       subscript: this.subscript,
       temporal: this.temporal,
     } = this.#behaviour());
+    if (this.#testsOnlyAssumptions(constants)) {
+      this.variables = [];
+      this.init = this.next = this.subscript = null;
+      this.temporal = [];
+    }
     const host: Host = {
       names: this.names,
       seed: input.seed ?? null,
@@ -238,6 +244,14 @@ export class Program {
       const defined = term.kind === "call" ? term.definition.place : place;
       return { name, place: defined, term: { ...term, place: defined } };
     });
+  }
+
+  /** TLC demands a behaviour if a module has variables, so the unit tests of its operators give one that cannot start. */
+  #testsOnlyAssumptions(constants: readonly ConfigConstant[]): boolean {
+    const { SPECIFICATION, INIT, NEXT, ...others } = this.#config.names;
+    if (this.modules.assumptions.length === 0 || Object.values(others).flat().length > 0) return false;
+    const configured = constants.map(({ name }) => name);
+    return this.init !== null && beginsWithFalse(this.init, configured);
   }
 
   #behaviour(): Behaviour {

@@ -239,3 +239,27 @@ test("operators that only Java computes are refused, also where a file defines t
     stderr: expect.stringContaining("Even.class: Java overrides"),
   });
 });
+
+test.each([
+  [0, "FALSE /\\ x = 0", "ASSUME 1 = 1", "INIT Init NEXT Next"],
+  [0, "FALSE", "ASSUME 1 = 1", "SPECIFICATION Spec"],
+  [10, "FALSE /\\ x = 0", "ASSUME 1 = 2", "INIT Init NEXT Next"],
+  [150, "FALSE /\\ x = 0", "", "INIT Init NEXT Next"],
+  [150, "FALSE /\\ x = 0", "ASSUME 1 = 1", "INIT Init NEXT Next INVARIANT Zero"],
+  [150, "On /\\ x = 0", "ASSUME 1 = 1", "INIT Init NEXT Next"],
+])("a module without an initial state gives %i: %s, %s, %s", (code, init, assumption, config) => {
+  const lines = [
+    "CONSTANT On",
+    "VARIABLE x",
+    `Init == ${init}`,
+    "Next == x' = x",
+    "Zero == x = 0",
+    assumption,
+  ];
+  scratch.write(
+    "Unit.tla",
+    `---- MODULE Unit ----\n${lines.join("\n")}\nSpec == Init /\\ [][Next]_x\n====\n`,
+  );
+  scratch.write("Unit.cfg", `CONSTANT On = FALSE ${config}`);
+  expect(tlc("-workers 1 Unit").code).toBe(code);
+});

@@ -115,7 +115,7 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
   if (hasOnlyKnown(result) && stopped?.by === "sample")
     return "NOTHING NEW was found by simulation: no verdict.";
   if (isComplete(result) && run.declared.notation !== undefined && run.declared.variables.length === 0)
-    return "HOLDS: every assumption is true; the module has no variables.";
+    return "HOLDS: every assumption is true; the model has no behaviour.";
   if (isComplete(result) && isOnlyCounted(run, result))
     return "COUNTED the states only: no property was checked, and the deadlock check was off.";
   if (result.verdict === "holds-within" && result.states.queued > 0)
