@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { utf16Of } from "../../report/decoded.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { displayPath } from "../paths.ts";
+import { reading } from "./stat.ts";
 
 /** Returns an error text if a source file is not UTF-8. Otherwise returns null. */
 export function encodingMistake(bytes: Buffer): string | null {
@@ -13,7 +14,7 @@ export function encodingMistake(bytes: Buffer): string | null {
 /** Throws a UserError for the first source file that is not UTF-8. */
 export function refuseEncoding(files: readonly string[]): void {
   for (const file of files) {
-    const mistake = existsSync(file) ? encodingMistake(readFileSync(file)) : null;
+    const mistake = existsSync(file) ? encodingMistake(reading(file, () => readFileSync(file))) : null;
     if (mistake !== null) throw new UserError(EXIT.spec, `${displayPath(file)}: ${mistake}`);
   }
 }

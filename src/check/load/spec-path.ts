@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 import { EXIT, UserError } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { shellWord } from "../system/shell.ts";
-import { statOf } from "./stat.ts";
+import { statOfInput } from "./stat.ts";
 import { isTla } from "./tla-files.ts";
 
 const EXTENSIONS = [".ts", ".mts", ".js", ".mjs"];
@@ -23,7 +23,7 @@ export function specPath(spec: string | URL): string {
     throw new UserError(EXIT.spec, `${given}: a spec must be a file path or a file: URL`);
   else path = resolve(given);
   const shown = displayPath(path);
-  const stat = statOf(path);
+  const stat = statOfInput(path);
   if (stat === undefined) throw new UserError(EXIT.spec, `${shown}: there is no such file`);
   if (stat.isDirectory()) throw new UserError(EXIT.spec, `${shown}: is a directory; expected a spec file`);
   if ([".cfg", ".launch"].includes(extname(path)))

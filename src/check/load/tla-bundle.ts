@@ -14,7 +14,7 @@ import { displayPath } from "../paths.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { type Bundle, openBundle } from "./bundle.ts";
 import type { BundledFiles } from "./compile.ts";
-import { statOf } from "./stat.ts";
+import { reading, statOf } from "./stat.ts";
 import { foundFiles, isTla, type TlaFiles } from "./tla-files.ts";
 
 const SPEC_URL = new URL("../../../dist/tla/spec.js", import.meta.url).href;
@@ -76,14 +76,7 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
         EXIT.spec,
         `${displayPath(compiled)}: Java overrides are not supported; move this file elsewhere to use the TLA+ definitions in ${basename(file)}`,
       );
-    try {
-      return { file, text: decoded(readFileSync(file)) };
-    } catch (error) {
-      throw new UserError(
-        EXIT.spec,
-        `${displayPath(file)}: cannot be read (${(error as NodeJS.ErrnoException).code})`,
-      );
-    }
+    return { file, text: decoded(reading(file, () => readFileSync(file))) };
   };
   const [root, given] = [read(path), read(config)];
   if (root === null) throw new UserError(EXIT.spec, `${displayPath(path)}: there is no such file`);

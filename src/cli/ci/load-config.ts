@@ -1,12 +1,13 @@
 /** Loads and validates `dscheck.config.ts`. Each error is one line that starts with the file and line number. */
 
-import { readFileSync, statSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import { refuseInMode } from "../../check/combinations/refuse.ts";
 import { documentPath } from "../../check/documents.ts";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
 import { bundle } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { statOfInput } from "../../check/load/stat.ts";
 import { foundFiles, mapFiles } from "../../check/load/tla-files.ts";
 import { optionFeatures } from "../../check/options/option-features.ts";
 import { optionWords } from "../../check/options/option-table.ts";
@@ -313,7 +314,7 @@ function signatureOf(check: CheckConfig & { readonly expect: string }): string {
 }
 
 function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  return statOfInput(path)?.isFile() === true;
 }
 
 function show(value: unknown): string {

@@ -5,7 +5,7 @@ import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { bundle, bundleData } from "../../check/load/bundle.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { type OnNote, SpecThread } from "../../check/load/spec-thread.ts";
-import { statOf } from "../../check/load/stat.ts";
+import { statOf, statOfInput } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
@@ -85,7 +85,7 @@ function logFiles({ specs }: Arguments): readonly string[] {
     if (seen.has(resolve(file))) throw wrongOption(`the log ${file} is given twice; give it once`);
     seen.add(resolve(file));
     if (file === STANDARD_INPUT) continue;
-    const stat = statOf(file);
+    const stat = statOfInput(file);
     if (stat === undefined) throw wrongOption(`${file}: there is no such log file`);
     if (stat.isDirectory()) throw wrongOption(`${file}: is a directory; pass the log files in it instead`);
     if (/\.m?[tj]s$/.test(file)) throw wrongOption(`${file} is not a log; the spec goes last; ${USAGE}`);

@@ -2,7 +2,7 @@
 
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
-import { statOf } from "../../check/load/stat.ts";
+import { statOfInput } from "../../check/load/stat.ts";
 import { withNotePolicy } from "../../check/notes/note-policy.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
 import { checkHere } from "../../check/run/in-this-process.ts";
@@ -78,7 +78,7 @@ function sparkOptions({ values }: Arguments): { spark: DriverOptions; storage: C
   if (settings.length > 0 && master.startsWith("session:"))
     throw wrongOption("--conf has no effect on an existing Spark session; remove --conf");
   const [node = process.execPath] = values.get("node") ?? [];
-  if (statOf(node)?.isFile() !== true) throw wrongOption(`--node ${node}: there is no such file`);
+  if (statOfInput(node)?.isFile() !== true) throw wrongOption(`--node ${node}: there is no such file`);
   return {
     spark: { master, settings, node },
     storage: { url, partitions: partitions === null ? null : Number(partitions) },

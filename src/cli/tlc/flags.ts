@@ -2,7 +2,7 @@
 import { readdirSync } from "node:fs";
 import { delimiter, dirname, isAbsolute, join, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { statOf } from "../../check/load/stat.ts";
+import { reading, statOf } from "../../check/load/stat.ts";
 import { OPTIONS, takesValue } from "../arguments.ts";
 
 /** A parsed TLC command line. */
@@ -192,7 +192,8 @@ function fileWords(spec: string, { given, ignored }: TlcRun): string[] {
     words.push("--config", isAbsolute(spec) && statOf(beside) !== undefined ? beside : file);
   }
   const hasModules = (path: string): boolean =>
-    statOf(path)?.isDirectory() === true && readdirSync(path).some((name) => name.endsWith(".tla"));
+    statOf(path)?.isDirectory() === true &&
+    reading(path, () => readdirSync(path)).some((name) => name.endsWith(".tla"));
   const paths = isAbsolute(spec) || resolve(dirname(spec)) === resolve(".") ? [] : ["."];
   for (const flag of ["-dtla-library", "-cp", "-classpath", "--class-path"])
     for (const list of given.get(flag) ?? []) {
