@@ -28,6 +28,10 @@ export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, str
         throw wrongOption(
           'any number of rounds needs a reduced search, which counts no states and finds no shortest trace; remove "counts", or give a number',
         );
+      if (check.fallback !== undefined && !check.reduce && !needsReduce(model, options))
+        throw wrongOption(
+          '"fallback" needs a check with any number of rounds, or with "reduce: true"; change the check, or remove "fallback"',
+        );
       checkAllowances(check, loaded.spec.name, model);
     } catch (error) {
       const code = exitCodeOfError(error);

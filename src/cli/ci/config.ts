@@ -56,12 +56,12 @@ export interface CheckConfig
   readonly maxSeconds?: number;
   /**
    * With `simulate`: a budget of states. Without `maxSeconds`, the result is the same on every machine, and is cached.
-   * With `reduce`: a limit on the sets of states. Other checks refuse this field.
+   * With `reduce` or `fallback`: a limit on the sets of states. Other checks refuse this field.
    */
   readonly maxStates?: number;
   /**
-   * Only with `reduce`: other values of parameters and faults, such as `{ maxElections: 3 }`. If the search reaches a
-   * limit, or refuses any number of rounds, an ordinary search with these values decides the check, with a warning.
+   * Only with `any` rounds or `reduce`: other values of parameters and faults, such as `{ maxElections: 3 }`. If the search
+   * reaches a limit, or refuses any number of rounds, an ordinary search with these values decides the check, with a warning.
    * `maxStates` and `maxSeconds` do not limit that search.
    */
   readonly fallback?: Readonly<Record<string, number | boolean | string>>;

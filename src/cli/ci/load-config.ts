@@ -188,7 +188,9 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       const options = checkOptions(optionsOf({ ...check, parameters, expect }), "program");
       // This refuses the field types for a spec in another language.
       typeRequest(path, options, "off");
-      refuseInMode("ci", { ci: { label: "ci" }, ...optionFeatures(options.given, "program") }, "program");
+      // Only a reduced search may have a fallback. The spec shows later whether `any` selects that search.
+      const implied = check.fallback === undefined ? options.given : { reduce: true, ...options.given };
+      refuseInMode("ci", { ci: { label: "ci" }, ...optionFeatures(implied, "program") }, "program");
     } catch (error) {
       if (error instanceof UserError) throw wrong(what, error.message, spec);
       throw error;

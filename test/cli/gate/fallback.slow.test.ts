@@ -10,7 +10,7 @@ const parameters = { nodes: 2, ballots: "any" };
 const BUGGY = { parameters: { ...parameters, nodes: 3, bug: "votes-ignored" } };
 
 function gate(fields: object, text = PAXOS) {
-  const check = { name: "any", spec: "paxos.ts", parameters, reduce: true, fallback: { ballots: 2 } };
+  const check = { name: "any", spec: "paxos.ts", parameters, fallback: { ballots: 2 } };
   const repository = queueRepository([{ ...check, ...fields }]);
   repository.write("paxos.ts", text);
   const { code, stdout, stderr } = repository.ci(["--workers", "1"], { GITHUB_ACTIONS: "true" });
@@ -45,19 +45,19 @@ test("a refusal leads to the bounded search", () => {
 });
 
 test("a violation in the bounded search fails the check", () => {
-  const { code, log } = gate({ ...BUGGY, maxStates: 1 });
+  const { code, log } = gate({ ...BUGGY, reduce: true, maxStates: 1 });
   expect(log).toMatch(/FAILED any violated.*FELL BACK/);
   expect(code).toBe(1);
 });
 
 test("without a fallback, the limit fails the check", () => {
-  expect(gate({ maxStates: 1, fallback: undefined }).code).toBe(1);
+  expect(gate({ reduce: true, maxStates: 1, fallback: undefined }).code).toBe(1);
 });
 
 test.each([
   [{ fallback: 3 }, "fallback must give values"],
   [{ fallback: { balots: 2 } }, "balots"],
-  [{ reduce: undefined }, '"fallback" needs a check with "reduce: true"'],
+  [{ parameters: { ballots: 3 } }, '"fallback" needs a check with any number of rounds'],
 ])("a wrong fallback is refused before it is needed: %j", (fields, message) => {
   expect(gate(fields)).toMatchObject({ code: 151, log: expect.stringContaining(message) });
 });

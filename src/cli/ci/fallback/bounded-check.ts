@@ -3,13 +3,13 @@ import { isFields } from "../../../step/pattern.ts";
 import type { CiCheck } from "../../recorded-check.ts";
 import type { CheckConfig } from "../config.ts";
 
-/** Returns what is wrong with the field; null if it is fine or absent. The spec validates its names and values later. */
-export function fallbackMistake({ fallback, reduce, expect }: CheckConfig): string | null {
+/** Returns what is wrong with the field; null if it is fine or absent. ci-preflight-thread.ts tests what needs the spec. */
+export function fallbackMistake({ fallback, expect }: CheckConfig): string | null {
   if (fallback === undefined) return null;
   if (!isFields(fallback) || Object.keys(fallback).length === 0)
     return `fallback must give values to parameters or faults, such as { maxElections: 3 }, got ${JSON.stringify(fallback)}`;
-  if (reduce && expect?.startsWith("holds")) return null;
-  return '"fallback" needs a check with "reduce: true" that expects "holds"; change the check, or remove "fallback"';
+  if (expect?.startsWith("holds")) return null;
+  return '"fallback" needs a check that expects "holds"; change the check, or remove "fallback"';
 }
 
 /** Returns the ordinary search that replaces a check. The limits on sets and time belong only to the first attempt. */
