@@ -332,3 +332,10 @@ describe("places in the repository", () => {
     });
   });
 });
+
+test.each<Partial<SearchResult>>([
+  { verdict: "failed", failure: { kind: "rule", message: "impure", action: null, location: null } },
+  { verdict: "stopped", stopped: { by: "interrupt", message: "interrupted", growing: "" } },
+])("Markdown does not say that a $verdict search has no bounds", (ending) => {
+  expect(markdownReport(input({ ...ending, bounds: [] }))).not.toContain("| Bounds |");
+});

@@ -102,8 +102,8 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   });
   base?.dispose();
   await stopHandlingInterrupts();
-  const rows = found.map((row) => ({
-    ...advised(row),
+  const rows = found.map(advised).map((row) => ({
+    ...row,
     input: row.input && { ...row.input, sourceRoot, ...(row.name !== row.signature && { name: row.name }) },
   }));
   const change = gate && { ...changeReportOf(gate, base!, measured, rows), sourceRoot };

@@ -190,9 +190,13 @@ function failureLines(row: CiRow, { paint, isVerbose }: RowStyle): string[] {
     const lines = violationLines(violation, run, options, row.isScenario ? "replay" : originOf(result));
     return ["", ...lines, ...source.map(logLine), ""];
   });
-  const steps = [{ text: "To run this again:", command: run.command }, ...nextSteps].flatMap(
-    ({ text, command }) => [...said([text]), ...(command === null ? [] : [`${INDENT}  ${logLine(command)}`])],
-  );
+  const steps = [
+    { text: "To run this again:", command: input.gateCommand ?? run.command },
+    ...nextSteps,
+  ].flatMap(({ text, command }) => [
+    ...said([text]),
+    ...(command === null ? [] : [`${INDENT}  ${logLine(command)}`]),
+  ]);
   return [...trace, ...steps, ""];
 }
 

@@ -30,10 +30,12 @@ export function annotationsOf(input: ReportInput, isShown = (_: Remark): boolean
 }
 
 /** Returns an annotation located at the failed property. Adds a notice at the last action, except for a lasso. */
-function annotationsFor(remark: Remark, { run, sourceRoot }: ReportInput): Annotation[] {
+function annotationsFor(remark: Remark, { run, sourceRoot, gateCommand }: ReportInput): Annotation[] {
   const { level, place, message, violation } = remark;
   const title = `${remark.title} (${run.spec})`;
-  const found: Annotation[] = [{ level, place, title, message, command: run.command, sourceRoot }];
+  const found: Annotation[] = [
+    { level, place, title, message, command: gateCommand ?? run.command, sourceRoot },
+  ];
   const last = violation === null || violation.ending !== undefined ? null : lastPlace(violation);
   if (last !== null && !isSame(last, place))
     found.push({

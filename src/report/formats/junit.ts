@@ -264,7 +264,11 @@ function warningCase(name: string, { kind, message, location }: Warning): Case {
   return { name, place: location, outcome: "failure", message, type: kind, text: message };
 }
 
-function violationCase(name: string, violation: Violation, { run, result, expected }: ReportInput): Case {
+function violationCase(
+  name: string,
+  violation: Violation,
+  { run, result, expected, gateCommand }: ReportInput,
+): Case {
   return {
     name,
     place: violation.location ?? lastPlace(violation),
@@ -278,7 +282,7 @@ function violationCase(name: string, violation: Violation, { run, result, expect
       ...violationLines(violation, run, PLAIN, originOf(result)),
       "",
       "To run this again:",
-      run.command,
+      gateCommand ?? run.command,
     ].join("\n"),
   };
 }

@@ -3,6 +3,7 @@
  * To fit, a page first omits diagrams, then initial states, then steps from the middle of a trace, each with a note.
  */
 
+import type { SearchResult } from "../../search/result.ts";
 import { type Ending, meaningOf, type Place, type TraceStep, type Violation } from "../../step/trace.ts";
 import { countFacts } from "../counts.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
@@ -79,8 +80,6 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number, 
   const verdict = escaped(cutLine(verdictInWords(run, result)));
   // A reader would take a bold "HOLDS" or "NOTHING FOUND" for a pass.
   const isMisleading = (hasFailed || expected?.met === false) && result.violations.length === 0;
-  const { bounds } = result;
-  const hit = bounds.filter((bound) => bound.hit);
   const parameters = Object.entries(run.parameters).map(([name, value]) => `${name}=${value}`);
   const rows = [
     ["Spec", `${code(run.file)}`],
@@ -89,14 +88,7 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number, 
       ? []
       : [["Expected", `${code(expected.outcome)}: ${expected.met ? "met" : "**not met**"}`]]),
     ...countFacts(result).map(({ label, value }) => [capital(label), value]),
-    [
-      "Bounds",
-      hit.length > 0
-        ? `reached: ${hit.map(({ name, limit }) => code(limit === null ? name : `${name}=${limit}`)).join(", ")}`
-        : bounds.length === 0
-          ? "none declared"
-          : "no bound was reached",
-    ],
+    ...boundsRows(result),
   ];
   const warnings = warningsOf(run, result).map(
     ({ message, location }) =>
@@ -110,6 +102,16 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number, 
     ...[...noteParagraphs({ run }), ...typesParagraphs(run.types)].flatMap((text) => [text, ""]),
     ...table(["", ""], rows),
   ].join("\n");
+}
+
+function boundsRows({ bounds, failure, stopped }: SearchResult): string[][] {
+  const hit = bounds
+    .filter((bound) => bound.hit)
+    .map(({ name, limit }) => code(limit === null ? name : `${name}=${limit}`));
+  if (hit.length > 0) return [["Bounds", `reached: ${hit.join(", ")}`]];
+  if (bounds.length > 0) return [["Bounds", "no bound was reached"]];
+  // A failed or stopped search may not know its bounds.
+  return failure === null && stopped === null ? [["Bounds", "none declared"]] : [];
 }
 
 export function noteParagraphs({ run }: Pick<ReportInput, "run">): string[] {
@@ -163,8 +165,8 @@ function actionTable({ result }: ReportInput, room: number): string {
   return collapsed("How often each action was taken", lines).join("\n");
 }
 
-function runAgain({ run }: ReportInput): string {
-  return ["To run this again:", "", ...fenced([run.command], "sh")].join("\n");
+function runAgain({ run, gateCommand }: ReportInput): string {
+  return ["To run this again:", "", ...fenced([gateCommand ?? run.command], "sh")].join("\n");
 }
 
 function violationBlock(violation: Violation, input: ReportInput, room: number): string {

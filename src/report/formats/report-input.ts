@@ -30,6 +30,8 @@ export interface ReportInput {
   readonly branches?: readonly SpecBranch[];
   /** Set in CI, if the configuration names the check. */
   readonly name?: string;
+  /** Set in CI, if `run.command` would pass: the command that fails again. */
+  readonly gateCommand?: string;
   /** Set in CI, where warnings that are not allowed count as errors. */
   readonly allowed?: AllowedWarnings;
   /** Set in CI, to make paths relative to the repository's root. */

@@ -1,6 +1,7 @@
 /** Says what to do after a check has failed: how to test a repair, and how to keep the counterexample. */
 import { existsSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import { errorOf, foundNothing } from "../../../check/exit-code.ts";
 import { displayPath, slashed } from "../../../check/paths.ts";
 import { shellCommand, shellWord } from "../../../check/system/shell.ts";
 import { claimOf } from "../../../report/claim.ts";
@@ -15,14 +16,25 @@ import type { LoadedConfig } from "../load-config.ts";
 export function rowWithNextSteps(row: CiRow, config: LoadedConfig, words: readonly string[]): CiRow {
   const { input, good, name } = row;
   if (good !== false || input === null || isUnfinished(row)) return row;
+  const gateCommand = shellCommand(["ci", name, ...words]);
+  if (row.isScenario || !failsAlone(input)) {
+    const text = `To ${row.isScenario ? "replay it" : "search"} without the rules of the configuration:`;
+    return { ...row, input: { ...input, gateCommand }, nextSteps: [{ text, command: input.run.command }] };
+  }
   const violation = expectsNoFinding(row) ? input.result.violations.at(0) : undefined;
   const nextSteps = [
     ...(violation === undefined ? [] : fairnessCaution(violation)),
-    { text: "To test a repair:", command: shellCommand(["ci", name, ...words]) },
+    { text: "To test a repair:", command: gateCommand },
     ...exhaustiveSearch(input),
     ...(violation === undefined ? [] : regression(violation, input, config)),
   ];
   return { ...row, nextSteps };
+}
+
+/** The command of a search has no expectation, and applies no rule on counts, coverage, notes or types. */
+function failsAlone({ result, report }: ReportInput): boolean {
+  if (errorOf(result) !== null) return true;
+  return report.expected?.met !== true && (result.stopped?.by === "depth" || !foundNothing(result));
 }
 
 /** More fairness can always remove a counterexample, even that of a real bug. */
