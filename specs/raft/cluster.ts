@@ -35,9 +35,12 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOpt
   declareLeader(m, c);
   declareFollower(m, c);
   const cluster = clusterOf(c, declareLaterActions(m, c));
-  for (const { name, declare } of c.features)
-    if (declare !== undefined) m.feature(name, () => declare(m, cluster));
-  declareHidden(m, c, c.watchers ?? []);
+  for (const one of c.features) {
+    const declare = (): void => m.feature(one.name, () => one.declare?.(m, cluster));
+    if (options.variant?.withOwnNames?.includes(one)) m.ownNames(declare);
+    else declare();
+  }
+  m.ownNames(() => declareHidden(m, c, c.watchers ?? []));
   return cluster;
 }
 

@@ -1,16 +1,21 @@
 /** Builds a spec from Raft and its modules. A variant selects modules and changes rules; see docs/protocols/RAFT.md. */
 import { choice, defineSpec, faultBudget, flag, integer, type Model, type ParameterValues } from "dscheck";
 import {
+  aboutPackaged,
   checkOwnParameters,
   type Dependent,
+  declareTakenParameters,
   hidingOwn,
   type NoParameters,
   type Parameters,
   partFor,
+  type ValuesWith,
   withDefaults,
+  withOwn,
 } from "../variant/parameters.ts";
 import { declareAvailability } from "./availability.ts";
 import { BUG_NAMES, withBug } from "./bugs.ts";
+import { withOwnRules } from "./cluster/own-rules.ts";
 import { declareRounds } from "./cluster/rounds.ts";
 import { declareCluster } from "./cluster.ts";
 import { type AnyFeature, combined, expectKnown, type Feature, feature } from "./feature.ts";
@@ -18,6 +23,7 @@ import { declareGivingUp } from "./giving-up.ts";
 import { MODULE_BUGS } from "./modules/bugs.ts";
 import { declareCatchUp } from "./modules/catch-up.ts";
 import { declareDerivedState } from "./modules/derived-state.ts";
+import { followerWrites } from "./modules/follower-writes.ts";
 import { withHiddenEntries } from "./modules/hiding.ts";
 import { BOUNDS, CHANGING, declareModules, hasAny, READING, SWITCHES, USERS } from "./modules/index.ts";
 import { declareReadFinishes, declareReadReachesQuorum } from "./modules/read-progress.ts";
@@ -120,9 +126,9 @@ export interface VariantWith<A, P extends Parameters> extends Omit<Variant<A>, "
   /** The variant's own parameters. To read them, write `change` or `modules` as a function of the parameter values. */
   readonly parameters?: P;
   /** Extra features that count as correct. If they redefine quorums, the properties use the new definition. */
-  readonly modules?: Dependent<Values & ParameterValues<P>, readonly AnyFeature[]>;
+  readonly modules?: Dependent<ValuesWith<Values, P>, readonly AnyFeature[]>;
   /** A feature that describes how the system differs from Raft. The parameter `changed=false` switches it off. */
-  readonly change?: Dependent<Values & ParameterValues<P>, Omit<Feature<A>, "name">>;
+  readonly change?: Dependent<ValuesWith<Values, P>, Omit<Feature<A>, "name">>;
 }
 
 const KEYS = ["name", "summary", "source", "defaults", "parameters", "modules", "startAfter", "change"];
@@ -137,11 +143,16 @@ export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
 ) {
   const { defaults = {}, parameters: own = {}, modules = [], change, startAfter, ...about } = variant;
   expectKnown(about, "has the key", Object.keys(about), KEYS);
-  checkOwnParameters(about.name, own, PARAMETERS, [modules, change]);
-  const packaged = withDefaults(about.name, { ...PARAMETERS, ...REPLACEABLE }, defaults, "raft-modules.ts");
-  const parameters = { ...packaged, ...own };
-  const shared = { ...about, assumptions: ASSUMPTIONS };
-  const all = (p: Values) => p as Values & ParameterValues<P>;
+  checkOwnParameters(about.name, own, { nodes: PARAMETERS.nodes }, [modules, change]);
+  const { learnIgnored: replaceable, ...packaged } = withDefaults(
+    about.name,
+    { ...PARAMETERS, ...REPLACEABLE },
+    defaults,
+    "raft-modules.ts",
+  );
+  const parameters = { ...packaged, learnIgnored: replaceable, ...withOwn(packaged, own) };
+  const shared = { ...about, assumptions: aboutPackaged<Values>(ASSUMPTIONS, own) };
+  const all = (p: Values) => p as ValuesWith<Values, P>;
   const model = (m: Model, p: Values, changes: readonly AnyFeature[] = []): void => {
     const learnIgnored = Object.hasOwn(own, "learnIgnored") ? undefined : p.learnIgnored;
     declareRaft(m, hidingOwn(p, own), {
@@ -150,6 +161,7 @@ export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
       prefix: startAfter,
       learnIgnored,
     });
+    declareTakenParameters(m, PARAMETERS, own);
     if (startAfter !== undefined) m.startAfter(startAfter);
   };
   if (change === undefined) return defineSpec({ ...shared, parameters, model });
@@ -174,18 +186,27 @@ interface Parts {
   readonly learnIgnored: boolean | undefined;
 }
 
-function declareRaft(m: Model, p: Values, { own, changes, prefix, learnIgnored }: Parts): void {
+function declareRaft(m: Model, p: Values, { prefix, learnIgnored, ...given }: Parts): void {
   const nodes = m.scalarset("node", p.nodes);
   const paper = paperRules(nodes);
-  const modules = [...declareModules(m, p, p.chunks > 0), ...storageModules(p), ...own];
+  const switched = [...declareModules(m, p, p.chunks > 0), ...storageModules(p)];
   const bugs = isOfModule(p.bug) ? [MODULE_BUGS[p.bug].feature] : [];
+  // A variant selects followerWrites in its `modules`, because that module has no switch.
+  const packaged = [...switched, ...bugs, ...given.own.filter((one) => one === followerWrites)];
+  const supplied = withOwnRules(m, [...given.own, ...given.changes], {
+    core: paper,
+    features: p.compaction ? [...packaged, ...withHiddenEntries([])] : packaged,
+  });
+  const [own, changes] = [supplied.slice(0, given.own.length), supplied.slice(given.own.length)];
+  const modules = [...switched, ...own];
   const all = [...modules, ...bugs, ...changes];
   const features = p.compaction ? withHiddenEntries(all) : all;
   const rules = isOfModule(p.bug) ? paper : withBug(paper, p.bug, nodes);
   const added = [...own, ...bugs, ...changes];
   const { rules: final, replacements = [] } = combined(rules, all);
   const replaced = replacements.filter(({ by }) => added.includes(by)).map(({ name }) => name);
-  const ownNames = [...own, ...changes].map(({ name }) => name);
+  const ownFeatures = features.filter((_, at) => supplied.includes(all[at]));
+  const withOwnNames = features.filter((one, at) => ownFeatures.includes(one) && !packaged.includes(all[at]));
   const cluster = declareCluster(m, nodes, {
     ...p,
     rules,
@@ -195,7 +216,7 @@ function declareRaft(m: Model, p: Values, { own, changes, prefix, learnIgnored }
     watchedRules: [...changedRules(rules), ...replaced],
     prefix,
     hasOnlyFeatures: true,
-    variant: { ownFeatures: features.filter(({ name }) => ownNames.includes(name)), learnIgnored },
+    variant: { ownFeatures, withOwnNames, learnIgnored },
   });
   declareRounds(m, cluster);
   const environment = m.faults(nodes, { crash: p.crash, restart: p.restart, powerLoss: p.powerLoss });
@@ -220,7 +241,7 @@ function declareRaft(m: Model, p: Values, { own, changes, prefix, learnIgnored }
   }
   const confirmsReads = p.readIndex || p.followerReads;
   // Such a variant may wait for its own actions, which are not fair.
-  const mayLag = [...own, ...changes].some(({ fields, declare }) => fields && declare);
+  const mayLag = supplied.some(({ fields, declare }) => fields && declare);
   if (p.catchUp && confirmsReads) {
     if (mayLag && replaced.includes("isConfirmed"))
       m.assume("a read that waits for the variant's own fields finishes");

@@ -1,5 +1,6 @@
 /** Raft: what a leader sends to a follower (Ongaro, Ousterhout 2014, figure 2, "Rules for servers"). */
 import { appendEntries, type Rules } from "./protocol.ts";
+import { packaged } from "./rule-view.ts";
 import { type AppendEntries, type Heartbeat, type Node, type ServerRecord, termAt } from "./server.ts";
 
 /** Returns leader i's next message to server j and its state after the send, or null if it has nothing new for j. */
@@ -24,7 +25,7 @@ export function messageFor(
 ): AppendEntries | Heartbeat | null {
   const next = me.nextIndex.get(j)!;
   const isUnsure = me.matchIndex.get(j)! < next - 1;
-  if (rules.maySend(me, j) && (next <= me.log.size || isUnsure))
+  if (packaged(rules).maySend(me, j) && (next <= me.log.size || isUnsure))
     return appendEntries(me, i, j, entriesMax, rules);
   const message = heartbeat(me, i, j, rules);
   return message.leaderCommit > me.commitSent.get(j)! ? message : null;
@@ -36,7 +37,7 @@ export function afterSending(
   message: AppendEntries | Heartbeat,
   rules: Rules,
 ): ServerRecord {
-  const sender = message.type === "AppendEntries" ? rules.sent(me, message) : me;
+  const sender = message.type === "AppendEntries" ? packaged(rules).sent(me, message) : me;
   return sender.setIn(["commitSent", message.to], message.leaderCommit);
 }
 
@@ -51,7 +52,7 @@ export function heartbeat<Me extends ServerRecord>(
   rules: Pick<Rules<Me>, "commitFor">,
 ): Heartbeat {
   const match = me.matchIndex.get(j)!;
-  const leaderCommit = rules.commitFor(me, match);
+  const leaderCommit = packaged(rules).commitFor(me, match);
   const prevIndex = Math.min(match, leaderCommit);
   const prevTerm = termAt(me.log, prevIndex)!;
   return { type: "Heartbeat", from: i, to: j, term: me.currentTerm, prevIndex, prevTerm, leaderCommit };

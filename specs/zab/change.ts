@@ -90,7 +90,7 @@ export function variationOf(
       return { restarted: rules.restarted, ...changedRules(name, change, rules) };
     },
     ...(afterMessage && { afterMessage }),
-    ...(declare && { declare }),
+    ...(declare && { declare: (m, zab) => m.ownNames(() => declare(m, zab)) }),
   };
 }
 

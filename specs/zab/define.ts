@@ -1,13 +1,17 @@
 /** Builds the spec of a variant of Zab: zab.ts with other rules, and with more fields, actions and properties. */
-import { defineSpec, flag, type Model, type ParameterValues } from "dscheck";
+import { defineSpec, flag, type Model } from "dscheck";
 import {
+  aboutPackaged,
   checkOwnParameters,
   type Dependent,
+  declareTakenParameters,
   hidingOwn,
   type NoParameters,
   type Parameters,
   partFor,
+  type ValuesWith,
   withDefaults,
+  withOwn,
 } from "../variant/parameters.ts";
 import { ASSUMPTIONS, declareZab, PARAMETERS, type Values } from "../zab.ts";
 import { type Change, expectKnown, type NoFields, variationOf } from "./change.ts";
@@ -28,7 +32,7 @@ export interface Variant<F extends object = NoFields, P extends Parameters = NoP
   /** A trace prefix. The search begins in the state that the prefix reaches; see `m.startAfter`. */
   readonly startAfter?: readonly string[];
   /** Describes how the system differs from Zab. The parameter `changed=false` switches it off. */
-  readonly change?: Dependent<Values & ParameterValues<P>, Change<F>>;
+  readonly change?: Dependent<ValuesWith<Values, P>, Change<F>>;
 }
 
 const KEYS = ["name", "summary", "source", "defaults", "parameters", "startAfter", "change"];
@@ -39,11 +43,12 @@ export function defineZab<F extends object = NoFields, P extends Parameters = No
 ) {
   const { defaults = {}, parameters: own = {}, startAfter, change, ...about } = variant;
   expectKnown(`${about.name} has the key`, Object.keys(about), KEYS);
-  checkOwnParameters(about.name, own, PARAMETERS, [change]);
-  const parameters = { ...withDefaults(about.name, PARAMETERS, defaults, "zab.ts"), ...own };
-  const shared = { ...about, assumptions: ASSUMPTIONS };
+  checkOwnParameters(about.name, own, { nodes: PARAMETERS.nodes }, [change]);
+  const parameters = withOwn(withDefaults(about.name, PARAMETERS, defaults, "zab.ts"), own);
+  const shared = { ...about, assumptions: aboutPackaged<Values>(ASSUMPTIONS, own) };
   const model = (m: Model, p: Values, applied: Change | null = null): void => {
     declareZab(m, hidingOwn(p, own), applied && variationOf(about.name, applied));
+    declareTakenParameters(m, PARAMETERS, own);
     if (startAfter !== undefined) m.startAfter(startAfter);
   };
   if (change === undefined) return defineSpec({ ...shared, parameters, model });

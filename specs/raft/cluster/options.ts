@@ -71,6 +71,8 @@ export interface ClusterOptions {
 export interface VariantOptions {
   /** The features that the variant has supplied. Reports name them if a reduction turns out to be unsound. */
   readonly ownFeatures: readonly AnyFeature[];
+  /** Those of them that are not packaged. Their names take precedence; see `m.ownNames`. */
+  readonly withOwnNames?: readonly AnyFeature[];
   /** The parameter `learnIgnored`; undefined if the variant has a parameter of its own with that name. */
   readonly learnIgnored: boolean | undefined;
 }

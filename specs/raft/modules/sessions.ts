@@ -14,6 +14,7 @@ import { revealed } from "../compacted.ts";
 import { COUNTER } from "../counter.ts";
 import { type AnyFeature, allReductions, feature, type RulesWith, type ServerWith } from "../feature.ts";
 import { withEntry } from "../protocol.ts";
+import { packaged } from "../rule-view.ts";
 import type { Entry, Node } from "../server.ts";
 
 /** The id of a client. */
@@ -88,7 +89,7 @@ function appliedUpTo(me: Me, index: number, from: MachineRecord, rules: RulesWit
 
 /** Returns the state machine that these rules make of the first `index` entries of a server's log, without a snapshot. */
 export const machineFromLog = (me: Me, index: number, rules: RulesWith<Sessions>): MachineRecord =>
-  appliedUpTo(me, index, Machine(), rules);
+  appliedUpTo(me, index, Machine(), packaged(rules));
 
 export function declareSessions(
   m: Model,

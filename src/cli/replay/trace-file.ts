@@ -225,7 +225,7 @@ function listIn(value: unknown, where: string): readonly unknown[] {
 
 /** Parses the parameters of an ITF trace, such as `nodes=3 bug=none`. A value may contain spaces. */
 function parametersOf(text: string): Record<string, string> {
-  const parts = text.split(/ (?=\w[\w-]*=)/).filter((part) => part !== "");
+  const parts = text.split(/ (?=\w[\w.-]*=)/).filter((part) => part !== "");
   return Object.fromEntries(
     parts.map((part) => [part.slice(0, part.indexOf("=")), part.slice(part.indexOf("=") + 1)]),
   );

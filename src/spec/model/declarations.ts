@@ -14,6 +14,7 @@ import type { Outcome, State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import type { Bound } from "../state/variables.ts";
 import type { IdSet } from "../values/ids.ts";
+import { OwnNames, unqualified } from "../variants/own-names.ts";
 import { Arrangements } from "./arrange.ts";
 import type {
   ActionDefinition,
@@ -138,6 +139,8 @@ export class Declarations {
   picksByOrder = false;
   /** @internal */
   readonly building = new Building();
+  /** @internal */
+  readonly naming: OwnNames = new OwnNames((key) => this.lookahead("isTaken", key));
 
   /** Answers questions such as `m.hasProperty()` from the declarations so far. @internal */
   readonly declared: Answers = (question, name) => {
@@ -149,13 +152,17 @@ export class Declarations {
       case "hasFault":
         return (
           (this.building.faults?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
-          this.unlimitedBudgets.some((budget) => budget.name === name) ||
-          this.variables.some((variable) => variable.fault && variable.name === name && variable.limit > 0)
+          this.unlimitedBudgets.some((budget) => unqualified(budget.name) === name) ||
+          this.variables.some(
+            (variable) => variable.fault && unqualified(variable.name) === name && variable.limit > 0,
+          )
         );
       case "hasFaultAction":
         return this.actions.some((action) => action.transport === null && kindOf(action) === name);
       case "isSeen":
         return this.properties.some(({ sees = {} }) => Object.hasOwn(sees, name));
+      case "isTaken":
+        return this.naming.isTaken(name);
     }
   };
 

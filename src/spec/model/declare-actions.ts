@@ -86,7 +86,7 @@ function add(
   parameters: readonly string[],
   action: Pick<ActionDefinition, "name" | "bindings" | "computed" | "receive" | "run" | "isReadOnly">,
 ): void {
-  const { name } = action;
+  const name = model.naming.declare(["action"], action.name);
   if (typeof fault === "string") checkFaultKind(name, fault);
   const actors: readonly string[] = typeof by === "string" ? [by] : (by ?? []);
   const unknown = actors.find((actor) => !parameters.includes(actor));
@@ -96,7 +96,8 @@ function add(
     );
   expectDeclaring(model, `the action ${name}`);
   const { actions: names } = model.building.names;
-  if (names.has(name)) throw new SpecError(`two actions are named ${name}`);
+  if (names.has(name) && !model.naming.isPending("action", name))
+    throw new SpecError(`two actions are named ${name}`);
   names.add(name);
   if (model.actions.length >= ACTIONS_MAX)
     throw new SpecError(
@@ -104,6 +105,7 @@ function add(
     );
   model.actions.push({
     ...action,
+    name,
     fault: typeof fault === "string" ? fault : fault === true ? "other" : null,
     meaning: meaning ?? "",
     ...(by === undefined ? {} : { by: actors }),
@@ -123,7 +125,9 @@ export function addFairness(
 ): void {
   expectDeclaring(model, "fairness");
   const given = [actions].flat();
-  const names = given.filter((one) => typeof one === "string");
+  const names = given
+    .filter((one) => typeof one === "string")
+    .map((one) => model.naming.resolve("action", one));
   const networks = given.filter(isNetwork).map(({ kind }) => kind);
   if (isNetwork(strength))
     throw new SpecError('m.fair(net) takes no other argument; write m.fair("weak", net, options) instead');

@@ -28,14 +28,20 @@ export function addProperty(
   const bindings = bindingsOf(definition.name, ranges ?? {});
   expectDeclaring(model, `the property ${definition.name}`);
   const { properties: names } = model.building.names;
+  const { naming } = model;
+  const name = naming.declare(["property"], definition.name);
   // The front end for TLA+ renames and removes properties, so a name that was declared may be free again.
-  if (names.has(definition.name) && model.properties.some((property) => property.name === definition.name))
-    throw new SpecError(`two properties are named ${definition.name}`);
-  names.add(definition.name);
+  const isUsed = names.has(name) && model.properties.some((property) => property.name === name);
+  if (isUsed && !naming.isPending("property", name)) throw new SpecError(`two properties are named ${name}`);
+  names.add(name);
+  const actionNamed = (action: string): string => naming.resolve("action", action);
   model.properties.push({
     ...PROPERTY_DEFAULTS,
     feature: model.building.feature.value,
     ...(ranges === null ? withoutParameters(model, definition) : definition),
+    name,
+    ...(definition.except && { except: Array.from(definition.except, actionNamed) }),
+    ...(definition.only && { only: Array.from(definition.only, actionNamed) }),
     bindings,
     meaning: options?.meaning ?? "",
     location: callSite(),

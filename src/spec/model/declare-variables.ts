@@ -58,25 +58,30 @@ export function addIds<S extends IdSet>(model: Declarations, set: S): S {
   return set;
 }
 
+/** Returns the name of the variable in the model. */
 function claimVariableName(
   model: Declarations,
-  { name, role }: Pick<StateVariableOptions, "name" | "role">,
-): void {
-  expectDeclaring(model, `the variable ${name}`);
-  checkName(name);
+  { name: given, role }: Pick<StateVariableOptions, "name" | "role">,
+): string {
+  expectDeclaring(model, `the variable ${given}`);
+  checkName(given);
+  const name = model.naming.declare(role === "budget" ? ["variable", "bound"] : ["variable"], given);
   if (role === "budget") claimBoundName(model, name);
   const { variables: names } = model.building.names;
-  if (names.has(name)) throw new SpecError(`two state variables are named ${name}`);
+  if (names.has(name) && !model.naming.isPending("variable", name))
+    throw new SpecError(`two state variables are named ${name}`);
   names.add(name);
+  return name;
 }
 
 export function addVariable(
   model: Declarations,
   options: Omit<StateVariableOptions, "place" | "feature">,
 ): StateVariable {
-  claimVariableName(model, options);
+  const name = claimVariableName(model, options);
   const variable = new StateVariable(model.variables.length, model.slotCount, {
     ...options,
+    name,
     feature: model.building.feature.value,
     place: callSite(),
   });
@@ -209,10 +214,8 @@ export function addNetwork(
 }
 
 export function addBudget(model: Declarations, name: string, limit: number, fault: boolean): Budget {
-  if (limit === UNLIMITED) {
-    claimVariableName(model, { name, role: "budget" });
-    return addUnlimitedBudget(model, name, fault);
-  }
+  if (limit === UNLIMITED)
+    return addUnlimitedBudget(model, claimVariableName(model, { name, role: "budget" }), fault);
   if (!Number.isSafeInteger(limit) || limit < 0)
     throw new SpecError(`the limit of budget ${name} must be an integer >= 0, got ${limitInWords(limit)}`);
   const kind = addVariable(model, { name, role: "budget", owners: [], initial: () => limit, limit, fault });
@@ -228,8 +231,8 @@ export function addBound(model: Declarations, name: string, limit: number): Boun
   }
   if (!Number.isFinite(limit))
     throw new SpecError(`the limit of the bound ${name} must be a finite number, got ${limitInWords(limit)}`);
-  claimBoundName(model, name);
-  const bound = { name, ordinal: model.bounds.length, limit };
+  const bound = { name: model.naming.declare(["bound"], name), ordinal: model.bounds.length, limit };
+  claimBoundName(model, bound.name);
   model.bounds.push(bound);
   return bound;
 }
@@ -245,7 +248,8 @@ function claimBoundName(model: Declarations, name: string): void {
   const names = [...model.bounds, ...model.variables.filter((variable) => variable.role === "budget")].map(
     (bound) => bound.name,
   );
-  if (names.includes(name)) throw new SpecError(`two bounds or budgets are named ${name}`);
+  if (names.includes(name) && !model.naming.isPending("bound", name))
+    throw new SpecError(`two bounds or budgets are named ${name}`);
   if (names.length === BOUNDS_MAX)
     throw new SpecError(`cannot declare ${name}: a spec can have at most ${BOUNDS_MAX} bounds and budgets`);
 }

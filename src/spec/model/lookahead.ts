@@ -4,7 +4,7 @@
  */
 import { SpecError } from "../errors.ts";
 
-export type Question = "hasProperty" | "hasFault" | "hasFaultAction" | "isSeen";
+export type Question = "hasProperty" | "hasFault" | "hasFaultAction" | "isSeen" | "isTaken";
 export type Answers = (question: Question, name: string) => boolean;
 
 /** How often a model may be declared again. A corrected answer can make the spec ask a new question, and so on. */

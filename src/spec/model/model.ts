@@ -351,7 +351,7 @@ export class Model extends PropertyMethods {
 
   /** Returns whether the spec declares an invariant or a step property of this name, before or after this call. */
   hasProperty(name: string): boolean {
-    return this.#ask("hasProperty", name);
+    return this.#ask("hasProperty", this.naming.resolve("property", name));
   }
 
   /** Returns whether this fault has a budget above 0 in `--faults`, or in any `m.faults` or `m.faultBudget` call. */
@@ -367,7 +367,7 @@ export class Model extends PropertyMethods {
 
   /** Returns whether a step property lists this action in its option `sees`, before or after this call. */
   isSeen(action: string): boolean {
-    return this.#ask("isSeen", action);
+    return this.#ask("isSeen", this.naming.resolve("action", action));
   }
 
   /**

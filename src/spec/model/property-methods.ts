@@ -198,10 +198,11 @@ export class PropertyMethods extends Declarations {
       throw new SpecError(`m.restsOn("${reduction}"): the second argument must be a list of property names`);
     if (properties.length === 0)
       throw new SpecError(`m.restsOn("${reduction}") names no property, and has no effect; remove it`);
+    const names = properties.map((name) => this.naming.resolve("property", name));
     const isKnown = this.reductions.some(
-      ({ name, restsOn }) => name === reduction && properties.every((one) => restsOn.includes(one)),
+      ({ name, restsOn }) => name === reduction && names.every((one) => restsOn.includes(one)),
     );
-    if (!isKnown) this.reductions.push({ name: reduction, restsOn: properties });
+    if (!isKnown) this.reductions.push({ name: reduction, restsOn: names });
   }
 
   /**
@@ -229,7 +230,7 @@ export class PropertyMethods extends Declarations {
       throw new SpecError(
         `m.hides() names the field ${unknown}, which ${kind.name} lacks; give the fields of a per-node Record`,
       );
-    for (const name of properties) {
+    for (const name of properties.map((one) => this.naming.resolve("property", one))) {
       const at = this.properties.findIndex((one) => one.name === name);
       if (at < 0)
         throw new SpecError(`m.hides() names the property ${name}, which is not declared before it`);
@@ -256,7 +257,7 @@ export class PropertyMethods extends Declarations {
     expectDeclaring(this, "m.guarantees()");
     if (!Array.isArray(properties) || properties.length === 0)
       throw new SpecError('m.guarantees() takes a list of property names, such as ["Agreement"]');
-    for (const name of properties) {
+    for (const name of properties.map((one) => this.naming.resolve("property", one))) {
       const at = this.properties.findIndex((one) => one.name === name);
       if (at < 0)
         throw new SpecError(
@@ -289,6 +290,17 @@ export class PropertyMethods extends Declarations {
       values: values as PreservedDefinition["values"],
       location: callSite(),
     });
+  }
+
+  /**
+   * Makes the declarations of a variant. If the rest of the spec has a property, action, variable or bound with one of
+   * their names, that one is named `packaged.NAME` instead. Each side's references keep their meaning.
+   */
+  ownNames<T>(declare: () => T): T {
+    expectDeclaring(this, "m.ownNames()");
+    if (typeof declare !== "function")
+      throw new SpecError("m.ownNames() takes a function, as in m.ownNames(() => variant.declare(m))");
+    return this.naming.isInVariant.during(true, declare);
   }
 }
 
