@@ -32,7 +32,7 @@ export function withProtocolNames<Some>(rules: Some, shared: readonly string[]):
 export function viewOf<All extends object>(rules: All, shared: readonly string[]): All {
   const get = (_: object, name: string | symbol): unknown =>
     name === SHARED ? shared : Reflect.get(rules, protocolName(String(name), shared));
-  return new Proxy({} as All, {
+  return new Proxy<All>({} as All, {
     get,
     has: (view, name) => get(view, name) !== undefined,
     ownKeys: () => [...Object.keys(rules).map((name) => variantName(name, shared)), SHARED],

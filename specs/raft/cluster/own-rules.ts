@@ -56,7 +56,7 @@ function keepsFor(keeps: NonNullable<AnyFeature["keeps"]>, shared: readonly stri
   return Object.fromEntries(
     Object.entries(keeps).map(([name, rules]) => [
       name,
-      rules && rules.map((rule) => protocolName(rule, shared)),
+      Array.isArray(rules) ? rules.map((rule) => protocolName(rule, shared)) : rules,
     ]),
   );
 }
