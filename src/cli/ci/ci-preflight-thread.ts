@@ -28,7 +28,7 @@ export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, str
         throw wrongOption(
           'any number of rounds needs a reduced search, which counts no states and finds no shortest trace; remove "counts", or give a number',
         );
-      checkAllowances(check, loaded.spec.name, model);
+      checkAllowances(check, loaded.spec.name, model, (off) => loaded.instantiate(parameters, off));
     } catch (error) {
       const code = exitCodeOfError(error);
       if (code === EXIT.option || code === EXIT.assumption) wrong.push([check, (error as Error).message]);

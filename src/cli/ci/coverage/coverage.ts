@@ -5,7 +5,7 @@
  * or is meant to show that something is impossible.
  */
 
-import { wrongOption } from "../../../check/errors.ts";
+import { orElse, wrongOption } from "../../../check/errors.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
 import { levelOf, type WarningKind, warningsOf } from "../../../report/warnings.ts";
 import { didYouMean } from "../../../spec/did-you-mean.ts";
@@ -21,8 +21,18 @@ const KINDS: Readonly<Record<keyof Allowances, WarningKind>> = {
 
 export const ALLOWANCES = Object.keys(KINDS) as (keyof Allowances)[];
 
-/** Throws a UserError if `allow` names an action or property that the spec lacks. */
-export function checkAllowances({ allow = {} }: CiCheck, spec: string, model: Model): void {
+/**
+ * Throws a UserError if `allow` names an action or property that the spec lacks. An action that a shortcut has merged
+ * into another still counts. `without` declares the model without the given shortcuts.
+ */
+export function checkAllowances(
+  { allow = {} }: CiCheck,
+  spec: string,
+  model: Model,
+  without: (shortcuts: readonly string[]) => Model,
+): void {
+  const isMerged = (action: string): boolean =>
+    orElse(() => without([...model.reductionsOn.keys()]).actions, []).some(({ name }) => name === action);
   const known: Readonly<Record<keyof Allowances, readonly { readonly name: string }[]>> = {
     neverEnabled: model.actions,
     vacuous: model.properties.filter(
@@ -34,7 +44,7 @@ export function checkAllowances({ allow = {} }: CiCheck, spec: string, model: Mo
     for (const name of allow[field] ?? []) {
       const names = known[field].map((one) => one.name);
       const what = field === "vacuous" ? `property ${name} that can hold vacuously` : `action named ${name}`;
-      if (!names.includes(name))
+      if (!names.includes(name) && !(field === "neverEnabled" && isMerged(name)))
         throw wrongOption(
           `allow.${field}: with these parameters, ${spec} has no ${what}${didYouMean(name, names)}`,
         );
