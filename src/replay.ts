@@ -24,8 +24,9 @@ export type { Replay, ReplayedStep, ReplayOptions, ReplayReport, ReplayStep };
  * wrong, and 150 if the spec cannot be loaded.
  */
 export async function replay(specFileOrUrl: string | URL, options: ReplayOptions): Promise<Replay> {
+  const call = new Error();
   return withThreadPoolAwake(async () => {
     const { replayFor } = await import("./check/replay/replay-program.ts");
-    return replayFor(specFileOrUrl, options);
+    return replayFor(specFileOrUrl, options, call);
   });
 }

@@ -187,6 +187,10 @@ export interface RunInfo {
   readonly reductionRemedies?: Readonly<Record<string, string>>;
   /** The shortcuts for which `m.reduces` is true, and the names of `m.simplifies`; absent if none. */
   readonly reductionsOn?: readonly string[];
+  /** The last release of each former model that the spec keeps (`m.isModelOf`). */
+  readonly formerModels?: readonly string[];
+  /** The value of the parameter `model-of`, if it has selected one of those models. */
+  readonly modelOf?: string;
   readonly simplifications?: readonly string[];
   /** Set after a pass of a spec with shortcuts, and if dscheck has switched one off. */
   readonly shortcuts?: Shortcuts;

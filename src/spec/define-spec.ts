@@ -20,6 +20,7 @@ import {
 import { SHORTCUTS_OFF, SHORTCUTS_OFF_PARAMETER, switchedOffIn } from "./shortcuts/switch.ts";
 import { isOptional } from "./source-facts.ts";
 import { expectOnlyLimits, plainIntegers } from "./unlimited/parameters.ts";
+import { isRelease, MODEL_OF, MODEL_OF_PARAMETER } from "./variants/former-models.ts";
 
 /** The parameter definition for a standard fault (faults/index.ts) whose budget the spec does not declare itself. */
 const STANDARD_FAULT = faultBudget({ default: 0, meaning: "" });
@@ -98,6 +99,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   parameterNamed(name: string): Parameter | null {
     if (Object.hasOwn(this.parameters, name)) return this.parameters[name];
     if (name === SHORTCUTS_OFF) return SHORTCUTS_OFF_PARAMETER;
+    if (name === MODEL_OF) return MODEL_OF_PARAMETER;
     return isStandardFault(name) ? STANDARD_FAULT : null;
   }
 
@@ -115,6 +117,10 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     for (const [name, value] of Object.entries(given))
       if (!Object.hasOwn(this.parameters, name))
         values[name] = readParameter(name, this.parameterNamed(name)!, value);
+    if (MODEL_OF in values && !Object.hasOwn(this.parameters, MODEL_OF) && !isRelease(values[MODEL_OF]))
+      throw new ParameterError(
+        `parameter ${MODEL_OF}: expected a release such as 0.6.0, got ${values[MODEL_OF]}`,
+      );
     for (const assumption of this.#definition.assumptions ?? [])
       if (!assumption.holds(this.#declared(this.withLimits(values))))
         throw new AssumptionError(`${this.name}: ${assumption.meaning}`);
@@ -217,6 +223,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     for (const name of reductionsOff) model.reductionsOff.add(name);
     for (const name of switchedOffIn(values)) model.switchedOff.add(name);
     for (const name of reductionsOn) model.replayReductions.set(name, true);
+    if (isRelease(values[MODEL_OF])) model.modelOf = values[MODEL_OF];
     const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]]));
     // Let the spec read the budgets from --faults, so that it can switch off a reduction that those faults break.
     // The added properties are not enumerable. Otherwise a spec that passes all its parameters to `m.faults()` would
@@ -229,7 +236,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
         "the model function returns a promise; it must not be async, and must declare everything before it returns",
       );
     const added = Object.entries(values).filter(
-      ([name]) => !Object.hasOwn(this.parameters, name) && name !== SHORTCUTS_OFF,
+      ([name]) => !Object.hasOwn(this.parameters, name) && name !== SHORTCUTS_OFF && name !== MODEL_OF,
     );
     if (added.length > 0) model.addFaults(this.name, Object.fromEntries(added));
     return model;

@@ -85,7 +85,7 @@ function observedIn(m: Model, options: ClusterOptions, all: Combined, nodes: IdS
 
 /**
  * Combines the features. A variant's `declare` that has only invariants and goals switches off only the reductions that
- * these can observe. That does not apply to a prefix or a replayed trace, which may need any reduction to be off.
+ * these can observe. That does not apply to a prefix, which may need any reduction to be off, or to the model of 0.6.0.
  */
 function combinedWatching(
   m: Model,
@@ -100,7 +100,7 @@ function combinedWatching(
   const { ownFeatures = [] } = unlessParameter(options.variant) ?? {};
   const added = features.map((one) => (ownFeatures.includes(one) ? invariantsOf(one, nodes, all) : null));
   const watching = features.filter((_, at) => added[at] !== null);
-  if (watching.length === 0 || m.replaysWith("no shortcuts with added invariants")) return all;
+  if (watching.length === 0 || m.isModelOf("0.6.0")) return all;
   const withoutDeclare = ({ declare: _, ...rest }: AnyFeature): AnyFeature => rest;
   const { undone } = combine(features.map((one) => (watching.includes(one) ? withoutDeclare(one) : one)));
   const watchers = added.flatMap((one) => one?.names ?? []);

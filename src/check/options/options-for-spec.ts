@@ -10,6 +10,7 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import { filterOf, isNameList, namesIn } from "../../spec/selection.ts";
 import { SHORTCUTS_OFF, switchNameOf } from "../../spec/shortcuts/switch.ts";
+import { MODEL_OF } from "../../spec/variants/former-models.ts";
 import type { Features } from "../combinations/features.ts";
 import { modelFeatures } from "../combinations/model-features.ts";
 import { refuseCombinations } from "../combinations/refuse.ts";
@@ -95,7 +96,17 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
   checkDecidable(model, options);
   checkFinite(model, options);
   checkSwitchedOff(spec, model, options);
+  checkModelOf(spec, model, options);
   checkExpectation(spec, model, options, label("expect"));
+}
+
+function checkModelOf(spec: Spec, model: Model, options: CheckedOptions): void {
+  // With other parameters, such as changed=false, a spec may have had only one model.
+  const isPlain = options.parameters.length === 1 && !options.hasOtherParameters;
+  if (isPlain && model.modelOf !== null && model.formerModels.size === 0)
+    throw wrongOption(
+      `${MODEL_OF} has no effect: ${spec.name} keeps no model of an earlier release; remove the parameter`,
+    );
 }
 
 function checkSwitchedOff(spec: Spec, model: Model, options: CheckedOptions): void {

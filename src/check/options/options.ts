@@ -70,6 +70,8 @@ export interface CheckedOptions {
     readonly shortcuts: readonly SwitchedOffShortcut[];
     readonly askedParameters: readonly GivenParameter[];
   };
+  /** The release in which a resumed search began. The search keeps the model of that release. */
+  readonly begunIn?: string;
   /** The command that repeats the run, if it cannot be derived from the options. */
   readonly command?: string;
   /** Set if the caller prints the text report. Advice that only this report has is then worth its time. */

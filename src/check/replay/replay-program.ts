@@ -7,6 +7,7 @@ import { FILE_FIELDS } from "../load/tla-files.ts";
 import { NoteLog } from "../notes/note-log.ts";
 import { withNotes } from "../notes/note-policy.ts";
 import { checkOptions } from "../options/options.ts";
+import { releaseOfCaller } from "./generated-test.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
 import { scenarioIn } from "./scenario-fields.ts";
 
@@ -24,7 +25,8 @@ const OPTIONS: readonly (keyof ReplayOptions)[] = [
   "allowNotes",
 ];
 
-export async function replayFor(spec: string | URL, options: ReplayOptions): Promise<Replay> {
+/** `call` has the stack of the user's call. */
+export async function replayFor(spec: string | URL, options: ReplayOptions, call: Error): Promise<Replay> {
   for (const name of Object.keys(options))
     if (!OPTIONS.some((known) => known === name))
       throw wrongOption(`replay() has no option ${name}${didYouMean(name, OPTIONS)}`);
@@ -39,7 +41,9 @@ export async function replayFor(spec: string | URL, options: ReplayOptions): Pro
     new URL("./run-replay.js", import.meta.url),
     { onNote: log.add },
   );
+  const writtenBy = releaseOfCaller(call);
   const request = {
+    ...(writtenBy && { writtenBy }),
     spec: String(spec),
     files,
     parameters: {},

@@ -40,6 +40,7 @@ import { givenParameters } from "../options/options-for-spec.ts";
 import { isPackaged } from "../packaged.ts";
 import { declaredBy, runInfo } from "../run/model-info.ts";
 import { shellCommand } from "../system/shell.ts";
+import { hasAction, parametersForSteps } from "./former-model.ts";
 import { scenarioError } from "./scenario-errors.ts";
 import { fitsExactly, modelForScenario, reductionsForScenario } from "./scenario-model.ts";
 
@@ -57,6 +58,8 @@ export interface ReplayRequest {
   readonly mayDiffer?: boolean;
   /** Whether another version of dscheck recorded the trace. */
   readonly isOfOtherVersion?: boolean;
+  /** The release that wrote the steps, if they come from a generated test. */
+  readonly writtenBy?: string;
   /** The scenario's path, formatted for display; null if the steps do not come from a file. */
   readonly source: string | null;
   /** Returns an error prefix such as `file:12: ` for a part of the scenario. Absent if there is no file. */
@@ -93,7 +96,9 @@ export async function runReplay(
     const { spec } = loaded;
     checkParameters(spec, request);
     const given = givenParameters(spec, options);
-    const parameters = loaded.resolve({ ...request.parameters, ...given });
+    const asked = loaded.resolve({ ...request.parameters, ...given });
+    const current = loaded.instantiate(asked);
+    const parameters = parametersForSteps(loaded, asked, current, request);
     const overridden = Object.entries(given)
       .filter(([name]) => parameters[name] !== scenarioValue(spec, request, name))
       .map(([parameter]) => ({
@@ -101,7 +106,7 @@ export async function runReplay(
         scenario: Object.hasOwn(request.parameters, parameter) ? request.parameters[parameter] : null,
         used: parameters[parameter],
       }));
-    const usual = loaded.instantiate(parameters);
+    const usual = parameters === asked ? current : loaded.instantiate(parameters);
     const reductionsOn = reductionsForScenario(
       (on) => loaded.instantiate(parameters, [], on),
       usual,
@@ -187,8 +192,7 @@ export function checkNames(
 ): void {
   const actions = model.actions.map(({ name }) => name);
   for (const [at, { action }] of scenario.steps.entries()) {
-    // An action's name may itself contain parentheses: `Crash (power loss)(n1)`.
-    if (actions.some((name) => action === name || action.startsWith(`${name}(`))) continue;
+    if (hasAction(model, action)) continue;
     const name = action.replace(/\(.*$/s, "");
     throw wrongOption(
       `${placeOf({ step: at + 1 })}step ${at + 1}: ${spec.name} has no action ${name}${didYouMean(name, actions)}`,

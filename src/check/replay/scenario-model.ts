@@ -16,7 +16,7 @@ import {
 } from "../../step/scenario.ts";
 import { Stepper } from "../../step/stepper.ts";
 
-interface Attempt {
+export interface Attempt {
   readonly model: Model;
   /** Null if a step cannot be taken. */
   readonly run: ScenarioRun | null;
@@ -81,7 +81,7 @@ export function muted<T>(work: () => T): T {
   }
 }
 
-function attempt(model: Model, scenario: Scenario): Attempt {
+export function attempt(model: Model, scenario: Scenario): Attempt {
   const made = supposing((): Attempt | null => {
     try {
       return { model, run: runScenario(new Stepper(model), scenario), failsAt: Number.POSITIVE_INFINITY };

@@ -54,11 +54,15 @@ export async function prepareCheckpointing(
     removeCheckpoint(own);
     prepareCheckpoint(own);
   }
-  const resumed = checkpoint.resume ? await resumable(check, about) : null;
+  // A search that restarts uses today's model.
+  const { begunIn = about.version, ...ofToday } = options;
+  const release = begunIn !== about.version && { begunIn };
+  const resumed = checkpoint.resume ? await resumable(check, { ...about, ...release }) : null;
   if (resumed !== null) notebook.restore(resumed.observations);
   const hooks: SearchHooks = {
     aboutCheckpoint: {
       ...writtenIn(own, about),
+      ...(resumed && release),
       ...(resumed?.isCopy && { isCopy: true }),
       // An action may first read an environment variable late in the search, so each checkpoint recomputes the list.
       get variablesRead() {
@@ -81,7 +85,7 @@ export async function prepareCheckpointing(
     ...options.search,
     checkpoint: { ...checkpoint, directory: own, resume: resumed !== null },
   };
-  return { options: { ...options, search }, hooks };
+  return { options: { ...ofToday, ...(resumed && release), search }, hooks };
 }
 
 /**

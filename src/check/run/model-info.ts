@@ -17,6 +17,7 @@ import { filterOf, type PropertySelection, selectedAmong } from "../../spec/sele
 import { callsAssert } from "../../spec/source-facts.ts";
 import { plainIntegers } from "../../spec/unlimited/parameters.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
+import { compareReleases } from "../../spec/variants/former-models.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
 import { sourcePlace } from "../load/source-map.ts";
 import { storedFiles } from "../load/tla-files.ts";
@@ -63,6 +64,7 @@ export function runInfo(
     ...(options.requiresProgress && { requiresProgress: true }),
     ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
     ...(model.reductionsOn.size > 0 && { reductionsOn: [...model.reductionsOn.keys()] }),
+    ...formerModelsOf(model),
     ...(model.simplifications.size > 0 && { simplifications: [...model.simplifications] }),
     ...(model.reductionsOff.size === 0 ? {} : { reductionsOff: [...model.reductionsOff] }),
     ...(model.reductionRemedies.size > 0 && {
@@ -89,6 +91,12 @@ export function runInfo(
     audited: search.audit !== false,
     ...frontEndInfo(file, model, parameters, options),
   };
+}
+
+function formerModelsOf({ formerModels, modelOf }: Model): Pick<RunInfo, "formerModels" | "modelOf"> {
+  const releases = [...formerModels];
+  const isFormer = modelOf !== null && releases.some((last) => compareReleases(modelOf, last) <= 0);
+  return { ...(releases.length > 0 && { formerModels: releases }), ...(isFormer && { modelOf }) };
 }
 
 /** Returns the networks that lack an `m.ignore`; none if the spec gives its own advice, because its user may only extend it. */

@@ -4,6 +4,7 @@ import { watchEnvironment } from "../../guard/patches/environment-reads.ts";
 import type { Variant } from "../../search/walks/variants.ts";
 import type { Prepared } from "../../search/worker-thread.ts";
 import { undeclaredAny } from "../../spec/unlimited/parameters.ts";
+import { asInRelease } from "../../spec/variants/former-models.ts";
 import { errorData } from "../error-data.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { allowWrites } from "../load/data-files.ts";
@@ -50,8 +51,10 @@ async function checkUnlimited(loaded: LoadedFile, options: CheckedOptions): Prom
 
 /** Declares the model that the options ask for. Throws if the spec refuses them. */
 export function variantFor(loaded: LoadedFile, options: CheckedOptions): Variant {
-  const parameters = loaded.resolve(givenParameters(loaded.spec, options));
-  const model = loaded.instantiate(parameters);
+  const asked = loaded.resolve(givenParameters(loaded.spec, options));
+  const current = loaded.instantiate(asked);
+  const parameters = asInRelease(asked, current.formerModels, options.begunIn);
+  const model = parameters === asked ? current : loaded.instantiate(parameters);
   checkAgainstModel(loaded.spec, model, options);
   return { parameters, model };
 }

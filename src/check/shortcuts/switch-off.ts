@@ -58,13 +58,13 @@ export function switchOff(options: CheckedOptions, one: SwitchedOffShortcut): Ch
   };
 }
 
-/** Switches off the shortcuts that were off in the checkpoint which a check resumes. */
+/** Selects the model of the checkpoint which a check resumes: its release, and the shortcuts that were off. */
 export async function asInCheckpoint(options: CheckedOptions): Promise<CheckedOptions> {
   const { checkpoint } = options.search;
   if (checkpoint?.resume !== true) return options;
   const { checkpointIn } = await import("../checkpoints/checkpoints.ts");
-  const { switchedOff = [] } = checkpointIn(checkpoint.directory).about;
-  return switchedOff.reduce(switchOff, options);
+  const { switchedOff = [], version, begunIn = version } = checkpointIn(checkpoint.directory).about;
+  return switchedOff.reduce(switchOff, { ...options, begunIn });
 }
 
 /** Returns the options for a new search, after one that has taken `seconds`. A simulation gets its whole time again. */

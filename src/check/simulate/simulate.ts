@@ -10,8 +10,11 @@
  * schedule.ts alternates between the last two. With `--vary`, it adds exhaustive searches with slightly larger budgets
  * (neighbours.ts). Only a search that has skipped no state can say that a property holds.
  */
+
+import { MODEL_OF } from "../../spec/variants/former-models.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { Key } from "../options/repeat-keys.ts";
+import { withModelOf } from "../upgrade/former-model.ts";
 import { endedBy, endedByThrow, type Outcome } from "./ending.ts";
 import { withdrawIfExplained } from "./explained.ts";
 import { searchAlong } from "./guided.ts";
@@ -35,7 +38,12 @@ export async function simulate(
   const startGrace = (): void => void setTimeout(() => state.graceOver.abort(), CONFIRM_GRACE_MS).unref();
   hooks.signal?.addEventListener("abort", startGrace);
   try {
-    return resultOf(state, await runStages(state).catch((error) => afterThrow(state, error)));
+    const repeated = await repeat(state).catch((error) => afterThrow(state, error));
+    if (repeated !== null) return resultOf(state, repeated);
+    return (
+      (await repeatOnFormerModels(state)) ??
+      resultOf(state, await runStages(state).catch((error) => afterThrow(state, error)))
+    );
   } finally {
     hooks.signal?.removeEventListener("abort", startGrace);
   }
@@ -43,7 +51,7 @@ export async function simulate(
 
 /** Runs the stages until one returns an ending. Returns null if the time or the budget of states runs out first. */
 async function runStages(state: SimulationState): Promise<Outcome> {
-  const ending = (await repeat(state)) ?? (await searchNarrowLevels(state)) ?? (await explore(state));
+  const ending = (await searchNarrowLevels(state)) ?? (await explore(state));
   if (ending === null) return finishProgressTests(state);
   // Walks may still find more than a search that has covered the model.
   return (await walkBeyondBounds(state, ending)) ?? (await walkForOtherCauses(state, ending)) ?? ending;
@@ -75,6 +83,18 @@ async function repeat(state: SimulationState): Promise<Outcome> {
   }
   if (findings.hasNew) return endedBy(state.latest!);
   state.isNotRepeated = findings.isEmpty && findings.tolerated.length === 0;
+  return null;
+}
+
+/** A key does not name its release. So keys that have found nothing get a try on each former model of the spec. */
+async function repeatOnFormerModels(state: SimulationState): Promise<Simulated | null> {
+  const run = state.latest?.loadedInfo;
+  if (!state.isNotRepeated || run == null || Object.hasOwn(run.parameters, MODEL_OF)) return null;
+  for (const release of run.formerModels ?? []) {
+    const former = state.trialWith(withModelOf(state.options, { [MODEL_OF]: release }));
+    const outcome = await repeat(former).catch((error) => afterThrow(former, error));
+    if (outcome !== null && !former.findings.isEmpty) return resultOf(former, outcome);
+  }
   return null;
 }
 

@@ -64,8 +64,8 @@ export class SimulationState {
   readonly findings = new Findings();
   readonly seen = new SharedArrayBuffer(SEEN_BYTES);
   /** Aborted a few seconds after an interrupt. It ends a search that confirms a failure. */
-  readonly graceOver = new AbortController();
-  readonly #startedAt = performance.now();
+  graceOver = new AbortController();
+  #startedAt = performance.now();
 
   /** The most recent search, of any kind. */
   latest: Searched | null = null;
@@ -97,6 +97,14 @@ export class SimulationState {
     this.seed = seed;
     this.hooks = hooks;
     this.search = search;
+  }
+
+  /** Returns a new simulation that shares only the clock and the interrupt with this one. */
+  trialWith(options: CheckedOptions): SimulationState {
+    const trial = new SimulationState(options, this.seed, this.hooks, this.search);
+    trial.graceOver = this.graceOver;
+    trial.#startedAt = this.#startedAt;
+    return trial;
   }
 
   /** The time since the start of the simulation. Every `until` of the stages is such a time. */

@@ -95,7 +95,8 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
     { subject: "the properties of Raft's modules", affects: lacksModuleProperties },
     {
       subject: "Raft's shortcuts with added invariants",
-      affects: ({ module }) =>
+      affects: ({ module, keepsModel = false }) =>
+        !keepsModel &&
         imports(module, "specs/raft/feature.ts") &&
         names(module, ["declare"]) &&
         names(module, ["invariant", "reachable"]),

@@ -41,6 +41,8 @@ export interface Evidence {
   readonly module: ParsedModule;
   /** Set if the search may have begun in a still earlier version, and was continued by the version that stored it. */
   readonly mayBeContinued?: boolean;
+  /** Set if the search would continue on the model of its release. Searches of `ci` and on Spark use today's model. */
+  readonly keepsModel?: boolean;
 }
 
 export interface Correction {
@@ -54,7 +56,11 @@ export function evidenceOf({ place, manifest, about }: FoundCheckpoint, now: Pre
   const { search } = manifest;
   return search === null
     ? null
-    : { ...evidenceFrom(search, about, now), mayBeContinued: isBesideOther(place) };
+    : {
+        ...evidenceFrom(search, about, now),
+        mayBeContinued: isBesideOther(place),
+        keepsModel: "begunIn" in now.about,
+      };
 }
 
 export function evidenceFrom(search: Evidence["search"], about: SearchedSpec, now: PresentSpec): Evidence {

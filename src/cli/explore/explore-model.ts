@@ -7,9 +7,11 @@ import { declaredInSource, sourcePlace } from "../../check/load/source-map.ts";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
+import { parametersForSteps, type Recorded } from "../../check/replay/former-model.ts";
 import { muted } from "../../check/replay/scenario-model.ts";
 import { runInfo } from "../../check/run/model-info.ts";
 import { shellCommand } from "../../check/system/shell.ts";
+import { withModelOf } from "../../check/upgrade/former-model.ts";
 import { type Link, type Path, parseLink } from "../../explore/api.ts";
 import { backgroundSearch } from "../../explore/background-search.ts";
 import type { LiveModel } from "../../explore/server.ts";
@@ -33,6 +35,8 @@ export interface LoadedModel extends LiveModel {
 export interface Loading {
   /** Validates the spec before its parameters are resolved. */
   readonly check?: (spec: Spec) => void;
+  /** Steps that may need a former model of the spec. */
+  readonly recorded?: Recorded;
   /** Returns the model to explore in place of the given one. */
   readonly choose?: (model: Model, instantiate: () => Model) => Model;
   /** For a reload: the networks on which `m.ignore` must be off, as found by the previous background search. */
@@ -50,13 +54,16 @@ export async function loadLiveModel(
   file: string,
   options: CheckedOptions,
   command: "explore" | "repl",
-  { check, choose = (model) => model, ignoreOff }: Loading = {},
+  { check, recorded, choose = (model) => model, ignoreOff }: Loading = {},
 ): Promise<LoadedModel> {
   const loaded = await loadSpec(file, options.files);
   try {
     const hasChanged = changeTest(loaded.bundle.inputs);
     check?.(loaded.spec);
-    const parameters = loaded.resolve(givenParameters(loaded.spec, options));
+    const asked = loaded.resolve(givenParameters(loaded.spec, options));
+    const parameters = recorded
+      ? parametersForSteps(loaded, asked, loaded.instantiate(asked), recorded)
+      : asked;
     const instantiate = (): Model => loaded.instantiate(parameters);
     const model = choose(probed(instantiate().switchIgnoreOff(ignoreOff)), instantiate);
     const session = new Session(model, {
@@ -69,7 +76,7 @@ export async function loadLiveModel(
     const words = [
       command,
       loaded.file,
-      ...parameterWords(options.parameters),
+      ...parameterWords(withModelOf(options, parameters).parameters),
       ...optionWords(options.files),
     ];
     const run = { ...info, declared, command: shellCommand(words) };

@@ -8,6 +8,7 @@ import { wrongOption } from "../../check/errors.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { checkNames, checkParameters, filesOf, stepError, takeSteps } from "../../check/replay/run-replay.ts";
 import { modelForScenario } from "../../check/replay/scenario-model.ts";
+import { withModelOf } from "../../check/upgrade/former-model.ts";
 import { toItf } from "../../engine/itf.ts";
 import type { Path, StateAnswer } from "../../explore/api.ts";
 import type { Found, Question } from "../../explore/session.ts";
@@ -66,8 +67,10 @@ export async function open(beginning: Beginning): Promise<Opened> {
   };
   const loaded = await loadLiveModel(String(request.spec), options, "repl", {
     check: (spec) => checkParameters(spec, request),
+    recorded: request,
     choose: (probed, instantiate) => modelForScenario(probed, instantiate, request),
   });
+  options = withModelOf(options, loaded.run.parameters);
   checkNames(loaded.spec, loaded.model, request);
   const { trace } = takeSteps(new Stepper(loaded.model), request);
   return use(loaded, loaded.session.pathOf(trace));

@@ -4,6 +4,7 @@ import { differenceText, type ReplayReport } from "../../report/formats/replay-j
 import { hang, plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
+import { formerModelInWords } from "../../report/shortcuts/former-model.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
 import type { Violation } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";
@@ -22,6 +23,7 @@ export function replayText(
   const title = [
     paint.strong(logLine(`${run.spec}  ${run.file}`)),
     ...(settings.length === 0 ? [] : hang("  ", settings.join("  "), width)),
+    ...formerModelInWords(run).flatMap((text) => hang("  ", text, width)),
     ...report.overridden.flatMap(({ parameter, scenario, used }) =>
       hang(
         "  ",

@@ -6,6 +6,7 @@ import { assumptionsText, claimsAbsence } from "../assumptions.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
 import { isComplete, isLeftOut, isOnlyCounted, REFINES, type RunInfo } from "../run-info.ts";
+import { formerModelInWords } from "../shortcuts/former-model.ts";
 import { switchedOffInWords } from "../shortcuts/shortcuts.ts";
 import { causesInWords, hasOnlyKnown } from "./findings.ts";
 import {
@@ -28,6 +29,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     ...toleratedInWords(result),
     ...skippingInWords({ run, result }),
     ...(run.shortcuts?.switchedOff ?? []).map(switchedOffInWords),
+    ...formerModelInWords(run),
   ].join(" ");
   const isAbsent = claimsAbsence(result);
   const isAuditCut =

@@ -84,6 +84,10 @@ export class Declarations {
   readonly preserved: PreservedDefinition[] = [];
   /** The reductions that the spec has passed to `m.replaysWith`, with its answers. @internal */
   readonly replayReductions = new Map<string, boolean>();
+  /** The value of the parameter `model-of`. @internal */
+  modelOf: string | null = null;
+  /** The releases that the spec has passed to `m.isModelOf`. @internal */
+  readonly formerModels = new Set<string>();
   /** The claims of `m.assume()`. @internal */
   readonly assumed: string[] = [];
   /** The notes that follow from the declarations alone, such as those of `m.note()`. @internal */

@@ -10,7 +10,8 @@ import type { BlockingObject } from "../linearizable/objects.ts";
 import type { StateView } from "../state/state.ts";
 import type { PerNode } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
-import { Declarations, expectDeclaring } from "./declarations.ts";
+import { VariantMethods } from "../variants/variant-methods.ts";
+import { type Declarations, expectDeclaring } from "./declarations.ts";
 import { addProperty } from "./declare-properties.ts";
 import { checkDeclaration } from "./declared.ts";
 import type { PreservedDefinition, PropertyDefinition, Sees, TemporalKind } from "./definitions.ts";
@@ -26,7 +27,7 @@ import { checkSees, checkStuttering, type SeenArguments } from "./sees.ts";
 
 type SeesNothing = Record<never, never>;
 
-export class PropertyMethods extends Declarations {
+export class PropertyMethods extends VariantMethods {
   /**
    * Declares a test that must hold in every reachable state. The test gets only the state, so a further parameter keeps
    * its default.
@@ -290,17 +291,6 @@ export class PropertyMethods extends Declarations {
       values: values as PreservedDefinition["values"],
       location: callSite(),
     });
-  }
-
-  /**
-   * Makes the declarations of a variant. If the rest of the spec has a property, action, variable or bound with one of
-   * their names, that one is named `packaged.NAME` instead. Each side's references keep their meaning.
-   */
-  ownNames<T>(declare: () => T): T {
-    expectDeclaring(this, "m.ownNames()");
-    if (typeof declare !== "function")
-      throw new SpecError("m.ownNames() takes a function, as in m.ownNames(() => variant.declare(m))");
-    return this.naming.isInVariant.during(true, declare);
   }
 }
 

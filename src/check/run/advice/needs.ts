@@ -6,7 +6,9 @@ import type { Spec } from "../../../spec/define-spec.ts";
 import { STANDARD_FAULT_NAMES } from "../../../spec/faults/index.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { SHORTCUTS_OFF } from "../../../spec/shortcuts/switch.ts";
+import { MODEL_OF } from "../../../spec/variants/former-models.ts";
 import { selectsVersion } from "../../compare/repair.ts";
+import { packageVersion } from "../../version.ts";
 import { type Setting, Settings } from "./settings.ts";
 
 /** Budgets and the number of nodes rise by this much, so that only a switch or a kind of fault can be missing. */
@@ -26,6 +28,7 @@ export function needsOfShortcuts(spec: Spec, given: ParameterValues, shortcuts: 
 function undoingOf(spec: Spec, name: string): Setting[] {
   const parameter = spec.parameterNamed(name)!;
   if (name === SHORTCUTS_OFF) return [[name, ""]];
+  if (name === MODEL_OF) return [[name, packageVersion()]];
   if (parameter.type === "integer" && parameter.fault) return [[name, 0]];
   // A variant may have its own defaults, so false and the first choice are tried too.
   const plain =
