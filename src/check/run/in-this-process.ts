@@ -45,6 +45,7 @@ import type { Traced } from "../simulate/cause-book.ts";
 import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
 import type { Searched } from "../simulate/state.ts";
+import { withModelOf } from "../upgrade/former-model.ts";
 import { packageVersion } from "../version.ts";
 import { withoutObstacles } from "./advice/without-obstacles.ts";
 import { withAdvice, withPlacesInProgress } from "./advising.ts";
@@ -112,7 +113,11 @@ export async function checkHere(
         : { ...loadedInfo, declared: declaredInSource(loadedInfo.declared, bundled) };
     const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
     // A limit that came between a finding and its trace would do so again.
-    const command = commandFor(file, repeating, found.stopped !== null && found.unconfirmed === undefined);
+    const command = commandFor(
+      file,
+      withModelOf(repeating, info.parameters),
+      found.stopped !== null && found.unconfirmed === undefined,
+    );
     const next = nextCommands(info, found, options, bundled.readers.length > 0);
     const search = (advised: CheckedOptions, now: SearchOptions) =>
       splittingSearch(
