@@ -32,7 +32,7 @@ export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, str
         throw wrongOption(
           '"fallback" needs a check with any number of rounds, or with "reduce: true"; change the check, or remove "fallback"',
         );
-      checkAllowances(check, loaded.spec.name, model);
+      checkAllowances(check, loaded.spec.name, model, (off) => loaded.instantiate(parameters, off));
     } catch (error) {
       const code = exitCodeOfError(error);
       if (code === EXIT.option || code === EXIT.assumption) wrong.push([check, (error as Error).message]);

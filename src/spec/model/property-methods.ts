@@ -10,7 +10,8 @@ import type { BlockingObject } from "../linearizable/objects.ts";
 import type { StateView } from "../state/state.ts";
 import type { PerNode } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
-import { Declarations, expectDeclaring } from "./declarations.ts";
+import { VariantMethods } from "../variants/variant-methods.ts";
+import { type Declarations, expectDeclaring } from "./declarations.ts";
 import { addProperty } from "./declare-properties.ts";
 import { checkDeclaration } from "./declared.ts";
 import type { PreservedDefinition, PropertyDefinition, Sees, TemporalKind } from "./definitions.ts";
@@ -26,7 +27,7 @@ import { checkSees, checkStuttering, type SeenArguments } from "./sees.ts";
 
 type SeesNothing = Record<never, never>;
 
-export class PropertyMethods extends Declarations {
+export class PropertyMethods extends VariantMethods {
   /**
    * Declares a test that must hold in every reachable state. The test gets only the state, so a further parameter keeps
    * its default.
@@ -198,10 +199,11 @@ export class PropertyMethods extends Declarations {
       throw new SpecError(`m.restsOn("${reduction}"): the second argument must be a list of property names`);
     if (properties.length === 0)
       throw new SpecError(`m.restsOn("${reduction}") names no property, and has no effect; remove it`);
+    const names = properties.map((name) => this.naming.resolve("property", name));
     const isKnown = this.reductions.some(
-      ({ name, restsOn }) => name === reduction && properties.every((one) => restsOn.includes(one)),
+      ({ name, restsOn }) => name === reduction && names.every((one) => restsOn.includes(one)),
     );
-    if (!isKnown) this.reductions.push({ name: reduction, restsOn: properties });
+    if (!isKnown) this.reductions.push({ name: reduction, restsOn: names });
   }
 
   /**
@@ -229,7 +231,7 @@ export class PropertyMethods extends Declarations {
       throw new SpecError(
         `m.hides() names the field ${unknown}, which ${kind.name} lacks; give the fields of a per-node Record`,
       );
-    for (const name of properties) {
+    for (const name of properties.map((one) => this.naming.resolve("property", one))) {
       const at = this.properties.findIndex((one) => one.name === name);
       if (at < 0)
         throw new SpecError(`m.hides() names the property ${name}, which is not declared before it`);
@@ -256,7 +258,7 @@ export class PropertyMethods extends Declarations {
     expectDeclaring(this, "m.guarantees()");
     if (!Array.isArray(properties) || properties.length === 0)
       throw new SpecError('m.guarantees() takes a list of property names, such as ["Agreement"]');
-    for (const name of properties) {
+    for (const name of properties.map((one) => this.naming.resolve("property", one))) {
       const at = this.properties.findIndex((one) => one.name === name);
       if (at < 0)
         throw new SpecError(
