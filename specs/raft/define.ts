@@ -9,7 +9,6 @@ import {
   type NoParameters,
   type Parameters,
   partFor,
-  type ValuesWith,
   withDefaults,
   withOwn,
 } from "../variant/parameters.ts";
@@ -126,9 +125,9 @@ export interface VariantWith<A, P extends Parameters> extends Omit<Variant<A>, "
   /** The variant's own parameters. To read them, write `change` or `modules` as a function of the parameter values. */
   readonly parameters?: P;
   /** Extra features that count as correct. If they redefine quorums, the properties use the new definition. */
-  readonly modules?: Dependent<ValuesWith<Values, P>, readonly AnyFeature[]>;
+  readonly modules?: Dependent<Values & ParameterValues<P>, readonly AnyFeature[]>;
   /** A feature that describes how the system differs from Raft. The parameter `changed=false` switches it off. */
-  readonly change?: Dependent<ValuesWith<Values, P>, Omit<Feature<A>, "name">>;
+  readonly change?: Dependent<Values & ParameterValues<P>, Omit<Feature<A>, "name">>;
 }
 
 const KEYS = ["name", "summary", "source", "defaults", "parameters", "modules", "startAfter", "change"];
@@ -152,7 +151,7 @@ export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
   );
   const parameters = { ...packaged, learnIgnored: replaceable, ...withOwn(packaged, own) };
   const shared = { ...about, assumptions: aboutPackaged<Values>(ASSUMPTIONS, own) };
-  const all = (p: Values) => p as ValuesWith<Values, P>;
+  const all = (p: Values) => p as Values & ParameterValues<P>;
   const model = (m: Model, p: Values, changes: readonly AnyFeature[] = []): void => {
     const learnIgnored = Object.hasOwn(own, "learnIgnored") ? undefined : p.learnIgnored;
     declareRaft(m, hidingOwn(p, own), {

@@ -1,14 +1,8 @@
 /** The parameters of a variant of a packaged protocol. `defineRaft` and `defineZab` share this file. */
-import type { Model, ParameterValues, Spec } from "dscheck";
+import type { Model, Spec } from "dscheck";
 
 export type Parameters = Spec["parameters"];
 export type NoParameters = Record<never, never>;
-
-/** The values that a variant reads. An own parameter hides the type of the packaged one with its name. */
-export type ValuesWith<Values, P extends Parameters> = ParameterValues<P> & {
-  // biome-ignore lint/suspicious/noExplicitAny: with any other type, code that is generic in P could read no packaged value
-  [Name in keyof Values]: Name extends keyof P ? any : Values[Name];
-};
 
 const qualified = (name: string): string => `packaged.${name}`;
 

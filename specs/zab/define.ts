@@ -1,5 +1,5 @@
 /** Builds the spec of a variant of Zab: zab.ts with other rules, and with more fields, actions and properties. */
-import { defineSpec, flag, type Model } from "dscheck";
+import { defineSpec, flag, type Model, type ParameterValues } from "dscheck";
 import {
   aboutPackaged,
   checkOwnParameters,
@@ -9,7 +9,6 @@ import {
   type NoParameters,
   type Parameters,
   partFor,
-  type ValuesWith,
   withDefaults,
   withOwn,
 } from "../variant/parameters.ts";
@@ -32,7 +31,7 @@ export interface Variant<F extends object = NoFields, P extends Parameters = NoP
   /** A trace prefix. The search begins in the state that the prefix reaches; see `m.startAfter`. */
   readonly startAfter?: readonly string[];
   /** Describes how the system differs from Zab. The parameter `changed=false` switches it off. */
-  readonly change?: Dependent<ValuesWith<Values, P>, Change<F>>;
+  readonly change?: Dependent<Values & ParameterValues<P>, Change<F>>;
 }
 
 const KEYS = ["name", "summary", "source", "defaults", "parameters", "startAfter", "change"];
