@@ -6,6 +6,7 @@ import { assumptionsText, claimsAbsence } from "../assumptions.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
 import { isComplete, isLeftOut, isOnlyCounted, REFINES, type RunInfo } from "../run-info.ts";
+import { formerModelInWords } from "../shortcuts/former-model.ts";
 import { oneOfEachGroup, switchedOffInWords } from "../shortcuts/shortcuts.ts";
 import { causesInWords, hasOnlyKnown } from "./findings.ts";
 import {
@@ -28,6 +29,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     ...toleratedInWords(result),
     ...skippingInWords({ run, result }),
     ...oneOfEachGroup(run.shortcuts?.switchedOff).map(switchedOffInWords),
+    ...formerModelInWords(run),
   ].join(" ");
   const isAbsent = claimsAbsence(result);
   const isAuditCut =
@@ -120,7 +122,7 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
   if (hasOnlyKnown(result) && stopped?.by === "sample")
     return "NOTHING NEW was found by simulation: no verdict.";
   if (isComplete(result) && run.declared.notation !== undefined && run.declared.variables.length === 0)
-    return "HOLDS: every assumption is true; the module has no variables.";
+    return "HOLDS: every assumption is true; the model has no behaviour.";
   if (isComplete(result) && isOnlyCounted(run, result))
     return "COUNTED the states only: no property was checked, and the deadlock check was off.";
   if (result.verdict === "holds-within" && result.states.queued > 0)
