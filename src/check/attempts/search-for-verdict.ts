@@ -50,7 +50,7 @@ async function searchOrSimulate(
   let checkpointing = { options, hooks: {} };
   if (options.search.checkpoint !== undefined) {
     const bundled = await bundling;
-    const { prepareCheckpointing } = await import("./checkpointed-search.ts");
+    const { prepareCheckpointing } = await import("../run/checkpointed-search.ts");
     const spec = unloadedSpec({ file, bundling, options });
     const searchOnce = (round: SearchOptions) =>
       searchInThreads(spec, round, {
