@@ -1,7 +1,7 @@
 /** The unchecked assumptions of a verdict. Every report takes them from here, so a new source needs no change there. */
 import type { SearchResult } from "../search/result.ts";
 import { listed } from "./layout.ts";
-import { assumedInWords, isComplete, type RunInfo } from "./run-info.ts";
+import type { RunInfo } from "./run-info.ts";
 import type { Shortcuts } from "./shortcuts/shortcuts.ts";
 
 /** Returns the assumptions that were known before the search, and then those that the search met. */
@@ -38,21 +38,7 @@ function assumedOfShortcuts({ isRecorded, simplifications, tests, untested }: Sh
   ];
 }
 
-/** Whether the verdict says that some violation does not exist. */
-export function claimsAbsence(result: SearchResult): boolean {
-  return isComplete(result) || result.properties.some(({ verdict }) => verdict === "holds");
-}
-
-/** Returns the sentence that names the assumptions, or null if the verdict rests on none. */
-export function assumptionsText(run: RunInfo, result: SearchResult): string | null {
-  // A counterexample needs no assumption, except those of a driver: repeated random numbers can invent a violation.
-  const ofTrace = run.implementation && result.violations.length > 0 ? (result.assumed ?? []) : [];
-  // The evidence of a simulation that found nothing rests on the same assumptions as "holds".
-  const isNothingFound =
-    result.simulation !== undefined &&
-    result.verdict === "stopped" &&
-    result.stopped?.by === "sample" &&
-    !result.noEvidence;
-  const claims = claimsAbsence(result) || isNothingFound ? assumptionsOf(run, result) : ofTrace;
-  return claims.length > 0 ? assumedInWords(claims) : null;
+/** Returns the sentence that names the assumptions, or nothing if there are none. */
+export function assumedInWords(claims: readonly string[]): string[] {
+  return claims.length === 0 ? [] : [`ASSUMED, not checked: ${claims.join("; ")}.`];
 }

@@ -9,13 +9,12 @@ import type {
   SearchResult,
 } from "../search/result.ts";
 import type { Place, Subformula } from "../step/trace.ts";
-/** The declarations of a model, for reports that list or draw them. */
-import { queuedOf } from "./counts.ts";
 import { listed } from "./layout.ts";
 import type { LibraryVariables, Notation } from "./notation.ts";
 import type { Shortcuts } from "./shortcuts/shortcuts.ts";
 import type { TypeCheck } from "./type-check.ts";
 
+/** The declarations of a model, for reports that list or draw them. */
 export interface Declared {
   /** Set only for a TLA+ spec. */
   readonly notation?: Notation;
@@ -245,10 +244,6 @@ export function dependencyText(reductions: readonly string[]): string {
   return `the ${reductions.length === 1 ? "shortcut" : "shortcuts"} ${listed(reductions.map((name) => `"${name}"`))} ${reductions.length === 1 ? "depends" : "depend"} on it`;
 }
 
-export function assumedInWords(claims: readonly string[]): string {
-  return `ASSUMED, not checked: ${claims.join("; ")}.`;
-}
-
 /** Returns a message if a reduction depends on a violated property, which makes every "holds" unreliable; else null. */
 export function unsoundReduction(
   { reductions = [] }: Pick<RunInfo, "reductions">,
@@ -278,39 +273,6 @@ export function whyNotChecked(property: SearchResult["properties"][number]): str
   return isLeftOut(property)
     ? "--reduce checks no temporal property"
     : "the model's parameters are too small for this property";
-}
-
-/** Whether the search explored every state within the bounds and found no violation. */
-export function isComplete(result: SearchResult): boolean {
-  return (
-    result.stopped === null &&
-    result.failure === null &&
-    queuedOf(result) === 0 &&
-    (result.verdict === "holds" || result.verdict === "holds-within" || result.verdict === "unreached")
-  );
-}
-
-/** Whether a run has checked nothing, and only counted the states. */
-export function isOnlyCounted(
-  { deadlockChecked, hasAssertions }: RunInfo,
-  { properties }: SearchResult,
-): boolean {
-  return properties.length === 0 && !deadlockChecked && !hasAssertions;
-}
-
-/** Whether the search explored every state within the bounds, with or without violations. */
-export function sawAll(result: SearchResult): boolean {
-  const { stopped, failure, properties, violations } = result;
-  // A stop by "bounds" comes after a full search. It only means that the bounds leave a temporal property undecided.
-  const isUndecidable = stopped?.by === "bounds";
-  return (
-    isComplete(result) ||
-    ((stopped === null || isUndecidable) &&
-      failure === null &&
-      queuedOf(result) === 0 &&
-      properties.every(({ verdict }) => verdict !== "undecided" || isUndecidable) &&
-      violations.every(({ kind }) => kind !== "action-error"))
-  );
 }
 
 /** Parameter values that some goals or shortcuts need. */

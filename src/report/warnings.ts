@@ -1,9 +1,10 @@
 /** Warnings that a reader should see before relying on a verdict. They never change the verdict. */
 import type { SearchResult } from "../search/result.ts";
 import type { Place } from "../step/trace.ts";
+import { judgementOf } from "./conclusion.ts";
 import { isTemporal } from "./lasso.ts";
 import { plural } from "./layout.ts";
-import { type RunInfo, sawAll } from "./run-info.ts";
+import type { RunInfo } from "./run-info.ts";
 
 export type WarningKind = "never-enabled" | "vacuous" | "slip" | "stuck" | "configuration";
 
@@ -32,7 +33,7 @@ export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchRe
   for (const remark of symmetryOff === undefined ? remarks : [symmetryOff, ...remarks])
     warnings.push({ kind: "configuration", ...remark });
   // The remaining warnings say that something never happens, so they need a complete search.
-  if (!sawAll(result)) return warnings;
+  if (!judgementOf(result).sawAll) return warnings;
 
   const optional = declared.actions.filter(({ isOptional }) => isOptional).map(({ name }) => name);
   for (const [name, { enabled }] of Object.entries(coverage.actions)) {

@@ -165,7 +165,7 @@ function verdictOf(outcomes: Outcomes | null, violations: readonly Violation[], 
   return outcomes.bounds.some((bound) => bound.hit) ? "holds-within" : "holds";
 }
 
-export function verdictOfViolation({ kind }: Violation): Verdict {
+function verdictOfViolation({ kind }: Violation): Verdict {
   if (kind === "action-error" || kind === "property-error") return "failed";
   return kind === "deadlock" || kind === "no-progress" ? kind : "violated";
 }

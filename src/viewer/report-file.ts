@@ -36,9 +36,9 @@ export function snapshotOfReport(text: string): Snapshot {
     model.variables.filter(({ role }) => roles.includes(role)).map(({ name }) => name);
   const { states, violations } = report;
   const { generated, distinct, depth } = states;
+  const verdict = report.conclusion?.kind === "counted" ? "counted" : report.verdict;
   const traces = inNotation(null, () => violations.map(traceOf));
-  if (traces.length === 0)
-    traces.push({ title: `No counterexample: ${report.verdict}`, steps: [], failure: null });
+  if (traces.length === 0) traces.push({ title: `No counterexample: ${verdict}`, steps: [], failure: null });
   return {
     subject: {
       version: report.dscheck,
@@ -50,7 +50,7 @@ export function snapshotOfReport(text: string): Snapshot {
       networks: namesOf("mailbox", "channel"),
       budgets: namesOf("budget"),
       meanings: Object.fromEntries(violations.map(({ property, meaning }) => [property, meaning])),
-      verdict: report.verdict,
+      verdict,
       facts: report.reduce?.sets
         ? [{ label: "sets of states", value: `${grouped(report.reduce.sets.stored)} stored` }]
         : [

@@ -5,7 +5,7 @@ import type { Cause, TraceStep, Violation } from "../step/trace.ts";
 /** The data of the page header: the spec that was checked, and the command that repeats the run. */
 export type Subject = ModelAnswer["run"] & {
   /** Null if no search was run. */
-  readonly verdict: Verdict | null;
+  readonly verdict: Verdict | "counted" | null;
   /** Statistics of the search, such as `distinct states`, in display order. */
   readonly facts: readonly { readonly label: string; readonly value: string }[];
   readonly bounds: readonly BoundResult[];

@@ -8,6 +8,7 @@ import {
   expectedExitCode,
   traceLengthOf,
 } from "../../src/check/exit-code.ts";
+import { judgementOf } from "../../src/report/conclusion.ts";
 import type { SearchFailure, SearchResult } from "../../src/search/result.ts";
 import { AssumptionError, ParameterError, RuleError, SpecError } from "../../src/spec/errors.ts";
 import type { ViolationKind } from "../../src/step/trace.ts";
@@ -51,7 +52,7 @@ test.each<[string, SearchResult, number]>([
     { ...violated("invariant"), stopped: { by: "states", message: "", growing: "" } },
     12,
   ],
-])("%s", (_, found, code) => expect(exitCodeOf(found)).toBe(code));
+])("%s", (_, found, code) => expect(exitCodeOf(judgementOf(found))).toBe(code));
 
 const expectation = (outcome: Expectation["outcome"], name: string | null = null): Expectation => ({
   outcome,
@@ -89,7 +90,9 @@ test.each<[string, Expectation, SearchResult, number]>([
   ],
   ["an exception passes through", expectation("violated"), violated("action-error"), 75],
   ["impurity passes through", expectation("holds"), failed("rule"), 78],
-])("expecting: %s", (_, wanted, found, code) => expect(expectedExitCode(wanted, found)).toBe(code));
+])("expecting: %s", (_, wanted, found, code) =>
+  expect(expectedExitCode(wanted, judgementOf(found))).toBe(code),
+);
 
 test.each<[string, unknown, number]>([
   ["parameter", new ParameterError("x"), 151],

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { isMet } from "../../src/check/exit-code.ts";
 import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
 import { simulate } from "../../src/check/simulate/simulate.ts";
+import { judgementOf } from "../../src/report/conclusion.ts";
 import type { SearchKind } from "../../src/search/kind/search-kind.ts";
 import type { PropertyResult, SearchResult } from "../../src/search/result.ts";
 import { TLA_DECLARATION } from "../../src/search/spec-calls.ts";
@@ -113,7 +114,8 @@ test("an interrupt during shrinking keeps the violation", async () => {
 });
 
 const AT_LIMIT = { ...SKIPPED, stopped: { by: "states", message: "", growing: "" } } as const;
-const passes = (found: SearchResult) => isMet({ outcome: "nothing-found", name: null, text: "" }, found);
+const passes = (found: SearchResult) =>
+  isMet({ outcome: "nothing-found", name: null, text: "" }, judgementOf(found));
 
 test("with only a budget of states, no search has a time limit, and the end of the budget is a pass", async () => {
   const { rounds, found, timeLimits } = await simulated([SKIPPED, SKIPPED, AT_LIMIT], false, {

@@ -24,6 +24,7 @@ test("a run that ended well", () => {
     model: { idSets: run().declared.idSets, variables: run().declared.variables },
     workers: 2,
     verdict: "holds-within",
+    conclusion: expect.objectContaining({ kind: "holds-within" }),
     states: { generated: 1234567, distinct: 89012, queued: 0, boundTerminal: 0, depth: 14 },
     levels: [1, 2],
     properties: [{ name: "ElectionSafety", kind: "invariant", verdict: "holds" }],

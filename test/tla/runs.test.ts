@@ -1,6 +1,7 @@
 /** Formulas that read or change the run: the level, statistics, registers, Print, POSTCONDITION, _POSSIBLE and ALIAS. */
 import { expect, test, vi } from "vitest";
 import { exitCodeOf } from "../../src/check/exit-code.ts";
+import { judgementOf } from "../../src/report/conclusion.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
 import { resultOf } from "../../src/search/summary.ts";
 import type { Violation } from "../../src/step/trace.ts";
@@ -23,7 +24,7 @@ function checked(one: TlaCase, options: Partial<SearchOptions> = {}) {
       { ...DEFAULTS, ...options },
       { seconds: 0, peakBytes: 0 },
     );
-    return { ...result, lines, code: exitCodeOf(result) };
+    return { ...result, lines, code: exitCodeOf(judgementOf(result)) };
   } finally {
     log.mockRestore();
   }

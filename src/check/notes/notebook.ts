@@ -3,7 +3,8 @@
  * from them. It runs on the main thread. A checkpoint stores the observations, so a resumed search has the same notes.
  */
 import { dirname, relative, resolve } from "node:path";
-import { type RunInfo, sawAll } from "../../report/run-info.ts";
+import { judgementOf } from "../../report/conclusion.ts";
+import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { SourceLocation } from "../../spec/call-site.ts";
 import type { Note, Observation } from "../../spec/notes.ts";
@@ -78,7 +79,8 @@ export class Notebook {
 
 /** Whether the search explored all states, or is a simulation that used up its budget and found nothing. */
 function couldUseAll(result: SearchResult): boolean {
-  return sawAll(result) || (result.verdict === "stopped" && result.stopped?.by === "sample");
+  const { sawAll, verdict } = judgementOf(result);
+  return sawAll || (verdict === "stopped" && result.stopped?.by === "sample");
 }
 
 function moved(observation: Observation, move: (location: SourceLocation) => SourceLocation): Observation {

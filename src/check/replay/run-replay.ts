@@ -1,13 +1,14 @@
 /** Runs one replay, from steps to report, for `dscheck replay` and `replay()`. */
 
 import { scenarioOf } from "../../report/claim.ts";
+import { amended } from "../../report/conclusion.ts";
 import { emptyResult } from "../../report/formats/failed-run.ts";
 import { checkReport, SCHEMA_VERSION } from "../../report/formats/json.ts";
 import { type ReplayFinding, type ReplayReport, replayedSteps } from "../../report/formats/replay-json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { SearchResult, Verdict } from "../../search/result.ts";
+import type { SearchResult } from "../../search/result.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { EvaluationError, ParameterError, RuleError } from "../../spec/errors.ts";
@@ -298,18 +299,11 @@ function assembled(
   };
 }
 
-const VERDICTS: Partial<Record<Violation["kind"], Verdict>> = {
-  scenario: "stopped",
-  deadlock: "deadlock",
-  "action-error": "failed",
-  "property-error": "failed",
-};
-
 /** Wraps the trace in a SearchResult, as if a search had found it. The result says nothing about other states. */
 function resultOf(ending: Violation): SearchResult {
   const empty = emptyResult();
   const states = { ...empty.states, depth: ending.trace.length - 1 };
-  return { ...empty, verdict: VERDICTS[ending.kind] ?? "violated", workers: 1, states, violations: [ending] };
+  return amended(empty, { workers: 1, states, violations: [ending] });
 }
 
 function commandFor(

@@ -3,6 +3,8 @@
  * shows that better than the error does, so the check searches again with all messages. The error remains the result
  * unless that search finds a violation. So a spec with a false test never passes.
  */
+
+import { amended } from "../../report/conclusion.ts";
 import { plural } from "../../report/layout.ts";
 import type { Restart } from "../../search/restart/restart.ts";
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
@@ -35,7 +37,7 @@ export function withRefusal(result: SearchResult): SearchResult {
   const message = `${refused.refusal}. ${outcomeInWords(result, refused)}`;
   const failure: SearchFailure = { kind: "rule", message, action: null, location: null };
   const { noEvidence, ...counted } = result;
-  return { ...counted, verdict: "failed", failure, stopped: null, properties: [], reached: [], bounds: [] };
+  return amended(counted, { failure, stopped: null, properties: [], reached: [], bounds: [] });
 }
 
 function outranksRefusal({ violations, unconfirmed, stopped, failure }: SearchResult): boolean {

@@ -2,7 +2,9 @@
  * Finds the command that looks beyond the bounds of a pass. At best it switches one more fault on, and simulates with
  * `--vary`. A spec may refuse a fault or have nothing to vary, so the candidates are tested before one is printed.
  */
-import { type Beyond, isOnlyCounted, type RunInfo } from "../../report/run-info.ts";
+
+import { conclusionOf } from "../../report/conclusion.ts";
+import type { Beyond, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
@@ -22,7 +24,7 @@ export interface Pass {
 /** Returns null if no fault is off and no command looks further. A TLA+ spec declares neither faults nor budgets. */
 export async function beyondOf(pass: Pass, signal?: AbortSignal): Promise<Beyond | null> {
   const { run, result, bundle } = pass;
-  if (run.declared.notation !== undefined || isOnlyCounted(run, result)) return null;
+  if (run.declared.notation !== undefined || conclusionOf(run, result).kind === "counted") return null;
   const faultsOff = run.faultsOff ?? [];
   const candidates = candidatesFor(pass, faultsOff);
   const request = { file: run.file, bundle, searched: run.parameters, candidates };

@@ -3,6 +3,7 @@
  * top level, runs in the workers, so that this thread can terminate it.
  */
 
+import { conclusionOf, judgementOf } from "../../report/conclusion.ts";
 import { unknownRun } from "../../report/formats/failed-run.ts";
 import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
@@ -115,11 +116,12 @@ export async function checkHere(
     const simulated = { run, result: compared, options: repeating, bundle: bundleData(bundled) };
     const result = await progress.repeatedDuring(withExhaustiveSearch(simulated, options, watched));
     const { expect } = options;
+    const conclusion = conclusionOf(run, result);
     const warningCount = warningsOf(run, result).length;
     const expected =
-      expect === null ? null : { outcome: expect.text, met: isMet(expect, result, warningCount) };
+      expect === null ? null : { outcome: expect.text, met: isMet(expect, conclusion, warningCount) };
     const ending = {
-      exitCode: expectedExitCode(expect, result, warningCount),
+      exitCode: expectedExitCode(expect, conclusion, warningCount),
       error: errorOf(result),
       expected,
     };
@@ -145,7 +147,8 @@ export async function checkHere(
 
 /** Adds to a pass within bounds what lies beyond them, if a text report will show it. */
 async function withBeyond(pass: Pass, { signal }: CheckHooks): Promise<RunInfo> {
-  if (pass.result.verdict !== "holds-within" || pass.options.printsText !== true) return pass.run;
+  if (judgementOf(pass.result).verdict !== "holds-within" || pass.options.printsText !== true)
+    return pass.run;
   const { beyondOf } = await import("./beyond.ts");
   const beyond = await beyondOf(pass, signal);
   return beyond === null ? pass.run : { ...pass.run, beyond };

@@ -1,8 +1,9 @@
 /** Adds to a text report the parameters that keep a shortcut off, or a goal of a simulation out of reach. */
+
+import { judgementOf } from "../../report/conclusion.ts";
 import { isLeftOut, type Need, type RunInfo } from "../../report/run-info.ts";
 import { namesShortcuts } from "../../report/text/speed-advice.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { foundNothing } from "../exit-code.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
 import { commandFor } from "../options/check-words.ts";
@@ -41,7 +42,7 @@ export class NeedsAdvice {
 
   async fieldsFor(run: RunInfo, result: SearchResult, options: CheckedOptions): Promise<Fields> {
     if (options.printsText !== true) return {};
-    const isMiss = options.seed !== null && foundNothing(result);
+    const isMiss = options.seed !== null && judgementOf(result).foundNothing;
     return {
       ...(namesShortcuts(run, result) && (await this.ofShortcuts(run))),
       ...(isMiss && (await this.#ofGoals(run, result, options))),

@@ -1,5 +1,7 @@
 /** Starts the test of a check's shortcuts, from the main thread. */
-import { isComplete, type RunInfo } from "../../report/run-info.ts";
+
+import { judgementOf } from "../../report/conclusion.ts";
+import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import { EXIT, UserError } from "../errors.ts";
@@ -37,7 +39,7 @@ export function requestOf(run: RunInfo, found: SearchResult, options: CheckedOpt
     violations: found.violations.map(({ kind, property }) => ({ kind, property })),
     unreached: found.verdict === "unreached" ? unreached.map(({ name }) => name) : [],
   };
-  const hasAllStates = isComplete(found) && found.reduce?.applied !== true;
+  const hasAllStates = judgementOf(found).isComplete && found.reduce?.applied !== true;
   return { ...request, claim, states: hasAllStates ? found.states.distinct : null };
 }
 

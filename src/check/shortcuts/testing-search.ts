@@ -4,8 +4,9 @@
  * It is also repeated if a property has read a value that a shortcut changes (`m.hides`).
  * The test follows the search, because a violation needs none. A large search gets it sooner (early-test.ts).
  */
-import { claimsAbsence } from "../../report/assumptions.ts";
-import { isComplete, type RunInfo } from "../../report/run-info.ts";
+
+import { amended, judgementOf } from "../../report/conclusion.ts";
+import type { RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts/shortcuts.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
 import type { Note, Observation } from "../../spec/notes.ts";
@@ -13,7 +14,6 @@ import { type HiddenRead, hiddenReadsIn } from "../../spec/shortcuts/hidden-fiel
 import { switchNameOf } from "../../spec/shortcuts/switch.ts";
 import { firstByKey } from "../../util/maps.ts";
 import { orElse } from "../errors.ts";
-import { foundNothing } from "../exit-code.ts";
 import type { Bundle } from "../load/bundle.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { Searched } from "../simulate/state.ts";
@@ -61,7 +61,8 @@ export async function testingShortcuts<Last extends Observed>(
     const { loadedInfo: run, found } = last;
     if (run === null) return last;
 
-    const isPass = found.failure === null && (claimsAbsence(found) || foundNothing(found));
+    const isPass =
+      found.failure === null && (judgementOf(found).claimsAbsence || judgementOf(found).foundNothing);
     const reads = readsOfShortcuts(last, run, isPass);
     const request = isPass && reads.length === 0 ? requestOf(run, found, options) : null;
     const began = performance.now();
@@ -113,9 +114,7 @@ function readsOfShortcuts({ notebook, found }: Observed, run: RunInfo, isPass: b
 }
 
 function asInterrupted(found: SearchResult): SearchResult {
-  return {
-    ...found,
-    verdict: found.violations.length > 0 ? found.verdict : "stopped",
+  return amended(found, {
     stopped: {
       by: "interrupt",
       message: "interrupted while the shortcuts were being tested; no verdict",
@@ -124,7 +123,7 @@ function asInterrupted(found: SearchResult): SearchResult {
     properties: found.properties.map((one) =>
       ["holds", "vacuous", "unreached"].includes(one.verdict) ? { ...one, verdict: "undecided" } : one,
     ),
-  };
+  });
 }
 
 function withShortcuts(
@@ -135,7 +134,10 @@ function withShortcuts(
   const { reductionsOn: on = [], simplifications = [] } = run;
   if (on.length + simplifications.length + evidence.switchedOff.length === 0) return run;
   // Random walks can miss the failure that the test has found.
-  const missed = foundNothing(found) && !isComplete(found) ? oneOfEachGroup(evidence.switchedOff) : [];
+  const missed =
+    judgementOf(found).foundNothing && !judgementOf(found).isComplete
+      ? oneOfEachGroup(evidence.switchedOff)
+      : [];
   const notes = missed
     .filter(({ readBy }) => readBy === undefined)
     .map(

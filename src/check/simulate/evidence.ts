@@ -3,6 +3,8 @@
  * state. It must also have checked at least one of the selected properties. With `--vary`, a search of the given
  * parameters does not replace the walks.
  */
+
+import { judgementOf } from "../../report/conclusion.ts";
 import { listed } from "../../report/layout.ts";
 import type { PropertyResult, SearchOptions, SearchResult } from "../../search/result.ts";
 import { isTargeted, selectedAmong } from "../../spec/selection.ts";
@@ -44,7 +46,7 @@ export function missingEvidence(result: SearchResult, effort: Effort): string | 
   const isChecked = ({ name, kind, role }: PropertyResult): boolean =>
     ((kind === "invariant" || kind === "step") && role === undefined) || checked.includes(name);
   if (selected.some(isChecked) || reachesAllGoals(selected)) return null;
-  if (result.verdict === "holds" || result.verdict === "holds-within") return null;
+  if (judgementOf(result).isPass) return null;
   const names = listed(selected.map(({ name }) => name));
   return `it decided no selected property (${names}). Walks check no temporal property in TLA+, on a real library, or if the spec fails beyond its bounds, and cannot show that a goal is unreachable; select an invariant, or search without --simulate`;
 }

@@ -1,6 +1,7 @@
 /** Reads and changes the result of one search. */
+
+import { amended } from "../../report/conclusion.ts";
 import type { BoundResult, SearchResult } from "../../search/result.ts";
-import { verdictOfViolation } from "../../search/summary.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
 
 /** Returns whether a search has expanded every reachable state. */
@@ -13,7 +14,7 @@ export function withoutVerdict(result: SearchResult, stopped: SearchResult["stop
   const properties = result.properties.map(({ why, ...one }) =>
     ["holds", "vacuous", "unreached"].includes(one.verdict) ? { ...one, verdict: "undecided" as const } : one,
   );
-  return { ...result, verdict: "stopped", properties, stopped };
+  return amended(result, { properties, stopped });
 }
 
 /** Returns a result with the violations that all searches have found. A later error keeps its verdict, but hides no trace. */
@@ -28,8 +29,7 @@ export function withViolations(result: SearchResult, found: readonly Violation[]
   const properties = result.properties.map((one) =>
     proved.some((failed) => isOfProperty(failed, one.name)) ? { ...one, verdict: "violated" as const } : one,
   );
-  const verdict = result.failure === null ? verdictOfViolation(violations[0]) : result.verdict;
-  return { ...result, verdict, violations, properties };
+  return amended(result, { violations, properties });
 }
 
 /** Returns how much of each budget the traces need. A search with these limits contains all of them. */

@@ -1,9 +1,9 @@
 /** Builds the result of a simulation that has ended. */
 
+import { amended, judgementOf } from "../../report/conclusion.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
 import { isOfProperty } from "../../step/trace.ts";
-import { foundNothing } from "../exit-code.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { CauseBook } from "./cause-book.ts";
 import type { Outcome } from "./ending.ts";
@@ -75,15 +75,15 @@ function resultAtEnd({ widest, totals }: SimulationState, ending: Outcome): Sear
     case "limit":
       return withoutVerdict(found, ending.stopped);
     case "error":
-      return { ...found, verdict: "failed", failure: ending.failure, stopped: ending.stopped };
+      return amended(found, { failure: ending.failure, stopped: ending.stopped });
   }
 }
 
 /** Marks a result that has found nothing as no pass, if `why` is not null. */
 function withEvidence(result: SearchResult, why: string | null): SearchResult {
-  const { verdict, unconfirmed } = result;
+  const { verdict, foundNothing } = judgementOf(result);
   const isOutOfTime = result.stopped?.by === "seconds" && result.stopped.unended === undefined;
-  const isEmpty = foundNothing(result) || (verdict === "stopped" && isOutOfTime && unconfirmed === undefined);
+  const isEmpty = foundNothing || (verdict === "stopped" && isOutOfTime && !result.unconfirmed);
   if (why === null || !isEmpty) return result;
   const stopped = result.stopped && {
     ...result.stopped,

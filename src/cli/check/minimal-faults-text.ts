@@ -1,8 +1,8 @@
 /** The text of `--minimal-faults`: for each property, the smallest combinations of faults that violate it. */
 
+import { assumedInWords } from "../../report/assumptions.ts";
 import { columns, hang, plural } from "../../report/layout.ts";
 import type { NoteFields, NotePolicy } from "../../report/notes.ts";
-import { assumedInWords } from "../../report/run-info.ts";
 import { noteLines } from "../../report/text/notes-text.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";
 import { typesLines } from "../../report/text/types-text.ts";
@@ -69,7 +69,7 @@ export function minimalFaultsText(
       ? "Each property holds, within the model's bounds, when there are fewer faults than listed above."
       : `The search with ${inWords(undecided)} did not decide every property, so there may be more violations.`,
   );
-  if (assumed.length > 0) say(assumedInWords(assumed));
+  for (const text of assumedInWords(assumed)) say(text);
   if (goals.length > 0) {
     lines.push("");
     say(

@@ -1,6 +1,7 @@
 /** The reports that cover all checks of a configuration: JUnit, SARIF, annotations and the Markdown summary. */
 
-import { assumptionsText } from "../../report/assumptions.ts";
+import { assumedInWords } from "../../report/assumptions.ts";
+import { conclusionOf } from "../../report/conclusion.ts";
 import { storedInWords } from "../../report/counts.ts";
 import { type Annotation, annotationLine, annotationsOf } from "../../report/formats/github.ts";
 import {
@@ -206,12 +207,12 @@ function passedNotes(rows: readonly CiRow[], bytesMax: number): string[] {
 
 function notesOf({ good, name, input, caveats = [] }: CiRow): string[] {
   if (!good || input === null) return [];
-  const assumed = assumptionsText(input.run, input.result);
+  const { assumed } = conclusionOf(input.run, input.result);
   const notes = [
     ...toleratedInWords(input.result),
     ...skippingInWords(input),
     ...caveats,
-    ...(assumed === null ? [] : [assumed]),
+    ...assumedInWords(assumed),
   ];
   return [
     ...noteParagraphs(input),
@@ -235,7 +236,7 @@ function tableRow(row: CiRow): string {
       : [
           good ? "ok" : isUnfinished(row) ? "unfinished" : "**FAILED**",
           escaped(name),
-          `${escaped(verdictLabel(input.result))}${since}`,
+          `${escaped(verdictLabel(input))}${since}`,
           input.result.reduce?.applied ? storedInWords(input.result) : grouped(input.result.states.distinct),
           cached ? "cached" : duration(input.result.seconds),
         ];

@@ -5,6 +5,7 @@
 import { wrongOption } from "../../check/errors.ts";
 import { checkOptions, SIMULATED } from "../../check/options/options.ts";
 import { withoutVerdict } from "../../check/simulate/outcome.ts";
+import { judgementOf } from "../../report/conclusion.ts";
 import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { Arguments } from "../arguments.ts";
@@ -78,7 +79,7 @@ export function withWalkFlags(check: CiCheck, { seed, effort }: WalkFlags): CiCh
 /** Removes the verdict of a simulation that covered its whole model. No coverage rule has ruled out a vacuous pass. */
 export function withoutHolds(input: ReportInput): ReportInput {
   const { result, report } = input;
-  if (result.verdict !== "holds" && result.verdict !== "holds-within") return input;
+  if (!judgementOf(result).isPass) return input;
   const message = 'the model is small enough for a full search; remove "simulate" to get a verdict';
   const stopped = { by: "sample", message, growing: "" } as const;
   const undecided = withoutVerdict(result, stopped);

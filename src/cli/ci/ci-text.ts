@@ -1,12 +1,13 @@
 /** Formats the results of `dscheck ci` as text and as a JSON document. */
 
-import { assumptionsText } from "../../report/assumptions.ts";
+import { assumedInWords } from "../../report/assumptions.ts";
+import { type ConclusionKind, conclusionOf } from "../../report/conclusion.ts";
 import { storedInWords } from "../../report/counts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang } from "../../report/layout.ts";
 import { hiddenInWords, noteText, unmatchedInWords } from "../../report/notes.ts";
 import { logLine } from "../../report/printable.ts";
-import { causesInWords, hasOnlyKnown } from "../../report/text/findings.ts";
+import { causesInWords } from "../../report/text/findings.ts";
 import {
   neighboursInWords,
   resizedInWords,
@@ -18,7 +19,7 @@ import { originOf, violationLines } from "../../report/text/trace-text.ts";
 import { blindSpotsInWords, skippingInWords } from "../../report/text/verdict-text.ts";
 import { findingsInWords } from "../../report/type-check.ts";
 import { type Warning, warningsOf, warningText } from "../../report/warnings.ts";
-import type { SearchResult, Verdict } from "../../search/result.ts";
+import type { Verdict } from "../../search/result.ts";
 import type { CiCheck } from "../recorded-check.ts";
 
 /** A sentence of advice after a failure, with the command that follows it. */
@@ -116,13 +117,15 @@ function said(texts: readonly string[]): string[] {
 /** Omits the properties that the configuration leaves out, because the run warns of those that no check covers. */
 function limitsOfPass({ input, caveats = [] }: CiRow): string[] {
   if (input === null) return [];
-  const assumed = assumptionsText(input.run, input.result);
-  return [...blindSpotsInWords(input), ...caveats, ...(assumed === null ? [] : [assumed])];
+  const { assumed } = conclusionOf(input.run, input.result);
+  return [...blindSpotsInWords(input), ...caveats, ...assumedInWords(assumed)];
 }
 
 function effortInWords({ input }: CiRow): string[] {
-  if (input === null || !isNothingFound(input.result) || input.result.noEvidence !== undefined) return [];
-  const { result } = input;
+  if (input === null) return [];
+  const { run, result } = input;
+  const { kind } = conclusionOf(run, result);
+  if (kind !== "nothing-found" && kind !== "nothing-new") return [];
   return [
     ...(result.simulation ? walksInWords(result) : [result.stopped!.message]),
     ...neighboursInWords(result).map((text) => `nearby bounds ${text}`),
@@ -146,13 +149,13 @@ function findingLines({ input }: CiRow): string[] {
 function detailsInWords({ input, changed, caveats = [] }: CiRow): string[] {
   const since = changed === null ? [] : [`${changed ? "changed" : "unchanged"} since the base revision`];
   if (input === null) return since;
-  const assumed = assumptionsText(input.run, input.result);
+  const { assumed } = conclusionOf(input.run, input.result);
   return [
     ...resizedInWords(input.run, input.result),
     // Beside a counterexample, it does not matter what else was checked.
     ...(input.result.violations.length > 0 ? [] : skippingInWords(input)),
     ...caveats,
-    ...(assumed === null ? [] : [assumed]),
+    ...assumedInWords(assumed),
     ...since,
   ];
 }
@@ -196,14 +199,15 @@ function failureLines(row: CiRow, { paint, isVerbose }: RowStyle): string[] {
   return [...trace, ...steps, ""];
 }
 
-function isNothingFound({ verdict, stopped }: SearchResult): boolean {
-  return verdict === "stopped" && stopped?.by === "sample";
-}
+const OF_SIMULATION: Partial<Record<ConclusionKind, string>> = {
+  "no-evidence": "NO EVIDENCE",
+  "nothing-new": "NOTHING NEW",
+  "nothing-found": "NOTHING FOUND",
+};
 
-export function verdictLabel(result: SearchResult): string {
-  if (result.noEvidence !== undefined) return "NO EVIDENCE";
-  if (isNothingFound(result) && hasOnlyKnown(result)) return "NOTHING NEW";
-  return isNothingFound(result) ? "NOTHING FOUND" : result.verdict;
+export function verdictLabel({ run, result }: ReportInput): string {
+  const { kind, label } = conclusionOf(run, result);
+  return OF_SIMULATION[kind] ?? label;
 }
 
 /** Returns a text such as `holds-within, 89,012 states, 1.20 s`. */
@@ -213,7 +217,7 @@ function resultText({ input, why, cached, key, statesBefore, isScenario }: CiRow
   const { seconds } = input.result;
   const time = `${duration(seconds)}${statesBefore > 0 ? " including earlier runs" : ""}`;
   const from = cached ? `result from the cache, key ${key?.slice(0, 12)}` : time;
-  return `${verdictLabel(input.result)}, ${storedInWords(input.result)}, ${from}`;
+  return `${verdictLabel(input)}, ${storedInWords(input.result)}, ${from}`;
 }
 
 export function ciEnd(rows: readonly CiRow[], paint: Paint): string {
@@ -256,7 +260,7 @@ export function overallVerdict(
 ): Verdict | "weaker" | "as-expected" | "not-run" {
   const bad = rows.filter(({ good }) => good === false);
   const first = bad.find((row) => !isUnfinished(row)) ?? bad[0];
-  if (first !== undefined) return first.input?.result.verdict ?? "stopped";
+  if (first !== undefined) return first.input?.report.verdict ?? "stopped";
   if (isRefused) return "weaker";
   return rows.every(({ good }) => good === null) ? "not-run" : "as-expected";
 }
@@ -294,7 +298,8 @@ export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[], 
       statesBefore: row.statesBefore,
       statesKept: row.statesKept,
       key: row.key,
-      verdict: row.input?.result.verdict ?? null,
+      verdict: row.input?.report.verdict ?? null,
+      conclusion: row.isScenario ? undefined : row.input?.report.conclusion,
       states: row.input?.result.states ?? null,
       reduce: row.input?.result.reduce,
       simulation: row.input?.result.simulation,

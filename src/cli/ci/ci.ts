@@ -6,6 +6,7 @@ import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import { checkApart } from "../../check/run/runner.ts";
 import { shellCommand } from "../../check/system/shell.ts";
+import { judgementOf } from "../../report/conclusion.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { plural } from "../../report/layout.ts";
 import { verdictInWords } from "../../report/text/verdict-text.ts";
@@ -154,7 +155,7 @@ function rowFrom(
   const coverage = coverageOf(check, input);
   const counts = Object.entries(check.counts ?? {}).map(([name, count]) => `, ${name} ${count}`);
   // Omit the expectation from reports if it is "holds" and only a violation contradicts it. The violation says enough.
-  const isShown = found.violations.length > 0 || found.verdict === "unreached";
+  const isShown = found.violations.length > 0 || judgementOf(found).verdict === "unreached";
   const expected =
     ["holds", NOTHING_FOUND].includes(check.expect) && isShown && differences.length === 1
       ? null
@@ -192,7 +193,7 @@ function unfinished(
 function differencesOf(check: CiCheck, { run, result, report }: ReportInput): string[] {
   return differencesFrom(check, report, {
     outcome: (expected) => {
-      const isWarned = result.verdict.startsWith("holds") && expected === "holds-without-warnings";
+      const isWarned = judgementOf(result).isPass && expected === "holds-without-warnings";
       const found = isWarned ? report.warnings.map(warningText).join("; ") : verdictInWords(run, result);
       return `expected ${expected}, got: ${found}`;
     },

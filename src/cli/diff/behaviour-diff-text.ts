@@ -11,6 +11,7 @@ import type {
 } from "../../diff/behaviour-diff.ts";
 import type { CodeChanges } from "../../diff/declared-texts.ts";
 import { scenarioOf } from "../../report/claim.ts";
+import { type Conclusion, conclusionOf } from "../../report/conclusion.ts";
 import { cutPage, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { columns, duration, grouped, hang, plural } from "../../report/layout.ts";
 import { notesInWords } from "../../report/notes.ts";
@@ -18,7 +19,7 @@ import { noteLines } from "../../report/text/notes-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { violationLines } from "../../report/text/trace-text.ts";
-import type { PropertyVerdict, Verdict } from "../../search/result.ts";
+import type { PropertyVerdict } from "../../search/result.ts";
 import type { TraceStep } from "../../step/trace.ts";
 
 /** If one version cannot take a step, the text lists at most this many steps that it can take instead. */
@@ -98,10 +99,11 @@ interface ChangeGroup {
 function changeGroups({ old, new: now }: DiffInput, { changes }: DiffReport): ChangeGroup[] {
   const { verdict } = changes;
   const counts = countChanges(["generated", "distinct", "depth"], old.result.states, now.result.states);
+  const [before, after] = [old, now].map(({ run, result }) => VERDICTS[conclusionOf(run, result).label]);
   const groups: ChangeGroup[] = [
     {
       label: "Verdict",
-      rows: verdict === null ? [] : [["", `${VERDICTS[verdict.old]} -> ${VERDICTS[verdict.new]}`]],
+      rows: verdict === null ? [] : [["", `${before} -> ${after}`]],
     },
     {
       label: "Failures",
@@ -144,7 +146,8 @@ function groupLines({ label, rows }: ChangeGroup, width: number): string[] {
   return lines.map((line, at) => (at === 0 ? label.padEnd(indent.length) + line.slice(indent.length) : line));
 }
 
-export const VERDICTS: Readonly<Record<Verdict, string>> = {
+export const VERDICTS: Readonly<Record<Conclusion["label"], string>> = {
+  counted: "counted",
   holds: "holds",
   "holds-within": "holds within bounds",
   violated: "VIOLATED",

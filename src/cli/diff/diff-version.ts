@@ -10,6 +10,7 @@ import { type CommandHooks, runCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import type { SpecCode } from "../../diff/declared-texts.ts";
+import { judgementOf } from "../../report/conclusion.ts";
 import type { Note, NotePolicy } from "../../report/notes.ts";
 import type { GivenParameters } from "./diff-worker.ts";
 
@@ -57,7 +58,7 @@ export function versionThread(
     const { run, result, internalError } = await runCheck(source.path, raw, "program", null, hooks);
     // If the search failed, there are no behaviours to compare, so the diff ends. A violation does not end the diff.
     if (internalError !== null) throw new InternalError(internalError);
-    if (result.failure !== null) throw new UserError(exitCodeOf(result), result.failure.message);
+    if (result.failure !== null) throw new UserError(exitCodeOf(judgementOf(result)), result.failure.message);
     if (interrupted.aborted) throw new UserError(EXIT.interrupted, result.stopped?.message ?? "interrupted");
     return { run, result, code };
   }

@@ -9,6 +9,7 @@ import { checkApart } from "../../check/run/runner.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { mutate } from "../../mutate/mutate.ts";
 import { readMutants } from "../../mutate/read-mutants.ts";
+import { judgementOf } from "../../report/conclusion.ts";
 import { clock, plural } from "../../report/layout.ts";
 import { notesText } from "../../report/text/notes-text.ts";
 import type { Arguments } from "../arguments.ts";
@@ -38,8 +39,8 @@ export async function mutateCommand(given: Arguments, json: boolean): Promise<nu
   return document.exitCode;
 }
 
-function mustHold({ run, report }: FinishedRun): void {
-  if (report.verdict === "holds" || report.verdict === "holds-within") return;
+function mustHold({ run, result, report }: FinishedRun): void {
+  if (judgementOf(result).isPass) return;
   throw new UserError(
     EXIT.different,
     `mutate requires that all properties hold before it changes the spec, but the verdict for ${run.file} is ${report.verdict}; for details, run ${run.command}`,

@@ -5,6 +5,7 @@
 
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { changedPairs } from "../../diff/paired.ts";
+import { conclusionOf } from "../../report/conclusion.ts";
 import { queuedOf, setsInWords } from "../../report/counts.ts";
 import type { CheckReport, ReportedViolation } from "../../report/formats/json.ts";
 import { columns, grouped, hang, plural } from "../../report/layout.ts";
@@ -18,15 +19,15 @@ import { warningText } from "../../report/warnings.ts";
 
 export function differenceText(before: CheckReport, after: FinishedRun, options: TextOptions): string {
   const { run, result, report } = after;
+  const { isPass, label } = conclusionOf(run, result);
   const rows = differences(before, report);
   const remarks = [
     ...noteLines(noteFields(run.notes, run.notePolicy), run.notePolicy, options),
     ...typesLines(run.types, options),
   ];
-  if (rows.length === 0) return [`No difference: ${inShort(report)}.`, ...remarks, ""].join("\n");
+  if (rows.length === 0) return [`No difference: ${inShort(label, report)}.`, ...remarks, ""].join("\n");
   const { paint, width } = options;
-  const good = report.verdict === "holds" || report.verdict === "holds-within";
-  const colour = good ? paint.good : report.verdict === "stopped" ? paint.unsure : paint.bad;
+  const colour = isPass ? paint.good : label === "stopped" ? paint.unsure : paint.bad;
   const isChanged = (one: ReportedViolation): boolean => !isSame(earlier(one, before), one);
   const blocks = result.violations
     .filter((_, at) => !options.quiet && isChanged(report.violations[at]))
@@ -50,9 +51,9 @@ function counts({ states, reduce }: CheckReport): string {
   return `${grouped(states.generated)} generated, ${grouped(states.distinct)} distinct, depth ${grouped(states.depth)}`;
 }
 
-function inShort(report: CheckReport): string {
+function inShort(label: string, report: CheckReport): string {
   const names = [...new Set(report.violations.map(({ property }) => property))].join(", ");
-  return `${report.verdict}${names === "" ? "" : `: ${names}`}; ${counts(report)}`;
+  return `${label}${names === "" ? "" : `: ${names}`}; ${counts(report)}`;
 }
 
 /** Returns one row for each difference: the item that changed, and how it changed. */

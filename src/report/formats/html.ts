@@ -8,6 +8,7 @@ import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
 import { packSnapshot } from "../../viewer/pack.ts";
 import type { ShownTrace, Snapshot } from "../../viewer/source.ts";
+import { conclusionOf } from "../conclusion.ts";
 import { countFacts } from "../counts.ts";
 import { duration, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
@@ -22,7 +23,8 @@ import type { ReportInput } from "./report-input.ts";
 
 /** Returns a page with all counterexamples of a run, or with the verdict if there are none. */
 export function htmlReport(input: ReportInput): string {
-  return snapshotPage(`${input.run.spec}: ${input.result.verdict}`, snapshotOf(input));
+  const snapshot = snapshotOf(input);
+  return snapshotPage(`${input.run.spec}: ${snapshot.subject.verdict}`, snapshot);
 }
 
 export function snapshotPage(title: string, snapshot: Snapshot): string {
@@ -103,7 +105,7 @@ function snapshotOf({ run, result }: ReportInput): Snapshot {
   return {
     subject: {
       ...{ version, spec, file, parameters, command, declared, networks, budgets, meanings },
-      verdict: result.verdict,
+      verdict: conclusionOf(run, result).label,
       facts: [
         { label: "verdict", value: verdictInWords(run, result) },
         ...(notes === "" ? [] : [{ label: "notes", value: notes }]),

@@ -31,6 +31,7 @@ import {
   type ListChanges,
   listChangesIn,
 } from "../changes.ts";
+import { conclusionOf, type ReportedConclusion } from "../conclusion.ts";
 import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
 import { type NoteFields, noteFields } from "../notes.ts";
@@ -137,6 +138,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
    * `failed`, see `error`.
    */
   readonly verdict: Verdict;
+  /** What the check claims, and the limits of that claim. Absent only in reports of 0.7.0 and earlier. */
+  readonly conclusion?: ReportedConclusion;
   /**
    * `generated` counts states with repetitions, `distinct` counts different states, and `queued` those that were not
    * expanded. `boundTerminal` counts the states that have no successor because of a bound. `depth` counts steps.
@@ -245,7 +248,8 @@ export function checkReport(
   ending: Ending,
   fullStates: boolean,
 ): CheckReport {
-  const assumed = assumptionsOf(run, result);
+  const { verdict, kind, bounds, faults, notChecked, assumed } = conclusionOf(run, result);
+  const allAssumed = assumptionsOf(run, result);
   return {
     dscheck: run.version,
     schemaVersion: SCHEMA_VERSION,
@@ -262,7 +266,8 @@ export function checkReport(
       ...(run.declared.library && { library: run.declared.library }),
     },
     workers: result.workers,
-    verdict: result.verdict,
+    verdict,
+    conclusion: { kind, bounds, faults, notChecked, assumed },
     states: result.states,
     levels: result.levels,
     properties: result.properties,
@@ -279,7 +284,7 @@ export function checkReport(
     }),
     ...(result.ignoreLearned && { ignoreLearned: result.ignoreLearned }),
     ...(run.obstacles && { obstacles: run.obstacles }),
-    ...(assumed.length === 0 ? {} : { assumed }),
+    ...(allAssumed.length > 0 && { assumed: allAssumed }),
     ...(run.shortcuts && { shortcuts: run.shortcuts }),
     ...(run.uncovered === undefined ? {} : { uncovered: run.uncovered }),
     bounds: result.bounds,

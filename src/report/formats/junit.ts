@@ -10,10 +10,11 @@
 
 import type { Finding, PropertyResult } from "../../search/result.ts";
 import { isOfAction, isOfProperty, type Place, type Violation } from "../../step/trace.ts";
+import { conclusionOf, judgementOf } from "../conclusion.ts";
 import { plural } from "../layout.ts";
 import { type NotePolicy, notesInWords, notesOf, type ReportedNote } from "../notes.ts";
 import { printable } from "../printable.ts";
-import { isComplete, type RunInfo, sawAll, unsoundReduction, whyNotChecked } from "../run-info.ts";
+import { type RunInfo, unsoundReduction, whyNotChecked } from "../run-info.ts";
 import { repositoryPath } from "../source-root.ts";
 import { paintFor } from "../text/style.ts";
 import { textReport } from "../text/text.ts";
@@ -124,7 +125,7 @@ function writeSuite(root: XMLBuilder, input: ReportInput, cases: readonly Case[]
   const properties = suite.ele("properties");
   const { distinct, depth } = result.states;
   const counts = result.reduce?.sets ? { sets: result.reduce.sets.stored } : { distinct, depth };
-  const outcome = { verdict: result.verdict, exitCode: report.exitCode, ...counts };
+  const outcome = { verdict: conclusionOf(run, result).label, exitCode: report.exitCode, ...counts };
   for (const [name, value] of Object.entries({ dscheck: run.version, command: run.command, ...outcome }))
     properties.ele("property", { name, value: xmlText(String(value)) });
   for (const one of cases)
@@ -162,7 +163,7 @@ function casesOf(input: ReportInput): Case[] {
   const deadlock = result.violations.find(({ kind }) => kind === "deadlock");
   if (deadlock !== undefined) cases.push(violationCase("deadlock", deadlock, input));
   else if (run.deadlockChecked) {
-    const decided = sawAll(result);
+    const decided = judgementOf(result).sawAll;
     cases.push(
       runCase("deadlock", "deadlock", decided ? "passed" : "skipped", decided ? "" : undecided(input)),
     );
@@ -219,6 +220,7 @@ function caseByVerdict({ name, kind, verdict, why }: PropertyResult, input: Repo
   const violation = result.violations.find((one) => isOfProperty(one, name));
   if (violation !== undefined) return violationCase(name, violation, input);
   const place = placeOf(name, run.declared.properties);
+  const { sawAll, isComplete } = judgementOf(result);
   const meaning = run.meanings[name] ?? "";
   const of = (outcome: Case["outcome"], message: string, text = ""): Case => ({
     name,
@@ -236,23 +238,20 @@ function caseByVerdict({ name, kind, verdict, why }: PropertyResult, input: Repo
       return of("passed", "", steps === null ? "" : `reached in ${plural(steps, "step")}`);
     }
     case "unreached":
-      return isComplete(input.result)
+      return isComplete
         ? of("failure", `${name} is not true in any reachable state`)
         : of("skipped", `not reached so far: ${undecided(input)}`);
     case "vacuous": {
       const refused = refusedWarnings(input).find((one) => one.kind === "vacuous" && one.name === name);
       if (refused !== undefined) return warningCase(name, refused);
-      return of(
-        "skipped",
-        `vacuous${sawAll(input.result) ? `: ${why ?? "its premise was never true"}` : " so far"}`,
-      );
+      return of("skipped", `vacuous${sawAll ? `: ${why ?? "its premise was never true"}` : " so far"}`);
     }
     case "not-checked":
       return of("skipped", `not checked: ${whyNotChecked({ name, kind, verdict })}`);
     case "undecided":
       return of("skipped", undecided(input));
     case "holds":
-      return sawAll(input.result) ? of("passed", "") : of("skipped", `holds so far: ${undecided(input)}`);
+      return sawAll ? of("passed", "") : of("skipped", `holds so far: ${undecided(input)}`);
   }
 }
 

@@ -4,6 +4,7 @@
  */
 
 import { type Ending, meaningOf, type Place, type TraceStep, type Violation } from "../../step/trace.ts";
+import { conclusionOf } from "../conclusion.ts";
 import { countFacts } from "../counts.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital, grouped, plural } from "../layout.ts";
@@ -72,15 +73,13 @@ function leftOut(count: number, what: string): string[] {
 }
 
 function heading({ run, result }: ReportInput): string {
-  return `## ${escaped(run.spec)}: ${escaped(result.verdict)}`;
+  return `## ${escaped(run.spec)}: ${escaped(conclusionOf(run, result).label)}`;
 }
 
 function head({ run, result, expected, sourceRoot }: ReportInput, room: number, hasFailed: boolean): string {
   const verdict = escaped(cutLine(verdictInWords(run, result)));
   // A reader would take a bold "HOLDS" or "NOTHING FOUND" for a pass.
   const isMisleading = (hasFailed || expected?.met === false) && result.violations.length === 0;
-  const { bounds } = result;
-  const hit = bounds.filter((bound) => bound.hit);
   const parameters = Object.entries(run.parameters).map(([name, value]) => `${name}=${value}`);
   const rows = [
     ["Spec", `${code(run.file)}`],
@@ -89,14 +88,7 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number, 
       ? []
       : [["Expected", `${code(expected.outcome)}: ${expected.met ? "met" : "**not met**"}`]]),
     ...countFacts(result).map(({ label, value }) => [capital(label), value]),
-    [
-      "Bounds",
-      hit.length > 0
-        ? `reached: ${hit.map(({ name, limit }) => code(limit === null ? name : `${name}=${limit}`)).join(", ")}`
-        : bounds.length === 0
-          ? "none declared"
-          : "no bound was reached",
-    ],
+    ...boundsRows({ run, result }),
   ];
   const warnings = warningsOf(run, result).map(
     ({ message, location }) =>
@@ -110,6 +102,14 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number, 
     ...[...noteParagraphs({ run }), ...typesParagraphs(run.types)].flatMap((text) => [text, ""]),
     ...table(["", ""], rows),
   ].join("\n");
+}
+
+function boundsRows({ run, result }: Pick<ReportInput, "run" | "result">): string[][] {
+  const { bounds } = conclusionOf(run, result);
+  if (bounds === null) return [];
+  const hit = bounds.map(({ name, limit }) => code(limit === null ? name : `${name}=${limit}`));
+  if (hit.length > 0) return [["Bounds", `reached: ${hit.join(", ")}`]];
+  return [["Bounds", result.bounds.length === 0 ? "none declared" : "no bound was reached"]];
 }
 
 export function noteParagraphs({ run }: Pick<ReportInput, "run">): string[] {

@@ -4,12 +4,13 @@
  */
 
 import { type Ending, meaningOf, type Place, type TraceStep, type Violation } from "../../step/trace.ts";
-import { assumptionsText } from "../assumptions.ts";
+import { assumedInWords } from "../assumptions.ts";
+import { conclusionOf } from "../conclusion.ts";
 import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
 import { inNotation, stepName } from "../notation.ts";
 import { notesOf } from "../notes.ts";
-import { isComplete, type RunInfo, whyNotChecked } from "../run-info.ts";
+import { type RunInfo, whyNotChecked } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { resizedInWords } from "../text/simulation-text.ts";
 import { readSummaries } from "../text/step-summary.ts";
@@ -52,6 +53,7 @@ export interface Remark {
 
 export function remarksOf({ run, result, expected, allowed = {} }: ReportInput): Remark[] {
   const remarks: Remark[] = [];
+  const { isComplete, assumed } = conclusionOf(run, result);
   const met = expected?.met === true;
   const top: Place = { file: run.file, line: 1, column: 1 };
   const say = (remark: Pick<Remark, "kind" | "level" | "title" | "message"> & Partial<Remark>): void => {
@@ -101,10 +103,10 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
     if (verdict === "violated" && !traced.has(name)) {
       const message = lines(`${name} is violated too; use --continue to print its trace.`, meaning);
       say({ kind: verdict, ...failing, name, title: `${name} is violated`, message, place });
-    } else if (verdict === "unreached" && isComplete(result)) {
+    } else if (verdict === "unreached" && isComplete) {
       const message = lines(`${name} is not true in any reachable state.`, meaning);
       say({ kind: verdict, ...failing, name, title: `${name} is never reached`, message, place });
-    } else if (verdict === "not-checked" && isComplete(result)) {
+    } else if (verdict === "not-checked" && isComplete) {
       const message = `${name} is not checked: ${whyNotChecked(property)}.`;
       say({ kind: verdict, level: "notice", name, title: `${name} is not checked`, message, place });
     }
@@ -124,9 +126,8 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
       message: `${note.message}.`,
       place: note.location ?? top,
     });
-  const assumed = assumptionsText(run, result);
-  if (assumed !== null)
-    say({ kind: "assumed", level: "notice", title: "The verdict rests on assumptions", message: assumed });
+  for (const message of assumedInWords(assumed))
+    say({ kind: "assumed", level: "notice", title: "The verdict rests on assumptions", message });
   const skipping = skippingInWords({ run, result }).join(" ");
   const unchecked = result.skipIdle || result.reduce ? "Deadlocks" : "Some properties";
   if (skipping !== "")

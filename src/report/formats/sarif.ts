@@ -170,7 +170,7 @@ export function sarifDocument(input: ReportInput, identity: "parameters" | "spec
         properties: {
           spec: run.spec,
           parameters: run.parameters,
-          verdict: result.verdict,
+          verdict: report.verdict,
           ...(result.reduce?.sets
             ? { sets: result.reduce.sets }
             : { states: { generated, distinct, depth } }),

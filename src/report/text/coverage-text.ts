@@ -1,15 +1,8 @@
 /** Describes what a search covered: the properties that it decided, the bounds that it reached, and its gaps. */
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
+import { judgementOf } from "../conclusion.ts";
 import { grouped, listed, plural } from "../layout.ts";
-import {
-  dependencyText,
-  isComplete,
-  isLeftOut,
-  type Need,
-  type RunInfo,
-  sawAll,
-  unsoundReduction,
-} from "../run-info.ts";
+import { dependencyText, isLeftOut, type Need, type RunInfo, unsoundReduction } from "../run-info.ts";
 
 function named({ properties }: SearchResult, verdict: PropertyResult["verdict"]): string[] {
   return properties.filter((property) => property.verdict === verdict).map(({ name }) => name);
@@ -18,7 +11,8 @@ function named({ properties }: SearchResult, verdict: PropertyResult["verdict"])
 /** Summarizes the table of properties. Returns nothing if the search has shown nothing to hold. */
 export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
   const [holding, reached] = [named(result, "holds"), named(result, "reached")];
-  const soFar = sawAll(result) ? "" : " so far";
+  const { sawAll, isComplete } = judgementOf(result);
+  const soFar = sawAll ? "" : " so far";
   const hold = holding.length === 1 ? `${holding[0]} holds` : `${grouped(holding.length)} properties hold`;
   const goals = reached.length === 1 ? `${reached[0]} is` : `${grouped(reached.length)} goals are`;
   const parts = [
@@ -27,10 +21,10 @@ export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
       ? [`${goals} reached`]
       : []),
     // Without a violation, the verdict names the unreached goals.
-    ...(sawAll(result) && result.violations.length > 0
+    ...(sawAll && result.violations.length > 0
       ? named(result, "unreached").map((name) => `${name} is NOT REACHED`)
       : []),
-    ...(run.deadlockChecked && isComplete(result) ? ["no deadlock"] : []),
+    ...(run.deadlockChecked && isComplete ? ["no deadlock"] : []),
   ];
   return [...(parts.length === 0 ? [] : [parts.join("; ")]), ...undecidedInWords(run, result)];
 }
@@ -91,7 +85,7 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
     list(`the search started after ${plural(run.startAfter.length, "given step")}`, run.startAfter);
   if (!compact && never.length === 0 && actions.length > 0)
     texts.push("every action was enabled in some state");
-  if (!sawAll(result)) {
+  if (!judgementOf(result).sawAll) {
     // The "Walks" lines list these actions.
     if (!result.simulation?.walks) list("never enabled so far", never);
     list("premise never true so far", named(result, "vacuous"));

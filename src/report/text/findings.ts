@@ -26,11 +26,6 @@ export function findingRows(findings: readonly Finding[]): string[][] {
   return [["", "status", "steps", "name", "violates"], ...rows];
 }
 
-/** Returns whether a simulation has findings, of which none fails it. */
-export function hasOnlyKnown({ findings = [], violations }: SearchResult): boolean {
-  return violations.length === 0 && findings.some(({ status }) => status === "known");
-}
-
 /** Returns the sentences that findings add to a verdict. */
 export function causesInWords({ findings, unmatchedKnown, simulation }: SearchResult): string[] {
   const halfShrunk = (findings ?? []).flatMap(({ name, newName = name, status, isHalfShrunk }) =>

@@ -1,8 +1,8 @@
 /** Says how far a search got before it stopped at a limit, and which command to run next. */
 import type { SearchResult } from "../../search/result.ts";
-import { statesLeft } from "../estimate.ts";
 import { grouped, plural } from "../layout.ts";
 import type { NextCommands } from "../run-info.ts";
+import { statesLeft } from "./estimate.ts";
 
 export interface Outlook {
   readonly text: string;

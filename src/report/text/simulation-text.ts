@@ -144,12 +144,6 @@ function percent(share: number): string {
   return share === 1 ? "100%" : `${Math.min(99, Math.max(1, Math.round(100 * share)))}%`;
 }
 
-/** Returns the verdict of a simulation that must not count as a pass; null for other results. */
-export function noEvidenceInWords({ noEvidence, verdict }: SearchResult): string | null {
-  if (noEvidence === undefined || verdict !== "stopped") return null;
-  return `NO EVIDENCE: this simulation is no pass, because ${noEvidence}.`;
-}
-
 /** Returns the sentences on the findings that a verdict of another kind would hide. */
 export function findingsInWords({ unconfirmed, violations, failure }: SearchResult): string[] {
   const traced = failure === null ? [] : [...new Set(violations.map(({ property }) => property))];

@@ -1,10 +1,11 @@
 /** The labelled lines at the end of a text report: warnings, verdict, bounds and counts. */
 
 import type { SearchResult } from "../../search/result.ts";
+import { conclusionOf } from "../conclusion.ts";
 import { setsInWords } from "../counts.ts";
 import { bytes, duration, grouped, hang, listed, plural } from "../layout.ts";
 import { noteFields } from "../notes.ts";
-import { type Beyond, type Expected, isComplete, type RunInfo } from "../run-info.ts";
+import type { Beyond, Expected, RunInfo } from "../run-info.ts";
 import { oneOfEachGroup, recordedInWords } from "../shortcuts/shortcuts.ts";
 import { warningsOf, warningText } from "../warnings.ts";
 import { boundsInWords, checkedInWords, coverageInWords, goalNeedInWords } from "./coverage-text.ts";
@@ -43,9 +44,9 @@ export function summaryLines(
   const { paint, width, compact = false } = options;
   const row = (label: string, texts: readonly string[]): string[] =>
     texts.flatMap((text, at) => hang((at === 0 ? label : "").padEnd(10), text, width));
-  const { verdict, violations } = result;
-  const isGood = verdict === "holds" || verdict === "holds-within";
-  const colour = isGood ? paint.good : verdict === "stopped" ? paint.unsure : paint.bad;
+  const { violations } = result;
+  const { verdict, isPass, isComplete, claimsAbsence } = conclusionOf(run, result);
+  const colour = isPass ? paint.good : verdict === "stopped" ? paint.unsure : paint.bad;
   const conclusion = [
     ...warningsOf(run, result).flatMap((one) => row("Warning", [warningText(one)]).map(paint.unsure)),
     ...(result.findings === undefined && (violations.length === 1 || options.quiet)
@@ -58,10 +59,9 @@ export function summaryLines(
     ...typesLines(run.types, options),
   ];
   // A counterexample is valid whatever the bounds are. They matter only if some property is said to hold.
-  const hasScope =
-    !compact || violations.length === 0 || result.properties.some((p) => p.verdict === "holds");
+  const hasScope = !compact || violations.length === 0 || claimsAbsence;
   // A failed or interrupted search may not know its bounds, so omit the line rather than print "none".
-  const hasBounds = result.bounds.some(({ hit }) => hit || !compact) || (!compact && isComplete(result));
+  const hasBounds = result.bounds.some(({ hit }) => hit || !compact) || (!compact && isComplete);
   const outlook = run.next && outlookOf(run.next, result);
   const exhaustive = result.simulation?.exhaustive;
   const switchedOff = oneOfEachGroup(run.shortcuts?.switchedOff);
@@ -109,7 +109,7 @@ export function summaryLines(
     ...row("Strongest", run.strongest === undefined ? [] : [`To check ${run.strongest.covers}:`]),
     ...(run.strongest === undefined ? [] : ["".padEnd(10) + run.strongest.command]),
   ];
-  const needsCommand = !isGood || expected?.met === false;
+  const needsCommand = !isPass || expected?.met === false;
   if (!compact)
     return [...conclusion, ...details, ...(needsCommand ? ["", "To run this again:", run.command] : [])];
   const command = needsCommand ? [`Command   ${run.command}`] : [];

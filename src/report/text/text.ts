@@ -3,9 +3,10 @@
  * the command. The verbose form adds every parameter, every change in a trace, and a table of the properties.
  */
 import type { PropertyResult, SearchResult, ToleratedStall } from "../../search/result.ts";
+import { judgementOf } from "../conclusion.ts";
 import { columns, hang, keepingWhole, plural } from "../layout.ts";
 import { logLine } from "../printable.ts";
-import { type Expected, isComplete, isLeftOut, type RunInfo, sawAll } from "../run-info.ts";
+import { type Expected, isLeftOut, type RunInfo } from "../run-info.ts";
 import { undecidedInWords } from "./coverage-text.ts";
 import { tracesOf } from "./findings.ts";
 import { findingBlocks, findingTableLines } from "./findings-text.ts";
@@ -74,7 +75,7 @@ function toleratedLines(stall: ToleratedStall, run: RunInfo, options: TextOption
 /** Names the spec and its settings. If they need several lines, the compact form omits those with default values. */
 function titleLines(run: RunInfo, result: SearchResult, { paint, width, compact }: TextOptions): string[] {
   const symmetry = result.symmetry.length > 0 ? [`symmetry of ${result.symmetry.join(", ")}`] : [];
-  if (symmetry.length === 0 && isComplete(result)) symmetry.push("no symmetry");
+  if (symmetry.length === 0 && judgementOf(result).isComplete) symmetry.push("no symmetry");
   const settings = (names: readonly string[], ...more: string[]): string[] => {
     const texts = [...names.map((name) => `${name}=${run.parameters[name]}`), ...more, ...symmetry];
     // `hang` prints a no-break space as a space, and does not break the line there.
@@ -93,15 +94,14 @@ function titleLines(run: RunInfo, result: SearchResult, { paint, width, compact 
 /** Lists the properties with their verdicts. After a violation, undecided properties are only counted. */
 function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: TextOptions): string[] {
   const steps = new Map(result.reached.map(({ property, steps }) => [property, steps]));
+  const { sawAll } = judgementOf(result);
   const threw = new Set(result.violations.filter(isError).map((violation) => violation.property));
   const shown = result.violations.length === 0 ? result.properties : result.properties.filter(isDecided);
   const rows = shown.map((property) => [
     property.name,
     property.role ??
       (property.isInitial ? "initial states only" : property.kind.replace("step", "step property")),
-    threw.has(property.name)
-      ? "THREW"
-      : propertyVerdict(property, steps.get(property.name) ?? null, sawAll(result)),
+    threw.has(property.name) ? "THREW" : propertyVerdict(property, steps.get(property.name) ?? null, sawAll),
   ]);
   const more = undecidedInWords(run, result).flatMap((text) => hang("  ", text, width));
   return [paint.strong("Properties"), ...columns(rows, "  ", width), ...more];

@@ -2,8 +2,9 @@
 
 import { addedInWords, type SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
+import { judgementOf } from "../conclusion.ts";
 import { listed } from "../layout.ts";
-import { isComplete, type RunInfo } from "../run-info.ts";
+import type { RunInfo } from "../run-info.ts";
 
 const PLURALS: ReadonlyMap<string, string> = new Map([
   ["crash", "crashes"],
@@ -32,8 +33,7 @@ export function unlimitedInWords(
     ...(unlimitedRounds ? [unlimitedRounds.budget] : []),
     ...(unlimitedFaults ?? []).map(pluralOf),
   ];
-  if (all.length > 0 && result.violations.length === 0 && isComplete(result))
-    return [`This covers any number of ${listed(all)}.`];
+  if (all.length > 0 && judgementOf(result).isComplete) return [`This covers any number of ${listed(all)}.`];
   if (unlimitedFaults === undefined) return [];
   const faults = `any number of ${listed(unlimitedFaults.map(pluralOf))}`;
   if (result.violations.some(repeatsFault))

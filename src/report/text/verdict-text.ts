@@ -2,26 +2,22 @@
 
 import type { Finding, PropertyResult, SearchResult } from "../../search/result.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
-import { assumptionsText, claimsAbsence } from "../assumptions.ts";
+import { assumedInWords } from "../assumptions.ts";
+import { type ConclusionKind, conclusionOf, onlyAssumes } from "../conclusion.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
-import { isComplete, isLeftOut, isOnlyCounted, REFINES, type RunInfo } from "../run-info.ts";
+import { isLeftOut, REFINES, type RunInfo } from "../run-info.ts";
 import { oneOfEachGroup, switchedOffInWords } from "../shortcuts/shortcuts.ts";
-import { causesInWords, hasOnlyKnown } from "./findings.ts";
-import {
-  findingsInWords,
-  NO_PROOF,
-  noEvidenceInWords,
-  stallsInWords,
-  toleratedInWords,
-} from "./simulation-text.ts";
+import { causesInWords } from "./findings.ts";
+import { findingsInWords, NO_PROOF, stallsInWords, toleratedInWords } from "./simulation-text.ts";
 import { thrower } from "./trace-text.ts";
 import { unlimitedInWords } from "./unlimited-text.ts";
 
 /** Returns the verdict. If it claims that something holds, appends the assumptions behind that claim. */
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
+  const { kind, claimsAbsence, assumed } = conclusionOf(run, result);
   const outcome = [
-    noEvidenceInWords(result) ?? outcomeInWords(run, result),
+    outcomeInWords(kind, run, result),
     ...unlimitedInWords(run, result),
     ...findingsInWords(result),
     ...causesInWords(result),
@@ -29,11 +25,10 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     ...skippingInWords({ run, result }),
     ...oneOfEachGroup(run.shortcuts?.switchedOff).map(switchedOffInWords),
   ].join(" ");
-  const isAbsent = claimsAbsence(result);
   const isAuditCut =
     run.implementation && run.audited && result.stopped?.by === "seconds" && result.states.queued === 0;
   const cut = isAuditCut && "The audit of the driver's digests did not finish.";
-  if (!isAbsent) return [outcome, cut, assumptionsText(run, result)].filter(Boolean).join(" ");
+  if (!claimsAbsence) return [outcome, cut, ...assumedInWords(assumed)].filter(Boolean).join(" ");
   const uncovered = run.uncovered && `NOT ALL VALUES were explored: ${run.uncovered.join("; ")}.`;
   const audit = run.audited
     ? "Every step into a digest was followed by every input that the search gave there, and the answers agreed."
@@ -43,7 +38,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     (run.implementation.lacksDigests
       ? `The driver of ${run.implementation.library} gives no digests, so each history of a node counted as a state of its own.`
       : `This verdict on ${run.implementation.library} rests on the driver's digests. ${audit}`);
-  return [outcome, digests, assumptionsText(run, result), uncovered].filter(Boolean).join(" ");
+  return [outcome, digests, ...assumedInWords(assumed), uncovered].filter(Boolean).join(" ");
 }
 
 /** Returns the sentences of a verdict about the checks that the options left out. */
@@ -99,7 +94,7 @@ function reduceInWords({ reduce, failure, properties }: SearchResult): string[] 
 }
 
 /** Returns the outcome in one sentence. A run that stopped at a limit says that it has no verdict. */
-function outcomeInWords(run: RunInfo, result: SearchResult): string {
+function outcomeInWords(kind: ConclusionKind, run: RunInfo, result: SearchResult): string {
   const { failure, stopped, violations } = result;
   if (failure !== null) {
     const where =
@@ -107,65 +102,54 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
     const report = failure.kind === "internal" ? " This is a bug in dscheck; please report it." : "";
     return `FAILED: ${where}${unbroken(failure.message)}.${report}`.replace(/([.!?])\.(?= |$)/, "$1");
   }
-  const refinement = run.files?.refines === undefined ? null : refinementInWords(run, result);
-  if (refinement !== null) return refinement;
-  if (violations.length > 0 && result.findings !== undefined)
-    return newFindingsInWords(result.findings, violations[0]);
-  if (violations.length > 0) return violationsInWords(violations, result.properties);
-  if (hasOnlyKnown(result) && stopped?.by === "sample")
-    return "NOTHING NEW was found by simulation: no verdict.";
-  if (isComplete(result) && run.declared.notation !== undefined && run.declared.variables.length === 0)
-    return "HOLDS: every assumption is true; the module has no variables.";
-  if (isComplete(result) && isOnlyCounted(run, result))
-    return "COUNTED the states only: no property was checked, and the deadlock check was off.";
-  if (result.verdict === "holds-within" && result.states.queued > 0)
-    return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)} in the states that were explored; TLCSet("exit") ended the search with ${plural(result.states.queued, "state")} still queued.`;
-  const fair = inFairBehaviours(result);
-  const initial = result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name);
-  if (initial.length > 0 && (result.verdict === "holds" || result.verdict === "holds-within")) {
-    const others =
-      initial.length === result.properties.length
-        ? ""
-        : `. The other properties hold in every reachable state${fair}`;
-    const said = `${listed(initial)} ${initial.length === 1 ? "holds" : "hold"} in the initial states (later states are not checked)${others}`;
-    return result.verdict === "holds"
-      ? `HOLDS: ${said}.`
-      : `HOLDS WITHIN BOUNDS: ${said}, within the bounds below.`;
-  }
-  switch (result.verdict) {
+  const [first, ...later] = violations;
+  switch (kind) {
     case "holds":
-      return `HOLDS: ${whatHolds(run, result)} in every reachable state${fair}.`;
     case "holds-within":
-      return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)}${fair && ` in every state${fair}`} within the bounds below.`;
+      return holdsInWords(kind === "holds-within", run, result);
+    case "counted":
+      return "COUNTED the states only: no property was checked, and the deadlock check was off.";
+    case "refines":
+    case "refines-within":
+      return `REFINES${kind === "refines" ? "" : " WITHIN BOUNDS"}: ${run.meanings[REFINES]}. The abstract spec's fairness is not checked, so its liveness properties do not carry over.`;
+    case "does-not-refine": {
+      const others = later.length === 0 ? "" : ` ${violationsInWords(later, [])}`;
+      return `DOES NOT REFINE after ${plural(first.trace.length - 1, "step")}: ${first.message.split("\n", 1)[0]}${others}`;
+    }
+    case "vacuous":
+      return "VACUOUS: the map gives the same abstract state for all reachable states, so refinement says nothing.";
     case "unreached": {
       const names = result.properties.filter((p) => p.verdict === "unreached").map((p) => p.name);
       const within = result.bounds.some((bound) => bound.hit) ? " within the bounds below" : "";
       return `UNREACHED: ${names.join(", ")} ${names.length === 1 ? "is" : "are"} not true in any reachable state${within}.`;
     }
-    default:
-      return stopped === null
-        ? `${result.verdict.toUpperCase()}.`
-        : stopped.by === "bounds"
-          ? undecidedInWords(result)
-          : [stoppedInWords(run, stopped, result.sampled), ...unshownInWords(stopped)].join(" ");
+    case "undecided":
+      return undecidedInWords(result);
+    case "nothing-new":
+      return "NOTHING NEW was found by simulation: no verdict.";
+    case "no-evidence":
+      return `NO EVIDENCE: this simulation is no pass, because ${result.noEvidence}.`;
   }
+  if (first !== undefined && result.findings) return newFindingsInWords(result.findings, first);
+  if (first !== undefined) return violationsInWords(violations, result.properties);
+  if (stopped === null) return `${kind.toUpperCase()}.`;
+  return [stoppedInWords(run, stopped, result.sampled), ...unshownInWords(stopped)].join(" ");
 }
 
-/** Returns the answer to `--refines`; null if the run ended for another reason, such as a limit or a deadlock. */
-function refinementInWords(
-  { meanings }: RunInfo,
-  { verdict, violations, properties }: SearchResult,
-): string | null {
-  const [first] = violations;
-  if (first !== undefined && isOfProperty(first, REFINES) && !isError(first)) {
-    const others = violations.length === 1 ? "" : ` ${violationsInWords(violations.slice(1), [])}`;
-    return `DOES NOT REFINE after ${plural(first.trace.length - 1, "step")}: ${first.message.split("\n", 1)[0]}${others}`;
-  }
-  if (!properties.some((one) => one.name === REFINES && one.verdict === "holds")) return null;
-  if (verdict === "unreached")
-    return "VACUOUS: the map gives the same abstract state for all reachable states, so refinement says nothing.";
-  if (verdict !== "holds" && verdict !== "holds-within") return null;
-  return `REFINES${verdict === "holds" ? "" : " WITHIN BOUNDS"}: ${meanings[REFINES]}. The abstract spec's fairness is not checked, so its liveness properties do not carry over.`;
+function holdsInWords(isBounded: boolean, run: RunInfo, result: SearchResult): string {
+  if (isBounded && result.states.queued > 0)
+    return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)} in the states that were explored; TLCSet("exit") ended the search with ${plural(result.states.queued, "state")} still queued.`;
+  if (onlyAssumes(run)) return "HOLDS: every assumption is true; the module has no variables.";
+  const fair = inFairBehaviours(result);
+  const initial = result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name);
+  if (initial.length === 0)
+    return isBounded
+      ? `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)}${fair && ` in every state${fair}`} within the bounds below.`
+      : `HOLDS: ${whatHolds(run, result)} in every reachable state${fair}.`;
+  const hasOthers = initial.length < result.properties.length;
+  const others = hasOthers ? `. The other properties hold in every reachable state${fair}` : "";
+  const said = `${listed(initial)} ${initial.length === 1 ? "holds" : "hold"} in the initial states (later states are not checked)${others}`;
+  return isBounded ? `HOLDS WITHIN BOUNDS: ${said}, within the bounds below.` : `HOLDS: ${said}.`;
 }
 
 function inFairBehaviours({ properties }: SearchResult): string {

@@ -140,9 +140,9 @@ function OpenedLine({ ui }: { readonly ui: UiState }) {
   );
 }
 
-function lookOf(verdict: Verdict): "good" | "bad" | "warn" {
+function lookOf(verdict: Verdict | "counted"): "good" | "bad" | "warn" {
   if (verdict === "holds" || verdict === "holds-within") return "good";
-  return verdict === "stopped" ? "warn" : "bad";
+  return verdict === "stopped" || verdict === "counted" ? "warn" : "bad";
 }
 
 function factsOf(subject: Subject): { readonly label: string; readonly value: ComponentChildren }[] {

@@ -1,4 +1,6 @@
 /** Adds to a simulation's counterexamples the exhaustive search that contains them, with which a user checks a repair. */
+
+import { judgementOf } from "../../../report/conclusion.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
 import type { SearchOptions, SearchResult } from "../../../search/result.ts";
 import { MemoryGauge } from "../../../search/system/memory-gauge.ts";
@@ -56,7 +58,7 @@ export async function withExhaustiveSearch(
   };
   hooks.onFailing?.({ name: failureName(violations.at(-1)!), stage: "lowering", repeating: options });
   // A check that expects the violation is no request to repair it.
-  const lowers = options.expect === null || !isMet(options.expect, result);
+  const lowers = options.expect === null || !isMet(options.expect, judgementOf(result));
   const needed = await neededInThread(request, lowers, hooks.signal);
   if (needed === null || Object.keys(needed.parameters).length + needed.fixedBudgets.length === 0)
     return result;

@@ -6,6 +6,7 @@
  */
 
 import { wrongOption } from "../../../check/errors.ts";
+import { judgementOf } from "../../../report/conclusion.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
 import { levelOf, type WarningKind, warningsOf } from "../../../report/warnings.ts";
 import { didYouMean } from "../../../spec/did-you-mean.ts";
@@ -42,8 +43,7 @@ export function checkAllowances({ allow = {} }: CiCheck, spec: string, model: Mo
 }
 
 export function coverageOf({ expect, allow = {} }: CiCheck, { run, result }: ReportInput) {
-  const holds = result.verdict === "holds" || result.verdict === "holds-within";
-  if (expect !== "holds" || !holds) return { gaps: [], unused: [], allowed: {} };
+  if (expect !== "holds" || !judgementOf(result).isPass) return { gaps: [], unused: [], allowed: {} };
   const allowed = Object.fromEntries(ALLOWANCES.map((field) => [KINDS[field], allow[field] ?? []]));
   const warnings = warningsOf(run, result);
   return {

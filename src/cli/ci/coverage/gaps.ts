@@ -2,8 +2,9 @@
  * Judges the gaps of a check over all checks of its spec. A gap is an action that is never enabled, or a vacuous
  * property. It fails the check only if no other check closes it, because one model need not be large enough for all.
  */
+
+import { judgementOf } from "../../../report/conclusion.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
-import { sawAll } from "../../../report/run-info.ts";
 import { type Warning, warningText } from "../../../report/warnings.ts";
 import type { CiRow } from "../ci-text.ts";
 import { expectsNoFinding } from "../ci-uncovered.ts";
@@ -17,7 +18,7 @@ export function closes({ result }: ReportInput, { kind, name }: Gap): boolean {
   const isExact = (result.reduce?.rounds?.added ?? []).length === 0;
   if (kind === "never-enabled") return isExact && (result.coverage.actions[name]?.enabled ?? 0) > 0;
   const verdict = result.properties.find((property) => property.name === name)?.verdict;
-  return verdict === "violated" || (verdict === "holds" && sawAll(result));
+  return verdict === "violated" || (verdict === "holds" && judgementOf(result).sawAll);
 }
 
 /** A check that expects a violation has a wrong protocol, so it says nothing about the correct one. */

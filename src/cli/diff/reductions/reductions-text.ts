@@ -7,6 +7,7 @@ import {
   type ReductionsReport,
   type Trial,
 } from "../../../diff/reductions/reductions-report.ts";
+import { conclusionOf } from "../../../report/conclusion.ts";
 import { columns, grouped, hang, listed } from "../../../report/layout.ts";
 import type { NotePolicy } from "../../../report/notes.ts";
 import { noteLines } from "../../../report/text/notes-text.ts";
@@ -93,7 +94,7 @@ function lossLines(
   ];
 }
 
-function rowsOf({ result, trials }: ReductionsInput): string[][] {
+function rowsOf({ run, result, trials }: ReductionsInput): string[][] {
   const rowOf = (trial: Trial): string[] => [
     trial.off.length === 1 ? trial.off[0] : "all",
     `${trial.isComplete ? "" : "over "}${grouped(trial.states)}`,
@@ -102,7 +103,7 @@ function rowsOf({ result, trials }: ReductionsInput): string[][] {
   const [all, ...single] = trials;
   return [
     ["Shortcut off", "States", "Result"],
-    ["none", grouped(result.states.distinct), VERDICTS[result.verdict]],
+    ["none", grouped(result.states.distinct), VERDICTS[conclusionOf(run, result).label]],
     ...[...single, all].map(rowOf),
   ];
 }

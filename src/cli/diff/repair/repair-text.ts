@@ -5,9 +5,9 @@ import {
   type RepairReport,
   type RepairRow,
 } from "../../../diff/repair/repair-report.ts";
+import { assumedInWords } from "../../../report/assumptions.ts";
 import { columns, hang, listed, plural } from "../../../report/layout.ts";
 import type { NotePolicy } from "../../../report/notes.ts";
-import { assumedInWords } from "../../../report/run-info.ts";
 import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
 import { VERDICTS } from "../behaviour-diff-text.ts";
@@ -86,6 +86,6 @@ function caveatsOf(report: RepairReport): string[] {
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);
   if (passes.some(({ isReduced }) => isReduced))
     texts.push("The checks with --reduce cover no deadlock and no temporal property.");
-  if (assumed.length > 0) texts.push(assumedInWords(assumed));
+  texts.push(...assumedInWords(assumed));
   return texts;
 }

@@ -1,8 +1,9 @@
 /** TLC's messages for the result of a search: the errors or the line of success, the coverage and the counts. */
 import { EXIT } from "../../../check/errors.ts";
 import type { FinishedRun } from "../../../check/run/in-this-process.ts";
+import { judgementOf } from "../../../report/conclusion.ts";
 import { inNotation } from "../../../report/notation.ts";
-import { type Declared, isComplete } from "../../../report/run-info.ts";
+import type { Declared } from "../../../report/run-info.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import { failureMessages, ownWording, violationHeadings, violationMessages } from "./errors.ts";
 import { CODE, error, info, type Message, type OutputStyle, timestamp } from "./message.ts";
@@ -35,7 +36,9 @@ function outcomeMessages({ run, result }: FinishedRun, exitCode: number, style: 
     return [
       error(CODE.general, `The check did not pass: ${result.stopped?.message ?? "see the verdict above"}`),
     ];
-  return isComplete(result) ? [info(CODE.success, "Model checking completed. No error has been found.")] : [];
+  return judgementOf(result).isComplete
+    ? [info(CODE.success, "Model checking completed. No error has been found.")]
+    : [];
 }
 
 /** TLC's first number counts the new states that an action found. dscheck does not record it, as the heading says. */
