@@ -87,11 +87,12 @@ export interface NeighbourToSearch {
   readonly properties?: readonly string[];
 }
 
-/** The faults and bounds that a pass did not cover. It has at least one fault, or a command. */
-export interface Beyond {
-  readonly faultsOff: readonly string[];
-  /** The check that looks further; null if the spec allows none. */
-  readonly command: string | null;
+/** A next step for the user. src/check/advice finds them all. */
+export interface Advice {
+  readonly topic: "Outlook" | "Unbounded" | "Hidden" | "Beyond" | "Goals" | "Spent" | "Faster" | "Strongest";
+  readonly reason: string;
+  /** Alternatives, the best first. Empty if no command can work. */
+  readonly commands: readonly string[];
 }
 
 /** The options `strict` and `allowNotes`. */
@@ -134,16 +135,9 @@ export interface RunInfo {
     /** Set if a trial of the command has kept the reduction to its end. */
     readonly isConfirmed?: true;
   };
-  /** Replaces `obstacles` if the reduction stays off without those properties, and says why. */
-  readonly furtherObstacle?: string;
   /** The changes that switch shortcuts on; absent if unknown. For the text report only. */
   readonly shortcutNeeds?: readonly Need[];
-  /** The changes with which a simulation checks more goals. For the text report only. */
-  readonly goalNeeds?: readonly (Need & { readonly command: string })[];
-  /** Set after a pass within bounds, for the text report only. */
-  readonly beyond?: Beyond;
-  /** The strongest check of a packaged protocol. Set after a pass within bounds, for the text report only. */
-  readonly strongest?: { readonly covers: string; readonly command: string };
+  readonly advice?: readonly Advice[];
   /** The spec's own fault parameters that are 0; absent if there are none. */
   readonly faultsOff?: readonly string[];
   readonly declared: Declared;
@@ -217,8 +211,6 @@ export interface RunInfo {
     /** The highest number that these parameters allow. */
     readonly roundsMax: number;
   };
-  /** After a large search without a verdict: the command for any number of rounds, if the spec seems to allow it. */
-  readonly anyRounds?: string;
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The suspicions about the spec; absent if there are none. Reports read them through `noteFields`. */

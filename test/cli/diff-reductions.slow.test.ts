@@ -1,6 +1,6 @@
 /** `dscheck diff --reductions`, and the other advice on reductions, through the real command. */
 import { afterAll, expect, test } from "vitest";
-import { withAdvice } from "../../src/check/run/advising.ts";
+import { withAdvice } from "../../src/check/advice/advising.ts";
 import type { ReductionsReport } from "../../src/diff/reductions/reductions-report.ts";
 import { progressLine } from "../../src/report/progress/progress.ts";
 import { dscheck, Scratch, specText } from "./binary.ts";

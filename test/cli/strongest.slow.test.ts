@@ -2,12 +2,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { strongestCheck, strongestChecks } from "../../src/check/advice/strongest.ts";
 import { checkOptions } from "../../src/check/options/options.ts";
 import { inSpecs } from "../../src/check/packaged.ts";
 import { slashed } from "../../src/check/paths.ts";
-import { STRONGEST_CHECKS, strongestCheck } from "../../src/check/run/strongest.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
-import type { SearchResult } from "../../src/search/result.ts";
 import { dscheck, ROOT, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -36,7 +35,7 @@ function commandAfter(spec: string, directory = ROOT): string | undefined {
   return /^Strongest .*?(npx [^\n]*)/ms.exec(stdout)?.[1];
 }
 
-test.for(STRONGEST_CHECKS)("a pass leads to the README's command for $spec", ({ after, spec }) => {
+test.for(strongestChecks())("a pass leads to the README's command for $spec", ({ after, spec }) => {
   const command = commandAfter(`specs/${after[0]}`);
   expect(command).toContain(spec);
   expect(readFileSync(join(ROOT, "README.md"), "utf8").split("\n")).toContain(command);
@@ -48,22 +47,23 @@ test("the command names the packaged file from another directory", () => {
   );
 });
 
-test("only a pass of the unchanged protocol has the line", () => {
-  const hasLine = ({
-    path = inSpecs("raft.ts"),
-    isRecorded = true,
-    verdict = "holds-within",
-    set = {},
-    nodes = 5,
-  }) => {
+test("only the unchanged protocol has the line", () => {
+  const hasLine = ({ path = inSpecs("raft.ts"), isRecorded = true, set = {}, nodes = 5 }) => {
     const options = { ...checkOptions({ set }, "program"), printsText: true };
     const run = { shortcuts: { isRecorded }, parameters: { nodes } } as unknown as RunInfo;
-    return "strongest" in strongestCheck(path, run, { verdict } as SearchResult, options);
+    return strongestCheck(path, run, options).length > 0;
   };
   expect(hasLine({ set: { requests: 1 } })).toBe(true);
   expect(hasLine({ nodes: 3 })).toBe(false);
   expect(hasLine({ isRecorded: false })).toBe(false);
   expect(hasLine({ path: scratch.write("specs/raft.ts", readFileSync(inSpecs("raft.ts"))) })).toBe(false);
   expect(hasLine({ set: { bug: "vote-not-persisted" } })).toBe(false);
-  expect(hasLine({ verdict: "violated" })).toBe(false);
+});
+
+test("a search without a pass has no such line", () => {
+  const { code, stdout } = dscheck(
+    ["specs/raft.ts", "--nodes", "5", "--max-states", "1", "--workers", "1"],
+    ROOT,
+  );
+  expect([code, stdout.includes("Strongest")]).toEqual([152, false]);
 });

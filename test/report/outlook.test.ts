@@ -1,6 +1,6 @@
 /** The advice after a search has stopped at a limit. */
 import { expect, test } from "vitest";
-import { outlookOf } from "../../src/report/text/outlook-text.ts";
+import { outlookOf } from "../../src/check/advice/outlook.ts";
 import type { SearchResult } from "../../src/search/result.ts";
 
 function outlook(levels: number[], queued: number) {
@@ -10,14 +10,16 @@ function outlook(levels: number[], queued: number) {
 
 test("a partly filled level does not count as shrinking", () => {
   expect(outlook([1, 10, 100, 5], 104)).toEqual({
-    text: expect.stringContaining("still grow (10, then 100 states)"),
+    topic: "Outlook",
+    reason: expect.stringContaining("still grow (10, then 100 states)"),
     commands: ["simulate", "longer"],
   });
 });
 
 test("a search that is nearly done only needs more time", () => {
   expect(outlook([1, 100, 1000, 800, 500, 200], 200)).toEqual({
-    text: expect.stringContaining("nearly done"),
+    topic: "Outlook",
+    reason: expect.stringContaining("nearly done"),
     commands: ["longer"],
   });
 });

@@ -3,7 +3,7 @@
  * top level, runs in the workers, so that this thread can terminate it.
  */
 
-import { conclusionOf, judgementOf } from "../../report/conclusion.ts";
+import { conclusionOf } from "../../report/conclusion.ts";
 import { unknownRun } from "../../report/formats/failed-run.ts";
 import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
@@ -13,6 +13,7 @@ import type { SearchFailure, SearchHooks, SearchOptions, SearchResult } from "..
 import { search as searchInThreads } from "../../search/search.ts";
 import { isNameList, type PropertySelection } from "../../spec/selection.ts";
 import { isOfAction, type Violation } from "../../step/trace.ts";
+import { adviserFor } from "../advice/adviser.ts";
 import { type SearchWith, searchForVerdict } from "../attempts/search-for-verdict.ts";
 import { mayHaveRepair } from "../compare/repair.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
@@ -28,18 +29,11 @@ import { withSelection } from "../options/options.ts";
 import { keysText } from "../options/repeat-keys.ts";
 import { displayPath } from "../paths.ts";
 import { splittingSearch } from "../restart/splitting-search.ts";
-import { RoundsAdvice } from "../rounds/advice.ts";
 import type { Traced } from "../simulate/cause-book.ts";
 import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
 import { packageVersion } from "../version.ts";
-import { withoutObstacles } from "./advice/without-obstacles.ts";
-import { withAdvice, withPlacesInProgress } from "./advising.ts";
-import type { Pass } from "./beyond.ts";
 import { FailureProgress } from "./failure-progress.ts";
-import { NeedsAdvice } from "./needs-advice.ts";
-import { nextCommands } from "./next-commands.ts";
-import { strongestCheck } from "./strongest.ts";
 import { unloadedSpec } from "./unloaded-spec.ts";
 
 export interface FinishedRun
@@ -72,12 +66,7 @@ export async function checkHere(
   const recorder = asked.recordsBranches && new (await import("./branch-recorder.ts")).BranchRecorder();
   const bundling = bundleSpec(path, asked.files, recorder ? [recorder.rule] : []);
   const progress = new FailureProgress(hooks);
-  const roundsAdvice = new RoundsAdvice(bundling, asked);
-  const needsAdvice = new NeedsAdvice(bundling, hooks.signal);
-  const advising = (watched: SearchHooks, options: CheckedOptions): SearchHooks => {
-    const explain = options.printsText ? needsAdvice.ofShortcuts : undefined;
-    return withAdvice(withPlacesInProgress(roundsAdvice.watching(watched), bundling), options, explain);
-  };
+  const { advising, ...adviser } = adviserFor(path, bundling, asked, hooks.signal);
   try {
     const { options, loadedInfo, found, repeating, tolerated, causes, notebook, watched } =
       await searchForVerdict(
@@ -92,7 +81,6 @@ export async function checkHere(
     const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
     // A limit that came between a finding and its trace would do so again.
     const command = commandFor(file, repeating, found.stopped !== null && found.unconfirmed === undefined);
-    const next = nextCommands(info, found, options, bundled.readers.length > 0);
     const search = (advised: CheckedOptions, now: SearchOptions) =>
       splittingSearch(
         unloadedSpec({ file, bundling, options: advised }),
@@ -103,11 +91,6 @@ export async function checkHere(
       ...notebook.addedTo(info, found, bundled),
       ...remarks,
       command,
-      ...(next && { next }),
-      ...(await withoutObstacles({ run: info, result: found, options, search })),
-      ...(await needsAdvice.fieldsFor(info, found, options)),
-      ...(await roundsAdvice.fieldsFor(found)),
-      ...strongestCheck(path, info, found, options),
     };
     const findings = causes?.fields((one) => commandOfFinding(file, options, one), hasRunToItsEnd(found));
     const whole = { ...found, ...toleratedFields(file, tolerated), ...findings };
@@ -115,6 +98,7 @@ export async function checkHere(
     const compared = await comparedWithRepair({ run, result: placed }, bundled, options, hooks);
     const simulated = { run, result: compared, options: repeating, bundle: bundleData(bundled) };
     const result = await progress.repeatedDuring(withExhaustiveSearch(simulated, options, watched));
+    const advised = await adviser.advised({ run, result, options, search });
     const { expect } = options;
     const conclusion = conclusionOf(run, result);
     const warningCount = warningsOf(run, result).length;
@@ -126,32 +110,22 @@ export async function checkHere(
       expected,
     };
     return {
-      run: await withBeyond({ run, result, options, bundle: bundleData(bundled) }, hooks),
+      run: advised,
       result,
       expected,
       fullStates: options.fullStates,
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,
       variablesRead: variablesRead(bundled),
       ...(recorder && { branches: recorder.branchesOf(bundled) }),
-      report: checkReport(run, result, ending, options.fullStates),
+      report: checkReport(advised, result, ending, options.fullStates),
     };
   } finally {
     progress.end();
-    await roundsAdvice.end();
-    await needsAdvice.end();
+    await adviser.end();
     const bundled = await bundling.catch(() => null);
     if (bundled !== null) hooks.onRead?.(variablesRead(bundled));
     bundled?.dispose();
   }
-}
-
-/** Adds to a pass within bounds what lies beyond them, if a text report will show it. */
-async function withBeyond(pass: Pass, { signal }: CheckHooks): Promise<RunInfo> {
-  if (judgementOf(pass.result).verdict !== "holds-within" || pass.options.printsText !== true)
-    return pass.run;
-  const { beyondOf } = await import("./beyond.ts");
-  const beyond = await beyondOf(pass, signal);
-  return beyond === null ? pass.run : { ...pass.run, beyond };
 }
 
 /** Replays the counterexamples on the repaired spec, if other parameter values are known to repair it. */

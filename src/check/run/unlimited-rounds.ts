@@ -1,10 +1,10 @@
 /** A check for any number of rounds. Its model is infinite, so no other exhaustive search can take over. */
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchOutcome } from "../../search/restart/restart.ts";
+import { simulateCommand } from "../advice/next-commands.ts";
 import { wordsFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { shellCommand } from "../system/shell.ts";
-import { simulateCommand } from "./next-commands.ts";
 
 /** The number of rounds in the command that replaces a refused check. Most bugs of Raft need no more. */
 const BOUNDED_ROUNDS = 3;

@@ -1,4 +1,6 @@
 /** The command that continues a search on Spark after it has stopped at a limit. */
+
+import { outlookOf } from "../../check/advice/outlook.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import type { Arguments } from "../arguments.ts";
@@ -17,5 +19,7 @@ export function continuedOnSpark<Run extends Pick<FinishedRun, "run" | "result">
   const limits = result.stopped?.by === "depth" ? ["max-states", "max-depth"] : ["max-states"];
   const hasSecret = (given.values.get("conf") ?? []).some((setting) => SECRET.test(setting));
   const longer = hasSecret ? null : shellCommand(["spark", given.spec!, ...givenWords(given, limits)]);
-  return { ...finished, run: { ...run, next: { ...run.next, longer } } };
+  const next = { ...run.next, longer };
+  const advice = (run.advice ?? []).map((one) => (one.topic === "Outlook" ? outlookOf(next, result) : one));
+  return { ...finished, run: { ...run, next, advice } };
 }

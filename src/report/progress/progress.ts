@@ -6,8 +6,8 @@
 
 import type { Progress } from "../../search/result.ts";
 import { bytes, capital, clock, hang, short } from "../layout.ts";
-import { type StatesLeft, statesLeft } from "../text/estimate.ts";
 import { gapsInWords } from "../text/simulation-text.ts";
+import { type StatesLeft, statesLeft } from "./estimate.ts";
 import { repeatText, stageText } from "./found-text.ts";
 
 const INTERVAL_MS = 200;

@@ -2,7 +2,7 @@
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import { judgementOf } from "../conclusion.ts";
 import { grouped, listed, plural } from "../layout.ts";
-import { dependencyText, isLeftOut, type Need, type RunInfo, unsoundReduction } from "../run-info.ts";
+import { dependencyText, isLeftOut, type RunInfo, unsoundReduction } from "../run-info.ts";
 
 function named({ properties }: SearchResult, verdict: PropertyResult["verdict"]): string[] {
   return properties.filter((property) => property.verdict === verdict).map(({ name }) => name);
@@ -114,12 +114,6 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   if (!run.deadlockChecked && result.skipIdle === undefined && result.reduce === undefined)
     texts.push(`deadlocks were not checked (${isTla ? "CHECK_DEADLOCK FALSE or " : ""}--no-deadlock)`);
   return [...texts, ...auditInWords(run, result, compact)];
-}
-
-/** Introduces the command that checks goals which need a switch or another kind of fault. */
-export function goalNeedInWords({ names, changes }: Need): string {
-  const values = Object.entries(changes).map(([name, value]) => `${name}=${value}`);
-  return `${listed(names)} ${names.length === 1 ? "needs" : "need"} ${listed(values)}:`;
 }
 
 function ignoreOffInWords({

@@ -76,21 +76,6 @@ export function reduceAdvice({ suitsReduce }: RunInfo, { reduce, isAllToAll }: S
   return ["Try --reduce, which stores sets of states, but checks no deadlock and no temporal property."];
 }
 
-const PREVENTED = { rounds: "rounds", learning: "m.ignore from learning its test" };
-
-/** Introduces the command that leaves out the properties which prevent a reduction, or says why that would not help. */
-export function obstaclesInWords({ obstacles, furtherObstacle }: RunInfo, result: SearchResult): string[] {
-  if (furtherObstacle !== undefined)
-    return [
-      `Besides the properties, another obstacle prevents ${PREVENTED[result.obstacles!.reduction]}: ${furtherObstacle}.`,
-    ];
-  if (obstacles === undefined) return [];
-  const { reduction, properties, isConfirmed } = obstacles;
-  const subject = `${listed(properties)} ${properties.length === 1 ? "prevents" : "prevent"}`;
-  const caveat = isConfirmed ? "" : " A full search may meet another obstacle.";
-  return [`${subject} ${PREVENTED[reduction]}.${caveat} To check only the other properties:`];
-}
-
 /** Says how many attempts an `m.ignore` without a test needed. */
 export function learningInWords({ ignoreLearned }: SearchResult): string[] {
   if (ignoreLearned === undefined) return [];

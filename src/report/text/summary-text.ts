@@ -5,34 +5,26 @@ import { conclusionOf } from "../conclusion.ts";
 import { setsInWords } from "../counts.ts";
 import { bytes, duration, grouped, hang, listed, plural } from "../layout.ts";
 import { noteFields } from "../notes.ts";
-import type { Beyond, Expected, RunInfo } from "../run-info.ts";
-import { oneOfEachGroup, recordedInWords } from "../shortcuts/shortcuts.ts";
+import type { Advice, Expected, RunInfo } from "../run-info.ts";
+import { recordedInWords } from "../shortcuts/shortcuts.ts";
 import { warningsOf, warningText } from "../warnings.ts";
-import { boundsInWords, checkedInWords, coverageInWords, goalNeedInWords } from "./coverage-text.ts";
+import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.ts";
 import { faultsInWords } from "./faults-text.ts";
 import { noteLines } from "./notes-text.ts";
-import { outlookOf } from "./outlook-text.ts";
-import {
-  loweringEndInWords,
-  neighboursInWords,
-  resizedInWords,
-  spentInWords,
-  walksInWords,
-} from "./simulation-text.ts";
+import { loweringEndInWords, neighboursInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
 import {
   ignoreAdvice,
   isLarge,
   isTooLarge,
   learningInWords,
   namesShortcuts,
-  obstaclesInWords,
   reduceAdvice,
   reductionAdvice,
   speedAdvice,
 } from "./speed-advice.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 import { typesLines } from "./types-text.ts";
-import { ANY_ROUNDS_ADVICE, inferredLines, roundsRows } from "./unlimited-text.ts";
+import { inferredLines, roundsRows } from "./unlimited-text.ts";
 import { verdictInWords } from "./verdict-text.ts";
 
 export function summaryLines(
@@ -62,15 +54,13 @@ export function summaryLines(
   const hasScope = !compact || violations.length === 0 || claimsAbsence;
   // A failed or interrupted search may not know its bounds, so omit the line rather than print "none".
   const hasBounds = result.bounds.some(({ hit }) => hit || !compact) || (!compact && isComplete);
-  const outlook = run.next && outlookOf(run.next, result);
-  const exhaustive = result.simulation?.exhaustive;
-  const switchedOff = oneOfEachGroup(run.shortcuts?.switchedOff);
+  const about = (topic: Advice["topic"]): Advice[] => (run.advice ?? []).filter((one) => one.topic === topic);
+  const advise = (topic: Advice["topic"], label: string = topic): string[] =>
+    about(topic).flatMap((one, at) => adviceLines(one, at === 0 ? label : "", width));
+  const whySlow = speedAdvice(result, options.recipes, run.declared.variables);
   const details = [
-    ...row("Outlook", outlook ? [outlook.text] : []),
-    // Commands are not wrapped, so that they can be copied.
-    ...(outlook?.commands ?? []).map((command, at) => (at === 0 ? "Next" : "  or").padEnd(10) + command),
-    ...row("Unbounded", run.anyRounds === undefined ? [] : [ANY_ROUNDS_ADVICE]),
-    ...(run.anyRounds === undefined ? [] : ["".padEnd(10) + run.anyRounds]),
+    ...advise("Outlook"),
+    ...advise("Unbounded"),
     ...row("Smaller", [
       ...(namesShortcuts(run, result) ? reductionAdvice(run) : []),
       ...(isTooLarge(result)
@@ -83,31 +73,21 @@ export function summaryLines(
     ...row("Bounds", hasScope && hasBounds ? [boundsInWords(result, compact)] : []),
     ...row("Faults", hasScope ? faultsInWords(run.faults ?? [], compact) : []),
     ...row("Shortcuts", recordedInWords(run.shortcuts)),
-    ...(violations.length === 0 ? switchedOff : [])
-      .filter(({ readBy }) => readBy === undefined)
-      .map(({ command }) => "Hidden".padEnd(10) + command),
-    ...(run.beyond === undefined ? [] : ["Beyond".padEnd(10) + beyondInWords(run.beyond)]),
+    ...advise("Hidden"),
+    ...advise("Beyond"),
     ...row("Coverage", coverageInWords(run, result, compact)),
-    ...(run.goalNeeds ?? []).flatMap((need, at) => [
-      ...row(at === 0 ? "Goals" : "", [goalNeedInWords(need)]),
-      "".padEnd(10) + need.command,
-    ]),
+    ...advise("Goals"),
     ...row("Walks", walksInWords(result)),
     ...row("Resized", resizedInWords(run, result)),
     ...row("Nearby", neighboursInWords(result)),
-    ...row("Spent", spentInWords(result)),
-    ...(exhaustive === undefined ? [] : ["".padEnd(10) + exhaustive.command]),
+    ...advise("Spent"),
     ...row("", loweringEndInWords(result)),
     ...row("Learned", learningInWords(result)),
     ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
     ...(compact ? [] : inferredLines(result)),
-    ...row("Faster", [
-      ...speedAdvice(result, options.recipes, run.declared.variables),
-      ...obstaclesInWords(run, result),
-    ]),
-    ...(run.obstacles === undefined ? [] : ["".padEnd(10) + run.obstacles.command]),
-    ...row("Strongest", run.strongest === undefined ? [] : [`To check ${run.strongest.covers}:`]),
-    ...(run.strongest === undefined ? [] : ["".padEnd(10) + run.strongest.command]),
+    ...row("Faster", whySlow),
+    ...advise("Faster", whySlow.length === 0 ? "Faster" : ""),
+    ...advise("Strongest"),
   ];
   const needsCommand = !isPass || expected?.met === false;
   if (!compact)
@@ -119,10 +99,15 @@ export function summaryLines(
     : [...conclusion, ...details, ...command];
 }
 
-/** The line is not wrapped, and ends with the command, so that it can be copied. */
-function beyondInWords({ faultsOff, command }: Beyond): string {
-  const faults = faultsOff.length === 0 ? [] : [`faults that were off: ${faultsOff.join(", ")}`];
-  return [...faults, ...(command === null ? [] : [`try: ${command}`])].join("; ");
+/** A line with a command is not wrapped, so that it can be copied. */
+function adviceLines({ topic, reason, commands }: Advice, label: string, width: number): string[] {
+  // The verdict already gives this reason.
+  if (topic === "Hidden") return commands.map((command) => topic.padEnd(10) + command);
+  if (topic === "Beyond")
+    return [topic.padEnd(10) + [reason, ...commands.map((one) => `try: ${one}`)].filter(Boolean).join("; ")];
+  const labels = topic === "Outlook" ? ["Next", "  or"] : [];
+  const lines = commands.map((command, at) => (labels[at] ?? "").padEnd(10) + command);
+  return [...hang(label.padEnd(10), reason, width), ...lines];
 }
 
 function countRows(result: SearchResult, compact: boolean): [label: string, text: string][] {

@@ -23,8 +23,6 @@ const PLURALS: ReadonlyMap<string, string> = new Map([
 /** The limits at which the search of an infinite model ends. */
 const LIMITS: readonly (string | undefined)[] = ["states", "seconds", "memory", "capacity", "disk"];
 
-export const ANY_ROUNDS_ADVICE = "The check of safety for any number of rounds is often far smaller:";
-
 export function unlimitedInWords(
   { unlimitedFaults, unlimitedRounds }: RunInfo,
   result: SearchResult,

@@ -1,7 +1,7 @@
 /** The advice for the packaged specs has the effect that it promises. */
 import { describe, expect, test } from "vitest";
 import raftModules from "../../../specs/raft-modules.ts";
-import { needsOfGoals, needsOfShortcuts } from "../../../src/check/run/advice/needs.ts";
+import { needsOfGoals, needsOfShortcuts } from "../../../src/check/advice/needs.ts";
 import type { CheckReport } from "../../../src/index.ts";
 import { defineSpec, type Spec } from "../../../src/spec/define-spec.ts";
 import { faultBudget, flag, integer } from "../../../src/spec/parameters.ts";

@@ -3,8 +3,7 @@
  * `--vary`. A spec may refuse a fault or have nothing to vary, so the candidates are tested before one is printed.
  */
 
-import { conclusionOf } from "../../report/conclusion.ts";
-import type { Beyond, RunInfo } from "../../report/run-info.ts";
+import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
@@ -21,17 +20,18 @@ export interface Pass {
   readonly bundle: BundleFile;
 }
 
-/** Returns null if no fault is off and no command looks further. A TLA+ spec declares neither faults nor budgets. */
-export async function beyondOf(pass: Pass, signal?: AbortSignal): Promise<Beyond | null> {
-  const { run, result, bundle } = pass;
-  if (run.declared.notation !== undefined || conclusionOf(run, result).kind === "counted") return null;
+/** Returns nothing if no fault is off and no command looks further. A TLA+ spec declares neither faults nor budgets. */
+export async function beyondOf(pass: Pass, signal?: AbortSignal): Promise<Advice[]> {
+  const { run, bundle } = pass;
+  if (run.declared.notation !== undefined) return [];
   const faultsOff = run.faultsOff ?? [];
   const candidates = candidatesFor(pass, faultsOff);
   const request = { file: run.file, bundle, searched: run.parameters, candidates };
   const found =
     candidates.length === 0 || signal?.aborted === true ? null : await firstInThread(request, signal);
-  const command = found === null ? null : commandFor(run.file, { ...pass.options, ...found }, false);
-  return command === null && faultsOff.length === 0 ? null : { faultsOff, command };
+  const commands = found === null ? [] : [commandFor(run.file, { ...pass.options, ...found }, false)];
+  const reason = faultsOff.length === 0 ? "" : `faults that were off: ${faultsOff.join(", ")}`;
+  return found === null && reason === "" ? [] : [{ topic: "Beyond", reason, commands }];
 }
 
 /** Returns the possible commands, the widest first. */

@@ -2,15 +2,17 @@
  * Builds the command that leaves out the properties which prevent a reduction (search/restart/obstacles.ts). A search drops
  * the reduction at its first obstacle, so it cannot know whether an action is one too. A trial of the command shows that.
  */
-import type { RunInfo } from "../../../report/run-info.ts";
-import { type Restart, type SearchOutcome, withoutRestart } from "../../../search/restart/restart.ts";
-import type { Obstacles, SearchOptions, SearchResult } from "../../../search/result.ts";
-import { NeverLoaded, RefusedSpec } from "../../../search/search.ts";
-import { filterOf, isNameList } from "../../../spec/selection.ts";
-import { decisive, wordsFor } from "../../options/check-words.ts";
-import { type CheckedOptions, checkOptions } from "../../options/options.ts";
-import { restartingSearch } from "../../restart/restarting-search.ts";
-import { shellCommand } from "../../system/shell.ts";
+
+import { listed } from "../../report/layout.ts";
+import type { Advice, RunInfo } from "../../report/run-info.ts";
+import { type Restart, type SearchOutcome, withoutRestart } from "../../search/restart/restart.ts";
+import type { Obstacles, SearchOptions, SearchResult } from "../../search/result.ts";
+import { NeverLoaded, RefusedSpec } from "../../search/search.ts";
+import { filterOf, isNameList } from "../../spec/selection.ts";
+import { decisive, wordsFor } from "../options/check-words.ts";
+import { type CheckedOptions, checkOptions } from "../options/options.ts";
+import { restartingSearch } from "../restart/restarting-search.ts";
+import { shellCommand } from "../system/shell.ts";
 
 /** The limit of a trial: sets for rounds, and states for learning. Either takes a few seconds with Raft. */
 const TRIAL_SIZE = { rounds: 1000, learning: 50_000 };
@@ -26,7 +28,22 @@ export interface Obstructed {
   readonly search: (options: CheckedOptions, now: SearchOptions) => Promise<SearchOutcome>;
 }
 
-type Fields = Pick<RunInfo, "obstacles" | "furtherObstacle">;
+type Fields = Pick<RunInfo, "obstacles"> & { readonly furtherObstacle?: string };
+
+/** Advises the command, or says why the reduction would stay off all the same. */
+export function obstacleAdvice({ obstacles, furtherObstacle }: Fields, result: SearchResult): Advice[] {
+  const prevented = result.obstacles?.reduction === "rounds" ? "rounds" : "m.ignore from learning its test";
+  if (furtherObstacle !== undefined) {
+    const reason = `Besides the properties, another obstacle prevents ${prevented}: ${furtherObstacle}.`;
+    return [{ topic: "Faster", reason, commands: [] }];
+  }
+  if (obstacles === undefined) return [];
+  const { properties, isConfirmed, command } = obstacles;
+  const subject = `${listed(properties)} ${properties.length === 1 ? "prevents" : "prevent"}`;
+  const caveat = isConfirmed ? "" : " A full search may meet another obstacle.";
+  const reason = `${subject} ${prevented}.${caveat} To check only the other properties:`;
+  return [{ topic: "Faster", reason, commands: [command] }];
+}
 
 /** Returns no field after a violation or a simulation, where the size of the model is of no concern. */
 export async function withoutObstacles(check: Obstructed): Promise<Fields> {

@@ -1,6 +1,5 @@
 /** Finds the command for any number of rounds once a bounded search has grown large. That search is often far smaller. */
-import type { RunInfo } from "../../report/run-info.ts";
-import { ANY_ROUNDS_ADVICE } from "../../report/text/unlimited-text.ts";
+import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
@@ -14,6 +13,8 @@ const STOPPED_FACTOR = 10;
 
 /** The walks compete with the workers for the cores, so they get more time than other advice. */
 const SECONDS_MAX = 30;
+
+const REASON = "The check of safety for any number of rounds is often far smaller:";
 
 export class RoundsAdvice {
   readonly #bundling: Promise<Bundle>;
@@ -38,21 +39,21 @@ export class RoundsAdvice {
       onProgress: (progress) => {
         if (progress.distinct >= (progress.countsSets ? LARGE.sets : LARGE.states))
           this.#finding ??= this.#find();
-        const advice = this.#command && `${ANY_ROUNDS_ADVICE} ${this.#command}`;
+        const advice = this.#command && `${REASON} ${this.#command}`;
         hooks.onProgress?.(advice === null ? progress : { advice, ...progress });
       },
     };
   }
 
-  /** Returns the field for the report of a search without a verdict. It does not wait after an interrupt. */
-  async fieldsFor({ verdict, stopped, states, reduce }: SearchResult): Promise<Pick<RunInfo, "anyRounds">> {
-    if (verdict !== "stopped") return {};
+  /** Returns the advice after a search without a verdict. It does not wait after an interrupt. */
+  async after({ verdict, stopped, states, reduce }: SearchResult): Promise<Advice[]> {
+    if (verdict !== "stopped") return [];
     const share = states.distinct / LARGE.states + (reduce?.sets?.stored ?? 0) / LARGE.sets;
     if (stopped?.by !== "interrupt" && share * STOPPED_FACTOR >= 1) {
       this.#finding ??= this.#find();
       await this.#finding;
     }
-    return this.#command === null ? {} : { anyRounds: this.#command };
+    return this.#command === null ? [] : [{ topic: "Unbounded", reason: REASON, commands: [this.#command] }];
   }
 
   /** Ends the walks. Call it before the bundle is deleted. */
@@ -72,8 +73,8 @@ export class RoundsAdvice {
       parameters: values,
       properties: options.search.properties,
     };
-    const thread = new SpecThread<typeof import("./advice-thread.ts")>(
-      new URL("./advice-thread.js", import.meta.url),
+    const thread = new SpecThread<typeof import("./any-rounds-thread.ts")>(
+      new URL("./any-rounds-thread.js", import.meta.url),
     );
     const name = await adviceFrom(
       thread,

@@ -1,20 +1,20 @@
 /** Adds to a text report the parameters that keep a shortcut off, or a goal of a simulation out of reach. */
 
 import { judgementOf } from "../../report/conclusion.ts";
-import { isLeftOut, type Need, type RunInfo } from "../../report/run-info.ts";
-import { namesShortcuts } from "../../report/text/speed-advice.ts";
+import { listed } from "../../report/layout.ts";
+import { type Advice, isLeftOut, type Need, type RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withValues } from "../shortcuts/switch-off.ts";
-import type { NeedsRequest } from "./advice/needs-thread.ts";
+import type { NeedsRequest } from "./needs-thread.ts";
 
 /** The thread may declare hundreds of models, so it gets more time than other advice. */
 const SECONDS_MAX = 30;
 
-type Fields = Pick<RunInfo, "shortcutNeeds" | "goalNeeds">;
+type Fields = Pick<RunInfo, "shortcutNeeds">;
 
 export class NeedsAdvice {
   readonly #bundling: Promise<Bundle>;
@@ -40,29 +40,24 @@ export class NeedsAdvice {
     return fields;
   };
 
-  async fieldsFor(run: RunInfo, result: SearchResult, options: CheckedOptions): Promise<Fields> {
-    if (options.printsText !== true) return {};
-    const isMiss = options.seed !== null && judgementOf(result).foundNothing;
-    return {
-      ...(namesShortcuts(run, result) && (await this.ofShortcuts(run))),
-      ...(isMiss && (await this.#ofGoals(run, result, options))),
-    };
-  }
-
   /** Ends the threads. Call it before the bundle is deleted. */
   async end(): Promise<void> {
     this.#ended.abort();
     await Promise.all(this.#ofShortcuts.values());
   }
 
-  async #ofGoals(run: RunInfo, { properties }: SearchResult, options: CheckedOptions): Promise<Fields> {
-    const goals = properties
+  async ofGoals(run: RunInfo, result: SearchResult, options: CheckedOptions): Promise<Advice[]> {
+    if (!options.printsText || options.seed === null || !judgementOf(result).foundNothing) return [];
+    const goals = result.properties
       .filter((one) => one.verdict === "not-checked" && !isLeftOut(one))
       .map(({ name }) => name);
     const needs = (await this.#find(run, "goals", goals)) ?? [];
-    const commandWith = ({ changes }: Need): string =>
-      commandFor(run.file, { ...options, parameters: withValues(options.parameters, changes) }, false);
-    return { goalNeeds: needs.map((need) => ({ ...need, command: commandWith(need) })) };
+    return needs.map(({ names, changes }) => {
+      const values = Object.entries(changes).map(([name, value]) => `${name}=${value}`);
+      const reason = `${listed(names)} ${names.length === 1 ? "needs" : "need"} ${listed(values)}:`;
+      const parameters = withValues(options.parameters, changes);
+      return { topic: "Goals", reason, commands: [commandFor(run.file, { ...options, parameters }, false)] };
+    });
   }
 
   /** Returns null if the needs are unknown. Each model of a real library would start its driver. */
@@ -73,8 +68,8 @@ export class NeedsAdvice {
   ): Promise<Need[] | null> {
     const bundle = bundleData(await this.#bundling);
     if (names.length === 0 || implementation !== undefined || this.#signal.aborted) return null;
-    const thread = new SpecThread<typeof import("./advice/needs-thread.ts")>(
-      new URL("./advice/needs-thread.js", import.meta.url),
+    const thread = new SpecThread<typeof import("./needs-thread.ts")>(
+      new URL("./needs-thread.js", import.meta.url),
     );
     return adviceFrom(
       thread,

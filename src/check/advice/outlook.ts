@@ -1,13 +1,9 @@
 /** Says how far a search got before it stopped at a limit, and which command to run next. */
-import type { SearchResult } from "../../search/result.ts";
-import { grouped, plural } from "../layout.ts";
-import type { NextCommands } from "../run-info.ts";
-import { statesLeft } from "./estimate.ts";
 
-export interface Outlook {
-  readonly text: string;
-  readonly commands: readonly string[];
-}
+import { grouped, plural } from "../../report/layout.ts";
+import { statesLeft } from "../../report/progress/estimate.ts";
+import type { Advice, NextCommands } from "../../report/run-info.ts";
+import type { SearchResult } from "../../search/result.ts";
 
 /** A search is nearly done if the high estimate of the states left is at most this share of all states. */
 const NEARLY_DONE_SHARE = 0.25;
@@ -15,15 +11,19 @@ const NEARLY_DONE_SHARE = 0.25;
 export function outlookOf(
   { longer, simulate }: NextCommands,
   { levels, states, stopped }: SearchResult,
-): Outlook {
+): Advice {
   const { text, isShrinking } = trendOf(levels, states.distinct - states.queued);
-  if (isShrinking && longer !== null) return { text: `${text} Give it more time.`, commands: [longer] };
-  if (isShrinking && stopped?.by === "memory") return { text: `${text} Raise --max-memory.`, commands: [] };
-  if (simulate === null) return { text, commands: longer === null ? [] : [longer] };
+  const advise = (step: string, ...commands: string[]): Advice => ({
+    topic: "Outlook",
+    reason: text + step,
+    commands,
+  });
+  if (isShrinking && longer !== null) return advise(" Give it more time.", longer);
+  if (isShrinking && stopped?.by === "memory") return advise(" Raise --max-memory.");
+  if (simulate === null) return longer === null ? advise("") : advise("", longer);
   // More time does not help if a variable grows without a bound.
-  if (longer === null || stopped?.growing)
-    return { text: `${text} Look for bugs by simulation.`, commands: [simulate] };
-  return { text: `${text} Look for bugs by simulation, or search for longer.`, commands: [simulate, longer] };
+  if (longer === null || stopped?.growing) return advise(" Look for bugs by simulation.", simulate);
+  return advise(" Look for bugs by simulation, or search for longer.", simulate, longer);
 }
 
 function trendOf(levels: readonly number[], expanded: number): { text: string; isShrinking: boolean } {
