@@ -16,7 +16,10 @@ type Facts = Partial<SearchResult>;
 type Limit = NonNullable<SearchResult["stopped"]>["by"];
 
 const stop = (by: Limit): Facts => ({ stopped: { by, message: "stopped", growing: "" } });
-const found = (changes: Partial<Violation>): Facts => ({ violations: [violation(changes)] });
+const found = (changes: Partial<Violation>): Facts => ({
+  violations: [violation(changes)],
+  properties: [{ name: violation(changes).property, kind: "invariant", verdict: "undecided" }],
+});
 
 const BOUND = { name: "elections", kind: "budget", limit: 2, hit: true } as const;
 const GOAL = { name: "Leader", kind: "reachable", verdict: "unreached" } as const;
