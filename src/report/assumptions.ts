@@ -2,7 +2,7 @@
 import type { SearchResult } from "../search/result.ts";
 import { listed } from "./layout.ts";
 import type { RunInfo } from "./run-info.ts";
-import type { Shortcuts } from "./shortcuts/shortcuts.ts";
+import type { Shortcuts, SwitchedOffShortcut } from "./shortcuts/shortcuts.ts";
 
 /** Returns the assumptions that were known before the search, and then those that the search met. */
 export function assumptionsOf(run: RunInfo, result: SearchResult): string[] {
@@ -41,4 +41,14 @@ function assumedOfShortcuts({ isRecorded, simplifications, tests, untested }: Sh
 /** Returns the sentence that names the assumptions, or nothing if there are none. */
 export function assumedInWords(claims: readonly string[]): string[] {
   return claims.length === 0 ? [] : [`ASSUMED, not checked: ${claims.join("; ")}.`];
+}
+
+export function switchedOffInWords({ shortcut, hides, group, readBy }: SwitchedOffShortcut): string {
+  if (group !== undefined) {
+    const names = listed(group.map((name) => `"${name}"`));
+    return `The shortcuts ${names} were switched off, because they hide ${hides} in a small model.`;
+  }
+  if (readBy !== undefined)
+    return `The shortcut "${shortcut}" was switched off, because it changes ${hides}.`;
+  return `The shortcut "${shortcut}" was switched off, because it hides ${hides} in a small model.`;
 }

@@ -1,7 +1,9 @@
 /** Makes the list of advice for one check. Advice never changes the conclusion. */
+
+import { switchedOffInWords } from "../../report/assumptions.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
-import { oneOfEachGroup, switchedOffInWords } from "../../report/shortcuts/shortcuts.ts";
+import { oneOfEachGroup } from "../../report/shortcuts/shortcuts.ts";
 import { spentInWords } from "../../report/text/simulation-text.ts";
 import { namesShortcuts } from "../../report/text/speed-advice.ts";
 import type { SearchHooks } from "../../search/result.ts";

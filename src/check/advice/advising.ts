@@ -1,6 +1,7 @@
 /** Adds advice to the progress of a large search, so that the user need not stop it to get the advice. */
+
+import { switchedOffInWords } from "../../report/assumptions.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { switchedOffInWords } from "../../report/shortcuts/shortcuts.ts";
 import { reductionAdvice } from "../../report/text/speed-advice.ts";
 import type { Progress, SearchHooks } from "../../search/result.ts";
 import type { Locator } from "../load/source-map.ts";

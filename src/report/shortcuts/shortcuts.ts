@@ -1,5 +1,4 @@
 /** The evidence for the shortcuts of a check, as data and in words. */
-import { listed } from "../layout.ts";
 
 type ParameterValues = Readonly<Record<string, number | boolean | string>>;
 
@@ -63,14 +62,4 @@ export function recordedInWords(shortcuts: Shortcuts | undefined): string[] {
 /** Returns one entry for each shortcut or group of shortcuts that was switched off. */
 export function oneOfEachGroup(switchedOff: readonly SwitchedOffShortcut[] = []): SwitchedOffShortcut[] {
   return switchedOff.filter(({ shortcut, group }) => group === undefined || group[0] === shortcut);
-}
-
-export function switchedOffInWords({ shortcut, hides, group, readBy }: SwitchedOffShortcut): string {
-  if (group !== undefined) {
-    const names = listed(group.map((name) => `"${name}"`));
-    return `The shortcuts ${names} were switched off, because they hide ${hides} in a small model.`;
-  }
-  if (readBy !== undefined)
-    return `The shortcut "${shortcut}" was switched off, because it changes ${hides}.`;
-  return `The shortcut "${shortcut}" was switched off, because it hides ${hides} in a small model.`;
 }

@@ -2,12 +2,12 @@
 
 import type { Finding, PropertyResult, SearchResult } from "../../search/result.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
-import { assumedInWords } from "../assumptions.ts";
+import { assumedInWords, switchedOffInWords } from "../assumptions.ts";
 import { type ConclusionKind, conclusionOf, onlyAssumes } from "../conclusion.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
 import { isLeftOut, REFINES, type RunInfo } from "../run-info.ts";
-import { oneOfEachGroup, switchedOffInWords } from "../shortcuts/shortcuts.ts";
+import { oneOfEachGroup } from "../shortcuts/shortcuts.ts";
 import { causesInWords } from "./findings.ts";
 import { findingsInWords, NO_PROOF, stallsInWords, toleratedInWords } from "./simulation-text.ts";
 import { thrower } from "./trace-text.ts";
