@@ -97,7 +97,7 @@ function kindOfStop({ stopped, noEvidence, findings = [] }: SearchResult): Concl
   return "stopped";
 }
 
-/** The check of a TLA+ module without variables evaluates only its ASSUME statements. */
+/** The check of a TLA+ model without a behaviour evaluates only its ASSUME statements. */
 export function onlyAssumes({ declared }: RunInfo): boolean {
   return declared.notation !== undefined && declared.variables.length === 0;
 }

@@ -19,6 +19,7 @@ import type { Tolerated } from "../simulate/findings.ts";
 import type { Simulated } from "../simulate/result.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
 import type { SimulationHooks } from "../simulate/state.ts";
+import { withModelOf } from "../upgrade/former-model.ts";
 import { packageVersion } from "../version.ts";
 import type { FailureProgress } from "./failure-progress.ts";
 import { withRewrittenLine, withSourcePlaces } from "./source-places.ts";
@@ -38,7 +39,7 @@ export function describeRun(file: string, last: LastSearch, bundled: Bundle): Ru
   const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
   // A limit that came between a finding and its trace would do so again.
   const hasLimits = found.stopped !== null && found.unconfirmed === undefined;
-  const command = commandFor(file, repeating, hasLimits);
+  const command = commandFor(file, withModelOf(repeating, info.parameters), hasLimits);
   return { ...notebook.addedTo(info, found, bundled), ...remarks, command };
 }
 

@@ -1,12 +1,13 @@
 /** Loads and validates `dscheck.config.ts`. Each error is one line that starts with the file and line number. */
 
-import { readFileSync, statSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import { refuseInMode } from "../../check/combinations/refuse.ts";
 import { documentPath } from "../../check/documents.ts";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
 import { bundle } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
+import { statOfInput } from "../../check/load/stat.ts";
 import { foundFiles, mapFiles } from "../../check/load/tla-files.ts";
 import { optionFeatures } from "../../check/options/option-features.ts";
 import { optionWords } from "../../check/options/option-table.ts";
@@ -187,7 +188,9 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       const options = checkOptions(optionsOf({ ...check, parameters, expect }), "program");
       // This refuses the field types for a spec in another language.
       typeRequest(path, options, "off");
-      refuseInMode("ci", { ci: { label: "ci" }, ...optionFeatures(options.given, "program") }, "program");
+      // Only a reduced search may have a fallback. The spec shows later whether `any` selects that search.
+      const implied = check.fallback === undefined ? options.given : { reduce: true, ...options.given };
+      refuseInMode("ci", { ci: { label: "ci" }, ...optionFeatures(implied, "program") }, "program");
     } catch (error) {
       if (error instanceof UserError) throw wrong(what, error.message, spec);
       throw error;
@@ -313,7 +316,7 @@ function signatureOf(check: CheckConfig & { readonly expect: string }): string {
 }
 
 function isFile(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  return statOfInput(path)?.isFile() === true;
 }
 
 function show(value: unknown): string {

@@ -163,8 +163,8 @@ function actionTable({ result }: ReportInput, room: number): string {
   return collapsed("How often each action was taken", lines).join("\n");
 }
 
-function runAgain({ run }: ReportInput): string {
-  return ["To run this again:", "", ...fenced([run.command], "sh")].join("\n");
+function runAgain({ run, gateCommand }: ReportInput): string {
+  return ["To run this again:", "", ...fenced([gateCommand ?? run.command], "sh")].join("\n");
 }
 
 function violationBlock(violation: Violation, input: ReportInput, room: number): string {

@@ -7,6 +7,7 @@ import { type ConclusionKind, conclusionOf, onlyAssumes } from "../conclusion.ts
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
 import { isLeftOut, REFINES, type RunInfo } from "../run-info.ts";
+import { formerModelInWords } from "../shortcuts/former-model.ts";
 import { oneOfEachGroup } from "../shortcuts/shortcuts.ts";
 import { causesInWords } from "./findings.ts";
 import { findingsInWords, NO_PROOF, stallsInWords, toleratedInWords } from "./simulation-text.ts";
@@ -24,6 +25,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     ...toleratedInWords(result),
     ...skippingInWords({ run, result }),
     ...oneOfEachGroup(run.shortcuts?.switchedOff).map(switchedOffInWords),
+    ...formerModelInWords(run),
   ].join(" ");
   const isAuditCut =
     run.implementation && run.audited && result.stopped?.by === "seconds" && result.states.queued === 0;
@@ -144,7 +146,7 @@ function outcomeInWords(kind: ConclusionKind, run: RunInfo, result: SearchResult
 function holdsInWords(isBounded: boolean, run: RunInfo, result: SearchResult): string {
   if (isBounded && result.states.queued > 0)
     return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)} in the states that were explored; TLCSet("exit") ended the search with ${plural(result.states.queued, "state")} still queued.`;
-  if (onlyAssumes(run)) return "HOLDS: every assumption is true; the module has no variables.";
+  if (onlyAssumes(run)) return "HOLDS: every assumption is true; the model has no behaviour.";
   const fair = inFairBehaviours(result);
   const initial = result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name);
   if (initial.length === 0)
