@@ -9,13 +9,12 @@ import type {
   SearchResult,
 } from "../search/result.ts";
 import type { Place, Subformula } from "../step/trace.ts";
-/** The declarations of a model, for reports that list or draw them. */
-import { queuedOf } from "./counts.ts";
 import { listed } from "./layout.ts";
 import type { LibraryVariables, Notation } from "./notation.ts";
 import type { Shortcuts } from "./shortcuts/shortcuts.ts";
 import type { TypeCheck } from "./type-check.ts";
 
+/** The declarations of a model, for reports that list or draw them. */
 export interface Declared {
   /** Set only for a TLA+ spec. */
   readonly notation?: Notation;
@@ -88,11 +87,12 @@ export interface NeighbourToSearch {
   readonly properties?: readonly string[];
 }
 
-/** The faults and bounds that a pass did not cover. It has at least one fault, or a command. */
-export interface Beyond {
-  readonly faultsOff: readonly string[];
-  /** The check that looks further; null if the spec allows none. */
-  readonly command: string | null;
+/** A next step for the user. src/check/advice finds them all. */
+export interface Advice {
+  readonly topic: "Outlook" | "Unbounded" | "Hidden" | "Beyond" | "Goals" | "Spent" | "Faster" | "Strongest";
+  readonly reason: string;
+  /** Alternatives, the best first. Empty if no command can work. */
+  readonly commands: readonly string[];
 }
 
 /** The options `strict` and `allowNotes`. */
@@ -135,16 +135,9 @@ export interface RunInfo {
     /** Set if a trial of the command has kept the reduction to its end. */
     readonly isConfirmed?: true;
   };
-  /** Replaces `obstacles` if the reduction stays off without those properties, and says why. */
-  readonly furtherObstacle?: string;
   /** The changes that switch shortcuts on; absent if unknown. For the text report only. */
   readonly shortcutNeeds?: readonly Need[];
-  /** The changes with which a simulation checks more goals. For the text report only. */
-  readonly goalNeeds?: readonly (Need & { readonly command: string })[];
-  /** Set after a pass within bounds, for the text report only. */
-  readonly beyond?: Beyond;
-  /** The strongest check of a packaged protocol. Set after a pass within bounds, for the text report only. */
-  readonly strongest?: { readonly covers: string; readonly command: string };
+  readonly advice?: readonly Advice[];
   /** The spec's own fault parameters that are 0; absent if there are none. */
   readonly faultsOff?: readonly string[];
   readonly declared: Declared;
@@ -222,8 +215,6 @@ export interface RunInfo {
     /** The highest number that these parameters allow. */
     readonly roundsMax: number;
   };
-  /** After a large search without a verdict: the command for any number of rounds, if the spec seems to allow it. */
-  readonly anyRounds?: string;
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The suspicions about the spec; absent if there are none. Reports read them through `noteFields`. */
@@ -247,10 +238,6 @@ export interface AddedProperty {
 /** Returns a phrase such as `the reduction "payload" depends on it`. */
 export function dependencyText(reductions: readonly string[]): string {
   return `the ${reductions.length === 1 ? "shortcut" : "shortcuts"} ${listed(reductions.map((name) => `"${name}"`))} ${reductions.length === 1 ? "depends" : "depend"} on it`;
-}
-
-export function assumedInWords(claims: readonly string[]): string {
-  return `ASSUMED, not checked: ${claims.join("; ")}.`;
 }
 
 /** Returns a message if a reduction depends on a violated property, which makes every "holds" unreliable; else null. */
@@ -282,39 +269,6 @@ export function whyNotChecked(property: SearchResult["properties"][number]): str
   return isLeftOut(property)
     ? "--reduce checks no temporal property"
     : "the model's parameters are too small for this property";
-}
-
-/** Whether the search explored every state within the bounds and found no violation. */
-export function isComplete(result: SearchResult): boolean {
-  return (
-    result.stopped === null &&
-    result.failure === null &&
-    queuedOf(result) === 0 &&
-    (result.verdict === "holds" || result.verdict === "holds-within" || result.verdict === "unreached")
-  );
-}
-
-/** Whether a run has checked nothing, and only counted the states. */
-export function isOnlyCounted(
-  { deadlockChecked, hasAssertions }: RunInfo,
-  { properties }: SearchResult,
-): boolean {
-  return properties.length === 0 && !deadlockChecked && !hasAssertions;
-}
-
-/** Whether the search explored every state within the bounds, with or without violations. */
-export function sawAll(result: SearchResult): boolean {
-  const { stopped, failure, properties, violations } = result;
-  // A stop by "bounds" comes after a full search. It only means that the bounds leave a temporal property undecided.
-  const isUndecidable = stopped?.by === "bounds";
-  return (
-    isComplete(result) ||
-    ((stopped === null || isUndecidable) &&
-      failure === null &&
-      queuedOf(result) === 0 &&
-      properties.every(({ verdict }) => verdict !== "undecided" || isUndecidable) &&
-      violations.every(({ kind }) => kind !== "action-error"))
-  );
 }
 
 /** Parameter values that some goals or shortcuts need. */

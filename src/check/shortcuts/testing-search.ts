@@ -6,8 +6,8 @@
  */
 
 import type { Objection, SwitchedOffShortcut } from "../../plan/objection.ts";
-import { claimsAbsence } from "../../report/assumptions.ts";
-import { isComplete, type RunInfo } from "../../report/run-info.ts";
+import { amended, judgementOf } from "../../report/conclusion.ts";
+import type { RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts/shortcuts.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
 import type { Note, Observation } from "../../spec/notes.ts";
@@ -15,7 +15,6 @@ import { type HiddenRead, hiddenReadsIn } from "../../spec/shortcuts/hidden-fiel
 import { switchNameOf } from "../../spec/shortcuts/switch.ts";
 import { firstByKey } from "../../util/maps.ts";
 import { orElse } from "../errors.ts";
-import { foundNothing } from "../exit-code.ts";
 import type { Bundle } from "../load/bundle.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { Searched } from "../simulate/state.ts";
@@ -68,7 +67,8 @@ export class ShortcutTester {
     const { loadedInfo: run, found } = last;
     if (run === null) return { searched: last, objection: null };
 
-    const isPass = found.failure === null && (claimsAbsence(found) || foundNothing(found));
+    const isPass =
+      found.failure === null && (judgementOf(found).claimsAbsence || judgementOf(found).foundNothing);
     const reads = readsOfShortcuts(last, run, isPass);
     const request = isPass && reads.length === 0 ? requestOf(run, found, options) : null;
     const began = performance.now();
@@ -127,9 +127,7 @@ function readsOfShortcuts({ notebook, found }: Observed, run: RunInfo, isPass: b
 }
 
 function asInterrupted(found: SearchResult): SearchResult {
-  return {
-    ...found,
-    verdict: found.violations.length > 0 ? found.verdict : "stopped",
+  return amended(found, {
     stopped: {
       by: "interrupt",
       message: "interrupted while the shortcuts were being tested; no verdict",
@@ -138,7 +136,7 @@ function asInterrupted(found: SearchResult): SearchResult {
     properties: found.properties.map((one) =>
       ["holds", "vacuous", "unreached"].includes(one.verdict) ? { ...one, verdict: "undecided" } : one,
     ),
-  };
+  });
 }
 
 function withShortcuts(
@@ -149,7 +147,10 @@ function withShortcuts(
   const { reductionsOn: on = [], simplifications = [] } = run;
   if (on.length + simplifications.length + evidence.switchedOff.length === 0) return run;
   // Random walks can miss the failure that the test has found.
-  const missed = foundNothing(found) && !isComplete(found) ? oneOfEachGroup(evidence.switchedOff) : [];
+  const missed =
+    judgementOf(found).foundNothing && !judgementOf(found).isComplete
+      ? oneOfEachGroup(evidence.switchedOff)
+      : [];
   const notes = missed
     .filter(({ readBy }) => readBy === undefined)
     .map(

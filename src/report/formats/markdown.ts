@@ -3,8 +3,8 @@
  * To fit, a page first omits diagrams, then initial states, then steps from the middle of a trace, each with a note.
  */
 
-import type { SearchResult } from "../../search/result.ts";
 import { type Ending, meaningOf, type Place, type TraceStep, type Violation } from "../../step/trace.ts";
+import { conclusionOf } from "../conclusion.ts";
 import { countFacts } from "../counts.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital, grouped, plural } from "../layout.ts";
@@ -73,7 +73,7 @@ function leftOut(count: number, what: string): string[] {
 }
 
 function heading({ run, result }: ReportInput): string {
-  return `## ${escaped(run.spec)}: ${escaped(result.verdict)}`;
+  return `## ${escaped(run.spec)}: ${escaped(conclusionOf(run, result).label)}`;
 }
 
 function head({ run, result, expected, sourceRoot }: ReportInput, room: number, hasFailed: boolean): string {
@@ -88,7 +88,7 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number, 
       ? []
       : [["Expected", `${code(expected.outcome)}: ${expected.met ? "met" : "**not met**"}`]]),
     ...countFacts(result).map(({ label, value }) => [capital(label), value]),
-    ...boundsRows(result),
+    ...boundsRows({ run, result }),
   ];
   const warnings = warningsOf(run, result).map(
     ({ message, location }) =>
@@ -104,14 +104,12 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number, 
   ].join("\n");
 }
 
-function boundsRows({ bounds, failure, stopped }: SearchResult): string[][] {
-  const hit = bounds
-    .filter((bound) => bound.hit)
-    .map(({ name, limit }) => code(limit === null ? name : `${name}=${limit}`));
+function boundsRows({ run, result }: Pick<ReportInput, "run" | "result">): string[][] {
+  const { bounds } = conclusionOf(run, result);
+  if (bounds === null) return [];
+  const hit = bounds.map(({ name, limit }) => code(limit === null ? name : `${name}=${limit}`));
   if (hit.length > 0) return [["Bounds", `reached: ${hit.join(", ")}`]];
-  if (bounds.length > 0) return [["Bounds", "no bound was reached"]];
-  // A failed or stopped search may not know its bounds.
-  return failure === null && stopped === null ? [["Bounds", "none declared"]] : [];
+  return [["Bounds", result.bounds.length === 0 ? "none declared" : "no bound was reached"]];
 }
 
 export function noteParagraphs({ run }: Pick<ReportInput, "run">): string[] {

@@ -1,10 +1,11 @@
 /** Says what to do after a check has failed: how to test a repair, and how to keep the counterexample. */
 import { existsSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { errorOf, foundNothing } from "../../../check/exit-code.ts";
+import { errorOf } from "../../../check/exit-code.ts";
 import { displayPath, slashed } from "../../../check/paths.ts";
 import { shellCommand, shellWord } from "../../../check/system/shell.ts";
 import { claimOf } from "../../../report/claim.ts";
+import { judgementOf } from "../../../report/conclusion.ts";
 import type { ReportInput } from "../../../report/formats/report-input.ts";
 import { loweringEndInWords, spentInWords } from "../../../report/text/simulation-text.ts";
 import { UNFAIR, type Violation } from "../../../step/trace.ts";
@@ -34,7 +35,9 @@ export function rowWithNextSteps(row: CiRow, config: LoadedConfig, words: readon
 /** The command of a search has no expectation, and applies no rule on counts, coverage, notes or types. */
 function failsAlone({ result, report }: ReportInput): boolean {
   if (errorOf(result) !== null) return true;
-  return report.expected?.met !== true && (result.stopped?.by === "depth" || !foundNothing(result));
+  return (
+    report.expected?.met !== true && (result.stopped?.by === "depth" || !judgementOf(result).foundNothing)
+  );
 }
 
 /** More fairness can always remove a counterexample, even that of a real bug. */
