@@ -19,7 +19,7 @@ import { describeRevision, withRevision } from "./revision.js";
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 
 /** Revisions up to 0.7.0 lack this field. */
-const NEW_FIELD = /^conclusion: nothing ->/;
+const NEW_FIELD = /^(conclusion|attempts): nothing ->/;
 
 async function main() {
   const { values: given } = parseArgs({

@@ -1,7 +1,7 @@
 /** The text of a trace on a real library. */
 import { expect, test } from "vitest";
 import { fullRaftParameters, raftLibrary } from "../../specs/raft/library.ts";
-import { declaredBy } from "../../src/check/run/model-info.ts";
+import { declaredBy } from "../../src/check/prepare/model-info.ts";
 import { type DriverFunction, defineSpec } from "../../src/index.ts";
 import { changesByPosition } from "../../src/report/changes.ts";
 import { scenarioFile } from "../../src/report/formats/scenario.ts";

@@ -2,7 +2,7 @@
 import { createRequire } from "node:module";
 import { afterAll, expect, test } from "vitest";
 import type { SearchWith } from "../../src/check/attempts/search-for-verdict.ts";
-import type { CheckRequest } from "../../src/check/run/prepare.ts";
+import type { CheckRequest } from "../../src/check/prepare/prepare.ts";
 import { type Attempt, splitsOf } from "../../src/plan/plan.ts";
 import { planOf } from "../../src/search/attempt/options.ts";
 import type { SearchOptions, SearchResult } from "../../src/search/result.ts";
@@ -68,7 +68,7 @@ async function attemptsOf({ name, text, cfg, options }: Case): Promise<string> {
   );
 }
 
-test("each objection leads to the recorded searches", { timeout: 600_000 }, async () => {
+test("each case leads to the recorded searches", { timeout: 600_000 }, async () => {
   const texts = [];
   for (const one of CASES) texts.push(await attemptsOf(one));
   await expect(texts.join("\n")).toMatchFileSnapshot("attempts.txt");

@@ -1,4 +1,4 @@
-/** Small checks whose first search cannot give the verdict. Together they have every objection. */
+/** Small checks whose first search cannot give the verdict. */
 import { readFileSync } from "node:fs";
 import type { CheckOptions } from "../support/check.ts";
 

@@ -29,7 +29,15 @@ export type RawOptions = import("../../src/check/options/options.ts").RawOptions
 export type Lasting = Omit<CheckReport, "time" | "memory" | "workers" | "warnings" | "secondOpinion">;
 
 function lasting(report: CheckReport): Lasting {
-  const { time: _, memory: __, workers: ___, warnings: ____, secondOpinion: _____, ...rest } = report;
+  const {
+    time: _,
+    memory: __,
+    workers: ___,
+    warnings: ____,
+    secondOpinion: _____,
+    attempts: ______,
+    ...rest
+  } = report;
   return rest;
 }
 

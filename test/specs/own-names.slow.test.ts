@@ -151,16 +151,15 @@ describe("an own rule with a packaged name", () => {
     expect(found).toMatchObject({ syncsEntries: "not mine", "packaged.syncsEntries": false });
   });
 
-  test("has its own type, like an own parameter, and does not reach a packaged helper", () => {
+  test("has its own type, and does not reach a packaged helper", () => {
     const parameters = {
       lemmas: flag({ default: true, meaning: "" }),
-      requests: flag({ default: true, meaning: "" }),
     };
     const spec = defineRaft<{ rules: { isQuorum: (word: string) => boolean } }, typeof parameters>({
       name,
       parameters,
       change: (p) => ({
-        ownRules: () => ({ isQuorum: () => p.requests }),
+        ownRules: () => ({ isQuorum: () => p.lemmas }),
         declare: (m, { nodes, server, rules }) =>
           m.invariant("Apart", { i: nodes }, (s, { i }) => {
             const me = s.get(server, i);

@@ -11,7 +11,7 @@ import { orElse } from "../errors.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { type LoadedFile, openSpec } from "../load/load-spec.ts";
 import { type CheckedOptions, checkOptions } from "../options/options.ts";
-import { variantFor } from "../run/prepare.ts";
+import { variantFor } from "../prepare/prepare.ts";
 import { neighboursOf } from "../simulate/vary.ts";
 
 export type Candidate = Pick<CheckedOptions, "given" | "parameters">;

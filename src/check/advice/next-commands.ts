@@ -6,8 +6,9 @@ import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Mode, ModelKind } from "../combinations/features.ts";
 import { accepts } from "../combinations/refuse.ts";
 import { wordsFor } from "../options/check-words.ts";
-import { FEATURE_ROWS, optionWords } from "../options/option-table.ts";
+import { optionWords } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { simulateCommand, strictnessWords } from "../options/simulate-command.ts";
 import { shellCommand } from "../system/shell.ts";
 
 /** More time helps only after one of these limits. */
@@ -86,26 +87,6 @@ export function hasWorkForWalks(
 ): boolean {
   if (declared.notation === undefined && implementation === undefined) return true;
   return properties.length === 0 || properties.some(({ kind }) => !isTemporal(kind));
-}
-
-export function simulateCommand({ file }: RunInfo, options: CheckedOptions): string {
-  // A simulation has its own limits.
-  const { maxDepth, maxStates, maxSeconds, ...unlimited } = options.given;
-  const refused = FEATURE_ROWS.filter(([name]) => !accepts("simulate", name)).map(([name]) => [
-    name,
-    undefined,
-  ]);
-  // A refused option, such as --skip-idle, may also have turned the deadlock check off.
-  const given = { ...unlimited, ...Object.fromEntries(refused), deadlock: options.search.deadlock };
-  const words = wordsFor({ ...options, given }, true);
-  return shellCommand([file, ...words, ...strictnessWords(options), "--simulate"]);
-}
-
-/** Returns the options that decide whether type errors and notes fail the check. A checkpoint stores them itself. */
-function strictnessWords({ types, notePolicy }: CheckedOptions): string[] {
-  const { isStrict = false, allowed = [] } = notePolicy ?? {};
-  const changesOutcome = types === "error" || (isStrict && types !== null);
-  return optionWords({ types: changesOutcome ? types : undefined, strict: isStrict, allowNotes: allowed });
 }
 
 function unusedDirectory(): string {

@@ -4,6 +4,7 @@
  */
 
 import type { Objection, Reason } from "../../plan/objection.ts";
+import { listed } from "../../report/layout.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import { resultOfAttempt, type SearchOutcome } from "../../search/attempt/outcome.ts";
 import type { Obstacles, SearchOptions, SearchResult } from "../../search/result.ts";
@@ -13,7 +14,6 @@ import { searchByPlan } from "../attempts/search-by-plan.ts";
 import { decisive, wordsFor } from "../options/check-words.ts";
 import { type CheckedOptions, checkOptions } from "../options/options.ts";
 import { shellCommand } from "../system/shell.ts";
-import { listed } from "../../report/layout.ts";
 
 /** The limit of a trial: sets for rounds, and states for learning. Either takes a few seconds with Raft. */
 const TRIAL_SIZE = { rounds: 1000, learning: 50_000 };

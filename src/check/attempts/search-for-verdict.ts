@@ -9,7 +9,7 @@ import { planOf } from "../../search/attempt/options.ts";
 import type { Bundle } from "../load/bundle.ts";
 import { UNLIMITED_ROUNDS, withReduce } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import type { SpecToCheck } from "../run/unloaded-spec.ts";
+import type { SpecToCheck } from "../prepare/unloaded-spec.ts";
 import { asInCheckpoint, switchOff } from "../shortcuts/switch-off.ts";
 import { ShortcutTester } from "../shortcuts/testing-search.ts";
 import { hasUnlimitedRounds, type ModelSearched, type Surroundings, searchModel } from "./search-model.ts";

@@ -11,11 +11,11 @@ import { neverLoaded, strayError } from "../load/stray-error.ts";
 import { Notebook } from "../notes/notebook.ts";
 import { UNLIMITED_ROUNDS } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import type { FailureProgress } from "../run/failure-progress.ts";
-import { type SpecToCheck, unloadedSpec } from "../run/unloaded-spec.ts";
+import { type SpecToCheck, unloadedSpec } from "../prepare/unloaded-spec.ts";
 import type { Simulated } from "../simulate/result.ts";
 import { simulate } from "../simulate/simulate.ts";
 import type { Search, Searched, SimulationHooks } from "../simulate/state.ts";
+import type { FailureProgress } from "./failure-progress.ts";
 import { withRefusal } from "./false-ignore.ts";
 import { searchByPlan } from "./search-by-plan.ts";
 import { withBoundedCheck } from "./unlimited-rounds.ts";
@@ -86,7 +86,7 @@ async function checkpointing(
   const { file, bundling, options } = spec;
   if (options.search.checkpoint === undefined) return { options, hooks: {} };
   const bundled = await bundling;
-  const { prepareCheckpointing } = await import("../run/checkpointed-search.ts");
+  const { prepareCheckpointing } = await import("./checkpointed-search.ts");
   const hooks = { ...(signal && { signal }), onObserved: notebook.add };
   const searchOnce = (now: SearchOptions) =>
     searchInThreads(unloadedSpec(spec), now, hooks).then(resultOfAttempt, (error) =>

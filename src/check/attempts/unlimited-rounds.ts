@@ -5,7 +5,7 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { wordsFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { simulateCommand } from "../advice/next-commands.ts";
+import { simulateCommand } from "../options/simulate-command.ts";
 import { shellCommand } from "../system/shell.ts";
 
 /** The number of rounds in the command that replaces a refused check. Most bugs of Raft need no more. */

@@ -39,7 +39,7 @@ import { optionWords, parameterWords } from "../options/option-table.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { givenParameters } from "../options/options-for-spec.ts";
 import { isPackaged } from "../packaged.ts";
-import { declaredBy, runInfo } from "../run/model-info.ts";
+import { declaredBy, runInfo } from "../prepare/model-info.ts";
 import { shellCommand } from "../system/shell.ts";
 import { hasAction, parametersForSteps } from "./former-model.ts";
 import { scenarioError } from "./scenario-errors.ts";

@@ -4,31 +4,23 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
 import { isNameList, type PropertySelection } from "../../spec/selection.ts";
+import type { FailureProgress } from "../attempts/failure-progress.ts";
+import type { LastSearch } from "../attempts/search-for-verdict.ts";
 import { mayHaveRepair } from "../compare/repair.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import { fileWarnings } from "../load/data-files.ts";
 import { declaredInSource } from "../load/source-map.ts";
 import { isTla } from "../load/tla-files.ts";
-import type { Notebook } from "../notes/notebook.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";
 import { keysText } from "../options/repeat-keys.ts";
 import type { Traced } from "../simulate/cause-book.ts";
 import type { Tolerated } from "../simulate/findings.ts";
-import type { Simulated } from "../simulate/result.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
-import type { SimulationHooks } from "../simulate/state.ts";
 import { withModelOf } from "../upgrade/former-model.ts";
 import { packageVersion } from "../version.ts";
-import type { FailureProgress } from "./failure-progress.ts";
 import { withRewrittenLine, withSourcePlaces } from "./source-places.ts";
-
-type LastSearch = Simulated & {
-  readonly options: CheckedOptions;
-  readonly notebook: Notebook;
-  readonly watched: SimulationHooks;
-};
 
 export function describeRun(file: string, last: LastSearch, bundled: Bundle): RunInfo {
   const { loadedInfo, options, found, repeating, notebook } = last;

@@ -11,17 +11,17 @@ import { warningsOf } from "../../report/warnings.ts";
 import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
 import { search as searchInThreads } from "../../search/search.ts";
 import { adviserFor } from "../advice/adviser.ts";
+import { FailureProgress } from "../attempts/failure-progress.ts";
 import { type SearchWith, searchForVerdict } from "../attempts/search-for-verdict.ts";
+import { splittingSearch } from "../attempts/splitting-search.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
 import { bundleSpec } from "../load/bundle-spec.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
 import { isTla } from "../load/tla-files.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { displayPath } from "../paths.ts";
-import { splittingSearch } from "../attempts/splitting-search.ts";
+import { type SpecToCheck, unloadedSpec } from "../prepare/unloaded-spec.ts";
 import { describeRun, explainResult } from "./explain.ts";
-import { FailureProgress } from "./failure-progress.ts";
-import { type SpecToCheck, unloadedSpec } from "./unloaded-spec.ts";
 
 export interface FinishedRun
   extends Pick<

@@ -6,7 +6,7 @@ import type { Remark } from "../../spec/model/front-end.ts";
 import type { Use } from "../../spec/model/ordered.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
-import { type CheckRequest, prepare } from "../run/prepare.ts";
+import { type CheckRequest, prepare } from "../prepare/prepare.ts";
 import { type Coordinator, coordinatorOf } from "./coordinator.ts";
 import type { FileCopies } from "./data-reads.ts";
 import { layoutOf, reserveTables } from "./level-tables.ts";

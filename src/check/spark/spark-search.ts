@@ -12,7 +12,7 @@ import { EXIT, UserError } from "../errors.ts";
 import { locator } from "../load/source-map.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import { Notebook } from "../notes/notebook.ts";
-import type { CheckRequest } from "../run/prepare.ts";
+import type { CheckRequest } from "../prepare/prepare.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { presentSpec } from "../upgrade/evidence.ts";
 import { type AskCoordinator, resultOnCluster, searchOn } from "./cluster-search.ts";

@@ -2,7 +2,7 @@
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
-import { byName } from "../../check/run/model-info.ts";
+import { byName } from "../../check/prepare/model-info.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import type { DeclaredProperty } from "./minimal-faults.ts";
 

@@ -5,7 +5,7 @@ import { wrongOption } from "../../check/errors.ts";
 import { loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
-import { runInfo } from "../../check/run/model-info.ts";
+import { runInfo } from "../../check/prepare/model-info.ts";
 import { useNotation } from "../../report/notation.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import { attempt } from "../files.ts";

@@ -3,7 +3,7 @@
 import { loadSpec } from "../../check/load/load-spec.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { checkOptions } from "../../check/options/options.ts";
-import { variantFor } from "../../check/run/prepare.ts";
+import { variantFor } from "../../check/prepare/prepare.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
 import { Variants } from "../../search/walks/variants.ts";
 import { SEED } from "../../spec/model/front-end.ts";

@@ -6,7 +6,7 @@ import { declaredInSource, sourcePlace } from "../../check/load/source-map.ts";
 import { noteDeclarations } from "../../check/notes/declared-notes.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
-import { runInfo } from "../../check/run/model-info.ts";
+import { runInfo } from "../../check/prepare/model-info.ts";
 import { type AnyMap, asMap, type EventReader, eventReader, namesOf } from "../../conform/claims.ts";
 import { liftLimits } from "../../conform/lift.ts";
 import { MapError } from "../../conform/pattern.ts";

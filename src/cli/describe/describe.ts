@@ -4,7 +4,7 @@ import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { sourcePlace } from "../../check/load/source-map.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
-import { byName, declaredBy } from "../../check/run/model-info.ts";
+import { byName, declaredBy } from "../../check/prepare/model-info.ts";
 import { packageVersion } from "../../check/version.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";

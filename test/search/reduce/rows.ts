@@ -1,12 +1,11 @@
 /** Compares a reduced search with a recorded check of the manifest. */
 import { expect } from "vitest";
 import type { RecordedCheck } from "../../../src/cli/ci/config.ts";
-import type { SearchOptions } from "../../../src/search/result.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { memoryFor } from "../../support/engine.ts";
-import { type Reduced, reduced, stateCountOf } from "./reduced.ts";
+import { type Reduced, type ReducedOptions, reduced, stateCountOf } from "./reduced.ts";
 import { unsubsumed } from "./subsumed.ts";
 
 const MEMORY_BYTES = 2 ** 30;
@@ -17,7 +16,7 @@ export async function modelOfRow(row: Pick<RecordedCheck, "spec" | "parameters" 
   return spec.instantiate(spec.resolve({ ...row.parameters, ...row.faults }));
 }
 
-function searched(row: RecordedCheck, model: Model, given: Partial<SearchOptions>): Reduced | string {
+function searched(row: RecordedCheck, model: Model, given: ReducedOptions): Reduced | string {
   const options = { ...given, symmetry: row.symmetry ?? true, audit: false };
   return reduced(model, options, memoryFor(model, MEMORY_BYTES));
 }

@@ -40,7 +40,7 @@ export function hidingShortcuts(replace: Replace, values: Values): string[] {
     states: null,
     isAudited: true,
   });
-  return hidden.map(({ shortcut }) => shortcut);
+  return hidden.flatMap(({ shortcuts }) => shortcuts);
 }
 
 export function verdictsOf(

@@ -59,7 +59,7 @@ function expectAllSeen(plan: Plan, reachable: readonly string[], sendsEarly: boo
   const seen = new Set<string>();
   const found = relaxedSearch(plan, collecting(seen), sendsEarly);
   if (typeof found === "string") return found;
-  const subject = `${JSON.stringify(plan)} ${relaxed}`;
+  const subject = `${JSON.stringify(plan)} early sends: ${sendsEarly}`;
   expect(
     found.properties.filter(({ verdict }) => verdict !== "holds"),
     subject,

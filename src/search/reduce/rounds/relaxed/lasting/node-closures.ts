@@ -153,7 +153,6 @@ function tooManyRecords(moves: readonly Move[]): ObjectionError {
   const { name, location } = last.call.instance.action;
   return unfitSteps(
     `action ${name} gives a node more than ${CLOSURE_MAX.toLocaleString("en-US")} records in one round if a message may arrive repeatedly; if it counts messages, collect their senders in a Set`,
-    null,
     location,
   );
 }

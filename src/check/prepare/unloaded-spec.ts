@@ -7,7 +7,7 @@ import type { CheckRequest } from "./prepare.ts";
 export interface SpecToCheck {
   readonly file: string;
   readonly bundling: Promise<Bundle>;
-  /** The options as the user gave them. The rounds of a simulation search with other limits. */
+  /** The options as the user gave them. The searches of a simulation have other limits. */
   readonly options: CheckedOptions;
 }
 

@@ -45,7 +45,7 @@ async function checkUnlimited(loaded: LoadedFile, options: CheckedOptions): Prom
   const { spec } = loaded;
   const parameters = loaded.resolve(givenParameters(spec, options));
   if (undeclaredAny(spec.parameters, spec.withLimits(parameters)).length === 0) return;
-  const { expectLimitsRounds } = await import("../rounds/limits-rounds.ts");
+  const { expectLimitsRounds } = await import("./limits-rounds.ts");
   expectLimitsRounds(loaded, parameters, options.seed === null && options.search.depthMax === null);
 }
 
