@@ -1,6 +1,6 @@
 /** Properties of the table of plans, on every plan that any sequence of objections reaches. */
 import { expect, test } from "vitest";
-import { storedPlan } from "../../src/check/attempts/stored-plan.ts";
+import { storedPlan } from "../../src/check/checkpoints/stored-plan.ts";
 import { nextPlan, REFINEMENTS_MAX, REFUSED } from "../../src/plan/next-plan.ts";
 import type { Objection, Reason } from "../../src/plan/objection.ts";
 import {

@@ -4,9 +4,9 @@ import type { Plan } from "../../plan/plan.ts";
 import { planOf, withPlan } from "../../search/attempt/options.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../../search/attempt/outcome.ts";
 import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
+import { resumedPlan, withNewCheckpoint } from "../checkpoints/stored-plan.ts";
 import { writeInternalError } from "../errors.ts";
 import { withRefusal } from "./false-ignore.ts";
-import { resumedPlan, withNewCheckpoint } from "./stored-plan.ts";
 
 export async function searchByPlan(
   given: SearchOptions,
