@@ -56,6 +56,11 @@ async function objectionsTo({ spec, faults, parameters, properties, deadlock = t
   ];
 }
 
+/** @param {object} record */
+function write(record) {
+  writeFileSync(RECORD_FILE, `${JSON.stringify(record, null, 2)}\n`);
+}
+
 const earlier = readRecord();
 const rows = [];
 for (const { spec, files, check } of await specsWithShortcuts(ROOT)) {
@@ -66,6 +71,8 @@ for (const { spec, files, check } of await specsWithShortcuts(ROOT)) {
   for (const objection of objections) console.log(`  NOT RECORDED, because ${objection}`);
   if (objections.length === 0) rows.push([spec, hashes]);
   else process.exitCode = 1;
+  // All tests together take many minutes, so an interrupt must not lose the finished ones.
+  if (!isTested) write({ ...earlier, ...Object.fromEntries(rows) });
 }
-writeFileSync(RECORD_FILE, `${JSON.stringify(Object.fromEntries(rows), null, 2)}\n`);
+write(Object.fromEntries(rows));
 console.log(`specs/tested-sources.json has ${rows.length} specs`);

@@ -34,6 +34,8 @@ export interface LimitedResult {
   readonly states: number;
   /** Whether all states were searched, up to `depthMax`. */
   readonly isComplete: boolean;
+  /** The last level that the search has reached; absent for the check itself. */
+  readonly depth?: number;
   /** Set if a sample has reached its last level. */
   readonly hasAllLevels?: true;
   /** Set if the search stopped before its limit on states. */
@@ -92,7 +94,7 @@ function search(
 }
 
 function resultOf(
-  { violations, reached, properties, distinct, stop }: Searched,
+  { violations, reached, properties, distinct, depth, stop }: Searched,
   claim: Claim,
 ): LimitedResult {
   const isNew = ({ kind, property }: Violation): boolean =>
@@ -106,6 +108,7 @@ function resultOf(
   const undecided = stop === STOP.bounds ? properties.filter(({ verdict }) => verdict === "undecided") : [];
   return {
     states: distinct,
+    depth,
     isComplete: stop === STOP.none || stop === STOP.bounds || stop === STOP.depth,
     ...(stop === STOP.sample && { hasAllLevels: true }),
     ...((stop === STOP.memory || stop === STOP.capacity) && { lacksMemory: true }),

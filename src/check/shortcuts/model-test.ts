@@ -42,6 +42,9 @@ const THOROUGH: Effort = {
 /** Without all shortcuts, that model has millions of states in 68 levels. Its sample ends after about 100,000. */
 const LONG: Effort = { ...THOROUGH, sample: { width: 400, statesMax: 150_000 } };
 
+/** A larger model has no last level within reach. Its sample needs only to get as deep as those without one shortcut. */
+const MEDIUM: Effort = { ...THOROUGH, sample: { width: 200, statesMax: 40_000 } };
+
 /** For a pair of shortcuts that has many states. The search without all shortcuts has covered the first levels. */
 const NARROW: Effort = {
   levelStates: 0,
@@ -77,8 +80,10 @@ export class ModelTest {
   readonly #changes: ParameterValues;
   /** The shortcuts that `testAll` has switched off, unless its search was complete. */
   #forPairs: readonly string[] = [];
-  /** Whether the sample of `testAll` has reached its last level. */
-  #hasAllLevels = false;
+  /** The deepest level of `testEach`. */
+  #depth = 0;
+  /** Whether the sample of `testAll` has reached that level, or its own last one. */
+  #isDeepEnough = false;
   #firstLevels: LimitedResult | undefined;
   #withShortcuts: LimitedResult | undefined;
 
@@ -103,7 +108,8 @@ export class ModelTest {
   }
 
   testEach(names: readonly string[]): void {
-    for (const name of names) if (this.#variant.model.reductionsOn.has(name)) this.#attempt([name], THOROUGH);
+    for (const name of names.filter((one) => this.#variant.model.reductionsOn.has(one)))
+      this.#depth = Math.max(this.#depth, this.#attempt([name], THOROUGH)?.depth ?? 0);
   }
 
   /** Call `testEach` first. A shortcut stays on if the spec cannot be searched without it. */
@@ -115,14 +121,14 @@ export class ModelTest {
       names.filter((name) => this.#variant.model.reductionsOn.has(name) && !isNeeded(name)),
     );
     if (all.length < 2) return;
-    const searched = this.#attempt(all, LONG);
+    const searched = this.#attempt(all, this.#firstLevels?.isComplete ? LONG : MEDIUM);
     if (searched?.isComplete !== true) this.#forPairs = all;
-    this.#hasAllLevels = searched?.hasAllLevels === true;
+    this.#isDeepEnough = searched !== null && (searched.hasAllLevels ?? searched.depth! >= this.#depth);
   }
 
   /**
    * A pair with few states can be searched whole. Any other pair gets only a sample, which adds little if the sample of
-   * `testAll` has reached its last level.
+   * `testAll` was deep enough.
    */
   testPairs(): void {
     const names = this.#forPairs;
@@ -131,7 +137,7 @@ export class ModelTest {
     for (const pair of pairs) {
       if (pair.every((name) => small.some(({ shortcut }) => shortcut === name)))
         this.#attempt(pair, THOROUGH);
-      else if (!this.#hasAllLevels) this.#attempt(pair, NARROW);
+      else if (!this.#isDeepEnough) this.#attempt(pair, NARROW);
       if (this.hasFailure) return;
     }
   }
