@@ -178,3 +178,15 @@ describe("an own rule with a packaged name", () => {
     expect(direct.filter((text) => !text.includes("const rules = packaged("))).toEqual([]);
   });
 });
+
+test.each(["Restart", "Corrupt"])(
+  "an own action named %s is exempt from CommitMonotonic only if it is a fault",
+  (action) => {
+    const isExempt = (fault: boolean): boolean => {
+      const spec = smallRaft({ declare: (m: Model) => m.action(action, () => null, { fault }) });
+      const { properties } = modelOf(spec, { restart: 1 });
+      return properties.find((one) => one.name === "CommitMonotonic")!.except.includes(action);
+    };
+    expect([isExempt(false), isExempt(true)]).toEqual([false, true]);
+  },
+);

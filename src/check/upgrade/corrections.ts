@@ -102,6 +102,15 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
         names(module, ["invariant", "reachable"]),
     },
   ],
+  18: [
+    {
+      subject: "a variant's action with the name of a fault",
+      affects: ({ module, search }) =>
+        names(module, ["declare"]) &&
+        (imports(module, "specs/raft/define.ts") || imports(module, "specs/zab/define.ts")) &&
+        search.model.actions.some((name) => ["Restart fault", "LosePower fault", "Corrupt"].includes(name)),
+    },
+  ],
 };
 
 /** Whether a search has the module for membership, sessions, reads or compaction, and selects that module's properties. */

@@ -14,7 +14,7 @@ import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring } from "../values/unordered.ts";
 import type { Declarations } from "./declarations.ts";
 import { addFairHandlers, dropImpliedFairness, receiverVariables } from "./declare-actions.ts";
-import { isTemporal, type PropertyDefinition } from "./definitions.ts";
+import { type ActionDefinition, isTemporal, type PropertyDefinition } from "./definitions.ts";
 import { applySees } from "./sees.ts";
 
 export function seal(model: Declarations): void {
@@ -50,7 +50,11 @@ export function seal(model: Declarations): void {
           `${property.name}: the option "${property.only === null ? "except" : "only"}" names the action ${name}, which does not exist`,
         );
   for (const [at, property] of model.properties.entries())
-    if (property.only !== null || property.exceptFaults?.length)
+    if (
+      property.only !== null ||
+      property.exceptFaults?.length ||
+      property.except.some(model.naming.isOwnAction)
+    )
       model.properties[at] = { ...property, except: exemptActions(model, property) };
   applySees(model);
   checkReductions(model);
@@ -60,12 +64,16 @@ export function seal(model: Declarations): void {
 
 /** Returns the names of the actions to which a step property does not apply. */
 function exemptActions(
-  { actions }: Declarations,
-  { except, exceptFaults = [], only }: PropertyDefinition,
+  { actions, naming }: Declarations,
+  { name: property, except, exceptFaults = [], only }: PropertyDefinition,
 ): string[] {
-  const isExempt = (name: string): boolean => (only === null ? except.includes(name) : !only.includes(name));
+  // A built-in fault takes another name if a variant has its own. The packaged exemption must not pass to that action.
+  const isNamesake = ({ name, fault }: ActionDefinition): boolean =>
+    fault === null && naming.isOwnAction(name) && !naming.isOwnProperty(property);
+  const isExempt = (action: ActionDefinition): boolean =>
+    only === null ? except.includes(action.name) && !isNamesake(action) : !only.includes(action.name);
   return actions
-    .filter((action) => isExempt(action.name) || exceptFaults.some((kind) => kind === kindOf(action)))
+    .filter((action) => isExempt(action) || exceptFaults.some((kind) => kind === kindOf(action)))
     .map(({ name }) => name);
 }
 

@@ -36,6 +36,10 @@ export class OwnNames {
     return this.#ofVariant.has(key) && (this.#ofSpec.has(key) || key.startsWith("property "));
   }
 
+  readonly isOwnAction = (name: string): boolean => this.#ofVariant.has(`action ${name}`);
+
+  readonly isOwnProperty = (name: string): boolean => this.#ofVariant.has(`property ${name}`);
+
   /** Returns the name in the model to which the running code refers with `name`. */
   resolve(kind: Kind, name: string): string {
     return !this.isInVariant.value && this.#willBeTaken(`${kind} ${name}`) ? QUALIFIER + name : name;
