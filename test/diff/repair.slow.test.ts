@@ -199,3 +199,20 @@ test.each([
     code,
   );
 });
+
+test.each([
+  [152, "false"],
+  [1, "!p.fixed"],
+])("a repair gets %i if a raised budget makes it expect the goal %s", (code, goal) => {
+  const text = SURVIVOR.replace(
+    "m.invariant(",
+    `m.reachable("Goal", () => ${goal}, { expected: p.failures > 1 }); $&`,
+  );
+  expect(reportOf("diff", scratch.write("goal.ts", text), ...FIXED, "--max-nodes", "3").exitCode).toBe(code);
+});
+
+test("a repair that blocks the last node gets a caveat", () => {
+  const blocking = stopping("s.get(alive) === 1", "(s.get(alive) > 1 || !p.fixed)");
+  const { stdout } = dscheck(["diff", blocking, ...FIXED, "--max-nodes", "2"]);
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain("These states may be deadlocks.");
+});

@@ -15,7 +15,7 @@ import type { Note } from "../../../report/notes.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import type { Violation } from "../../../step/trace.ts";
 import type { Budget, Size } from "./dimensions.ts";
-import { isSameFailure, whyUnrelated } from "./shared-failure.ts";
+import { isSameFailure, whyGoalsUnrelated, whyUnrelated } from "./shared-failure.ts";
 import {
   bothAccept,
   type Changes,
@@ -113,8 +113,9 @@ export class Growth {
     const repair = await checkSubject(await withShortcutsOf(bug, this.#pair.repair), changes, mayReduce);
     this.notes.push(...(repair.run.notes ?? []));
     const [remaining] = repair.result.violations;
-    const unrelated =
-      remaining && (await whyUnrelated(this.#pair, { bug, repair }, this.#mayBeOfBudgets(remaining, raised)));
+    const unrelated = remaining
+      ? await whyUnrelated(this.#pair, { bug, repair }, this.#mayBeOfBudgets(remaining, raised))
+      : Object.keys(raised).length > 0 && (await whyGoalsUnrelated(this.#pair, { bug, repair }));
     if (unrelated) {
       this.#rows.push({ ...row, repair: repair.summary, doubt: null, unrelated });
       return bug.result;

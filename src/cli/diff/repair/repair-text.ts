@@ -86,6 +86,8 @@ function caveatsOf(report: RepairReport): string[] {
     texts.push(
       `NEVER ENABLED in the repair: ${listed(disabled)}. Make sure that the repair does not just block the protocol.`,
     );
+  if (passes.some(({ waitingForFaults }) => waitingForFaults !== undefined))
+    texts.push("In some states of the repair, only a fault is possible. These states may be deadlocks.");
   if (repaired === null && rows.some(({ bug, repair }) => (repair ?? bug).verdict === "stopped"))
     texts.push("To finish a stopped search, run its command, which has no limit on time or states.");
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);

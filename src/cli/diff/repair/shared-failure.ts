@@ -6,14 +6,17 @@ import { type Values, versionName } from "../../../check/compare/repair.ts";
 import { withSelection } from "../../../check/options/options.ts";
 import { isPackaged } from "../../../check/packaged.ts";
 import { withValues } from "../../../check/shortcuts/switch-off.ts";
+import type { SearchResult } from "../../../search/result.ts";
 import { isOfAction, isOfProperty, type Violation } from "../../../step/trace.ts";
 import type { CheckedSubject, Pair, Subject } from "./subject.ts";
 
-/** The checks of one model, in which both versions have a violation. */
+/** The checks of one model, in which both versions fail. */
 export interface BothFailed {
   readonly bug: CheckedSubject;
   readonly repair: CheckedSubject;
 }
+
+const OF_BUDGETS = "both versions have this failure with raised budgets";
 
 export function isSameFailure(one: Violation, other: Violation): boolean {
   return one.kind === other.kind && one.property === other.property;
@@ -31,9 +34,27 @@ export async function whyUnrelated(
   if (packaged === null && !mayBeOfBudgets) return null;
   if (!isSameFailure(bug.result.violations[0], failure) && !(await hasFailure(pair.bug, bug, failure)))
     return null;
-  return packaged === null
-    ? "both versions have this failure with raised budgets"
-    : `${versionName(packaged)} has this failure too`;
+  return packaged === null ? OF_BUDGETS : `${versionName(packaged)} has this failure too`;
+}
+
+/** Like `whyUnrelated`, for a repair that misses goals with raised budgets. The bug's violation has ended its own search too soon. */
+export async function whyGoalsUnrelated(
+  { bug: { thread, options } }: Pair,
+  { bug, repair }: BothFailed,
+): Promise<string | null> {
+  const goals = unreachedIn(repair.result);
+  if (goals.length === 0 || !(await thread.call("declares", bug.parameters, goals))) return null;
+  const only = { ...withSelection(options, goals), deadlock: false };
+  const { result } = await thread.check(bug.parameters, only, {
+    adjust: (all) => ({ ...all, holding: null }),
+  });
+  return goals.every((goal) => unreachedIn(result).includes(goal)) ? OF_BUDGETS : null;
+}
+
+function unreachedIn({ verdict, properties }: SearchResult): string[] {
+  return verdict === "unreached"
+    ? properties.flatMap((one) => (one.verdict === "unreached" ? one.name : []))
+    : [];
 }
 
 /** Returns the parameters that select the packaged spec, if that spec has the repair's failure; else null. */

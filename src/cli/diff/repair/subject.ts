@@ -72,6 +72,7 @@ function summaryOf({ run, result }: CheckedVersion, command: string | null): Rep
     verdict: result.verdict,
     failure: first === undefined ? null : { name: first.property, steps: first.trace.length - 1 },
     isReduced: result.reduce?.applied === true,
+    ...(result.waitingForFaults && { waitingForFaults: result.waitingForFaults }),
     assumed: assumptionsOf(run, result),
     command,
   };
