@@ -34,7 +34,7 @@ interface Kept {
 
 interface Measure {
   readonly rounds: Set<number>;
-  /** The greatest size of a collection, or the greatest number that is no round. */
+  /** The greatest size of a collection, depth of nesting, or number that is no round. */
   size: number;
 }
 
@@ -91,15 +91,16 @@ function changedBy(
 /** Counts a number as a round only if rounds/renumbering/occurrences.ts does. Omits the keys of Maps. */
 function measure({ field, values }: Kept, roundFields: ReadonlySet<string>, initial: number): Measure {
   const found: Measure = { rounds: new Set(), size: 0 };
-  const visit = (value: unknown, innermost: string): void => {
+  const visit = (value: unknown, innermost: string, depth: number): void => {
+    found.size = Math.max(found.size, depth);
     if (typeof value === "number") {
       if (!roundFields.has(innermost)) found.size = Math.max(found.size, value);
       else if (value > initial) found.rounds.add(value);
     } else if (isCollection(value)) {
       found.size = Math.max(found.size, value.count());
-      for (const member of value.values()) visit(member, innermost);
-    } else for (const [name, member] of fieldsOf(value)) visit(member, name);
+      for (const member of value.values()) visit(member, innermost, depth + 1);
+    } else for (const [name, member] of fieldsOf(value)) visit(member, name, depth + 1);
   };
-  for (const value of values) visit(value, field);
+  for (const value of values) visit(value, field, 0);
   return found;
 }
