@@ -6,13 +6,13 @@
  *   levels                   unlimited-rounds               starts over with --reduce
  *   any                      hiding-shortcuts               starts over without these shortcuts
  *   skips idle steps         needs-idle-steps               starts over with idle steps
- *   may split                large-collection               splits the collection
+ *   splits, or may split     large-collection               splits the collection, or splits it more finely
  *   splits                   any other                      never splits, because the split may be the cause
  *   any                      needs-messages                 keeps all messages of these networks
  *   any                      wrong-drop                     keeps these messages too
  *   has symmetry             asymmetric                     has no symmetry
  *   skips idle steps         broken-rule, false-ignore      starts over with idle steps
- *   levels, simulation       false-ignore                   keeps all messages, to look for a violation
+ *   levels, simulation       false-ignore                   keeps all messages; fails unless it finds a violation
  *   any                      broken-rule, error             REFUSED
  *
  *   rounds                   breaks-rounds, stale-effect    sets
@@ -30,7 +30,8 @@
  *   relaxed                  any other                      REFUSED
  *
  * A plan that starts over gets back the reductions that earlier attempts have given up, except for shortcuts. Any other new
- * plan tries splitting again. A refused check fails with the objection as its error.
+ * plan tries splitting again. An objection is also refused if its row has nothing left to give up. A refused check fails with
+ * the objection as its error.
  */
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import type { Objection, SwitchedOffShortcut } from "./objection.ts";

@@ -42,7 +42,7 @@ export interface AboutSets {
     | "unfit-steps"
     /** The local steps of one node may never end. */
     | "large-closure"
-    /** An action or a property breaks a condition of `m.rounds`. For example, it computes with the number of a round. */
+    /** An action or a property breaks a condition of `m.rounds`. For example, no method for any rounds accepts `term + 2`. */
     | "breaks-rounds"
     /** A message of an old round has an effect. */
     | "stale-effect"

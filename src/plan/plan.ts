@@ -45,7 +45,7 @@ export interface Plan extends Asked {
   readonly splits: Splits | "when-large" | "never";
   /** Whether the compact search may leave tests to a tester. */
   readonly usesTester: boolean;
-  /** Whether the relaxed search may let heartbeats leave early. */
+  /** Whether the relaxed search may take a step that only sends, such as a heartbeat, before the steps that lead to it. */
   readonly sendsEarly: boolean;
   /** "found": the relaxed search runs only because messages pile up. "tolerated": it had no verdict, so they now may. */
   readonly pileUp: "unseen" | "found" | "tolerated";

@@ -63,7 +63,14 @@ function killedAfter(ms: number, words: readonly string[]): Promise<Ended> {
 
 /** What a run has told, but for time and memory, and for how many runs it has audited since it was resumed. */
 function told(stdout: string, report: string): unknown {
-  const { time: _, memory: __, workers: ___, audit, ...document } = JSON.parse(readFileSync(report, "utf8"));
+  const {
+    time: _,
+    memory: __,
+    workers: ___,
+    attempts: ____,
+    audit,
+    ...document
+  } = JSON.parse(readFileSync(report, "utf8"));
   expect(audit).toMatchObject({ runs: expect.any(Number) });
   const text = stdout
     .replace(/^Time .*$/m, "")

@@ -212,7 +212,12 @@ test.each([
 });
 
 test("a repair that blocks the last node gets a caveat", () => {
-  const blocking = stopping("s.get(alive) === 1", "(s.get(alive) > 1 || !p.fixed)");
+  const blocking = scratch.write(
+    "blocking.ts",
+    SURVIVOR.replace("m.budget", "m.faultBudget")
+      .replace(": undefined))", ": undefined), { fault: true })")
+      .replace("=> s.set(lost,", "=> (s.get(alive) > 1 || !p.fixed) && s.set(lost,"),
+  );
   const { stdout } = dscheck(["diff", blocking, ...FIXED, "--max-nodes", "2"]);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain("These states may be deadlocks.");
 });

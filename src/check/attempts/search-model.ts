@@ -73,7 +73,8 @@ export async function searchModel(
     simulate(options, options.seed, watched, keepingMessages(search, plan)),
   );
   const { found } = simulated;
-  const objection = found.violations.length === 0 ? objectionOfAttempt(found) : null;
+  const hasTime = found.seconds < (options.search.secondsMax ?? Infinity);
+  const objection = hasTime && found.violations.length === 0 ? objectionOfAttempt(found) : null;
   return { ...simulated, found: withRefusal(found), plan, objection, notebook, watched };
 }
 

@@ -1,7 +1,7 @@
 /** The searches that test a shortcut. Only states limit them, so their results do not depend on the machine. */
 import { STOP } from "../../engine/stop.ts";
 import { FOR_MESSAGES } from "../../search/attempt/in-thread.ts";
-import { type Chosen, type Searched, searchHere } from "../../search/here/search-here.ts";
+import { type AttemptSetup, type Chosen, type Searched, searchHere } from "../../search/here/search-here.ts";
 import { LEVELS } from "../../search/kind/search-kind.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import { collectGarbage } from "../../search/system/reserved.ts";
@@ -71,8 +71,6 @@ function search(
   claim: Claim,
   limits: Pick<Chosen, "kind" | "statesMax">,
 ): LimitedResult {
-  // Each search reserves gigabytes of address space, which only a collection frees.
-  collectGarbage();
   const model = declare();
   const checked = model
     .checkedProperties(claim.properties)
@@ -89,7 +87,12 @@ function search(
     // Without a shortcut, the model has messages on which the check has not tested `m.ignore`.
     auditsIgnore: true,
   };
-  const attempt = () => ({ model: declare() });
+  const unused = [model];
+  const attempt = (): AttemptSetup => {
+    // Each attempt reserves gigabytes of address space, which only a collection frees.
+    collectGarbage();
+    return { model: unused.pop() ?? declare() };
+  };
   return resultOf(searchHere(attempt, chosen, [...FOR_MESSAGES, "false-ignore"]), claim);
 }
 

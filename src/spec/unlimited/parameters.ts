@@ -1,4 +1,4 @@
-/** Decides from the declarations whether a parameter may be "any". check/rounds/limits-rounds.ts then tries the model. */
+/** Decides from the declarations whether a parameter may be "any". check/prepare/limits-rounds.ts then tries the model. */
 
 import type { SourceLocation } from "../call-site.ts";
 import { needsNumber, UNLIMITED } from "../faults/amounts.ts";

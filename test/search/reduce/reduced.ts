@@ -1,7 +1,7 @@
 /** The reduced search in this thread, and the states that its sets contain. */
 import type { SharedMemory } from "../../../src/engine/store/memory.ts";
 import type { Reason } from "../../../src/plan/objection.ts";
-import { ObjectionError } from "../../../src/plan/objection-error.ts";
+import { objectionIn } from "../../../src/plan/objection-error.ts";
 import type { Plan } from "../../../src/plan/plan.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../../src/search/attempt/in-thread.ts";
 import { methodOn } from "../../../src/search/attempt/method.ts";
@@ -33,13 +33,7 @@ export interface ReducedOptions extends Partial<SearchOptions> {
 }
 
 const OF_SETS: readonly Reason[] = ["unfit-model", "unfit-steps", "large-closure"];
-const FOLLOWED: readonly Reason[] = [
-  ...FOR_MESSAGES,
-  ...OF_ROUNDS,
-  ...OF_SETS,
-  "tester-disagrees",
-  "pile-up",
-];
+const FOLLOWED: readonly Reason[] = [...FOR_MESSAGES, ...OF_ROUNDS, ...OF_SETS, "tester-disagrees"];
 
 /** Follows the plan of a check. Returns the search, or the reason why the plan gives up sets of states or exact rounds. */
 export function reduced(
@@ -53,7 +47,7 @@ export function reduced(
   try {
     return followPlanHere({ ...asked, method }, FOLLOWED, (plan) => {
       const isRelaxed = plan.method === "relaxed" && method !== "relaxed";
-      if (plan.method === "levels" || (isRelaxed && !mayRelax)) return reasonsOf(plan);
+      if (plan.method === "levels" || (isRelaxed && !mayRelax)) return reasonOf(plan);
       if (plan.history.length > 0) wipeMemory(memory);
       model.switchIgnoreOff(plan.ignoreOff);
       return {
@@ -62,15 +56,16 @@ export function reduced(
       };
     });
   } catch (error) {
-    if (error instanceof ObjectionError) return error.message;
+    if (objectionIn(error, [...OF_ROUNDS, ...OF_SETS])) return (error as Error).message;
     throw error;
   }
 }
 
-/** Returns the last objection. The basic search refuses more properties than the compact one, so it gives both reasons. */
-function reasonsOf({ history }: Plan): string {
-  const ofCompact = history.findLast(({ method }) => method === "compact");
-  return [...new Set([history.at(-1), ofCompact].flatMap((one) => one?.objection?.because ?? []))].join("\n");
+/** Returns the last objection. Only the compact search lets a property read a node that lags, so its reason then counts. */
+function reasonOf({ history }: Plan): string {
+  const { because } = history.at(-1)!.objection!;
+  const ofCompact = history.findLast(({ method }) => method === "compact")?.objection?.because;
+  return /^(?!action).* lags?\b/.test(because) ? (ofCompact ?? because) : because;
 }
 
 /** Like `reduced`, for a model to which the reduction applies. */
