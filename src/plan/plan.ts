@@ -5,7 +5,7 @@
 import type { Splits } from "../engine/split/plan.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
-import type { AboutSets, Reason, SwitchedOffShortcut } from "./objection.ts";
+import type { AboutSets, SwitchedOffShortcut } from "./objection.ts";
 
 export type Method =
   /** The default: a breadth-first search of all states. */
@@ -68,7 +68,7 @@ export interface GivenUp {
 export interface Attempt {
   readonly method: Method;
   /** Why this search could not give the verdict; absent if it could. */
-  readonly objection?: { readonly reason: Reason; readonly because: string };
+  readonly objection?: { readonly reason: string; readonly because: string };
 }
 
 /** The first plan has every reduction that the user allows. */

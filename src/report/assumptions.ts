@@ -1,8 +1,10 @@
 /** The unchecked assumptions of a verdict. Every report takes them from here, so a new source needs no change there. */
+
+import type { SwitchedOffShortcut } from "../plan/objection.ts";
 import type { SearchResult } from "../search/result.ts";
 import { listed } from "./layout.ts";
 import type { RunInfo } from "./run-info.ts";
-import type { Shortcuts, SwitchedOffShortcut } from "./shortcuts/shortcuts.ts";
+import type { Shortcuts } from "./shortcuts/shortcuts.ts";
 
 /** Returns the assumptions that were known before the search, and then those that the search met. */
 export function assumptionsOf(run: RunInfo, result: SearchResult): string[] {

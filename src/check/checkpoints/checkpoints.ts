@@ -2,9 +2,9 @@
 
 import { rmdirSync } from "node:fs";
 import { relative, resolve } from "node:path";
+import type { SwitchedOffShortcut } from "../../plan/objection.ts";
 import { grouped } from "../../report/layout.ts";
 import type { NotePolicy } from "../../report/notes.ts";
-import type { SwitchedOffShortcut } from "../../report/shortcuts/shortcuts.ts";
 import type { TypesMode } from "../../report/type-check.ts";
 import { CheckpointError, isResumable } from "../../search/checkpoint/checkpoint.ts";
 import {

@@ -5,8 +5,8 @@
  * combinations/table.ts says which options combine.
  */
 
+import type { SwitchedOffShortcut } from "../../plan/objection.ts";
 import type { NotePolicy, TlaFiles } from "../../report/run-info.ts";
-import type { SwitchedOffShortcut } from "../../report/shortcuts/shortcuts.ts";
 import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
 import type { SearchOptions } from "../../search/result.ts";

@@ -1,6 +1,7 @@
 /** The options of a check that is repeated without a shortcut. */
+
+import type { SwitchedOffShortcut } from "../../plan/objection.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { SwitchedOffShortcut } from "../../report/shortcuts/shortcuts.ts";
 import type { ParameterValues } from "../../search/walks/round.ts";
 import type { HiddenRead } from "../../spec/shortcuts/hidden-fields.ts";
 import { SHORTCUTS_OFF, withShortcutsOff } from "../../spec/shortcuts/switch.ts";

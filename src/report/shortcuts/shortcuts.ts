@@ -28,8 +28,6 @@ export interface UntestedShortcut {
 
 export const NEEDED_TO_START = "the initial states or the steps of startAfter need it";
 
-export type { SwitchedOffShortcut };
-
 export interface Shortcuts {
   /** The names of `m.reduces` that were on. */
   readonly on: readonly string[];

@@ -7,13 +7,7 @@ import { COMPILING_MS } from "../programs.ts";
 import { breaksBetween, type Shapes } from "./compare.ts";
 import { shapesOf } from "./record.mjs";
 
-const LAST_RELEASE = "2254af55";
-
-/** Inferred types of corrected data. This repair needs the bounds of its bug, whose run already has both numbers. */
-const CORRECTED = [
-  "specs/bugs/zk-4925.ts default.runs[].parameters.requests may now be number",
-  "specs/bugs/zk-4925.ts default.runs[].parameters.disconnect may now be number",
-];
+const LAST_RELEASE = "0512539c";
 
 function recorded(release: string): Shapes {
   return JSON.parse(gunzipSync(readFileSync(new URL(`${release}.json.gz`, import.meta.url))).toString());
@@ -22,7 +16,7 @@ function recorded(release: string): Shapes {
 test("no type of the last release has changed in a way that breaks its users", {
   timeout: COMPILING_MS,
 }, () => {
-  expect(breaksBetween(recorded(LAST_RELEASE), shapesOf(ROOT))).toEqual(CORRECTED);
+  expect(breaksBetween(recorded(LAST_RELEASE), shapesOf(ROOT))).toEqual([]);
 });
 
 test("the comparison finds the breaks between 0.5.0 and 0.6.0", () => {
