@@ -33,7 +33,7 @@ export const DIFFERENCES: readonly Difference[] = [
     reason: "its checkpoint cannot show that a spec in TypeScript compared no values by identity, and its audit took a sample",
   })),
   {
-    releases: ["8f02618", "990d50c", "1ed564e", "dd74878", "fbedefea", "c6424319", "0b0824da", "2254af55"],
+    releases: ["8f02618", "990d50c", "1ed564e", "dd74878", "fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"],
     stored: "cache",
     now: "the checks run again",
     reason: "a result is for the build of dscheck that found it, and for no other",

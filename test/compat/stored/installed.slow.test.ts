@@ -15,7 +15,7 @@ import { INSTALLED_SEARCHES } from "./installed-searches.mjs";
 
 const HERE = join(ROOT, "test/compat/stored");
 
-const RELEASES = ["fbedefea", "c6424319", "0b0824da", "2254af55"];
+const RELEASES = ["fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"];
 
 /** A search continues after an edit of a comment. But it then tests Raft's shortcuts, which takes most of its time. */
 const WITH_COMMENT = smallOrLarge(RELEASES.slice(-1), RELEASES);

@@ -15,7 +15,7 @@ import { ofOtherBuild } from "../../support/other-build.ts";
 import { DIFFERENCES, LEFT_BEHIND } from "./differences.ts";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
-const RELEASES = ["8f02618", "990d50c", "1ed564e", "dd74878", "fbedefea", "c6424319", "0b0824da", "2254af55"];
+const RELEASES = ["8f02618", "990d50c", "1ed564e", "dd74878", "fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"];
 /** Made between two releases, by the first build that had the format. */
 const PRESENT = "engine-4";
 const VERSIONS = [...RELEASES, "format-2", PRESENT];
@@ -105,7 +105,7 @@ describe.each(VERSIONS)("%s", (version) => {
       if (version === PRESENT) expect(lines).toEqual([]);
       else {
         expect(lines.join("")).toContain(`the search ${isAnew ? "restarts" : "continues"} in ${join(stored, BESIDE)}`);
-        expect(lines.at(-1)).toMatch(/to finish the old search, use the build of dscheck 0\.[1-6]\.0 that wrote the checkpoint to run: npx dscheck resume/);
+        expect(lines.at(-1)).toMatch(/to finish the old search, use the build of dscheck 0\.[1-7]\.0 that wrote the checkpoint to run: npx dscheck resume/);
         expect(filesIn(stored)).toMatchObject(before);
       }
       const { code, stdout, stderr } = run("resume", stored, "--format", "json", "--workers", "1");
@@ -113,7 +113,7 @@ describe.each(VERSIONS)("%s", (version) => {
       const { verdict, states, levels, coverage, properties } = recorded(version, stored.startsWith("tla") ? "tla-holds" : "holds");
       expect(JSON.parse(stdout)).toMatchObject({ verdict, states, levels, coverage, properties });
       if (version === PRESENT) return expect([stderr, existsSync(join(directory, stored))]).toEqual(["", false]);
-      expect(stderr).toMatch(/^dscheck: [\w-]+ still has a checkpoint from dscheck 0\.[1-6]\.0; remove the directory if you no longer need that checkpoint\n$/);
+      expect(stderr).toMatch(/^dscheck: [\w-]+ still has a checkpoint from dscheck 0\.[1-7]\.0; remove the directory if you no longer need that checkpoint\n$/);
       expect(filesIn(stored)).toEqual(before);
     },
   );
@@ -187,7 +187,7 @@ describe("what is left behind", () => {
   });
 });
 
-describe.each(["1ed564e", "dd74878", "fbedefea", "c6424319", "0b0824da", "2254af55"])("a report of a packaged spec of %s", (release) => {
+describe.each(["1ed564e", "dd74878", "fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"])("a report of a packaged spec of %s", (release) => {
   test.each(readdirSync(join(HERE, release, "packaged")))("%s is replayed by its steps", (name) => {
     const file = join(HERE, release, "packaged", name);
     const { code, stdout, stderr } = dscheck(["replay", file, "--format", "json"], ROOT);
@@ -226,7 +226,7 @@ test.each(["1ed564e", "dd74878"])("an unfinished check of dscheck ci begins anew
   expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
 
-test.each(["fbedefea", "c6424319", "0b0824da", "2254af55"])("an unfinished check of dscheck ci continues the search of %s", (release) => {
+test.each(["fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"])("an unfinished check of dscheck ci continues the search of %s", (release) => {
   open(release, "cache");
   const before = filesIn("cache/checkpoints");
   const manifest = Object.keys(before).find((file) => file.endsWith("checkpoint.json"))!;
