@@ -403,7 +403,7 @@ export const RAFT_GUARDS: readonly Guard[] = [
     guard: "a leader needs the votes of a majority",
     removals: [
       {
-        edits: [inProtocol("rules.isQuorum(me, (j) => me.votesGranted.has(j))", "true")],
+        edits: [inProtocol("packaged(rules).isQuorum(me, (j) => me.votesGranted.has(j))", "true")],
         check: DEFAULT,
         fails: "LeaderHasVotes",
       },
