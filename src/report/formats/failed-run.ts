@@ -35,6 +35,7 @@ export function errorReport(version: string, error: ReportedError): CheckReport 
 export function emptyResult(): SearchResult {
   return {
     verdict: "failed",
+    attempts: [],
     symmetry: [],
     workers: 0,
     states: { generated: 0, distinct: 0, queued: 0, boundTerminal: 0, depth: 0 },

@@ -69,7 +69,7 @@ const differs = (version: string, stored: string): boolean =>
 
 test("every directory is tried, and every difference is of one", () => {
   const names = readdirSync(HERE, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  expect(names.map(({ name }) => name).sort()).toEqual([...VERSIONS, "corrected", "spec"].sort());
+  expect(names.map(({ name }) => name).sort()).toEqual([...VERSIONS, "added-invariant", "corrected", "spec"].sort());
   for (const { releases, stored } of DIFFERENCES)
     for (const release of releases) expect(existsSync(join(HERE, release, stored))).toBe(true);
 });
