@@ -1,6 +1,7 @@
 /** Comparisons of values, clocks and look-alike records in specs that are bundled and searched as the command does. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
+import { sweepOf } from "../support/full.ts";
 
 const NATIVE = "calls equals() or is() with an array";
 const LITERAL = "with an object or array literal; the comparison is false even though the contents are equal";
@@ -192,7 +193,7 @@ ${FORMS.map(([expression]) => `(s, me, you) => ${expression},`).join("\n")}
 afterAll(() => spec.dispose());
 
 const CASES = FORMS.flatMap(([expression, answer], form) =>
-  [true, false].map((acts) => ({
+  sweepOf(2, [true, false], form).map((acts) => ({
     expression,
     answer,
     form,

@@ -63,7 +63,7 @@ test("walks fail exactly in the small specs that have a violation, and are the s
       expect(shrunk.steps.length).toBeGreaterThanOrEqual(shortest.steps);
       expect(statesOf(system, guideOf(system, shrunk)).slice(1)).toEqual(shrunk.steps.map(({ to }) => to));
     }),
-    { seed: 20261227, numRuns: seedCount(6, 20) },
+    { seed: 20261227, numRuns: seedCount(3, 20) },
   );
 });
 

@@ -16,7 +16,10 @@ export function smallOrLarge<Instance>(small: Instance, large: Instance): Instan
   return IS_FULL ? large : small;
 }
 
-/** Returns every `step`th case of a sweep, or all cases in the full form. Only for generated cases, not for written ones. */
-export function sweepOf<Case>(step: number, cases: readonly Case[]): readonly Case[] {
-  return IS_FULL ? cases : cases.filter((_, at) => at % step === 0);
+/**
+ * Returns every `step`th case of a sweep, or all cases in the full form. Only for generated cases, not for written ones. In a
+ * sweep over two lists, give the position in the outer list as `shift`, so that each member of both lists still occurs.
+ */
+export function sweepOf<Case>(step: number, cases: readonly Case[], shift = 0): readonly Case[] {
+  return IS_FULL ? cases : cases.filter((_, at) => (at + shift) % Math.min(step, cases.length) === 0);
 }

@@ -4,6 +4,7 @@
  * and Tokens.tla has 10,000. The reports in `packaged` are of the specs of that version.
  */
 import { spawnSync } from "node:child_process";
+import { sweepOf } from "../../support/full.ts";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -88,7 +89,9 @@ describe.each(VERSIONS)("%s", (version) => {
   });
 
   const searches = ["kept", "disk", "tla-kept", "tla-disk"];
-  test.each(searches.filter((stored) => existsSync(join(HERE, version, stored))))(
+  const present = searches.filter((stored) => existsSync(join(HERE, version, stored)));
+  const isOlder = RELEASES.slice(0, -1).includes(version);
+  test.each(sweepOf(isOlder ? 2 : 1, present, VERSIONS.indexOf(version)))(
     "the search in %s comes to the end that it had there, and no file of another version changes",
     (stored) => {
       open(version, stored);
@@ -188,7 +191,8 @@ describe("what is left behind", () => {
 });
 
 describe.each(["1ed564e", "dd74878", "fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"])("a report of a packaged spec of %s", (release) => {
-  test.each(readdirSync(join(HERE, release, "packaged")))("%s is replayed by its steps", (name) => {
+  const reports = readdirSync(join(HERE, release, "packaged"));
+  test.each(sweepOf(3, reports, RELEASES.indexOf(release)))("%s is replayed by its steps", (name) => {
     const file = join(HERE, release, "packaged", name);
     const { code, stdout, stderr } = dscheck(["replay", file, "--format", "json"], ROOT);
     expect([code, stderr]).toEqual([0, ""]);

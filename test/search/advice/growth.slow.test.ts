@@ -57,6 +57,7 @@ test.for<[string, () => Model, string | null]>([
   ["a long log of one term", () => growing((me) => me.set("log", List(Array(40).fill(me.term)))), null],
   ["a history by round", () => endless([winning(() => true)]), null],
   ["a log without terms", () => growing(withZeros(1000)), "lets server.log grow"],
+  ["a linked log", () => growing((me) => me.set("log", List([me.log]) as never)), "lets server.log grow"],
   ["a counter", () => growing((me) => me.set("data", me.data + 1)), "lets server.data grow"],
 ])("%s is not refused", ([, model, advice]) => {
   const growth = new Growth(model(), NO_LIMITS);

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { MemoizedSteps } from "../../../../src/diff/memoized-steps.ts";
 import { Stepper } from "../../../../src/step/stepper.ts";
 import { explore, modelOf } from "../../../support/engine.ts";
+import { sweepOf } from "../../../support/full.ts";
 import { declareProtocol, type Protocol, visible } from "./protocol.ts";
 import {
   FAULTS,
@@ -102,17 +103,22 @@ function settingsOf(faults: readonly Fault[], nodes: number): Setting[] {
   return authorsOf(faults).flatMap((own) => kinds.map((kind) => ({ nodes, kind, budgets, own })));
 }
 
+/** The usual form tries each pair with a fifth of the networks and authors. */
+function settingsOfPair(one: Fault, other: Fault, nodes: number): readonly Setting[] {
+  return sweepOf(5, settingsOf([one, other], nodes), FAULTS.indexOf(one) + FAULTS.indexOf(other));
+}
+
 const pairsOf = (faults: readonly Fault[]) =>
   faults.flatMap((one, at) => faults.slice(at).map((other) => [one, other] as const));
 
 test.each(pairsOf(FAULTS))("two nodes with %s and %s", (one, other) => {
-  for (const setting of settingsOf([one, other], 2)) expectSameSteps(setting);
+  for (const setting of settingsOfPair(one, other, 2)) expectSameSteps(setting);
 });
 
 test.each(pairsOf(["restart", "isolation", "oneWayPartition", "disconnect"]))(
   "a third node is spared by %s and %s",
   (one, other) => {
-    for (const setting of settingsOf([one, other], 3)) expectSameSteps(setting);
+    for (const setting of settingsOfPair(one, other, 3)) expectSameSteps(setting);
   },
 );
 
