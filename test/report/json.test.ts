@@ -128,5 +128,7 @@ test("an error has the fields of a run", () => {
   const error = { code: 151, message: "there is no option --x", action: null };
   const report = errorReport("1.2.3", error);
   expect(report).toMatchObject({ spec: null, verdict: "failed", error, exitCode: 151 });
-  expect(Object.keys(report)).toEqual(Object.keys(checkReport(run(), result(), ending, false)));
+  expect(Object.keys(report)).toEqual(
+    Object.keys(checkReport(run(), result({ attempts: [] }), ending, false)),
+  );
 });
