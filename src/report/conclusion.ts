@@ -1,5 +1,5 @@
 /**
- * What a check claims. All formats, the exit code, `--expect` and `ci` take that from `conclusionOf`, which is a pure
+ * The claim of a check. All formats, the exit code, `--expect` and `ci` take that from `conclusionOf`, which is a pure
  * function of the last search and its settings. Read `verdictOf` and then `kindOf`; in both, the first match decides.
  * `--strict` and `--types error` may fail a command afterwards, but do not change its conclusion.
  */

@@ -138,7 +138,7 @@ export interface CheckReport extends NoteFields, TlaFiles {
    * `failed`, see `error`.
    */
   readonly verdict: Verdict;
-  /** What the check claims, and the limits of that claim. Absent only in reports of 0.7.0 and earlier. */
+  /** The claim of the check, and its limits. Absent only in reports of 0.7.0 and earlier. */
   readonly conclusion?: ReportedConclusion;
   /**
    * `generated` counts states with repetitions, `distinct` counts different states, and `queued` those that were not
