@@ -49,8 +49,8 @@ describe.each(RELEASES)("%s", (release) => {
   const step = release === RELEASES.at(-1) ? 1 : 4;
   describe.each(sweepOf(step, searches, RELEASES.indexOf(release)))("$name", (search) => {
     const { name } = search;
-    // The usual form alternates, so that both kinds occur.
-    const isEven = searches.indexOf(search) % 2 === 0;
+    // The usual form alternates, and the earlier releases take the other kind than the last.
+    const isEven = (searches.indexOf(search) + Number(step > 1)) % 2 === 0;
     test.each(sweepOf(2, isEven ? ["kept", "disk"] : ["disk", "kept"]))("the search in %s continues, and ends with the counts of the release", (kind) => {
       const words = [command, "resume", `installed/${name}-${kind}`, "--workers", "1", "--format", "json"];
       const options = { cwd: scratch.directory, env: cleanEnvironment(), encoding: "utf8" } as const;
