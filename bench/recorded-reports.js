@@ -1,5 +1,6 @@
 // @ts-check
 /** The small recorded models of a built tree, and their reports. */
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { measuredRun } from "./measured-run.js";
@@ -24,15 +25,17 @@ export async function commandsOf(tree, only) {
  */
 export async function recordedChecksOf(tree) {
   // By their addresses and with the types of src, so that the types can be checked where nothing is built.
-  const built = (/** @type {string} */ file) => import(pathToFileURL(join(tree, "dist/cli", file)).href);
+  const built = (/** @type {string} */ file) => import(pathToFileURL(join(tree, "dist", file)).href);
   const { readManifest } = /** @type {typeof import("../src/cli/suite/suite.ts")} */ (
-    await built("suite/suite.js")
+    await built("cli/suite/suite.js")
   );
   const { readBugs, recordedCheck } = /** @type {typeof import("../src/cli/bugs/registry.ts")} */ (
-    await built("bugs/registry.js")
+    await built("cli/bugs/registry.js")
   );
-  const { wordsOf } = /** @type {typeof import("../src/cli/recorded-check.ts")} */ (
-    await built("recorded-check.js")
+  // The tree can be a release that has no folder `gate`.
+  const gate = existsSync(join(tree, "dist/gate")) ? "gate" : "cli";
+  const { wordsOf } = /** @type {typeof import("../src/gate/recorded-check.ts")} */ (
+    await built(`${gate}/recorded-check.js`)
   );
   const published = (await readBugs()).flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run)));
   return [...(await readManifest()), ...published].map((check) => ({

@@ -6,15 +6,6 @@ export { type CheckOptions, type CheckReport, check } from "./check.ts";
 export type { Pattern } from "./cli/bugs/patterns.ts";
 export type { BugRun, PublishedBug } from "./cli/bugs/registry.ts";
 export {
-  type Allowances,
-  type CheckConfig,
-  type CiConfig,
-  type CiReport,
-  defineConfig,
-  type ExpectedCounts,
-  type RecordedCheck,
-} from "./cli/ci/config.ts";
-export {
   type Cluster,
   type DriveMap,
   defineDriveMap,
@@ -26,6 +17,15 @@ export { defineMap, type EventRule, type LogMap, type Shown, type ShownState } f
 export { defineRefinement, type RefinementMap } from "./diff/refinement/map.ts";
 export { driverHello } from "./driver/implementation.ts";
 export { same } from "./engine/identity/same.ts";
+export {
+  type Allowances,
+  type CheckConfig,
+  type CiConfig,
+  type CiReport,
+  defineConfig,
+  type ExpectedCounts,
+  type RecordedCheck,
+} from "./gate/config.ts";
 export { type Replay, type ReplayedStep, type ReplayOptions, type ReplayStep, replay } from "./replay.ts";
 export { byzantineQuorum } from "./spec/byzantine.ts";
 export * from "./spec/index.ts";

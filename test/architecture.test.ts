@@ -69,6 +69,9 @@ type Layer =
   | "viewer"
   | "explore"
   | "check"
+  | "spark"
+  | "command"
+  | "gate"
   | "cli"
   | "front"
   | "specs";
@@ -77,7 +80,7 @@ function layerOf(file: string): Layer | null {
   if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
-  return (/^(?:src\/(util|spec|plan|tla|engine|guard|step|conform|diff|mutate|driver|search|report|viewer|explore|check|cli)|(specs))\//
+  return (/^(?:src\/(util|spec|plan|tla|engine|guard|step|conform|diff|mutate|driver|search|report|viewer|explore|check|spark|command|gate|cli)|(specs))\//
     .exec(file)
     ?.slice(1)
     .find(Boolean) ?? null) as Layer | null;
@@ -88,6 +91,12 @@ const FORMATS = "src/formats.ts";
 
 /** Installs the patches of Immutable.js; the entry points that can make a model import it. */
 const PATCHES = "src/guard/patches/index.ts";
+
+/** `check` and the layers on which it builds. */
+const CHECK_AND_BELOW = [
+  FORMATS,
+  ...["check", "report", "search", "guard", "step", "engine", "plan", "spec"].map((name) => `src/${name}/`),
+];
 
 /** What each layer may import: prefixes of files, or packages. Built-in modules have a list of their own. */
 const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
@@ -192,17 +201,10 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "acorn",
     "@sveltejs/acorn-typescript",
   ],
-  cli: [
-    "src/",
-    "cross-spawn",
-    "yargs",
-    "yargs/helpers",
-    "esbuild",
-    "immutable",
-    "yaml",
-    "acorn",
-    "@sveltejs/acorn-typescript",
-  ],
+  spark: ["src/spark/", ...CHECK_AND_BELOW],
+  command: ["src/command/", ...CHECK_AND_BELOW, "yargs", "yargs/helpers", "yaml"],
+  gate: ["src/gate/", "src/command/", "src/diff/", ...CHECK_AND_BELOW],
+  cli: ["src/", "cross-spawn", "esbuild", "immutable", "acorn", "@sveltejs/acorn-typescript"],
   front: [
     PATCHES,
     "src/check/",
@@ -212,7 +214,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/step/trace.ts",
     "src/check.ts",
     "src/replay.ts",
-    "src/cli/ci/config.ts",
+    "src/gate/config.ts",
     "src/cli/bugs/patterns.ts",
     "src/cli/bugs/registry.ts",
     "src/cli/drive/map.ts",
@@ -230,6 +232,9 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
  */
 const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/cli/",
+  "src/gate/",
+  "src/command/",
+  "src/spark/",
   "src/check/",
   "src/driver/",
   "src/explore/server.ts",
@@ -445,10 +450,10 @@ describe("layers", () => {
       chalk: ["src/report/text/style.ts"],
       "log-update": ["src/report/progress/progress.ts"],
       xmlbuilder2: ["src/report/formats/junit.ts"],
-      yargs: ["src/cli/arguments.ts"],
+      yargs: ["src/command/arguments.ts"],
       "worker-threads-pool": ["src/search/threads/pool.ts"],
       esbuild: ["src/check/load/compile.ts"],
-      yaml: ["src/cli/yaml.ts"],
+      yaml: ["src/command/yaml.ts"],
       acorn: ["src/check/load/typescript-syntax.ts", "src/guard/lint/syntax.ts", "src/spec/syntax-tree.ts"],
       "eslint-scope": ["src/guard/lint/parsed-module.ts"],
       "@sveltejs/acorn-typescript": ["src/check/load/typescript-syntax.ts"],

@@ -49,7 +49,7 @@ function documentedVerdicts(): string[] {
 }
 
 test("the manual's table has exactly the verdicts that the commands print", () => {
-  const printed = ["src/cli", "src/report"]
+  const printed = ["src/cli", "src/gate", "src/report"]
     .flatMap(phrasesIn)
     .filter((phrase) => !NOT_VERDICTS.includes(phrase));
   expect(new Set(documentedVerdicts())).toEqual(new Set([...printed, ...OTHER_VERDICTS]));

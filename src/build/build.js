@@ -7,7 +7,7 @@
  */
 
 import { spawnSync } from "node:child_process";
-import { copyFileSync } from "node:fs";
+import { cpSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -29,9 +29,10 @@ if (isBuilt(root)) {
     stdio: "inherit",
   });
   if (status !== 0) process.exit(status ?? 1);
-  // The Python scripts for Spark must be next to the JavaScript that they communicate with.
-  for (const name of ["driver.py", "expanding.py"])
-    copyFileSync(join(root, "src/check/spark", name), join(root, "dist/check/spark", name));
+  // The command starts the Python scripts in dist/spark. Notebooks import them from the path that the manual gives.
+  for (const folder of ["dist/spark", "dist/check/spark"])
+    for (const name of ["driver.py", "expanding.py"])
+      cpSync(join(root, "src/spark", name), join(root, folder, name));
   writeImmutableTypes(root);
   await import("./pack.js");
   writeNativeEntry(root);

@@ -26,7 +26,7 @@ const entries = new Set(
     "check/load/data-files.js",
     "check/system/thread-pool.js",
     "cli/main.js",
-    "check/spark/expanding-program.js",
+    "spark/expanding-program.js",
   ].map((name) => join(dist, name)),
 );
 

@@ -2,14 +2,14 @@
 import fc from "fast-check";
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { expect, test } from "vitest";
-import { BlockWriter } from "../../src/check/spark/blocks/block-writer.ts";
-import { PartIndex } from "../../src/check/spark/blocks/part-index.ts";
-import { decodeBlock } from "../../src/check/spark/blocks/state-block.ts";
-import { StateReader } from "../../src/check/spark/blocks/state-reader.ts";
-import { Merge } from "../../src/check/spark/merge.ts";
 import { Codec } from "../../src/engine/parts/codec.ts";
 import { avalanche } from "../../src/engine/parts/words.ts";
 import { value } from "../../src/index.ts";
+import { BlockWriter } from "../../src/spark/blocks/block-writer.ts";
+import { PartIndex } from "../../src/spark/blocks/part-index.ts";
+import { decodeBlock } from "../../src/spark/blocks/state-block.ts";
+import { StateReader } from "../../src/spark/blocks/state-reader.ts";
+import { Merge } from "../../src/spark/merge.ts";
 import { exploreOnCluster } from "../support/cluster.ts";
 import { modelOf } from "../support/engine.ts";
 

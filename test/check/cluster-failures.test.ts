@@ -1,6 +1,6 @@
 /** The one line that explains a failure of Spark. On real Spark: test/spark/configured.test.ts. */
 import { expect, test } from "vitest";
-import { addressLimitMessage, whyEnded, whyFailed } from "../../src/check/spark/setup/failures.ts";
+import { addressLimitMessage, whyEnded, whyFailed } from "../../src/spark/setup/failures.ts";
 
 const FRAME = "\tat org.apache.spark.deploy.SparkSubmit.error(SparkSubmit.scala:1045)";
 const MAIN = 'Exception in thread "main"';

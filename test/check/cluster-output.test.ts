@@ -16,7 +16,7 @@ test("what a spec writes to standard output does not get between the frames", ()
     stdout.write("two");
     export default { instantiate: () => ({ switchIgnoreOff: () => null }) };`,
   );
-  const program = join(ROOT, "dist/check/spark/expanding-program.js");
+  const program = join(ROOT, "dist/spark/expanding-program.js");
   const ended = spawnSync(process.execPath, [program, scratch.directory], { input: "", encoding: "utf8" });
   expect(ended).toMatchObject({ status: 0, stdout: "", stderr: "one two" });
 });

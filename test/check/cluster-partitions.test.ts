@@ -1,9 +1,9 @@
 /** The number of partitions on a simulated cluster, with a simulated clock. On real Spark: test/spark/configured.test.ts. */
 import { expect, test } from "vitest";
-import type { Frame } from "../../src/check/spark/frames.ts";
-import { Executors } from "../../src/check/spark/setup/executors.ts";
-import { choosePartitions } from "../../src/check/spark/setup/partitions.ts";
-import { configuredTasks, type Settings } from "../../src/check/spark/setup/settings.ts";
+import type { Frame } from "../../src/spark/frames.ts";
+import { Executors } from "../../src/spark/setup/executors.ts";
+import { choosePartitions } from "../../src/spark/setup/partitions.ts";
+import { configuredTasks, type Settings } from "../../src/spark/setup/settings.ts";
 
 const STANDALONE = "master=spark://127.0.0.1:7077";
 const DYNAMIC = "dynamicAllocation.enabled=true";

@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import raft from "../../specs/classic/raft-standard.ts";
-import { coordinatorOf } from "../../src/check/spark/coordinator.ts";
-import { NOTHING } from "../../src/check/spark/counts.ts";
-import { reserveTables } from "../../src/check/spark/level-tables.ts";
-import { type Committed, isRepeated, obstacleTo } from "../../src/check/spark/stored-search.ts";
 import { ENGINE, FORMATS } from "../../src/formats.ts";
+import { coordinatorOf } from "../../src/spark/coordinator.ts";
+import { NOTHING } from "../../src/spark/counts.ts";
+import { reserveTables } from "../../src/spark/level-tables.ts";
+import { type Committed, isRepeated, obstacleTo } from "../../src/spark/stored-search.ts";
 import { DEFAULTS } from "../support/engine.ts";
 
 const [before, stored] = [4, 5].map((depth): Committed => {

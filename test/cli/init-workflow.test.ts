@@ -2,9 +2,9 @@
 import { dirname } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { parse } from "yaml";
-import { git } from "../../src/cli/git.ts";
 import { type Location, locationOf } from "../../src/cli/init/location.ts";
 import { workflowLacks, workflowPath, workflowText } from "../../src/cli/init/workflow.ts";
+import { git } from "../../src/command/git.ts";
 import { IS_WINDOWS, NO_GIT } from "../support/platform.ts";
 import { Scratch } from "./binary.ts";
 

@@ -20,7 +20,7 @@ const { runReplay } =
 const { readTrace } =
   require("../../dist/cli/replay/trace-file.js") as typeof import("../../src/cli/replay/trace-file.ts");
 const { readScenario } =
-  require("../../dist/cli/replay/scenario-file.js") as typeof import("../../src/cli/replay/scenario-file.ts");
+  require("../../dist/command/scenario-file.js") as typeof import("../../src/command/scenario-file.ts");
 const { REPORT_KINDS } =
   require("../../dist/report/formats/kinds.js") as typeof import("../../src/report/formats/kinds.ts");
 

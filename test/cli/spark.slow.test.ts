@@ -2,7 +2,7 @@
 import { chmodSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { expectPortable } from "../../src/check/spark/spark-driver.ts";
+import { expectPortable } from "../../src/spark/spark-driver.ts";
 import { NO_SPARK } from "../support/platform.ts";
 import { dscheck, Scratch } from "./binary.ts";
 

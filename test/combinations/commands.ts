@@ -8,10 +8,10 @@ import { errorData } from "../../src/check/error-data.ts";
 import type { CheckedOptions } from "../../src/check/options/options.ts";
 import type { CheckHooks, FinishedRun } from "../../src/check/run/in-this-process.ts";
 import type { TypeRequest } from "../../src/check/types/type-request.ts";
-import { parseArguments, wantsJson } from "../../src/cli/arguments.ts";
 import { checkCommand } from "../../src/cli/check/check-command.ts";
 import { sparkCommand } from "../../src/cli/spark/spark-command.ts";
 import { tlcCommand } from "../../src/cli/tlc/tlc-command.ts";
+import { parseArguments, wantsJson } from "../../src/command/arguments.ts";
 import { selectedAmong } from "../../src/spec/selection.ts";
 import { inDirectory } from "./lines.ts";
 

@@ -10,7 +10,7 @@ import { isTla } from "../../src/check/load/tla-files.ts";
 import { optionFeatures } from "../../src/check/options/option-features.ts";
 import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../src/check/options/options-for-spec.ts";
-import { refuseOnCluster } from "../../src/check/spark/refusals.ts";
+import { refuseOnCluster } from "../../src/spark/refusals.ts";
 import { COMMAND_MODES, cellsOf, isAccepted } from "./cells.ts";
 import { run } from "./commands.ts";
 import { type CommandMode, isWorded, lineOf } from "./lines.ts";

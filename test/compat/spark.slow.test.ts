@@ -5,8 +5,8 @@
  */
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
-import type { Committed } from "../../src/check/spark/stored-search.ts";
 import type { CheckReport } from "../../src/report/formats/json.ts";
+import type { Committed } from "../../src/spark/stored-search.ts";
 import { Scratch } from "../cli/binary.ts";
 import { onMockSpark, type Storage } from "../support/mock-spark.ts";
 import { NO_SPARK } from "../support/platform.ts";

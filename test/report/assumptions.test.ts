@@ -1,7 +1,7 @@
 /** Every report names the assumptions of a verdict. */
 import { expect, test } from "vitest";
-import { ciAnnotations, ciMarkdown, ciSarif } from "../../src/cli/ci/ci-documents.ts";
-import { ciRowLines } from "../../src/cli/ci/ci-text.ts";
+import { ciAnnotations, ciMarkdown, ciSarif } from "../../src/gate/documents.ts";
+import { ciRowLines } from "../../src/gate/gate-text.ts";
 import { githubReport } from "../../src/report/formats/github.ts";
 import { junitReport } from "../../src/report/formats/junit.ts";
 import { markdownReport } from "../../src/report/formats/markdown.ts";

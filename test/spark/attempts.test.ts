@@ -25,7 +25,7 @@ test.each([
   [[null, "memory"], "RuntimeError: one attempt of a repeated task failed"],
 ])("attempts with the failures %j give %s", (failures, printed) => {
   const { stdout, stderr } = spawnSync("python3", ["-B", "-c", LEVEL, JSON.stringify(failures)], {
-    cwd: fileURLToPath(new URL("../../src/check/spark", import.meta.url)),
+    cwd: fileURLToPath(new URL("../../src/spark", import.meta.url)),
     encoding: "utf8",
   });
   expect(stdout + stderr).toContain(printed);

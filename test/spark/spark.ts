@@ -19,8 +19,8 @@ const require = createRequire(import.meta.url);
 const built = {
   ...(require("../../dist/check/run/in-this-process.js") as typeof import("../../src/check/run/in-this-process.ts")),
   ...(require("../../dist/check/options/options.js") as typeof import("../../src/check/options/options.ts")),
-  ...(require("../../dist/check/spark/spark-driver.js") as typeof import("../../src/check/spark/spark-driver.ts")),
-  ...(require("../../dist/check/spark/spark-search.js") as typeof import("../../src/check/spark/spark-search.ts")),
+  ...(require("../../dist/spark/spark-driver.js") as typeof import("../../src/spark/spark-driver.ts")),
+  ...(require("../../dist/spark/spark-search.js") as typeof import("../../src/spark/spark-search.ts")),
 };
 
 export type RawOptions = import("../../src/check/options/options.ts").RawOptions;

@@ -1,15 +1,15 @@
 /** A cluster in this thread: every task is done by a process that knows nothing yet, unless it is told to keep them. */
 
-import type { Found } from "../../src/check/spark/blocks/exchange.ts";
-import { type Cluster, searchOn } from "../../src/check/spark/cluster-search.ts";
-import { coordinatorOf } from "../../src/check/spark/coordinator.ts";
-import type { Counted, Progressed } from "../../src/check/spark/counts.ts";
-import { Expander, type Level, type Marked } from "../../src/check/spark/expander.ts";
-import { Merge } from "../../src/check/spark/merge.ts";
 import { followPlan } from "../../src/plan/follow-plan.ts";
 import { objectionIn } from "../../src/plan/objection-error.ts";
 import { planOf } from "../../src/search/attempt/options.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
+import type { Found } from "../../src/spark/blocks/exchange.ts";
+import { type Cluster, searchOn } from "../../src/spark/cluster-search.ts";
+import { coordinatorOf } from "../../src/spark/coordinator.ts";
+import type { Counted, Progressed } from "../../src/spark/counts.ts";
+import { Expander, type Level, type Marked } from "../../src/spark/expander.ts";
+import { Merge } from "../../src/spark/merge.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { DEFAULTS, type Explored, reusedMemory } from "./engine.ts";

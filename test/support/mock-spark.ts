@@ -9,13 +9,13 @@ import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import type { Readable, Writable } from "node:stream";
 import { setTimeout } from "node:timers/promises";
-import type { Found } from "../../src/check/spark/blocks/exchange.ts";
-import { inPresentFormat } from "../../src/check/spark/blocks/format-1.ts";
-import type { Level } from "../../src/check/spark/expander.ts";
-import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "../../src/check/spark/frames.ts";
-import { Merge } from "../../src/check/spark/merge.ts";
-import type { SentFiles } from "../../src/check/spark/spark-driver.ts";
-import type { Committed } from "../../src/check/spark/stored-search.ts";
+import type { Found } from "../../src/spark/blocks/exchange.ts";
+import { inPresentFormat } from "../../src/spark/blocks/format-1.ts";
+import type { Level } from "../../src/spark/expander.ts";
+import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "../../src/spark/frames.ts";
+import { Merge } from "../../src/spark/merge.ts";
+import type { SentFiles } from "../../src/spark/spark-driver.ts";
+import type { Committed } from "../../src/spark/stored-search.ts";
 import { BINARY, cleanEnvironment, type Ran, ROOT, Scratch } from "../cli/binary.ts";
 
 /** The contents of `--storage`, by depth. */
@@ -159,7 +159,7 @@ class MockDriver {
     mkdirSync(search);
     for (const [file, name] of files) copyFileSync(file, join(search, name));
     symlinkSync(ROOT, join(this.#root, "dscheck-package"));
-    this.#executor = spawn(process.execPath, [join(ROOT, "dist/check/spark/expanding-program.js"), search], {
+    this.#executor = spawn(process.execPath, [join(ROOT, "dist/spark/expanding-program.js"), search], {
       cwd: this.#machine.directory,
       env: { ...cleanEnvironment(), ...this.#machine.environment },
     });

@@ -1,6 +1,6 @@
 /** TLA+ specs on a cluster in this thread: the results are those of the search in memory, or the spec is refused. */
 import { expect, test } from "vitest";
-import { refuseOnCluster } from "../../src/check/spark/refusals.ts";
+import { refuseOnCluster } from "../../src/spark/refusals.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { exploreOnCluster } from "../support/cluster.ts";
 import { type Explored, explore } from "../support/engine.ts";

@@ -3,9 +3,9 @@
 import { wrongOption } from "../../check/errors.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { inSpecs } from "../../check/packaged.ts";
+import type { CheckConfig, RecordedCheck } from "../../gate/config.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import type { CheckConfig, RecordedCheck } from "../ci/config.ts";
 
 /** A check that shows a bug or its repair. The spec's path is relative to specs/. */
 export interface BugRun extends CheckConfig {

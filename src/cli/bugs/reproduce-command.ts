@@ -6,16 +6,16 @@
 
 import { EXIT, wrongOption } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { resources } from "../../command/raw-options.ts";
+import { reportTargets, writeReports } from "../../command/report-files.ts";
+import { documentText, paint, print, printOn, width } from "../../command/terminal.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import { plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
-import type { Arguments } from "../arguments.ts";
 import { expectEffect } from "../check/check-command.ts";
-import { reportTargets, writeReports } from "../check/report-files.ts";
 import { checksRepair, repairCommand } from "../diff/repair/repair-command.ts";
-import { resources } from "../raw-options.ts";
 import { commandOf, differencesOf, runRecorded } from "../suite/suite.ts";
-import { documentText, paint, print, printOn, width } from "../terminal.ts";
 import { bugStory, patternStory, runHeading, runResult } from "./bug-text.ts";
 import { LIBRARY_BUGS } from "./library-bugs.ts";
 import { readPatterns } from "./patterns.ts";

@@ -7,13 +7,13 @@ import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { commandFeatures, rawOptions } from "../../command/raw-options.ts";
+import { reportTargets, type Target, writeReports } from "../../command/report-files.ts";
+import { jsonText, paint, print, width } from "../../command/terminal.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { Progress, SearchHooks } from "../../search/result.ts";
-import type { Arguments } from "../arguments.ts";
-import { commandFeatures, rawOptions } from "../raw-options.ts";
-import { jsonText, paint, print, width } from "../terminal.ts";
 import { reportingFailure } from "./failed-reports.ts";
-import { reportTargets, type Target, writeReports } from "./report-files.ts";
 
 /** Supplies text that goes to standard output ahead of the report. */
 export interface RunningLog {

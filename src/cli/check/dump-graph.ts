@@ -6,12 +6,12 @@ import { UserError } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { switchOff } from "../../check/shortcuts/switch-off.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { attempt } from "../../command/files.ts";
+import { commandFeatures, commandOptions } from "../../command/raw-options.ts";
+import { checkOutput } from "../../command/report-files.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { removeFile } from "../../search/system/files.ts";
-import type { Arguments } from "../arguments.ts";
-import { attempt } from "../files.ts";
-import { commandFeatures, commandOptions } from "../raw-options.ts";
-import { checkOutput } from "./report-files.ts";
 
 /** Writes the graph anew if the check has switched shortcuts off. That graph may be too large, which must not hide the verdict. */
 export async function updateGraph(given: Arguments, file: string, { shortcuts }: RunInfo): Promise<void> {

@@ -2,11 +2,11 @@
 
 import { EXIT, oneLine, UserError } from "../../check/errors.ts";
 import { shellCommand } from "../../check/system/shell.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { givenWords } from "../../command/raw-options.ts";
+import { reportTargets, writeReports } from "../../command/report-files.ts";
+import { print } from "../../command/terminal.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import type { Arguments } from "../arguments.ts";
-import { givenWords } from "../raw-options.ts";
-import { print } from "../terminal.ts";
-import { reportTargets, writeReports } from "./report-files.ts";
 
 /** The options that a report omits from its command. A value of --conf may be a credential. */
 const OMITTED = ["report", "format", "conf"];

@@ -17,6 +17,10 @@ import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/
 import { typeError, withTypes } from "../../check/types/beside-search.ts";
 import { checkTypes } from "../../check/types/check-types.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { commandFeatures, rawOptions } from "../../command/raw-options.ts";
+import { reportTargets } from "../../command/report-files.ts";
+import { documentText, paint, print, width } from "../../command/terminal.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { type Note, type NotePolicy, noteFailure, noteFields } from "../../report/notes.ts";
@@ -26,9 +30,6 @@ import type { TypeCheck } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isAny } from "../../spec/faults/amounts.ts";
 import { isNameList, namesIn } from "../../spec/selection.ts";
-import type { Arguments } from "../arguments.ts";
-import { commandFeatures, rawOptions } from "../raw-options.ts";
-import { documentText, paint, print, width } from "../terminal.ts";
 import type { ModelProperties } from "./declared-thread.ts";
 import { failedRun, reportingFailure } from "./failed-reports.ts";
 import { FaultSearches, optionsWith, wordsOf } from "./fault-searches.ts";
@@ -43,7 +44,6 @@ import {
 import { writeAnalysis } from "./minimal-faults-reports.ts";
 import { type MinimalFaultsReport, minimalFaultsText } from "./minimal-faults-text.ts";
 import { LOADING_MS } from "./property-lists.ts";
-import { reportTargets } from "./report-files.ts";
 
 /** The number of combinations is limited because each needs its own search. */
 const COMBINATIONS_MAX = 1_000;

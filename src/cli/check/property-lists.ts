@@ -1,8 +1,8 @@
 /** Turns `--property A,B` and `--skip-property A,B` into repeated options. Only the spec knows whether "A,B" is one name. */
 import { UserError } from "../../check/errors.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { commandOptions } from "../../command/raw-options.ts";
 import { commaList } from "../../util/comma-list.ts";
-import type { Arguments } from "../arguments.ts";
-import { commandOptions } from "../raw-options.ts";
 
 /** With `--max-seconds`, the spec has at least this long to load. */
 export const LOADING_MS = 10_000;

@@ -1,5 +1,6 @@
 /** The formats of `dscheck conform --report`. Findings are located at lines of the logs, and notes in the spec. */
 
+import { jsonText } from "../../command/terminal.ts";
 import type { LogPlace, LogResult } from "../../conform/result.ts";
 import { annotationLine } from "../../report/formats/github.ts";
 import { snapshotPage } from "../../report/formats/html.ts";
@@ -10,7 +11,6 @@ import type { RunInfo } from "../../report/run-info.ts";
 import { repositoryPath, type SourceRoot, uriOf } from "../../report/source-root.ts";
 import type { ReadValue, TraceStep } from "../../step/trace.ts";
 import type { ShownTrace } from "../../viewer/source.ts";
-import { jsonText } from "../terminal.ts";
 import type { ConformReport } from "./conform-report.ts";
 import { summaryOf } from "./conform-text.ts";
 import { type Finding, findingsOf, sentencesOf } from "./findings.ts";

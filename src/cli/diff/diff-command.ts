@@ -9,6 +9,11 @@ import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { displayPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { fileAtRevision } from "../../command/git.ts";
+import { notePolicyIn, resources } from "../../command/raw-options.ts";
+import { expectKinds, reportTargets, writeTexts } from "../../command/report-files.ts";
+import { jsonText, paint, print, width } from "../../command/terminal.ts";
 import {
   type DiffInput,
   type DiffReport,
@@ -22,11 +27,6 @@ import type { Observation } from "../../diff/observation.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import { SHORTCUTS_OFF } from "../../spec/shortcuts/switch.ts";
-import type { Arguments } from "../arguments.ts";
-import { expectKinds, reportTargets, writeTexts } from "../check/report-files.ts";
-import { fileAtRevision } from "../git.ts";
-import { notePolicyIn, resources } from "../raw-options.ts";
-import { jsonText, paint, print, width } from "../terminal.ts";
 import { behaviourDiffMarkdown, behaviourDiffText } from "./behaviour-diff-text.ts";
 import { checkVersions } from "./diff-checks.ts";
 import { type DeclaringSide, givenTexts, parameterChanges, sidesParameters } from "./diff-parameters.ts";

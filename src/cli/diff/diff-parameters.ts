@@ -7,12 +7,12 @@
 
 import { wrongOption } from "../../check/errors.ts";
 import type { GivenParameter } from "../../check/options/option-table.ts";
+import type { Arguments } from "../../command/arguments.ts";
 import type { ParameterChange } from "../../diff/behaviour-diff.ts";
 import { changedPairs } from "../../diff/paired.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import type { Parameter } from "../../spec/parameters.ts";
 import { commaList } from "../../util/comma-list.ts";
-import type { Arguments } from "../arguments.ts";
 import type { CheckedVersion, Side } from "./diff-version.ts";
 import type { GivenParameters } from "./diff-worker.ts";
 

@@ -4,12 +4,12 @@ import { type OnNote, SpecThread } from "../../check/load/spec-thread.ts";
 import { NoteLog, printNote } from "../../check/notes/note-log.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
 import { interruptible } from "../../check/system/interrupt.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { notePolicyIn } from "../../command/raw-options.ts";
+import { documentText, paint, print, width } from "../../command/terminal.ts";
 import { columns, hang } from "../../report/layout.ts";
 import { printable } from "../../report/printable.ts";
 import { notesText } from "../../report/text/notes-text.ts";
-import type { Arguments } from "../arguments.ts";
-import { notePolicyIn } from "../raw-options.ts";
-import { documentText, paint, print, width } from "../terminal.ts";
 import type { Driven, DriveRequest } from "./drive.ts";
 
 const EXIT_CODES = { reproduced: EXIT.invariant, "not reproduced": EXIT.ok, "cannot follow": EXIT.mismatch };

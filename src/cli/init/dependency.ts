@@ -9,10 +9,10 @@ import { fileURLToPath } from "node:url";
 import { EXIT, oneLine, orElse, UserError } from "../../check/errors.ts";
 import { pathInside } from "../../check/paths.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
+import { attempt } from "../../command/files.ts";
+import { repositoryRoot } from "../../command/git.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
 import { copyTree } from "../../search/system/files.ts";
-import { attempt } from "../files.ts";
-import { repositoryRoot } from "../git.ts";
 import { runProgram } from "../run-program.ts";
 
 export interface Dependency {

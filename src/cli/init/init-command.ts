@@ -7,11 +7,11 @@ import { basename, dirname, isAbsolute, join, posix, relative, resolve } from "n
 import { EXIT, wrongOption } from "../../check/errors.ts";
 import { realPath, slashed } from "../../check/paths.ts";
 import { shellWord } from "../../check/system/shell.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { attempt } from "../../command/files.ts";
+import { git } from "../../command/git.ts";
+import { print, width } from "../../command/terminal.ts";
 import { columns } from "../../report/layout.ts";
-import type { Arguments } from "../arguments.ts";
-import { attempt } from "../files.ts";
-import { git } from "../git.ts";
-import { print, width } from "../terminal.ts";
 import { type Dependency, ownDependency, textsIn } from "./dependency.ts";
 import { type InitFile, initFiles, type Project } from "./init-files.ts";
 import { locationOf } from "./location.ts";

@@ -5,10 +5,10 @@ import { posix } from "node:path";
 import { wrongOption } from "../../check/errors.ts";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
 import { SPECS } from "../../check/packaged.ts";
+import type { CheckConfig } from "../../gate/config.ts";
 import { literal } from "../../report/formats/literals.ts";
 import type { Itf } from "../../step/trace.ts";
 import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";
-import type { CheckConfig } from "../ci/config.ts";
 import { PROTOCOLS, type Protocol, withLearning } from "./protocols.ts";
 import { SIMULATION_COMMENT, type Simulated, simulationOf } from "./simulations.ts";
 

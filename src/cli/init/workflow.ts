@@ -1,9 +1,9 @@
 /** The GitHub workflow of a project. GitHub reads workflows only at the repository's root, so each project has a file there. */
 import { createHash } from "node:crypto";
 import { join, posix } from "node:path";
-import { namesIn } from "../files.ts";
-import { git } from "../git.ts";
-import { yamlString, yamlValue } from "../yaml.ts";
+import { namesIn } from "../../command/files.ts";
+import { git } from "../../command/git.ts";
+import { yamlString, yamlValue } from "../../command/yaml.ts";
 import { textsIn } from "./dependency.ts";
 import type { Location } from "./location.ts";
 

@@ -7,14 +7,14 @@ import { withNotes } from "../../check/notes/note-policy.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { checkApart } from "../../check/run/runner.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { commandOptions } from "../../command/raw-options.ts";
+import { jsonText, paint, print, width } from "../../command/terminal.ts";
 import { mutate } from "../../mutate/mutate.ts";
 import { readMutants } from "../../mutate/read-mutants.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { clock, plural } from "../../report/layout.ts";
 import { notesText } from "../../report/text/notes-text.ts";
-import type { Arguments } from "../arguments.ts";
-import { commandOptions } from "../raw-options.ts";
-import { jsonText, paint, print, width } from "../terminal.ts";
 import { mutationText } from "./mutation-text.ts";
 
 export async function mutateCommand(given: Arguments, json: boolean): Promise<number> {

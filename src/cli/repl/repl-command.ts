@@ -7,10 +7,10 @@
 
 import { createInterface, type Interface } from "node:readline";
 import { EXIT, UserError } from "../../check/errors.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { commandOptions } from "../../command/raw-options.ts";
+import { paint, printOn } from "../../command/terminal.ts";
 import { logLine } from "../../report/printable.ts";
-import type { Arguments } from "../arguments.ts";
-import { commandOptions } from "../raw-options.ts";
-import { paint, printOn } from "../terminal.ts";
 import { beginSession, type Session } from "./session.ts";
 
 const PROMPT = "> ";

@@ -5,11 +5,11 @@ import { NoteLog } from "../../check/notes/note-log.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
 import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { notePolicyIn } from "../../command/raw-options.ts";
+import { expectKinds, reportTargets, writeReports } from "../../command/report-files.ts";
+import { jsonText, paint, print, width } from "../../command/terminal.ts";
 import { notesText } from "../../report/text/notes-text.ts";
-import type { Arguments } from "../arguments.ts";
-import { expectKinds, reportTargets, writeReports } from "../check/report-files.ts";
-import { notePolicyIn } from "../raw-options.ts";
-import { jsonText, paint, print, width } from "../terminal.ts";
 import { replayText } from "./replay-text.ts";
 
 export async function replayCommand(given: Arguments, json: boolean): Promise<number> {

@@ -1,12 +1,11 @@
 /** The thread program of `dscheck replay`: reads a scenario or a recorded trace, and replays it. */
 
-import { readFileSync } from "node:fs";
 import { orElse, wrongOption } from "../../check/errors.ts";
 import { type FileRequest, type ReplayRun, runReplay } from "../../check/replay/run-replay.ts";
-import { decoded } from "../../report/decoded.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { readText } from "../../command/files.ts";
+import { rawOptions } from "../../command/raw-options.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
-import type { Arguments } from "../arguments.ts";
-import { rawOptions } from "../raw-options.ts";
 
 export async function replayFile(given: Arguments): Promise<ReplayRun> {
   const file = given.spec!;
@@ -35,22 +34,11 @@ export async function requestIn(file: string, violation: string | null): Promise
     throw wrongOption(
       `--violation has no effect on the scenario ${file}; it applies only to the JSON report of a check`,
     );
-  const { readScenario } = await import("./scenario-file.ts");
+  const { readScenario } = await import("../../command/scenario-file.ts");
   try {
     return readScenario(file, text);
   } catch (error) {
     const mistake = /\.json$/i.test(file) ? jsonMistake(text) : null;
     throw mistake === null ? error : wrongOption(`${file}: invalid JSON: ${mistake}`);
-  }
-}
-
-export function readText(file: string): string {
-  try {
-    return decoded(readFileSync(file));
-  } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    if (code === "EISDIR")
-      throw wrongOption(`${file}: is a directory; expected a scenario file or a trace file`);
-    throw wrongOption(`${file}: ${code === "ENOENT" ? "there is no such file" : message}`);
   }
 }

@@ -6,15 +6,15 @@ import { statOfInput } from "../../check/load/stat.ts";
 import { withNotePolicy } from "../../check/notes/note-policy.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
 import { checkHere } from "../../check/run/in-this-process.ts";
-import type { ClusterStorage } from "../../check/spark/setup/partitions.ts";
-import type { DriverOptions } from "../../check/spark/spark-driver.ts";
-import { sparkSearch } from "../../check/spark/spark-search.ts";
 import { searchWithTypes } from "../../check/types/beside-search.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
-import type { Arguments } from "../arguments.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { rawOptions } from "../../command/raw-options.ts";
+import { reportTargets } from "../../command/report-files.ts";
+import type { ClusterStorage } from "../../spark/setup/partitions.ts";
+import type { DriverOptions } from "../../spark/spark-driver.ts";
+import { sparkSearch } from "../../spark/spark-search.ts";
 import { hasText, runAndReport } from "../check/check-command.ts";
-import { reportTargets } from "../check/report-files.ts";
-import { rawOptions } from "../raw-options.ts";
 import { continuedOnSpark } from "./next-command.ts";
 
 /** The default of --max-memory for each process that expands states. Spark runs one process per concurrent task. */

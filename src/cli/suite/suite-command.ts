@@ -3,10 +3,10 @@ import { EXIT, wrongOption } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { commitsAtOnce } from "../../check/system/memory.ts";
 import { processorCount } from "../../check/system/processors.ts";
-import type { Arguments } from "../arguments.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { commandOptions, resources } from "../../command/raw-options.ts";
+import { documentText, paint, print, printOn } from "../../command/terminal.ts";
 import { readBugs, recordedCheck } from "../bugs/registry.ts";
-import { commandOptions, resources } from "../raw-options.ts";
-import { documentText, paint, print, printOn } from "../terminal.ts";
 import { readManifest, runSuite } from "./suite.ts";
 import { suiteEnd, suiteHeader, suiteRowLines } from "./suite-text.ts";
 

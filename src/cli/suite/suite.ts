@@ -14,12 +14,12 @@ import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { checkApart } from "../../check/run/runner.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";
+import type { Resources } from "../../command/raw-options.ts";
+import type { RecordedCheck } from "../../gate/config.ts";
+import { differencesFrom, optionsOf, wordsOf } from "../../gate/recorded-check.ts";
 import { errorReport } from "../../report/formats/failed-run.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
 import { addTo } from "../../util/maps.ts";
-import type { RecordedCheck } from "../ci/config.ts";
-import type { Resources } from "../raw-options.ts";
-import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 
 export type SuiteRow = ReturnType<typeof rowOf>;
 

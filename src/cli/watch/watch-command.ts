@@ -24,12 +24,12 @@ import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { searchWithTypes } from "../../check/types/beside-search.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
+import type { Arguments } from "../../command/arguments.ts";
+import { commandFeatures, commandOptions } from "../../command/raw-options.ts";
+import { paint, printOn, warn, width } from "../../command/terminal.ts";
 import { grouped, plural } from "../../report/layout.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { Progress } from "../../search/result.ts";
-import type { Arguments } from "../arguments.ts";
-import { commandFeatures, commandOptions } from "../raw-options.ts";
-import { paint, printOn, warn, width } from "../terminal.ts";
 import { fileWatcher } from "./watch-files.ts";
 
 export async function watchCommand(given: Arguments): Promise<number> {

@@ -1,6 +1,6 @@
 /** `dscheck ci --base`: the list of changes, a weaker gate, and the changed code that no check ran. */
 import { expect, test } from "vitest";
-import type { Change } from "../../../src/cli/ci/change/change.ts";
+import type { Change } from "../../../src/gate/change/change.ts";
 import type { Repository } from "../ci-repository.ts";
 import { configOf, LARGE, OVERFLOWING, QUEUE, queueRepository, SMALL, unwrapped } from "./queue.ts";
 

@@ -4,6 +4,10 @@ import { withNotes } from "../../../check/notes/note-policy.ts";
 import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
 import { checkOptions } from "../../../check/options/options.ts";
 import { interruptible, stopHandlingInterrupts } from "../../../check/system/interrupt.ts";
+import type { Arguments } from "../../../command/arguments.ts";
+import { notePolicyIn, resources } from "../../../command/raw-options.ts";
+import { expectKinds, reportTargets, writeTexts } from "../../../command/report-files.ts";
+import { jsonText, paint, print, width } from "../../../command/terminal.ts";
 import {
   differs,
   type ReductionsInput,
@@ -11,10 +15,6 @@ import {
   type Trial,
 } from "../../../diff/reductions/reductions-report.ts";
 import { paintFor } from "../../../report/text/style.ts";
-import type { Arguments } from "../../arguments.ts";
-import { expectKinds, reportTargets, writeTexts } from "../../check/report-files.ts";
-import { notePolicyIn, resources } from "../../raw-options.ts";
-import { jsonText, paint, print, width } from "../../terminal.ts";
 import { givenTexts, parametersOfOne } from "../diff-parameters.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../diff-version.ts";
 import { reductionsText } from "./reductions-text.ts";

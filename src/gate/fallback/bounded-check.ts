@@ -1,0 +1,19 @@
+/** The field `fallback` of a check: its validation, and the check that it describes. */
+import { isFields } from "../../step/pattern.ts";
+import type { CheckConfig } from "../config.ts";
+import type { CiCheck } from "../recorded-check.ts";
+
+/** Returns what is wrong with the field; null if it is fine or absent. ci-preflight-thread.ts tests what needs the spec. */
+export function fallbackMistake({ fallback, expect }: CheckConfig): string | null {
+  if (fallback === undefined) return null;
+  if (!isFields(fallback) || Object.keys(fallback).length === 0)
+    return `fallback must give values to parameters or faults, such as { maxElections: 3 }, got ${JSON.stringify(fallback)}`;
+  if (expect?.startsWith("holds")) return null;
+  return '"fallback" needs a check that expects "holds"; change the check, or remove "fallback"';
+}
+
+/** Returns the ordinary search that replaces a check. The limits on sets and time belong only to the first attempt. */
+export function boundedCheck({ fallback = {}, reduce, maxStates, maxSeconds, ...check }: CiCheck): CiCheck {
+  const faults = Object.entries(check.faults ?? {}).filter(([name]) => !Object.hasOwn(fallback, name));
+  return { ...check, parameters: { ...check.parameters, ...fallback }, faults: Object.fromEntries(faults) };
+}

@@ -1,0 +1,38 @@
+/**
+ * Replaces a reduced search that gives no verdict by a search within bounds. A correct change of a spec may put a proof
+ * for any number of rounds out of reach. The log and the summary say that the check fell back,
+ * and no finding is ever replaced.
+ */
+import { EXIT } from "../../check/errors.ts";
+import type { CiRow } from "../gate-text.ts";
+import { type CiOptions, type LookedUp, lookUp, rowOf } from "../run-check.ts";
+import { isOutgrown } from "../smaller.ts";
+import { boundedCheck } from "./bounded-check.ts";
+
+export async function rowWithFallback(
+  looked: LookedUp,
+  options: CiOptions,
+  secondsLeft: () => number,
+): Promise<CiRow> {
+  const { check, types } = looked;
+  const row = await rowOf(looked, options, secondsLeft());
+  const reason = whyOutOfReach(row);
+  if (check.fallback === undefined || reason === null) return row;
+  const sources = { cache: options.cache, base: null, changedOnly: false };
+  const [bounded] = await lookUp([boundedCheck(check)], sources, async () => types);
+  // Checkpoints are kept only for the checks that the configuration lists.
+  const replacement = await rowOf(bounded, { ...options, checkpoints: null }, secondsLeft());
+  const values = Object.entries(check.fallback).map(([name, value]) => `${name}=${value}`);
+  const fellBack = `FELL BACK to ${values.join(", ")}. The full check gave no verdict: ${reason}`;
+  return { ...replacement, changed: row.changed, fellBack };
+}
+
+/** Returns the refusal or the limit that has ended a search without a finding; null after any other end. */
+function whyOutOfReach(row: CiRow): string | null {
+  if (row.input === null) return null;
+  const { run, result, report } = row.input;
+  if (result.violations.length > 0 || result.unconfirmed !== undefined) return null;
+  if (report.error?.code === EXIT.rule && run.unlimitedRounds !== undefined) return report.error.message;
+  if (result.failure !== null) return null;
+  return isOutgrown(row) || result.stopped?.by === "states" ? result.stopped!.message : null;
+}

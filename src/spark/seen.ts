@@ -1,0 +1,24 @@
+/** The data reads and the observations (src/spec/notes.ts) of a thread that runs the spec for a search on Spark. */
+import { listenToNotes, type Observation } from "../spec/notes.ts";
+import { type DataRead, dataReads, type FileCopies, watchFiles } from "./data-reads.ts";
+
+export interface Seen {
+  readonly reads: readonly DataRead[];
+  readonly observations: readonly Observation[];
+}
+
+const observations: Observation[] = [];
+
+/** Call this before the spec loads. */
+export function beginSeeing(copies: FileCopies): void {
+  watchFiles(copies);
+  listenToNotes((observation) => observations.push(observation));
+}
+
+/**
+ * Also returns what earlier calls have returned. Spark may drop the result of a task, and a later task would not repeat
+ * that task's memoized evaluations.
+ */
+export function seenSoFar(): Seen {
+  return { reads: dataReads(), observations: [...observations] };
+}

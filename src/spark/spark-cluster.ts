@@ -1,0 +1,269 @@
+/** Implements Cluster for one search, by requests to a Spark driver. */
+import { randomUUID } from "node:crypto";
+import { EXIT, UserError, wrongOption } from "../check/errors.ts";
+import type { Locator } from "../check/load/source-map.ts";
+import type { Notebook } from "../check/notes/notebook.ts";
+import { FORMATS } from "../formats.ts";
+import type { Note } from "../spec/notes.ts";
+import type { Found } from "./blocks/exchange.ts";
+import type { AskCoordinator, Cluster, Expanded } from "./cluster-search.ts";
+import type { Progressed } from "./counts.ts";
+import { DataCheck, inWords, partlyRepeated, unrecordedData } from "./data-check.ts";
+import type { Level, Marked } from "./expander.ts";
+import type { TaskReport } from "./expanding-program.ts";
+import type { Frame } from "./frames.ts";
+import { beginsAlike, depthsToRepeat, expandsAlike, type StoredLevels } from "./repetition.ts";
+import type { Seen } from "./seen.ts";
+import { Executors, type Notify } from "./setup/executors.ts";
+import { addressLimitMessage } from "./setup/failures.ts";
+import { type ClusterStorage, choosePartitions } from "./setup/partitions.ts";
+import { SETTING_NAMES, type Settings } from "./setup/settings.ts";
+import type { SentFiles, SparkDriver } from "./spark-driver.ts";
+import {
+  type Committed,
+  type Obstacle,
+  obstacleTo,
+  ofOtherBuild,
+  type PresentSearch,
+} from "./stored-search.ts";
+
+/** The parts of a search that are on the user's machine. */
+export interface LocalSearch {
+  readonly now: PresentSearch;
+  /** The spec and the job, which the cluster's processes need. */
+  readonly files: SentFiles;
+  readonly ask: AskCoordinator;
+  /** Returns what the coordinator has seen. */
+  readonly seen: () => Promise<Seen>;
+  /** Gets the observations of all processes, and of the stored search. */
+  readonly notebook: Notebook;
+  readonly locator: Locator;
+  readonly notify: Notify;
+}
+
+interface Opened {
+  readonly committed: Committed | null;
+  readonly settings: Settings;
+}
+
+interface Setup {
+  readonly committed: Committed | null;
+  readonly executors: Executors;
+  readonly partitions: number;
+}
+
+/** Opens the search in `storage`. Throws a UserError if `storage` holds another search. */
+export async function openCluster(
+  driver: SparkDriver,
+  storage: ClusterStorage,
+  local: LocalSearch,
+): Promise<SparkCluster> {
+  const { head } = await driver.ask<Opened>({
+    do: "open",
+    // Executors keep a spec by this name for the whole Spark session, which may serve several commands.
+    search: `dscheck-search-${randomUUID()}`,
+    storage: storage.url,
+    files: local.files,
+    settings: SETTING_NAMES,
+  });
+  const { committed, settings } = head;
+  const executors = new Executors(driver, settings, local.notify);
+  const { count, text } = await choosePartitions(storage, committed?.partitions ?? null, executors);
+  const cluster = new SparkCluster(driver, storage, local, { committed, executors, partitions: count });
+  await executors.waitForOne();
+  await cluster.addOwnSeen();
+  if (committed !== null) await cluster.resume(committed);
+  local.notify(text);
+  return cluster;
+}
+
+export class SparkCluster implements Cluster, StoredLevels {
+  readonly partitions: number;
+  readonly executors: Executors;
+  readonly #driver: SparkDriver;
+  readonly #storage: ClusterStorage;
+  readonly #local: LocalSearch;
+  readonly #resumed: Progressed | null;
+  readonly #data: DataCheck;
+
+  constructor(driver: SparkDriver, storage: ClusterStorage, local: LocalSearch, setup: Setup) {
+    this.partitions = setup.partitions;
+    this.executors = setup.executors;
+    this.#driver = driver;
+    this.#storage = storage;
+    this.#local = local;
+    this.#resumed = setup.committed?.progressed ?? null;
+    this.#data = new DataCheck(local.now);
+  }
+
+  /** Throws a UserError unless the stored search is the same as this one. */
+  async resume(committed: Committed): Promise<void> {
+    const { now, notebook } = this.#local;
+    const obstacle = obstacleTo(committed, now);
+    if (obstacle !== null) throw this.#refusal(obstacle);
+    const changed = this.#data.addOthers(committed.reads ?? []);
+    if (changed !== null)
+      throw this.#refusal([`was written before ${inWords(changed)} changed`, "undo the change"]);
+    notebook.restore(committed.observations);
+    const unrecorded = unrecordedData(committed, now);
+    const mayHaveOtherData = unrecorded !== null || this.#data.notes.length > 0;
+    if (!mayHaveOtherData && committed.about.tool === now.about.tool) return;
+    const depths = depthsToRepeat(committed.depth, mayHaveOtherData);
+    await this.#expectRepeatable(committed, depths, mayHaveOtherData);
+    if (unrecorded !== null && depths.length < committed.depth)
+      this.#addNote(partlyRepeated(committed, unrecorded));
+  }
+
+  async #expectRepeatable(
+    committed: Committed,
+    depths: readonly number[],
+    mayHaveOtherData: boolean,
+  ): Promise<void> {
+    const differs = (depth: number): UserError =>
+      this.#refusal(
+        mayHaveOtherData
+          ? [
+              `differs at depth ${depth} from a search with today's data`,
+              "restore the files and environment variables that the spec reads",
+            ]
+          : ofOtherBuild(
+              committed,
+              `whose level at depth ${depth} differs from the one that this build computes`,
+            ),
+      );
+    if (!(await beginsAlike(this, await this.#local.ask("begin", this.partitions)))) throw differs(0);
+    for (const depth of depths)
+      if (!(await expandsAlike(this, depth, mayHaveOtherData))) throw differs(depth + 1);
+  }
+
+  #refusal([what, remedy]: Obstacle): UserError {
+    return wrongOption(`the search in ${this.#storage.url} ${what}; ${remedy}, or use a different --storage`);
+  }
+
+  async #ask<Head>(head: object, data?: Uint8Array): Promise<Frame<Head>> {
+    try {
+      return await this.#driver.ask<Head>(head, data);
+    } catch (error) {
+      this.#throwIfAddressLimit((error as Error).message);
+      throw error;
+    }
+  }
+
+  #throwIfAddressLimit(failure: string): void {
+    const message = addressLimitMessage(failure, this.executors.settings);
+    if (message !== null) throw new UserError(EXIT.system, message);
+  }
+
+  #addNote(note: Note): void {
+    this.#local.notebook.add({ type: "note", note });
+  }
+
+  /** Compares the data that the coordinator has read, and brings the notebook up to date. */
+  async addOwnSeen(): Promise<void> {
+    const { reads, observations } = await this.#local.seen();
+    const changed = this.#data.addOwn(reads);
+    if (changed !== null)
+      throw this.#refusal([`has read two contents of ${inWords(changed)}`, "undo the change"]);
+    for (const observation of observations) this.#local.notebook.add(observation);
+    for (const note of this.#data.notes) this.#addNote(note);
+  }
+
+  #addSeenByTask({ reads, observations }: Seen): void {
+    const other = this.#data.addOthers(reads);
+    if (other !== null)
+      throw wrongOption(
+        `${inWords(other)} is not the same on all machines of the search; read it at the top of the spec's file, so that dscheck sends it to the executors`,
+      );
+    for (const observation of observations) this.#local.notebook.add(observation);
+  }
+
+  async committed(): Promise<Progressed | null> {
+    return this.#resumed;
+  }
+
+  async progressedAt(depth: number): Promise<Progressed> {
+    return (await this.#ask<Committed>({ do: "read-commit", depth })).head.progressed;
+  }
+
+  async initialBlocks(): Promise<readonly Found[]> {
+    const { head, data } = await this.#ask<{ partitions: number[]; lengths: number[] }>({
+      do: "read-initial",
+    });
+    return partsOf(data, head.lengths).map((block, at) => ({ partition: head.partitions[at], block }));
+  }
+
+  async begin(blocks: readonly Found[]): Promise<void> {
+    const lengths = blocks.map(({ block }) => block.length);
+    const head = { do: "begin", partitions: blocks.map(({ partition }) => partition), lengths };
+    await this.#ask(head, Buffer.concat(blocks.map(({ block }) => block)));
+  }
+
+  expand(level: Level, widths: readonly number[]): Promise<Expanded> {
+    return this.#expanded(level, widths, true);
+  }
+
+  count(level: Level, widths: readonly number[]): Promise<Expanded> {
+    return this.#expanded(level, widths, false);
+  }
+
+  async #expanded(level: Level, widths: readonly number[], stores: boolean): Promise<Expanded> {
+    const { head } = await this.#ask<{ counted: TaskReport[]; states: number; known: number }>({
+      do: "expand",
+      level,
+      widths,
+      partitions: this.partitions,
+      stores,
+    });
+    const stored = widths.reduce((sum, width) => sum + width, 0);
+    if (head.known !== stored)
+      throw new UserError(
+        EXIT.system,
+        `the search in ${this.#storage.url} is damaged: its levels hold ${head.known} states instead of ${stored}; restore its files, or use a different --storage`,
+      );
+    for (const report of head.counted) {
+      if (report.failure !== null) this.#throwIfAddressLimit(report.failure.message);
+      this.#addSeenByTask(report);
+    }
+    // The report's number of workers includes executors that registered during the search.
+    await this.executors.poll();
+    return { counted: head.counted, stateCount: head.states };
+  }
+
+  async commit(progressed: Progressed): Promise<void> {
+    await this.addOwnSeen();
+    const { now, notebook, locator } = this.#local;
+    const committed: Committed = {
+      format: FORMATS.spark,
+      schema: now.schema,
+      depth: progressed.levels.length - 1,
+      partitions: this.partitions,
+      about: now.about,
+      progressed,
+      reads: this.#data.reads,
+      observations: notebook.stored(locator),
+    };
+    await this.#ask({ do: "commit", committed });
+  }
+
+  async mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]> {
+    const sent = above.flatMap(({ marks, block }) => [marks, block]);
+    const { head, data } = await this.#ask<{ readonly lengths: readonly number[] }>(
+      { do: "mark", level, target, lengths: sent.map(({ length }) => length) },
+      Buffer.concat(sent),
+    );
+    const parts = partsOf(data, head.lengths);
+    return Array.from({ length: parts.length / 2 }, (_, at) => ({
+      marks: parts[2 * at],
+      block: parts[2 * at + 1],
+    }));
+  }
+}
+
+/** Splits `data` into consecutive pieces of these lengths. */
+function partsOf(data: Uint8Array, lengths: readonly number[]): Uint8Array[] {
+  let end = 0;
+  return lengths.map((length) => {
+    end += length;
+    return data.subarray(end - length, end);
+  });
+}

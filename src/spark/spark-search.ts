@@ -1,0 +1,165 @@
+/**
+ * A search on Spark, with the same arguments and result as a search in threads. The cluster stores the states. The spec
+ * is evaluated on the cluster, and in one local coordinator thread.
+ */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import type { SearchWith } from "../check/attempts/search-for-verdict.ts";
+import { searchedSpec } from "../check/checkpoints/same-spec.ts";
+import { EXIT, UserError } from "../check/errors.ts";
+import { locator } from "../check/load/source-map.ts";
+import { SpecThread } from "../check/load/spec-thread.ts";
+import { Notebook } from "../check/notes/notebook.ts";
+import type { CheckRequest } from "../check/prepare/prepare.ts";
+import { removeDirectory, temporaryDirectory } from "../check/system/temporary-directory.ts";
+import { presentSpec } from "../check/upgrade/evidence.ts";
+import { outcomeOf, type SearchOutcome } from "../search/attempt/outcome.ts";
+import type { SearchHooks, SearchOptions, UnloadedSpec } from "../search/result.ts";
+import { type AskCoordinator, resultOnCluster, searchOn } from "./cluster-search.ts";
+import { type Progressed, progressOf } from "./counts.ts";
+import type { FileCopies } from "./data-reads.ts";
+import { environmentToSend } from "./environment.ts";
+import type { Job } from "./expanding-program.ts";
+import type { Notify } from "./setup/executors.ts";
+import type { ClusterStorage } from "./setup/partitions.ts";
+import { openCluster } from "./spark-cluster.ts";
+import { DIST_URL, type DriverOptions, IMMUTABLE_URL, type SentFiles, SparkDriver } from "./spark-driver.ts";
+
+interface SparkHooks extends SearchHooks {
+  readonly notify: Notify;
+}
+
+/** Returns a search function that starts and stops its own Spark driver. */
+export function sparkSearch(options: DriverOptions, storage: ClusterStorage, notify: Notify): SearchWith {
+  return async (spec, search, hooks) => {
+    const stopped = stoppedBy(hooks, storage);
+    let driver: SparkDriver | null = null;
+    let isDone = false;
+    const begun = async (name: string): Promise<SparkDriver> => {
+      driver = new SparkDriver(options);
+      await driver.start(name, options.node);
+      return driver;
+    };
+    try {
+      const searching = searched(begun, storage, spec, search, { ...hooks, notify });
+      const result = await Promise.race([searching, stopped]);
+      isDone = true;
+      return result;
+    } finally {
+      await (driver as SparkDriver | null)?.end(isDone);
+    }
+  };
+}
+
+/** Rejects when the search is interrupted. */
+function stoppedBy({ signal }: SearchHooks, { url }: ClusterStorage): Promise<never> {
+  return new Promise((_, reject) => {
+    const stop = (): void =>
+      reject(
+        new UserError(
+          EXIT.interrupted,
+          `interrupted; run the same command again to resume from the last complete level in ${url}`,
+        ),
+      );
+    signal?.addEventListener("abort", stop, { once: true });
+    if (signal?.aborted === true) stop();
+  });
+}
+
+/** Runs one search. `begun` returns a started driver, and is called only after the spec has loaded. */
+export async function searched(
+  begun: (name: string) => Promise<SparkDriver>,
+  storage: ClusterStorage,
+  spec: UnloadedSpec,
+  given: SearchOptions,
+  { onLoaded, onProgress, onObserved, notify }: SparkHooks,
+): Promise<SearchOutcome> {
+  const began = performance.now();
+  const seconds = (): number => (performance.now() - began) / 1000;
+  const ask = (await spec.ask) as CheckRequest;
+  const scratch = temporaryDirectory("dscheck-spark");
+  const thread = new SpecThread<typeof import("./coordinator-thread.ts")>(
+    new URL("./coordinator-thread.js", import.meta.url),
+  );
+  try {
+    const { loadInfo, parameters, layout, symmetryOff, copies } = await thread.call("open", ask, given);
+    const options = symmetryOff === null ? given : { ...given, symmetry: false };
+    // Warn now, and not only in the report: without symmetry, the search may take days longer.
+    if (symmetryOff !== null) process.stderr.write(`dscheck: ${symmetryOff.message}\n`);
+    onLoaded?.(loadInfo);
+    const about = await searchedSpec(resolve(ask.file), ask.bundle, ask.options);
+    const driver = await begun(`dscheck ${ask.file}`);
+    const bundle = ask.bundle.file;
+    const mentioned = about.environment.map(([name]) => name);
+    const environment = environmentToSend(bundle, mentioned);
+    const { kind: _, ...jobOptions } = options;
+    const files = filesOf(scratch, { parameters, options: jobOptions, bundle, layout, environment }, copies);
+    const askCoordinator = ((name, ...given) => thread.call("ask", name, ...given)) as AskCoordinator;
+    const now = { ...presentSpec(about, ask.bundle), schema: await askCoordinator("schema") };
+    const notebook = new Notebook(about.path);
+    const seen = () => thread.call("seenSoFar");
+    const local = { now, files, ask: askCoordinator, seen, notebook, locator: locator(bundle), notify };
+    const cluster = await openCluster(driver, storageFor(storage, ask.options, options), local);
+    const onLevel = (progressed: Progressed): void =>
+      onProgress?.({
+        ...progressOf(progressed),
+        levels: progressed.levels,
+        seconds: seconds(),
+        memoryBytes: process.memoryUsage.rss(),
+        growing: "",
+      });
+    const found = await searchOn(cluster, askCoordinator, onLevel);
+    await cluster.addOwnSeen();
+    for (const observation of notebook.observations) onObserved?.(observation);
+    const spent = { seconds: seconds(), peakBytes: process.memoryUsage.rss() };
+    const result = resultOnCluster(found, { ...options, workers: cluster.executors.tasksPeak }, spent);
+    return outcomeOf(symmetryOff === null ? result : { ...result, symmetryOff }, found.failure);
+  } finally {
+    await thread.end();
+    removeDirectory(scratch);
+  }
+}
+
+/**
+ * Returns the storage for a search. A search that turned off a shortcut, `m.ignore` or SYMMETRY has other states than the
+ * one that was `asked` for, so it gets its own subdirectory. A resume finds that subdirectory again: it first resumes the
+ * original search, which repeats its last level and then restarts in the same way.
+ */
+function storageFor(
+  all: ClusterStorage,
+  asked: CheckRequest["options"],
+  options: SearchOptions,
+): ClusterStorage {
+  const { switchedOff, search } = asked;
+  const storage = switchedOff ? within(all, `shortcuts-off-${switchedOff.shortcuts.length}`) : all;
+  if (options.symmetry !== search.symmetry) return within(storage, "symmetry-off");
+  return options.ignoreOff?.length ? within(storage, `ignore-off-${options.ignoreOff.length}`) : storage;
+}
+
+function within(storage: ClusterStorage, name: string): ClusterStorage {
+  return { ...storage, url: `${storage.url.replace(/\/+$/, "")}/${name}` };
+}
+
+/**
+ * Writes job.json, the bundle's modules and the copies of data files for the cluster. The modules' imports are
+ * redirected to the cluster's dscheck.
+ */
+function filesOf(scratch: string, job: Omit<Job, "copies">, contents: FileCopies): SentFiles {
+  const directory = dirname(job.bundle);
+  const modules = readdirSync(directory)
+    .filter((name) => name.endsWith(".mjs"))
+    .map((name) => [name, redirected(readFileSync(join(directory, name), "utf8"))] as const);
+  const copies = [...contents.keys()].map((name, at) => [name, `data-${at}`] as const);
+  const data = copies.map(([name, copy]) => [copy, contents.get(name)!] as const);
+  const jobFile = ["job.json", JSON.stringify({ ...job, copies } satisfies Job)] as const;
+  return [...modules, ...data, jobFile].map(([name, content]) => {
+    writeFileSync(join(scratch, name), content);
+    return [join(scratch, name), name];
+  });
+}
+
+function redirected(module: string): string {
+  return module
+    .replaceAll(`"${DIST_URL.href}`, '"../dscheck-package/dist/')
+    .replaceAll(`"${IMMUTABLE_URL}"`, '"../dscheck-package/node_modules/immutable/dist/immutable.es.js"');
+}

@@ -1,0 +1,93 @@
+/** The commit that the Spark driver stores for each level, and the conditions under which a search resumes from it. */
+import { isDeepStrictEqual } from "node:util";
+import { differenceFrom, type SearchedSpec } from "../check/checkpoints/same-spec.ts";
+import { correctionsSince } from "../check/upgrade/corrections.ts";
+import { evidenceFrom, type PresentSpec } from "../check/upgrade/evidence.ts";
+import { withRevisions } from "../check/upgrade/revisions.ts";
+import { STATS } from "../engine/store/memory.ts";
+import { ENGINE, FORMATS } from "../formats.ts";
+import type { Observation } from "../spec/notes.ts";
+import type { Expanded } from "./cluster-search.ts";
+import { type CountsSchema, type Progressed, sumOf } from "./counts.ts";
+import type { DataRead } from "./data-reads.ts";
+
+/** The engine of dscheck 0.3.0. Earlier corrections need facts that a commit lacks. */
+const ENGINE_MIN = 13;
+
+export interface Committed {
+  /** Format 1 has neither this field nor `schema`. */
+  readonly format?: number;
+  readonly schema?: CountsSchema;
+  readonly depth: number;
+  readonly partitions: number;
+  readonly about: SearchedSpec;
+  readonly progressed: Progressed;
+  /** The commits of dscheck 0.4.0 and earlier have neither this field nor `observations`. */
+  readonly reads?: readonly DataRead[];
+  readonly observations?: readonly Observation[];
+  /** The number of first levels that dscheck 0.3.0 has stored, if a later version has continued its search. */
+  readonly parquetLevels?: number;
+}
+
+export interface PresentSearch extends PresentSpec {
+  readonly schema: CountsSchema;
+}
+
+/** `what` completes the sentence "the search in the storage ...". */
+export type Obstacle = readonly [what: string, remedy: string];
+
+export function ofOtherBuild({ about }: Committed, why: string): Obstacle {
+  return [
+    `was written by a different build of dscheck (${about.version}), ${why}`,
+    "resume with the original installation",
+  ];
+}
+
+/** Returns null if the commit allows a resume. The search must also pass data-check.ts and repetition.ts. */
+export function obstacleTo(committed: Committed, now: PresentSearch): Obstacle | null {
+  const { about, progressed, format = 1, schema = now.schema } = withRevisions(committed, now.about);
+  if (format > FORMATS.spark || about.engine > ENGINE)
+    return ofOtherBuild(committed, "which is newer than this one");
+  if (!(about.engine >= ENGINE_MIN))
+    return ofOtherBuild(committed, "whose states may be affected by later corrections");
+  // A spec that reads files can continue, because data-check.ts compares them.
+  const difference = differenceFrom(about, { ...now.about, readers: [] });
+  if (difference !== null || about.tool === now.about.tool) return difference;
+  const { stats, notes } = progressed;
+  if (
+    stats.length !== now.schema.statCount ||
+    notes.length !== now.schema.noteCount ||
+    !isDeepStrictEqual(namesIn(schema), namesIn(now.schema))
+  )
+    return ofOtherBuild(committed, "in which the spec has other variables, actions or properties");
+  const tables = Object.fromEntries(
+    schema.notes.map(({ name, at, length }) => [name, notes.slice(at, at + length)]),
+  );
+  const evidence = evidenceFrom({ model: schema.model, tables }, about, now);
+  const mayBeContinued = (committed.parquetLevels ?? 0) > 0;
+  const subjects = correctionsSince(about.engine, { ...evidence, mayBeContinued });
+  return subjects.length === 0
+    ? null
+    : ofOtherBuild(committed, `and may be affected by later corrections to: ${subjects.join("; ")}`);
+}
+
+/** Returns the names that give the slots, counts and findings their meaning. */
+function namesIn({ model, notes }: CountsSchema): unknown {
+  const checks = model.checks.map(([kind, name]) => [kind, name]);
+  return [model.sets, model.variables, model.actions, model.limits, checks, notes, model.corrected];
+}
+
+/**
+ * Returns whether a second expansion of a level agrees with the stored one, which led from `before` to `after`. Each
+ * action must take the same number of steps, and every successor must be stored. This tests that two builds agree on
+ * the encoding of states, their representatives and their partitions.
+ */
+export function isRepeated(before: Progressed, after: Progressed, again: Expanded): boolean {
+  const { stats, notes, failure } = again.counted.reduce(sumOf, before);
+  return (
+    failure === null &&
+    again.stateCount === 0 &&
+    isDeepStrictEqual(stats.slice(STATS.first), after.stats.slice(STATS.first)) &&
+    isDeepStrictEqual(notes, after.notes)
+  );
+}
