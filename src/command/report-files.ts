@@ -16,6 +16,7 @@ import { removeFile } from "../search/system/files.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import type { Arguments } from "./arguments.ts";
 import { attempt } from "./files.ts";
+import { warn } from "./terminal.ts";
 
 export interface Target {
   readonly kind: string;
@@ -78,7 +79,11 @@ function standardOutput(kind: string, of: "run" | "trace", values: Arguments["va
 }
 
 /** Writes the report files. Returns the reports for standard output, which the caller must print last. */
-export async function writeReports(targets: readonly Target[], given: ReportInput): Promise<string> {
+export async function writeReports(
+  targets: readonly Target[],
+  given: ReportInput,
+  announce = onTerminal,
+): Promise<string> {
   if (targets.length === 0) return "";
   const { REPORT_KINDS, reportFiles } = await import("../report/formats/kinds.ts");
   const input = inEnvironment(given);
@@ -86,7 +91,7 @@ export async function writeReports(targets: readonly Target[], given: ReportInpu
   for (const { kind, file } of targets)
     for (const written of await reportFiles(REPORT_KINDS[kind], file, input, specFrom(input)))
       if (file === STANDARD_OUTPUT) printed += written.text ?? "";
-      else writeReport(kind, written);
+      else writeReport(kind, written, announce);
   return printed;
 }
 
@@ -123,11 +128,17 @@ export function categoryOfEnvironment({ DSCHECK_CATEGORY: category }: NodeJS.Pro
   return category === "" ? undefined : category;
 }
 
-export function writeReport(kind: string, { file, text }: ReportFile): void {
+/** A script may treat any text on standard error as a failure. */
+function onTerminal(sentence: string): void {
+  if (process.stderr.isTTY) warn(sentence);
+}
+
+export function writeReport(kind: string, { file, text }: ReportFile, announce = onTerminal): void {
   attempt(`cannot write the report ${file}`, () => {
     if (text !== null) return writeFileSync(file, text);
     // Remove the file of an earlier run, which could be mistaken for this run's.
     removeFile(file);
     process.stderr.write(`dscheck: there is no counterexample, so ${file} (${kind}) was not written\n`);
   });
+  if (text) announce(`Wrote the ${kind} report to ${file}`);
 }

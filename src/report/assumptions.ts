@@ -19,24 +19,27 @@ function hasDroppedSymmetry({ symmetry, symmetryOff, inOrder }: SearchResult): b
   return symmetry.length === 0 && (symmetryOff !== undefined || inOrder !== undefined);
 }
 
-function hideNothing(noun: string, names: readonly string[]): string {
+export function hideNothing(noun: string, names: readonly string[]): string {
   const subject = names.length === 1 ? `${noun} ${names[0]} hides` : `${noun}s ${listed(names)} hide`;
   return `the ${subject} no violation`;
 }
 
-function assumedOfShortcuts({ isRecorded, simplifications, tests, untested }: Shortcuts): string[] {
+export function assumedOfShortcuts(
+  { isRecorded, simplifications, tests, untested }: Shortcuts,
+  claim = hideNothing,
+): string[] {
   if (isRecorded) return [];
   const searched = [...new Set(tests.map(({ shortcut }) => shortcut))];
   const tested = searched.filter(
     (name) => !untested.some(({ shortcut, group }) => shortcut === name && !group),
   );
   return [
-    ...(tested.length === 0 ? [] : [`${hideNothing("shortcut", tested)} (tested on a small model)`]),
+    ...(tested.length === 0 ? [] : [`${claim("shortcut", tested)} (tested on a small model)`]),
     ...untested.map(
       ({ shortcut, because, group }) =>
         `${hideNothing("shortcut", group ?? [shortcut])}${group ? " together" : ""} (NOT TESTED: ${because})`,
     ),
-    ...(simplifications.length === 0 ? [] : [hideNothing("simplification", simplifications)]),
+    ...(simplifications.length === 0 ? [] : [claim("simplification", simplifications)]),
   ];
 }
 

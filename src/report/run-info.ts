@@ -89,10 +89,13 @@ export interface NeighbourToSearch {
 
 /** A next step for the user. src/check/advice finds them all. */
 export interface Advice {
-  readonly topic: "Outlook" | "Unbounded" | "Hidden" | "Beyond" | "Goals" | "Spent" | "Faster" | "Strongest";
+  /** Set if a command may replace or drop this advice. */
+  readonly topic?: "outlook" | "diagram";
   readonly reason: string;
   /** Alternatives, the best first. Empty if no command can work. */
   readonly commands: readonly string[];
+  /** A path in `reason`, which must stay on one line. */
+  readonly path?: string;
 }
 
 /** The options `strict` and `allowNotes`. */
@@ -135,11 +138,11 @@ export interface RunInfo {
     /** Set if a trial of the command has kept the reduction to its end. */
     readonly isConfirmed?: true;
   };
-  /** The changes that switch shortcuts on; absent if unknown. For the text report only. */
-  readonly shortcutNeeds?: readonly Need[];
+  /** The most useful advice comes first. */
   readonly advice?: readonly Advice[];
   /** The spec's own fault parameters that are 0; absent if there are none. */
   readonly faultsOff?: readonly string[];
+  readonly hasByzantineQuorum?: true;
   readonly declared: Declared;
   /** The state variables that are networks. Text reports show their changes as sent and received messages. */
   readonly networks: readonly string[];
@@ -263,6 +266,16 @@ export interface Expected {
 /** Whether `--reduce` has left a property out. Any other property that is not checked needs larger parameters. */
 export function isLeftOut({ kind, verdict }: SearchResult["properties"][number]): boolean {
   return verdict === "not-checked" && kind !== "reachable";
+}
+
+/** Returns the user's option that selected the search over sets. Any number of rounds implies `--reduce`. */
+export function reduceOption({ unlimitedRounds }: RunInfo): string {
+  return unlimitedRounds?.parameters.map((name) => `${name}=any`).join(", ") || "--reduce";
+}
+
+/** Returns the run's command without a `--reduce` that is implied. */
+export function usersCommand({ command, unlimitedRounds }: RunInfo): string {
+  return unlimitedRounds === undefined ? command : command.replace(/ --reduce(?= |$)/, "");
 }
 
 export function whyNotChecked(property: SearchResult["properties"][number]): string {

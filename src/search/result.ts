@@ -108,6 +108,8 @@ export interface PropertyResult {
 /** The name of the bound that is reported when a TLA+ spec has ended its own search. */
 export const EXIT_BOUND = 'TLCSet("exit")';
 
+export const UNDECLARED_ROUNDS = "the spec does not declare it";
+
 export interface BoundResult {
   readonly name: string;
   readonly kind: "bound" | "budget" | "fault" | "constraint";
@@ -305,7 +307,7 @@ export interface SearchResult {
     readonly repeat?: string;
     readonly spent?: Readonly<Record<string, number>>;
     // The members are spelled out, because the recorded types of the releases list them here.
-    /** The line `Spent`: the lowest parameters that show the violation, and the command that searches with them. */
+    /** The lowest parameters that show the violation, and the command that searches with them. */
     readonly exhaustive?: { readonly [Field in keyof RepairSearch]: RepairSearch[Field] };
     /** With `--vary`: the exhaustive searches with one parameter raised by one. */
     readonly neighbours?: readonly SearchedNeighbour[];

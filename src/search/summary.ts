@@ -6,7 +6,14 @@ import type { Violation } from "../step/trace.ts";
 import type { Halt } from "./attempt/outcome.ts";
 import { isDepthFirst, type SearchKind, sampleOf } from "./kind/search-kind.ts";
 import { REDUCE } from "./reduce/control.ts";
-import type { Sample, SearchOptions, SearchResult, StateCounts, Verdict } from "./result.ts";
+import {
+  type Sample,
+  type SearchOptions,
+  type SearchResult,
+  type StateCounts,
+  UNDECLARED_ROUNDS,
+  type Verdict,
+} from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { stoppedAt } from "./stopped.ts";
 
@@ -112,8 +119,7 @@ function countedAsSets(
 ): Pick<SearchResult, "states" | "levels" | "reduce"> {
   const sets = { generated, stored: distinct, queued };
   // If a restart has switched the rounds off, the caller replaces the reason.
-  const because =
-    control[REDUCE.hasBegun] === 1 ? "the spec does not declare it" : "the search had not begun";
+  const because = control[REDUCE.hasBegun] === 1 ? UNDECLARED_ROUNDS : "the search had not begun";
   const rounds =
     control[REDUCE.hasRounds] === 1 ? { applied: true, ...outcomes?.relaxed } : { applied: false, because };
   return {

@@ -1,19 +1,18 @@
 /** Makes the list of advice for one check. Advice never changes the conclusion. */
 
-import { switchedOffInWords } from "../../report/assumptions.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup } from "../../report/shortcuts/shortcuts.ts";
-import { spentInWords } from "../../report/text/simulation-text.ts";
-import { namesShortcuts } from "../../report/text/speed-advice.ts";
 import type { SearchHooks } from "../../search/result.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withAdvice, withPlacesInProgress } from "./advising.ts";
+import { diagramAdvice, searchForRepair } from "./after-failure.ts";
 import { RoundsAdvice } from "./any-rounds.ts";
 import { NeedsAdvice } from "./needs-advice.ts";
 import { nextCommands } from "./next-commands.ts";
 import { outlookOf } from "./outlook.ts";
+import { namesShortcuts, reductionAdvice, sizeAdvice, speedAdvice } from "./speed.ts";
 import { strongestCheck } from "./strongest.ts";
 import { type Obstructed, obstacleAdvice, withoutObstacles } from "./without-obstacles.ts";
 
@@ -37,26 +36,36 @@ export function adviserFor(
     const { run, result, options } = check;
     const next = nextCommands(run, result, options, (await bundling).readers.length > 0);
     const tried = await withoutObstacles(check);
-    const whyOff = options.printsText && namesShortcuts(run, result) && (await needs.ofShortcuts(run));
+    const { verdict, kind } = conclusionOf(run, result);
+    const looksFurther = verdict === "holds-within" && options.printsText === true;
+    // The default report prints only the first two: the next step, and then the most specific remedy.
     const advice = [
-      ...(next === null ? [] : [outlookOf(next, result)]),
-      ...(await rounds.after(result)),
       ...hiddenFailures(check),
+      ...searchForRepair(result),
+      ...diagramAdvice(run, result, options),
+      ...(next === null ? [] : [outlookOf(next, result)]),
+      ...(looksFurther && kind !== "counted" ? await beyond(check) : []),
       ...(await needs.ofGoals(run, result, options)),
-      ...searchForRepair(check),
+      ...(await rounds.after(result)),
       ...obstacleAdvice(tried, result),
-      ...(await afterPass(check)),
+      ...(looksFurther ? strongestCheck(path, run, options) : []),
+      ...(await shortcutsThatAreOff(check)),
+      ...speedAdvice(result, run.declared.variables),
+      ...sizeAdvice(run, result, options),
     ];
     const { obstacles } = tried;
-    return { ...run, ...whyOff, ...(next && { next }), ...(obstacles && { obstacles }), advice };
+    return { ...run, ...(next && { next }), ...(obstacles && { obstacles }), advice };
   }
 
-  async function afterPass({ run, result, options }: Obstructed): Promise<Advice[]> {
-    const { verdict, kind } = conclusionOf(run, result);
-    if (verdict !== "holds-within" || options.printsText !== true) return [];
-    const pass = { run, result, options, bundle: bundleData(await bundling) };
-    const beyond = kind === "counted" ? [] : await (await import("./beyond.ts")).beyondOf(pass, signal);
-    return [...beyond, ...strongestCheck(path, run, options)];
+  async function beyond(check: Obstructed): Promise<Advice[]> {
+    return (await import("./beyond.ts")).beyondOf({ ...check, bundle: bundleData(await bundling) }, signal);
+  }
+
+  /** It has no command, because other parameters would check another protocol. */
+  async function shortcutsThatAreOff({ run, result, options }: Obstructed): Promise<Advice[]> {
+    if (!namesShortcuts(run, result)) return [];
+    const causes = options.printsText ? await needs.ofShortcuts(run) : null;
+    return reductionAdvice(run, causes).map((reason) => ({ reason, commands: [] }));
   }
 }
 
@@ -64,10 +73,8 @@ export function adviserFor(
 function hiddenFailures({ run, result }: Obstructed): Advice[] {
   return oneOfEachGroup(run.shortcuts?.switchedOff)
     .filter(({ readBy }) => readBy === undefined && result.violations.length === 0)
-    .map((one) => ({ topic: "Hidden", reason: switchedOffInWords(one), commands: [one.command] }));
-}
-
-function searchForRepair({ result }: Obstructed): Advice[] {
-  const command = result.simulation?.exhaustive?.command;
-  return command ? [{ topic: "Spent", reason: spentInWords(result).join(" "), commands: [command] }] : [];
+    .map((one) => ({
+      reason: `A shortcut hides ${one.hides} in a small model. To see it:`,
+      commands: [one.command],
+    }));
 }

@@ -1,11 +1,11 @@
 /** Adds advice to the progress of a large search, so that the user need not stop it to get the advice. */
 
 import { switchedOffInWords } from "../../report/assumptions.ts";
-import type { RunInfo } from "../../report/run-info.ts";
-import { reductionAdvice } from "../../report/text/speed-advice.ts";
+import type { Need, RunInfo } from "../../report/run-info.ts";
 import type { Progress, SearchHooks } from "../../search/result.ts";
 import type { Locator } from "../load/source-map.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { reductionAdvice } from "./speed.ts";
 
 /** A search is large once it reaches one of these. Either count takes about five seconds for a variant of Raft. */
 const LARGE = { states: 300_000, sets: 5000, seconds: 30 };
@@ -18,16 +18,15 @@ function isLarge({ distinct, countsSets, seconds }: Progress): boolean {
 export function withAdvice(
   hooks: SearchHooks,
   { switchedOff }: Pick<CheckedOptions, "switchedOff"> = {},
-  explain?: (run: RunInfo) => Promise<Pick<RunInfo, "shortcutNeeds">>,
+  explain?: (run: RunInfo) => Promise<Need[] | null>,
 ): SearchHooks {
   const last = switchedOff?.shortcuts.at(-1);
   let advice = last && `${switchedOffInWords(last)} To see that now, run: ${last.command}`;
   let unexplained: RunInfo | null = null;
   const advise = async (run: RunInfo): Promise<void> => {
     unexplained = null;
-    const needs = explain && (await explain(run));
-    if (last === undefined && run.reductionRemedies !== undefined)
-      [advice] = reductionAdvice({ ...run, ...needs });
+    const needs = explain ? await explain(run) : null;
+    if (last === undefined && run.reductionRemedies !== undefined) [advice] = reductionAdvice(run, needs);
   };
   return {
     ...hooks,

@@ -53,7 +53,7 @@ export class RoundsAdvice {
       this.#finding ??= this.#find();
       await this.#finding;
     }
-    return this.#command === null ? [] : [{ topic: "Unbounded", reason: REASON, commands: [this.#command] }];
+    return this.#command === null ? [] : [{ reason: REASON, commands: [this.#command] }];
   }
 
   /** Ends the walks. Call it before the bundle is deleted. */

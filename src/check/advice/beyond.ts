@@ -20,7 +20,7 @@ export interface Pass {
   readonly bundle: BundleFile;
 }
 
-/** Returns nothing if no fault is off and no command looks further. A TLA+ spec declares neither faults nor budgets. */
+/** Returns nothing if no command looks further. A TLA+ spec declares neither faults nor budgets. */
 export async function beyondOf(pass: Pass, signal?: AbortSignal): Promise<Advice[]> {
   const { run, bundle } = pass;
   if (run.declared.notation !== undefined) return [];
@@ -29,9 +29,11 @@ export async function beyondOf(pass: Pass, signal?: AbortSignal): Promise<Advice
   const request = { file: run.file, bundle, searched: run.parameters, candidates };
   const found =
     candidates.length === 0 || signal?.aborted === true ? null : await firstInThread(request, signal);
-  const commands = found === null ? [] : [commandFor(run.file, { ...pass.options, ...found }, false)];
-  const reason = faultsOff.length === 0 ? "" : `faults that were off: ${faultsOff.join(", ")}`;
-  return found === null && reason === "" ? [] : [{ topic: "Beyond", reason, commands }];
+  if (found === null) return [];
+  const addsFault = found.parameters.some(({ name, value }) => faultsOff.includes(name) && value === 1);
+  const how = found.given.simulate ? "look for bugs in random runs" : "check again";
+  const reason = `To ${how} with ${addsFault ? "a fault that was off" : "higher bounds"}:`;
+  return [{ reason, commands: [commandFor(run.file, { ...pass.options, ...found }, false)] }];
 }
 
 /** Returns the possible commands, the widest first. */

@@ -4,6 +4,7 @@ import { judgementOf } from "../../report/conclusion.ts";
 import { listed } from "../../report/layout.ts";
 import { type Advice, isLeftOut, type Need, type RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { cached } from "../../util/maps.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
 import { commandFor } from "../options/check-words.ts";
@@ -14,14 +15,12 @@ import type { NeedsRequest } from "./needs-thread.ts";
 /** The thread may declare hundreds of models, so it gets more time than other advice. */
 const SECONDS_MAX = 30;
 
-type Fields = Pick<RunInfo, "shortcutNeeds">;
-
 export class NeedsAdvice {
   readonly #bundling: Promise<Bundle>;
   readonly #ended = new AbortController();
   readonly #signal: AbortSignal;
   /** By the parameters of a search. They change if the check itself switches a shortcut off. */
-  readonly #ofShortcuts = new Map<string, Promise<Fields>>();
+  readonly #ofShortcuts = new Map<string, Promise<Need[] | null>>();
 
   constructor(bundling: Promise<Bundle>, signal: AbortSignal | undefined) {
     this.#bundling = bundling;
@@ -29,15 +28,9 @@ export class NeedsAdvice {
   }
 
   /** A large search asks while it runs, so that the answer is known after an interrupt too. */
-  readonly ofShortcuts = (run: RunInfo): Promise<Fields> => {
+  readonly ofShortcuts = (run: RunInfo): Promise<Need[] | null> => {
     const key = JSON.stringify(run.parameters);
-    const fields =
-      this.#ofShortcuts.get(key) ??
-      this.#find(run, "shortcuts", run.reductionsOff ?? []).then((needs) =>
-        needs === null ? {} : { shortcutNeeds: needs },
-      );
-    this.#ofShortcuts.set(key, fields);
-    return fields;
+    return cached(this.#ofShortcuts, key, () => this.#find(run, "shortcuts", run.reductionsOff ?? []));
   };
 
   /** Ends the threads. Call it before the bundle is deleted. */
@@ -54,9 +47,9 @@ export class NeedsAdvice {
     const needs = (await this.#find(run, "goals", goals)) ?? [];
     return needs.map(({ names, changes }) => {
       const values = Object.entries(changes).map(([name, value]) => `${name}=${value}`);
-      const reason = `${listed(names)} ${names.length === 1 ? "needs" : "need"} ${listed(values)}:`;
+      const reason = `The ${names.length === 1 ? "goal" : "goals"} ${listed(names)} ${names.length === 1 ? "needs" : "need"} ${listed(values)}:`;
       const parameters = withValues(options.parameters, changes);
-      return { topic: "Goals", reason, commands: [commandFor(run.file, { ...options, parameters }, false)] };
+      return { reason, commands: [commandFor(run.file, { ...options, parameters }, false)] };
     });
   }
 

@@ -14,7 +14,7 @@ export function outlookOf(
 ): Advice {
   const { text, isShrinking } = trendOf(levels, states.distinct - states.queued);
   const advise = (step: string, ...commands: string[]): Advice => ({
-    topic: "Outlook",
+    topic: "outlook",
     reason: text + step,
     commands,
   });

@@ -31,7 +31,7 @@ export function strongestCheck(path: string, run: RunInfo, options: CheckedOptio
   const check = orElse(strongestChecks, []).find(({ after }) => after.some(isChecked));
   if (check === undefined || Number(run.parameters.nodes) < check.nodesMin) return [];
   const command = shellCommand([displayPath(inSpecs(check.spec)), ...check.options.split(" ")]);
-  return [{ topic: "Strongest", reason: `To check ${check.covers}:`, commands: [command] }];
+  return [{ reason: `To check ${check.covers}:`, commands: [command] }];
 }
 
 /** A flag or a choice selects a variant of the protocol, or other properties. */

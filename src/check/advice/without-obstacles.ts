@@ -36,14 +36,14 @@ export function obstacleAdvice({ obstacles, furtherObstacle }: Fields, result: S
   const prevented = result.obstacles?.reduction === "rounds" ? "rounds" : "m.ignore from learning its test";
   if (furtherObstacle !== undefined) {
     const reason = `Besides the properties, another obstacle prevents ${prevented}: ${furtherObstacle}.`;
-    return [{ topic: "Faster", reason, commands: [] }];
+    return [{ reason, commands: [] }];
   }
   if (obstacles === undefined) return [];
   const { properties, isConfirmed, command } = obstacles;
   const subject = `${listed(properties)} ${properties.length === 1 ? "prevents" : "prevent"}`;
   const caveat = isConfirmed ? "" : " A full search may meet another obstacle.";
   const reason = `${subject} ${prevented}.${caveat} To check only the other properties:`;
-  return [{ topic: "Faster", reason, commands: [command] }];
+  return [{ reason, commands: [command] }];
 }
 
 /** Returns no field after a violation or a simulation, where the size of the model is of no concern. */

@@ -35,10 +35,11 @@ export function runInfo(
   const { statesMax, depthMax, secondsMax, memoryBytesMax, properties } = search;
   const unlimitedFaults = model.unlimitedBudgets.filter(({ fault }) => fault).map(({ name }) => name);
   const roundsBudget = unlimitedRoundsOf(model);
+  const ofQuorums = assumedOfQuorums(model.idSets, spec.location, progressChecks(model, options));
   const assumed = [
     ...(roundsBudget !== null && search.kind.name === "reduced" ? [LARGE_ROUNDS] : []),
     ...model.assumed,
-    ...assumedOfQuorums(model.idSets, spec.location, progressChecks(model, options)),
+    ...ofQuorums,
   ];
   const faultsOff = Object.entries(spec.parameters).flatMap(([name, parameter]) =>
     parameter.type === "integer" && parameter.fault && parameters[name] === 0 ? name : [],
@@ -71,6 +72,7 @@ export function runInfo(
       reductionRemedies: Object.fromEntries(model.reductionRemedies),
     }),
     ...(faultsOff.length > 0 && { faultsOff }),
+    ...(ofQuorums.length > 0 && { hasByzantineQuorum: true }),
     ...(assumed.length === 0 ? {} : { assumed }),
     ...(model.notes.length === 0 ? {} : { notes: model.notes }),
     ...(model.notesIfUnused.length === 0 ? {} : { notesIfUnused: model.notesIfUnused }),

@@ -1,7 +1,6 @@
 /** `dscheck check`: runs one check, then prints its result and writes its reports. */
 
 import { refuseConflicts } from "../../check/combinations/refuse.ts";
-import { documentPath } from "../../check/documents.ts";
 import { writeInternalError } from "../../check/errors.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
@@ -103,16 +102,19 @@ export async function runAndReport(
   });
   await stopHandlingInterrupts();
   if (checked.internalError !== null) writeInternalError(checked.internalError);
-  const input = { ...checked, coverage: given.flags.has("coverage"), verbose: given.flags.has("verbose") };
-  const printed = await writeReports(targets, input);
+  const hasDiagram = targets.some(({ kind }) => kind === "html");
+  const advice = (checked.run.advice ?? []).filter(({ topic }) => !(hasDiagram && topic === "diagram"));
+  const input = {
+    ...checked,
+    run: { ...checked.run, advice },
+    coverage: given.flags.has("coverage"),
+    verbose: given.flags.has("verbose"),
+  };
+  const written: string[] = [];
+  const printed = await writeReports(targets, input, (sentence) => written.push(sentence));
   const { textOfRun } = await import("../../report/formats/kinds.ts");
   const isSummary = quiet || log?.replacesDetails === true;
-  const style = {
-    paint: paint(),
-    width: width(),
-    quiet: isSummary,
-    recipes: documentPath("guides/RECIPES.md"),
-  };
+  const style = { paint: paint(), width: width(), quiet: isSummary, written };
   if (log !== undefined) await print(log.beforeReport(checked));
   await print((json ? jsonText(checked.report) : await textOfRun(input, style)) + printed);
   return checked;

@@ -20,6 +20,6 @@ export function continuedOnSpark<Run extends Pick<FinishedRun, "run" | "result">
   const hasSecret = (given.values.get("conf") ?? []).some((setting) => SECRET.test(setting));
   const longer = hasSecret ? null : shellCommand(["spark", given.spec!, ...givenWords(given, limits)]);
   const next = { ...run.next, longer };
-  const advice = (run.advice ?? []).map((one) => (one.topic === "Outlook" ? outlookOf(next, result) : one));
+  const advice = (run.advice ?? []).map((one) => (one.topic === "outlook" ? outlookOf(next, result) : one));
   return { ...finished, run: { ...run, next, advice } };
 }

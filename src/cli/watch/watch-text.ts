@@ -39,7 +39,7 @@ export function differenceText(before: CheckReport, after: FinishedRun, options:
     ...row("Warning", report.warnings.map(warningText)).map(paint.unsure),
     ...verdict,
     ...remarks,
-    ...row("Bounds", report.verdict === "holds-within" ? [boundsInWords(result, true)] : []),
+    ...row("Bounds", report.verdict === "holds-within" ? boundsInWords(run, result, true) : []),
     ...row("Coverage", coverageInWords(run, result, true)),
     `States    ${counts(report)}`,
   ]);

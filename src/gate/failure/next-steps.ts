@@ -1,13 +1,13 @@
 /** Says what to do after a check has failed: how to test a repair, and how to keep the counterexample. */
 import { existsSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import { searchForRepair } from "../../check/advice/after-failure.ts";
 import { errorOf } from "../../check/exit-code.ts";
 import { displayPath, slashed } from "../../check/paths.ts";
 import { shellCommand, shellWord } from "../../check/system/shell.ts";
 import { claimOf } from "../../report/claim.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { loweringEndInWords, spentInWords } from "../../report/text/simulation-text.ts";
 import { UNFAIR, type Violation } from "../../step/trace.ts";
 import { type CiRow, isUnfinished, type NextStep } from "../gate-text.ts";
 import type { LoadedConfig } from "../load-config.ts";
@@ -49,12 +49,7 @@ function fairnessCaution({ ending, message }: Violation): NextStep[] {
 }
 
 function exhaustiveSearch({ result }: ReportInput): NextStep[] {
-  const command = result.simulation?.exhaustive?.command;
-  if (command === undefined) return [];
-  return [
-    { text: `The failure needs ${spentInWords(result).join(" ")}`, command },
-    ...loweringEndInWords(result).map((text) => ({ text, command: null })),
-  ];
+  return searchForRepair(result).map(({ reason, commands }) => ({ text: reason, command: commands[0] }));
 }
 
 function regression(

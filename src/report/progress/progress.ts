@@ -60,7 +60,7 @@ function withAdvice(stream: ProgressStream, lines: ProgressLine): ProgressLine {
       if (progress.advice !== undefined && progress.found === undefined && !isPrinted) {
         isPrinted = true;
         lines.clear();
-        stream.write(`${hang("Smaller   ", progress.advice, COLUMNS_MAX).join("\n")}\n`);
+        stream.write(`${hang("Next      ", progress.advice, COLUMNS_MAX).join("\n")}\n`);
       }
       lines.show(progress);
     },

@@ -42,11 +42,6 @@ export interface Shortcuts {
   readonly switchedOff: readonly SwitchedOffShortcut[];
 }
 
-/** Returns the list for a packaged spec. The verdict of any other spec names its shortcuts as assumptions. */
-export function recordedInWords(shortcuts: Shortcuts | undefined): string[] {
-  return shortcuts?.isRecorded ? [[...shortcuts.on, ...shortcuts.simplifications].join(", ")] : [];
-}
-
 /** Returns one entry for each shortcut or group of shortcuts that was switched off. */
 export function oneOfEachGroup(switchedOff: readonly SwitchedOffShortcut[] = []): SwitchedOffShortcut[] {
   return switchedOff.filter(({ shortcut, group }) => group === undefined || group[0] === shortcut);

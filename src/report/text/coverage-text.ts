@@ -1,22 +1,34 @@
 /** Describes what a search covered: the properties that it decided, the bounds that it reached, and its gaps. */
-import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
-import { judgementOf } from "../conclusion.ts";
+import type { PropertyResult, SearchResult } from "../../search/result.ts";
+import { assumedOfShortcuts, hideNothing } from "../assumptions.ts";
+import { type Conclusion, conclusionOf } from "../conclusion.ts";
 import { grouped, listed, plural } from "../layout.ts";
-import { dependencyText, isLeftOut, type RunInfo, unsoundReduction } from "../run-info.ts";
+import { dependencyText, isLeftOut, type RunInfo, reduceOption, unsoundReduction } from "../run-info.ts";
 
 function named({ properties }: SearchResult, verdict: PropertyResult["verdict"]): string[] {
   return properties.filter((property) => property.verdict === verdict).map(({ name }) => name);
 }
 
-/** Summarizes the table of properties. Returns nothing if the search has shown nothing to hold. */
+function firstFew(names: readonly string[]): string {
+  return listed(names.length <= 3 ? names : [...names.slice(0, 2), `${names.length - 2} more properties`]);
+}
+
+/** Summarizes the table of properties. */
 export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
+  if (result.sampled !== undefined) {
+    const tested = result.violations.length === 0 ? (result.simulation?.checked ?? []) : [];
+    return tested.length === 0 ? [] : [`${firstFew(tested)}, in some states only`];
+  }
   const [holding, reached] = [named(result, "holds"), named(result, "reached")];
-  const { sawAll, isComplete } = judgementOf(result);
+  const { sawAll, isComplete, notChecked } = conclusionOf(run, result);
   const soFar = sawAll ? "" : " so far";
-  const hold = holding.length === 1 ? `${holding[0]} holds` : `${grouped(holding.length)} properties hold`;
+  const hold = `${firstFew(holding)} ${holding.length === 1 ? "holds" : "hold"}`;
   const goals = reached.length === 1 ? `${reached[0]} is` : `${grouped(reached.length)} goals are`;
+  const open =
+    result.stopped !== null && result.violations.length === 0 && !sawAll ? named(result, "undecided") : [];
   const parts = [
     ...(holding.length > 0 ? [hold + soFar] : []),
+    ...(open.length > 0 ? [`not yet decided: ${firstFew(open)}`] : []),
     ...(reached.length > 0 && (holding.length > 0 || result.violations.length === 0)
       ? [`${goals} reached`]
       : []),
@@ -24,7 +36,7 @@ export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
     ...(sawAll && result.violations.length > 0
       ? named(result, "unreached").map((name) => `${name} is NOT REACHED`)
       : []),
-    ...(run.deadlockChecked && isComplete ? ["no deadlock"] : []),
+    ...(!notChecked.deadlocks && isComplete ? ["no deadlock"] : []),
   ];
   return [...(parts.length === 0 ? [] : [parts.join("; ")]), ...undecidedInWords(run, result)];
 }
@@ -42,36 +54,64 @@ export function undecidedInWords(run: RunInfo, result: SearchResult): string[] {
   return [result.stopped === null ? `${count}; --continue checks ${length === 1 ? "it" : "them"}` : count];
 }
 
-export function boundsInWords({ bounds, states }: SearchResult, compact: boolean): string {
-  const hit = bounds.filter((bound) => bound.hit);
-  if (hit.length === 0) return bounds.length === 0 ? "none declared" : "none was reached";
-  if (compact) return hit.map(boundInWords).join(", ");
-  const labelled = hit.map((bound) => {
-    const { kind } = bound;
-    return boundInWords(bound) + (kind === "bound" ? "" : kind === "fault" ? " (faults)" : ` (${kind})`);
+export function boundsInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
+  const { bounds, isComplete } = conclusionOf(run, result);
+  if (bounds === null) return [];
+  if (bounds.length === 0) {
+    if (compact)
+      return isComplete && Object.keys(run.parameters).length > 0 ? ["only the parameters of this run"] : [];
+    return result.bounds.length > 0 ? ["none was reached"] : isComplete ? ["none declared"] : [];
+  }
+  const texts = bounds.map(({ name, limit, kind }) => {
+    const text = limit === null ? name : limitInWords(run, name, limit);
+    return compact || kind === "bound" ? text : `${text} (${kind === "fault" ? "faults" : kind})`;
   });
-  const ends = `; ${plural(states.boundTerminal, "state")} had no successor because of a bound`;
-  return `reached: ${labelled.join(", ")}${states.boundTerminal === 0 ? "" : ends}`;
+  const { nodes } = run.parameters;
+  if (compact) return [[...(typeof nodes === "number" ? [`nodes=${nodes}`] : []), ...texts].join(", ")];
+  const { boundTerminal } = result.states;
+  const ends = `; ${plural(boundTerminal, "state")} had no successor because of a bound`;
+  return [`reached: ${texts.join(", ")}${boundTerminal === 0 ? "" : ends}`];
 }
 
-function boundInWords({ name, limit }: BoundResult): string {
-  return limit === null ? name : `${name}=${grouped(limit)}`;
+/** Prefers the name that `--set` takes: `maxElections=2` for the budget `elections`, if the values agree. */
+export function limitInWords({ parameters }: RunInfo, name: string, limit: number | "any"): string {
+  const stem = (text: string): string => text.toLowerCase().replaceAll(/^max|e?s$|e$/g, "");
+  const parameter = [name, ...Object.keys(parameters)].find(
+    (one) => parameters[one] === limit && stem(one) === stem(name),
+  );
+  return `${parameter ?? name}=${limit}`;
 }
 
-/**
- * Returns the "Coverage" lines. They list what the search did not cover, unless a warning already reports it. The
- * verbose form also lists the checks that passed. The compact form omits the gaps in coverage if there is a violation
- * and no property holds.
- */
+/** Adds the shortcuts of a packaged spec to the conclusion's assumptions. The compact form only counts shortcuts. */
+export function assumptionsInWords(
+  { shortcuts }: RunInfo,
+  { assumed }: Conclusion,
+  compact: boolean,
+): string[] {
+  if (shortcuts === undefined) return [...assumed];
+  const claim = (noun: string, names: readonly string[]): string =>
+    compact && names.length > 1
+      ? `the spec's ${names.length} ${noun}s, which omit some behaviours, hide no violation`
+      : hideNothing(noun, names);
+  const all = [...shortcuts.on, ...shortcuts.simplifications];
+  if (shortcuts.isRecorded && all.length > 0) return [...assumed, claim("shortcut", all)];
+  const [inFull, shown] = [assumedOfShortcuts(shortcuts), assumedOfShortcuts(shortcuts, claim)];
+  return assumed.map((text) => shown[inFull.indexOf(text)] ?? text);
+}
+
+/** Gaps in coverage do not matter after a violation or an error, unless some property is said to hold. */
+function onlyFailed(result: SearchResult): boolean {
+  return (result.violations.length > 0 || result.failure !== null) && named(result, "holds").length === 0;
+}
+
+/** Lists what the search did not cover, unless a warning reports it. The verbose form also lists what it did cover. */
 export function coverageInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
   const added = run.selected?.added ?? [];
   const whyAdded = ({ property, reductions }: (typeof added)[number]): string =>
     `${property} is checked too, because ${dependencyText(reductions)}`;
-  if (compact && result.violations.length > 0 && named(result, "holds").length === 0)
-    return [
-      ...added.filter(({ property }) => named(result, "violated").includes(property)).map(whyAdded),
-      ...(result.ignoreOff ?? []).filter(({ refusal }) => refusal !== undefined).map(ignoreOffInWords),
-    ];
+  if (compact && onlyFailed(result))
+    return added.filter(({ property }) => named(result, "violated").includes(property)).map(whyAdded);
+  const { sawAll, notChecked } = conclusionOf(run, result);
   const actions = Object.entries(result.coverage.actions);
   const never = actions.filter(([, { enabled }]) => enabled === 0).map(([name]) => name);
   const reached = result.reached
@@ -85,9 +125,9 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
     list(`the search started after ${plural(run.startAfter.length, "given step")}`, run.startAfter);
   if (!compact && never.length === 0 && actions.length > 0)
     texts.push("every action was enabled in some state");
-  if (!judgementOf(result).sawAll) {
-    // The "Walks" lines list these actions.
-    if (!result.simulation?.walks) list("never enabled so far", never);
+  if (!sawAll) {
+    // The lines on the walks list these actions.
+    if (!result.simulation?.walks) list("actions never enabled so far", never);
     list("premise never true so far", named(result, "vacuous"));
   }
   const unchecked = result.properties.filter((one) => one.verdict === "not-checked" && !isLeftOut(one));
@@ -108,12 +148,19 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   if (!compact) texts.push(...added.map(whyAdded));
   else if (added.length > 0)
     texts.push(`also checked ${listed(added.map((one) => one.property))}, which the shortcuts depend on`);
-  texts.push(...(result.ignoreOff ?? []).map(ignoreOffInWords));
   const isTla = run.declared.notation !== undefined;
   // With --skip-idle or --reduce, the verdict says this.
-  if (!run.deadlockChecked && result.skipIdle === undefined && result.reduce === undefined)
+  if (notChecked.deadlocks && result.skipIdle === undefined && result.reduce === undefined)
     texts.push(`deadlocks were not checked (${isTla ? "CHECK_DEADLOCK FALSE or " : ""}--no-deadlock)`);
-  return [...texts, ...auditInWords(run, result, compact)];
+  return texts;
+}
+
+/** Names each `m.ignore` that was off, and describes dscheck's tests of the spec and of itself. */
+export function methodInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
+  const { ignoreOff = [] } = result;
+  if (compact && onlyFailed(result))
+    return ignoreOff.filter(({ refusal }) => refusal !== undefined).map(ignoreOffInWords);
+  return [...ignoreOff.map(ignoreOffInWords), ...auditInWords(run, result, compact)];
 }
 
 function ignoreOffInWords({
@@ -147,7 +194,8 @@ function auditInWords(run: RunInfo, result: SearchResult, compact: boolean): str
     texts.push(`states with the same VIEW ${run.view} count as one; ${NO_CROSS_CHECK}`);
   else if (run.hasLevel && inOrder === undefined)
     texts.push(`${NO_CROSS_CHECK}, because the spec uses TLCGet("level")`);
-  else if (result.reduce?.applied) texts.push(...(compact ? [] : [`${NO_CROSS_CHECK}, because of --reduce`]));
+  else if (result.reduce?.applied)
+    texts.push(...(compact ? [] : [`${NO_CROSS_CHECK}, because of ${reduceOption(run)}`]));
   else if (crossCheck === null && inOrder === undefined && states.generated > 0)
     texts.push(`${NO_CROSS_CHECK}, because some states were not in memory`);
   else if (!compact && states.generated > 0 && crossCheck != null && crossCheck.states > 0) {

@@ -1,17 +1,50 @@
-/** Describes the scope of each fault in one line, naming the cases that the verdict does not cover. */
-import type { FaultScope } from "../run-info.ts";
+/** Describes the faults of a run, naming the cases that the verdict does not cover. */
+import type { SearchResult } from "../../search/result.ts";
+import { conclusionOf } from "../conclusion.ts";
+import type { FaultScope, RunInfo } from "../run-info.ts";
+import { limitInWords } from "./coverage-text.ts";
 
-/** The compact form omits each fault's effects, and keeps its exceptions. Faults with nothing to say share one line. */
+/** A TLA+ spec does not say which actions are faults, and `--vary` may have switched some on. */
+export function lacksFaults(run: RunInfo, result: SearchResult): boolean {
+  const { declared, faultsOff = [], faults: scopes = [] } = run;
+  const { faults, bounds } = conclusionOf(run, result);
+  const isKnown = declared.notation === undefined && (bounds !== null || result.states.generated > 0);
+  return (
+    isKnown &&
+    !run.hasByzantineQuorum &&
+    Object.keys(faults).length + scopes.length === 0 &&
+    stillOff(run, result).length === faultsOff.length &&
+    !declared.actions.some(({ name, fault }) => fault && result.coverage.actions[name]?.enabled !== 0)
+  );
+}
+
+function stillOff({ faultsOff = [] }: RunInfo, { simulation }: SearchResult): string[] {
+  const tried = (simulation?.neighbours ?? []).map(({ parameter }) => parameter);
+  return faultsOff.filter((name) => simulation?.varied?.[name] === undefined && !tried.includes(name));
+}
+
+export function faultsOfRun(run: RunInfo, result: SearchResult, compact: boolean): string[] {
+  if (run.declared.notation !== undefined)
+    return conclusionOf(run, result).isPass ? ["only those that the spec's own actions describe"] : [];
+  const off = stillOff(run, result).join(", ");
+  if (lacksFaults(run, result)) return [off === "" ? "none injected" : `none (off: ${off})`];
+  const described = (run.faults ?? []).filter((one) => faultsInWords([one], compact).length > 0);
+  const others = Object.entries(conclusionOf(run, result).faults)
+    .filter(([name]) => !described.some((one) => one.name === name))
+    .map(([name, limit]) => limitInWords(run, name, limit));
+  if (run.hasByzantineQuorum) others.push("the faulty nodes of byzantineQuorum()");
+  const line = [others.join(", "), off && `(off: ${off})`].filter(Boolean).join(" ");
+  return [...faultsInWords(described, compact), ...(line === "" ? [] : [line])];
+}
+
+/** Returns a line for each fault that has details. The compact form omits its effects, and keeps its exceptions. */
 export function faultsInWords(faults: readonly FaultScope[], compact = false): string[] {
-  const lines = faults.map((fault) => ({
-    budget: `${fault.name}=${fault.unlimited ? "any" : fault.limit}`,
-    parts: [...(compact ? [] : effectsOf(fault)), ...exceptionsOf(fault)],
-  }));
-  const plain = lines.filter(({ parts }) => parts.length === 0).map(({ budget }) => budget);
-  return [
-    ...(plain.length === 0 ? [] : [plain.join(", ")]),
-    ...lines.flatMap(({ budget, parts }) => (parts.length === 0 ? [] : `${budget}: ${parts.join("; ")}`)),
-  ];
+  return faults.flatMap((fault) => {
+    const parts = [...(compact ? [] : effectsOf(fault)), ...exceptionsOf(fault)];
+    return parts.length === 0
+      ? []
+      : `${fault.name}=${fault.unlimited ? "any" : fault.limit}: ${parts.join("; ")}`;
+  });
 }
 
 function effectsOf(fault: FaultScope): string[] {

@@ -4,6 +4,7 @@ import { columns, hang } from "../layout.ts";
 import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { findingRows } from "./findings.ts";
+import { labelled } from "./labels.ts";
 import { causeLines, originOf, type TextOptions, violationLines } from "./trace-text.ts";
 
 /** A known finding gets only its command, so that the new ones stand out. */
@@ -16,7 +17,7 @@ export function findingBlocks(run: RunInfo, result: SearchResult, options: TextO
           ...violationLines(violation, run, { ...options, omitsCause: true }, originOf(result)),
           ...causeLines(violation, run, options),
         ]),
-    `Repeat    ${command}`,
+    ...labelled("Command", [{ code: command }], options.width),
   ]);
 }
 

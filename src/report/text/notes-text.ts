@@ -1,6 +1,7 @@
 /** The `Note` lines of a text report. */
-import { hang, keepingWhole } from "../layout.ts";
+import { keepingWhole } from "../layout.ts";
 import { type NoteFields, type NotePolicy, notesInWords } from "../notes.ts";
+import { labelled } from "./labels.ts";
 import type { TextOptions } from "./trace-text.ts";
 
 export function noteLines(
@@ -11,7 +12,7 @@ export function noteLines(
   const { notes = [] } = fields;
   const whole = notes.flatMap((note) => [note.id, ...(note.location ? [note.location.file] : [])]);
   const lines = keepingWhole(whole, () =>
-    notesInWords(fields, policy).flatMap((text) => hang("Note".padEnd(10), text, width)),
+    notesInWords(fields, policy).flatMap((text) => labelled("Note", [text], width)),
   );
   if (notes.length === 0) return lines;
   return lines.map(policy?.isStrict === true ? paint.bad : paint.unsure);

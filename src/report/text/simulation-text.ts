@@ -1,15 +1,15 @@
-/** Describes what `--simulate` covered, and the budgets that its counterexamples spent. */
+/** Describes what `--simulate` covered. */
 import type { ProgressObstacle, SearchedNeighbour, SearchResult, WalkCoverage } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { isTemporal } from "../lasso.ts";
 import { duration, grouped, listed, plural } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 
-/** Returns the "Walks" lines. After a violation or an error, the gaps in coverage do not matter. */
+/** Describes the walks. After a violation or an error, the gaps in coverage do not matter. */
 export function walksInWords(result: SearchResult): string[] {
   const { simulation, violations, failure, properties, inOrder } = result;
   if (simulation === undefined) return [];
-  if (inOrder !== undefined) return [`none, because ${inOrder} depends on the order of the search`];
+  if (inOrder !== undefined) return [`no walks, because ${inOrder} depends on the order of the search`];
   const {
     walks,
     steps,
@@ -53,7 +53,7 @@ function fixedInWords({ parameters, idSets }: NonNullable<WalkCoverage["fixed"]>
   return `left fixed: ${[...values, ...sets].join(", ")}${hint}`;
 }
 
-/** Returns the "Resized" line. It never advises to keep the given size, because that could hide a real bug. */
+/** Says that a trace has another size. It never advises to keep the given size, because that could hide a real bug. */
 export function resizedInWords({ parameters }: RunInfo, { simulation, violations }: SearchResult): string[] {
   const { givenSizes = {} } = simulation ?? {};
   const changes = Object.entries(givenSizes)
@@ -172,7 +172,7 @@ export function gapsInWords({ neverTaken, neverReached, undivided }: WalkCoverag
   ];
 }
 
-/** Returns the "Nearby" lines. After a violation or an error, only the neighbour that has it matters. */
+/** Describes the searches of neighbours. After a violation or an error, only the neighbour that has it matters. */
 export function neighboursInWords({ simulation, violations, failure }: SearchResult): string[] {
   const { neighbours = [] } = simulation ?? {};
   const failed = neighbours.find(({ outcome }) => outcome === "failed");
@@ -201,34 +201,4 @@ function neighbourInWords(neighbour: SearchedNeighbour): string {
     ? `; a fault may hide a deadlock in ${grouped(waitingForFaults)} of them`
     : "";
   return `${changesOf(neighbour)} (${plural(states, "state")}${cut}${waiting})`;
-}
-
-/** Returns the "Spent" line. The command of the exhaustive search follows it. */
-export function spentInWords({ simulation }: SearchResult): string[] {
-  if (simulation?.exhaustive === undefined) return [];
-  const { parameters, ofTrace, fixedBudgets } = simulation.exhaustive;
-  const assignments = (values: typeof parameters): string[] =>
-    Object.entries(values).map(([name, value]) => `${name}=${value}`);
-  const spent = [
-    ...assignments(parameters),
-    ...fixedBudgets.map((name) => `${simulation.spent![name]} of the budget ${name}, which has no parameter`),
-  ];
-  const other =
-    ofTrace === undefined ? "" : ` in another trace (the one above needs ${assignments(ofTrace).join(", ")})`;
-  return [`${spent.join(", ")}${other}; to check a repair, search exhaustively:`];
-}
-
-const LOWERING_ENDS = {
-  interrupt: "an interrupt",
-  seconds: "its time limit",
-  memory: "--max-memory",
-  attempts: "its limit on attempts",
-  error: "an error",
-};
-
-/** Returns the line below the command of "Spent", if that command may be larger than necessary. */
-export function loweringEndInWords({ simulation }: SearchResult): string[] {
-  const end = simulation?.exhaustive?.cutShortBy;
-  if (end === undefined) return [];
-  return [`Lower values may suffice: the search for them was cut short by ${LOWERING_ENDS[end]}.`];
 }

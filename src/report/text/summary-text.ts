@@ -1,31 +1,31 @@
-/** The labelled lines at the end of a text report: warnings, verdict, bounds and counts. */
+/** The labelled lines at the end of a text report. Every kind of result has them in one order, with the verdict last. */
 
 import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
 import { setsInWords } from "../counts.ts";
-import { bytes, duration, grouped, hang, listed, plural } from "../layout.ts";
-import { noteFields } from "../notes.ts";
-import type { Advice, Expected, RunInfo } from "../run-info.ts";
-import { recordedInWords } from "../shortcuts/shortcuts.ts";
+import { bytes, duration, grouped, listed, plural } from "../layout.ts";
+import { noteFailure, noteFields, notesOf } from "../notes.ts";
+import { type Expected, type RunInfo, usersCommand } from "../run-info.ts";
+import { typeFailure } from "../type-check.ts";
 import { warningsOf, warningText } from "../warnings.ts";
-import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.ts";
-import { faultsInWords } from "./faults-text.ts";
-import { noteLines } from "./notes-text.ts";
-import { loweringEndInWords, neighboursInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
 import {
-  ignoreAdvice,
-  isLarge,
-  isTooLarge,
-  learningInWords,
-  namesShortcuts,
-  reduceAdvice,
-  reductionAdvice,
-  speedAdvice,
-} from "./speed-advice.ts";
+  assumptionsInWords,
+  boundsInWords,
+  checkedInWords,
+  coverageInWords,
+  methodInWords,
+} from "./coverage-text.ts";
+import { faultsOfRun, lacksFaults } from "./faults-text.ts";
+import { type Label, labelled, type Paragraph } from "./labels.ts";
+import { noteLines } from "./notes-text.ts";
+import { neighboursInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 import { typesLines } from "./types-text.ts";
-import { inferredLines, roundsRows } from "./unlimited-text.ts";
-import { verdictInWords } from "./verdict-text.ts";
+import { roundsInWords } from "./unlimited-text.ts";
+import { verdictParagraphs } from "./verdict-text.ts";
+
+/** Only `--verbose` prints more advice. */
+const ADVICE_MAX = 2;
 
 export function summaryLines(
   run: RunInfo,
@@ -34,135 +34,100 @@ export function summaryLines(
   options: TextOptions,
 ): string[] {
   const { paint, width, compact = false } = options;
-  const row = (label: string, texts: readonly string[]): string[] =>
-    texts.flatMap((text, at) => hang((at === 0 ? label : "").padEnd(10), text, width));
+  const row = (label: Label, paragraphs: readonly Paragraph[]) => labelled(label, paragraphs, width);
   const { violations } = result;
-  const { verdict, isPass, isComplete, claimsAbsence } = conclusionOf(run, result);
+  const conclusion = conclusionOf(run, result);
+  const { verdict, isPass, claimsAbsence, kind } = conclusion;
   const colour = isPass ? paint.good : verdict === "stopped" ? paint.unsure : paint.bad;
-  const conclusion = [
-    ...warningsOf(run, result).flatMap((one) => row("Warning", [warningText(one)]).map(paint.unsure)),
-    ...(result.findings === undefined && (violations.length === 1 || options.quiet)
-      ? violations
-      : []
-    ).flatMap((one) => causeLines(one, run, options)),
-    ...row("Expected", expected === null ? [] : [`${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]),
-    ...row("Verdict", [verdictInWords(run, result)]).map(colour),
-    ...noteLines(noteFields(run.notes, run.notePolicy), run.notePolicy, options),
-    ...typesLines(run.types, options),
-  ];
   // A counterexample is valid whatever the bounds are. They matter only if some property is said to hold.
   const hasScope = !compact || violations.length === 0 || claimsAbsence;
-  // A failed or interrupted search may not know its bounds, so omit the line rather than print "none".
-  const hasBounds = result.bounds.some(({ hit }) => hit || !compact) || (!compact && isComplete);
-  const about = (topic: Advice["topic"]): Advice[] => (run.advice ?? []).filter((one) => one.topic === topic);
-  const advise = (topic: Advice["topic"], label: string = topic): string[] =>
-    about(topic).flatMap((one, at) => adviceLines(one, at === 0 ? label : "", width));
-  const whySlow = speedAdvice(result, options.recipes, run.declared.variables);
-  const details = [
-    ...advise("Outlook"),
-    ...advise("Unbounded"),
-    ...row("Smaller", [
-      ...(namesShortcuts(run, result) ? reductionAdvice(run) : []),
-      ...(isTooLarge(result)
-        ? [smallerModel(run, result, options)]
-        : isLarge(result)
-          ? ignoreAdvice(run, result)
-          : []),
+  const explained =
+    result.findings === undefined && (violations.length === 1 || options.quiet) ? violations : [];
+  const assumed = assumptionsInWords(run, conclusion, compact);
+  const failsAnyway = (noteFailure(notesOf(run), run.notePolicy) ?? typeFailure(run.types)) !== null;
+  const caveats = [
+    (isPass || kind === "nothing-found") && lacksFaults(run, result) && "No faults were injected.",
+    assumed.length > 0 && kind !== "stopped" && "This rests on the assumptions above.",
+    isPass && failsAnyway && "The command still fails; see above.",
+  ].filter(Boolean);
+  return [
+    ...row("Checked", [
+      ...(compact ? checkedInWords(run, result) : []),
+      ...coverageInWords(run, result, compact),
     ]),
-    ...row("Checked", compact && result.sampled === undefined ? checkedInWords(run, result) : []),
-    ...row("Bounds", hasScope && hasBounds ? [boundsInWords(result, compact)] : []),
-    ...row("Faults", hasScope ? faultsInWords(run.faults ?? [], compact) : []),
-    ...row("Shortcuts", recordedInWords(run.shortcuts)),
-    ...advise("Hidden"),
-    ...advise("Beyond"),
-    ...row("Coverage", coverageInWords(run, result, compact)),
-    ...advise("Goals"),
-    ...row("Walks", walksInWords(result)),
-    ...row("Resized", resizedInWords(run, result)),
-    ...row("Nearby", neighboursInWords(result)),
-    ...advise("Spent"),
-    ...row("", loweringEndInWords(result)),
-    ...row("Learned", learningInWords(result)),
-    ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
-    ...(compact ? [] : inferredLines(result)),
-    ...row("Faster", whySlow),
-    ...advise("Faster", whySlow.length === 0 ? "Faster" : ""),
-    ...advise("Strongest"),
+    ...row("Bounds", hasScope ? boundsInWords(run, result, compact) : []),
+    ...row("Faults", hasScope ? faultsOfRun(run, result, compact) : []),
+    ...row("Assumed", assumed.length === 0 ? [] : [assumed.join("; ")]),
+    ...row("Search", searchInWords(run, result, compact)),
+    ...row(result.reduce?.sets === undefined ? "States" : "Sets", countsInWords(result, compact)),
+    ...row("Time", [timeInWords(result, compact)]),
+    ...row("Next", adviceInWords(run, compact)),
+    ...row("Command", !isPass || expected?.met === false ? [{ code: usersCommand(run) }] : []),
+    ...warningsOf(run, result).flatMap((one) => row("Warning", [warningText(one)]).map(paint.unsure)),
+    ...noteLines(noteFields(run.notes, run.notePolicy), run.notePolicy, options),
+    ...typesLines(run.types, options),
+    ...explained.flatMap((one) => causeLines(one, run, options)),
+    ...row("Verdict", [
+      ...verdictParagraphs(run, result),
+      ...(caveats.length === 0 ? [] : [caveats.join(" ")]),
+      ...(expected === null ? [] : [`Expected ${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]),
+    ]).map(colour),
   ];
-  const needsCommand = !isPass || expected?.met === false;
-  if (!compact)
-    return [...conclusion, ...details, ...(needsCommand ? ["", "To run this again:", run.command] : [])];
-  const command = needsCommand ? [`Command   ${run.command}`] : [];
-  // After a trace, the reader looks at the last lines first.
-  return violations.length > 0
-    ? [...details, ...command, ...conclusion]
-    : [...conclusion, ...details, ...command];
 }
 
-/** A line with a command is not wrapped, so that it can be copied. */
-function adviceLines({ topic, reason, commands }: Advice, label: string, width: number): string[] {
-  // The verdict already gives this reason.
-  if (topic === "Hidden") return commands.map((command) => topic.padEnd(10) + command);
-  if (topic === "Beyond")
-    return [topic.padEnd(10) + [reason, ...commands.map((one) => `try: ${one}`)].filter(Boolean).join("; ")];
-  const labels = topic === "Outlook" ? ["Next", "  or"] : [];
-  const lines = commands.map((command, at) => (labels[at] ?? "").padEnd(10) + command);
-  return [...hang(label.padEnd(10), reason, width), ...lines];
+function adviceInWords({ advice = [] }: RunInfo, compact: boolean): Paragraph[] {
+  const shown = compact ? advice.slice(0, ADVICE_MAX) : advice;
+  return shown.flatMap(({ reason, commands }) => [
+    reason,
+    ...commands.map((command) => ({ code: `  ${command}` })),
+  ]);
 }
 
-function countRows(result: SearchResult, compact: boolean): [label: string, text: string][] {
-  const { states, sampled, memory, inOrder, splitVariables } = result;
+function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Paragraph[] {
+  const { inOrder, sampled, ignoreLearned, splitVariables } = result;
+  const texts = [
+    ...walksInWords(result),
+    ...resizedInWords(run, result),
+    ...neighboursInWords(result),
+    ...roundsInWords(result, compact),
+  ];
+  if (inOrder !== undefined && !sampled?.walks)
+    texts.push(
+      result.isDepthFirst
+        ? "depth-first (StateDeque), with one worker, no cache and no audit. The depth is that of the longest path taken"
+        : `one worker, no cache and no audit, because ${inOrder} depends on the order of the search`,
+    );
+  if (ignoreLearned !== undefined) {
+    const { networks, rounds, keptTypes } = ignoreLearned;
+    const kept = keptTypes.length === 0 ? "" : `; it never drops ${listed(keptTypes)}`;
+    texts.push(`learned m.ignore on ${listed(networks)}, in ${plural(rounds, "attempt")}${kept}`);
+  }
+  if (!compact && splitVariables !== undefined) texts.push(`${listed(splitVariables)}: stored key by key`);
+  return [...texts, ...methodInWords(run, result, compact)];
+}
+
+function countsInWords({ states, sampled, reduce }: SearchResult, compact: boolean): string[] {
+  if (reduce?.sets !== undefined)
+    return [
+      `${setsInWords(reduce.sets)}; ${compact ? "each is a set of states" : "sets of states, stored exactly, not as hashes"}`,
+    ];
   const queued = `${grouped(states.queued)} ${sampled === undefined ? "queued" : "not explored"}`;
   const counts =
     sampled?.walks === undefined
       ? `${grouped(states.generated)} generated, ${grouped(states.distinct)} distinct, ${queued}`
       : `${grouped(states.generated)} generated in ${plural(sampled.walks.count, "random walk")} with seed ${sampled.seed}`;
-  const time = `${duration(result.seconds)} with ${plural(result.workers, "worker")}; memory ${bytes(memory.peakBytes)}${memory.diskBytes === undefined ? "" : `; on disk ${bytes(memory.diskBytes)}`}`;
-  const sets = result.reduce?.sets;
-  if (sets !== undefined)
-    return [
-      [
-        "Sets",
-        `${setsInWords(sets)}; ${compact ? "each is a set of states" : "sets of states, stored exactly, not as hashes"}`,
-      ],
-      ...roundsRows(result),
-      ["Time", time],
-    ];
-  const why = result.isDepthFirst
-    ? "depth-first (StateDeque), with one worker, no cache and no audit. The depth is that of the longest path taken"
-    : `one worker, no cache and no audit, because ${inOrder} depends on the order of the search`;
-  const order: [string, string][] = inOrder === undefined || sampled?.walks ? [] : [["Order", why]];
-  if (compact)
-    return [
-      ["States", `${counts}; depth ${grouped(states.depth)}`],
-      ...roundsRows(result),
-      ["Time", time],
-      ...order,
-    ];
-  // In a small model the tables are mostly empty, so bytes per state would mislead.
-  const hasSize = states.distinct >= 10_000 && memory.bytesPerState > 0;
+  if (compact) return [`${counts}; depth ${grouped(states.depth)}`];
   const levels = states.generated === 0 ? 0 : states.depth + 1;
-  const rows: [string, string][] = [
-    ["States", `${counts}; ${sampled?.walks ? "none stored" : "stored exactly, not as hashes"}`],
-    ["Depth", `${plural(states.depth, "step")} (TLC would report depth ${grouped(levels)})`],
-    ...roundsRows(result),
-    ["Time", hasSize ? `${time}, ${Math.round(memory.bytesPerState)} bytes per state` : time],
-    ...order,
+  return [
+    `${counts}; ${sampled?.walks ? "none stored" : "stored exactly, not as hashes"}`,
+    `depth: ${plural(states.depth, "step")} (TLC would report depth ${grouped(levels)})`,
   ];
-  if (splitVariables !== undefined) rows.push(["Split", `${listed(splitVariables)}: stored key by key`]);
-  return rows;
 }
 
-function smallerModel(
-  run: RunInfo,
-  result: SearchResult,
-  { recipes = "docs/guides/RECIPES.md" }: TextOptions,
-): string {
-  if (run.declared.notation !== undefined)
-    return "Lower constants with --set, or add a CONSTRAINT or SYMMETRY to the configuration.";
-  return [
-    ...reduceAdvice(run, result),
-    ...ignoreAdvice(run, result),
-    `See "Specs that are fast" in ${recipes}.`,
-  ].join(" ");
+function timeInWords({ seconds, workers, memory, states, reduce }: SearchResult, compact: boolean): string {
+  const disk = memory.diskBytes === undefined ? "" : `; on disk ${bytes(memory.diskBytes)}`;
+  const time = `${duration(seconds)} with ${plural(workers, "worker")}; memory ${bytes(memory.peakBytes)}${disk}`;
+  // In a small model the tables are mostly empty, so bytes per state would mislead.
+  const hasSize = !compact && !reduce?.sets && states.distinct >= 10_000 && memory.bytesPerState > 0;
+  return hasSize ? `${time}, ${Math.round(memory.bytesPerState)} bytes per state` : time;
 }

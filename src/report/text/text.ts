@@ -25,10 +25,12 @@ export function textReport(
 ): string {
   const { actions, properties } = run.declared;
   const files = [...actions, ...properties, ...tracesOf(result)].map(({ location }) => location?.file ?? "");
-  return keepingWhole([run.file, options.recipes ?? "", ...files], () => {
+  const paths = (run.advice ?? []).flatMap(({ path }) => path ?? []);
+  return keepingWhole([run.file, ...paths, ...files], () => {
     const blocks = options.quiet ? [] : detailBlocks(run, result, options);
-    blocks.push(summaryLines(run, result, expected, options));
     if (result.findings?.length) blocks.push(findingTableLines(result.findings, options));
+    if (options.written?.length) blocks.push(options.written.map(logLine));
+    blocks.push(summaryLines(run, result, expected, options));
     return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
   });
 }
@@ -135,7 +137,7 @@ function propertyVerdict(property: PropertyResult, steps: number | null, complet
     case "vacuous":
       return complete ? `vacuous: ${why ?? "its premise was never true"}` : "vacuous so far";
     case "not-checked":
-      return isLeftOut(property) ? "NOT CHECKED (--reduce)" : "not checked: it requires larger parameters";
+      return isLeftOut(property) ? "NOT CHECKED" : "not checked: it requires larger parameters";
     case "undecided":
       return "undecided";
   }

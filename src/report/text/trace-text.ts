@@ -47,8 +47,8 @@ export interface TextOptions {
   readonly omitsCause?: boolean;
   /** Also print the counts for each action. */
   readonly coverage?: boolean;
-  /** The path of docs/guides/RECIPES.md, as the user can open it. */
-  readonly recipes?: string;
+  /** A sentence for each report file that the command has written. */
+  readonly written?: readonly string[];
 }
 
 /** The fields of RunInfo that are needed to print a trace. */

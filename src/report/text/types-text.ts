@@ -1,6 +1,7 @@
 /** The `Types` line of a text report. */
-import { hang, keepingWhole } from "../layout.ts";
+import { keepingWhole } from "../layout.ts";
 import { type TypeCheck, typeFailure, typesInWords } from "../type-check.ts";
+import { labelled } from "./labels.ts";
 import type { TextOptions } from "./trace-text.ts";
 
 /** Returns no lines if the type check is off or found nothing. */
@@ -10,10 +11,5 @@ export function typesLines(
 ): string[] {
   const colour = typeFailure(types) === null ? paint.unsure : paint.bad;
   const files = types?.mistakes.map(({ location }) => location.file) ?? [];
-  const lines = keepingWhole(files, () =>
-    typesInWords(types, compact).flatMap((text, at) =>
-      hang((at === 0 ? "Types" : "").padEnd(10), text, width),
-    ),
-  );
-  return lines.map(colour);
+  return keepingWhole(files, () => labelled("Types", typesInWords(types, compact), width)).map(colour);
 }

@@ -1,10 +1,11 @@
 /** The sentences that faults and rounds without a limit add to a report. */
 
-import { addedInWords, type SearchResult } from "../../search/result.ts";
+import { addedInWords, type SearchResult, UNDECLARED_ROUNDS } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { judgementOf } from "../conclusion.ts";
 import { listed } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
+import type { Paragraph } from "./labels.ts";
 
 const PLURALS: ReadonlyMap<string, string> = new Map([
   ["crash", "crashes"],
@@ -44,30 +45,22 @@ export function unlimitedInWords(
   return [];
 }
 
-export function roundsRows({
-  reduce,
-  violations,
-  failure,
-  stopped,
-}: SearchResult): [label: string, text: string][] {
+export function roundsInWords({ reduce, violations }: SearchResult, compact: boolean): Paragraph[] {
   if (reduce?.rounds === undefined || reduce.sets?.generated === 0) return [];
   const { applied, because, location, added = [], inferred } = reduce.rounds;
   const at = location === undefined ? "" : ` (${location.file}:${location.line})`;
-  if (!applied) return [["Rounds", `m.rounds was off, because ${because}${at}`]];
+  if (!applied)
+    return compact && because === UNDECLARED_ROUNDS ? [] : [`m.rounds was off, because ${because}${at}`];
   // No set was expanded.
   if (reduce.sets !== undefined && reduce.sets.queued === reduce.sets.stored) return [];
-  // A worker that has failed or was terminated does not report whether it has inferred the declaration.
-  const declared = failure === null && stopped === null ? "m.rounds" : "their rounds";
-  const order = `steps were taken in the order of ${inferred === undefined ? declared : "an inferred m.rounds"}`;
+  const order = "steps were taken in the order of their rounds";
   // A trace has only real steps.
-  if (added.length === 0 || violations.length > 0) return [["Rounds", order]];
-  return [["Rounds", `${order}. The search also covered behaviours in which ${addedInWords(added)}`]];
-}
-
-/** The lines are not wrapped, so that they can be copied. */
-export function inferredLines({ reduce }: SearchResult): string[] {
-  const lines = reduce?.rounds?.inferred?.split("\n") ?? [];
-  return lines.map((line, at) => (at === 0 ? "Inferred" : "").padEnd(10) + line);
+  const isExact = added.length === 0 || violations.length > 0;
+  const text = isExact
+    ? order
+    : `${order}. The search also covered behaviours in which ${addedInWords(added)}`;
+  if (compact || inferred === undefined) return [text];
+  return [text, "dscheck inferred this declaration:", ...inferred.split("\n").map((code) => ({ code }))];
 }
 
 function pluralOf(budget: string): string {

@@ -6,17 +6,30 @@ import { assumedInWords, switchedOffInWords } from "../assumptions.ts";
 import { type ConclusionKind, conclusionOf, onlyAssumes } from "../conclusion.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
-import { isLeftOut, REFINES, type RunInfo } from "../run-info.ts";
+import { inLine } from "../printable.ts";
+import { isLeftOut, REFINES, type RunInfo, reduceOption } from "../run-info.ts";
 import { formerModelInWords } from "../shortcuts/former-model.ts";
 import { oneOfEachGroup } from "../shortcuts/shortcuts.ts";
 import { causesInWords } from "./findings.ts";
+import type { Paragraph } from "./labels.ts";
 import { findingsInWords, NO_PROOF, stallsInWords, toleratedInWords } from "./simulation-text.ts";
 import { thrower } from "./trace-text.ts";
 import { unlimitedInWords } from "./unlimited-text.ts";
 
 /** Returns the verdict. If it claims that something holds, appends the assumptions behind that claim. */
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
-  const { kind, claimsAbsence, assumed } = conclusionOf(run, result);
+  return [claimInWords(run, result), ...assumedInWords(conclusionOf(run, result).assumed)].join(" ");
+}
+
+/** Returns the verdict for a report that lists the assumptions itself. A command at its end gets its own line. */
+export function verdictParagraphs(run: RunInfo, result: SearchResult): Paragraph[] {
+  const text = claimInWords(run, result);
+  const colon = text.search(ENDS_IN_COMMAND);
+  return colon < 0 ? [text] : [text.slice(0, colon + 1), { code: inLine(text.slice(colon + 2)) }];
+}
+
+function claimInWords(run: RunInfo, result: SearchResult): string {
+  const { kind, claimsAbsence, notChecked } = conclusionOf(run, result);
   const outcome = [
     outcomeInWords(kind, run, result),
     ...unlimitedInWords(run, result),
@@ -30,8 +43,9 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
   const isAuditCut =
     run.implementation && run.audited && result.stopped?.by === "seconds" && result.states.queued === 0;
   const cut = isAuditCut && "The audit of the driver's digests did not finish.";
-  if (!claimsAbsence) return [outcome, cut, ...assumedInWords(assumed)].filter(Boolean).join(" ");
-  const uncovered = run.uncovered && `NOT ALL VALUES were explored: ${run.uncovered.join("; ")}.`;
+  if (!claimsAbsence) return [outcome, cut].filter(Boolean).join(" ");
+  const uncovered =
+    notChecked.values.length > 0 && `NOT ALL VALUES were explored: ${notChecked.values.join("; ")}.`;
   const audit = run.audited
     ? "Every step into a digest was followed by every input that the search gave there, and the answers agreed."
     : "They were NOT AUDITED, because of --no-audit.";
@@ -40,7 +54,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     (run.implementation.lacksDigests
       ? `The driver of ${run.implementation.library} gives no digests, so each history of a node counted as a state of its own.`
       : `This verdict on ${run.implementation.library} rests on the driver's digests. ${audit}`);
-  return [outcome, digests, ...assumedInWords(assumed), uncovered].filter(Boolean).join(" ");
+  return [outcome, digests, uncovered].filter(Boolean).join(" ");
 }
 
 /** Returns the sentences of a verdict about the checks that the options left out. */
@@ -51,7 +65,7 @@ export function skippingInWords({ run, result }: { run: RunInfo; result: SearchR
 /** Like `skippingInWords`, without the properties that the user has left out. */
 export function blindSpotsInWords({ run, result }: { run: RunInfo; result: SearchResult }): string[] {
   const untested = result.failure === null ? noTemporalInWords(run, result) : [];
-  return [...untested, ...skipIdleInWords(result), ...reduceInWords(result)];
+  return [...untested, ...skipIdleInWords(result), ...reduceInWords(run, result)];
 }
 
 function leftOutInWords({ selected }: RunInfo): string[] {
@@ -87,11 +101,11 @@ function skipIdleInWords({ skipIdle, failure }: SearchResult): string[] {
   return skipIdle.applied ? [unchecked] : [unchecked, `No steps were skipped, because ${skipIdle.because}.`];
 }
 
-function reduceInWords({ reduce, failure, properties }: SearchResult): string[] {
+function reduceInWords(run: RunInfo, { reduce, failure, properties }: SearchResult): string[] {
   if (reduce === undefined || failure !== null) return [];
   const temporal = properties.filter(isLeftOut).map(({ name }) => name);
   const others = `the temporal ${temporal.length === 1 ? "property" : "properties"} ${temporal.join(", ")}`;
-  const unchecked = `Deadlocks${temporal.length === 0 ? "" : ` and ${others}`} were NOT CHECKED (--reduce).`;
+  const unchecked = `Deadlocks${temporal.length === 0 ? "" : ` and ${others}`} were NOT CHECKED (${reduceOption(run)}).`;
   return reduce.applied ? [unchecked] : [unchecked, `The ordinary search ran, because ${reduce.because}.`];
 }
 
@@ -127,7 +141,7 @@ function outcomeInWords(kind: ConclusionKind, run: RunInfo, result: SearchResult
       return "VACUOUS: the map gives the same abstract state for all reachable states, so refinement says nothing.";
     case "unreached": {
       const names = result.properties.filter((p) => p.verdict === "unreached").map((p) => p.name);
-      const within = result.bounds.some((bound) => bound.hit) ? " within the bounds below" : "";
+      const within = result.bounds.some((bound) => bound.hit) ? " within the listed bounds" : "";
       return `UNREACHED: ${names.join(", ")} ${names.length === 1 ? "is" : "are"} not true in any reachable state${within}.`;
     }
     case "undecided":
@@ -151,12 +165,12 @@ function holdsInWords(isBounded: boolean, run: RunInfo, result: SearchResult): s
   const initial = result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name);
   if (initial.length === 0)
     return isBounded
-      ? `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)}${fair && ` in every state${fair}`} within the bounds below.`
+      ? `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)}${fair && ` in every state${fair}`} within the listed bounds.`
       : `HOLDS: ${whatHolds(run, result)} in every reachable state${fair}.`;
   const hasOthers = initial.length < result.properties.length;
   const others = hasOthers ? `. The other properties hold in every reachable state${fair}` : "";
   const said = `${listed(initial)} ${initial.length === 1 ? "holds" : "hold"} in the initial states (later states are not checked)${others}`;
-  return isBounded ? `HOLDS WITHIN BOUNDS: ${said}, within the bounds below.` : `HOLDS: ${said}.`;
+  return isBounded ? `HOLDS WITHIN BOUNDS: ${said}, within the listed bounds.` : `HOLDS: ${said}.`;
 }
 
 function inFairBehaviours({ properties }: SearchResult): string {

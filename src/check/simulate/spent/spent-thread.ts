@@ -1,4 +1,4 @@
-/** The thread program that finds low parameters for the line `Spent`, with the methods of search/walks/lowering. */
+/** The thread program that finds low parameters for a counterexample, with the methods of search/walks/lowering. */
 
 import type { SearchOptions } from "../../../search/result.ts";
 import { lowestFor, type Traces } from "../../../search/walks/lowering/along-trace.ts";

@@ -1,7 +1,13 @@
-/** Explains why a search was slow, and what to change in the spec. */
+/** Explains why a search was slow or large, and what to change. */
+import { listed } from "../../report/layout.ts";
+import type { Advice, Declared, Need, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { listed, plural } from "../layout.ts";
-import type { Declared, RunInfo } from "../run-info.ts";
+import { documentPath } from "../documents.ts";
+import { orElse } from "../errors.ts";
+import { commandFor, decisive } from "../options/check-words.ts";
+import { type CheckedOptions, checkOptions } from "../options/options.ts";
+
+const RECIPES = "guides/RECIPES.md";
 
 /** The stop reasons which mean that the model is too large for the available space or time. */
 const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
@@ -9,11 +15,11 @@ const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "m
 /** A search of this many distinct states gets advice on `m.ignore`, even if it reached no limit. */
 const LARGE_STATES = 1_000_000;
 
-export function isTooLarge({ stopped, violations }: SearchResult): boolean {
+function isTooLarge({ stopped, violations }: SearchResult): boolean {
   return stopped !== null && TOO_LARGE.has(stopped.by) && violations[0]?.kind !== "temporal";
 }
 
-export function isLarge({ states }: SearchResult): boolean {
+function isLarge({ states }: SearchResult): boolean {
   return states.distinct >= LARGE_STATES;
 }
 
@@ -27,7 +33,7 @@ export function namesShortcuts({ reductionRemedies }: RunInfo, result: SearchRes
 }
 
 /** Returns a sentence that suggests `m.ignore` for the networks that lack it, or nothing. */
-export function ignoreAdvice({ withoutIgnore = [] }: RunInfo, { reduce }: SearchResult): string[] {
+function ignoreAdvice({ withoutIgnore = [] }: RunInfo, { reduce }: SearchResult): string[] {
   // --reduce does not use an m.ignore without a test.
   if (reduce?.applied) return [];
   const calls = withoutIgnore.map((network) => `m.ignore(${network})`);
@@ -35,7 +41,7 @@ export function ignoreAdvice({ withoutIgnore = [] }: RunInfo, { reduce }: Search
 }
 
 /** Names the reductions that the spec has switched off, and the remedies that it offers for them. */
-export function reductionAdvice(run: RunInfo): string[] {
+export function reductionAdvice(run: RunInfo, needs: readonly Need[] | null): string[] {
   const { reductionsOff = [], reductionRemedies = {} } = run;
   if (reductionsOff.length === 0) return [];
   const isOne = reductionsOff.length === 1;
@@ -45,7 +51,11 @@ export function reductionAdvice(run: RunInfo): string[] {
     return `To switch ${which} on, ${remedy}.`;
   });
   const off = isOne ? `shortcut ${quoted(reductionsOff)} is` : `shortcuts ${quoted(reductionsOff)} are`;
-  return [[`The ${off} off, which adds states.`, ...remedies, ...whyOff(run)].join(" ")];
+  return [
+    [`The ${off} off, which adds states.`, ...remedies, ...(needs === null ? [] : whyOff(run, needs))].join(
+      " ",
+    ),
+  ];
 }
 
 function quoted(names: readonly string[]): string {
@@ -53,43 +63,55 @@ function quoted(names: readonly string[]): string {
 }
 
 /** Names the parameters that switch shortcuts off. A remedy already names its cause. */
-function whyOff({
-  spec,
-  parameters,
-  shortcutNeeds,
-  reductionsOff = [],
-  reductionRemedies = {},
-}: RunInfo): string[] {
-  if (shortcutNeeds === undefined) return [];
-  const texts = shortcutNeeds.map(({ names, changes }) => {
+function whyOff(
+  { spec, parameters, reductionsOff = [], reductionRemedies = {} }: RunInfo,
+  needs: readonly Need[],
+): string[] {
+  const texts = needs.map(({ names, changes }) => {
     const causes = Object.keys(changes).map((name) => `${name}=${parameters[name]}`);
     return `${listed(causes)} ${causes.length === 1 ? "switches" : "switch"} ${quoted(names)} off.`;
   });
-  const explained = [...Object.keys(reductionRemedies), ...shortcutNeeds.flatMap(({ names }) => names)];
+  const explained = [...Object.keys(reductionRemedies), ...needs.flatMap(({ names }) => names)];
   const others = reductionsOff.filter((name) => !explained.includes(name));
   return others.length === 0 ? texts : [...texts, `The code of ${spec} switches ${quoted(others)} off.`];
 }
 
-/** Returns a sentence that suggests `--reduce`, or nothing. */
-export function reduceAdvice({ suitsReduce }: RunInfo, { reduce, isAllToAll }: SearchResult): string[] {
-  if (suitsReduce === undefined || reduce !== undefined || isAllToAll) return [];
-  return ["Try --reduce, which stores sets of states, but checks no deadlock and no temporal property."];
+/** Says how to shrink a model that is large, or too large for its limits. */
+export function sizeAdvice(run: RunInfo, result: SearchResult, options: CheckedOptions): Advice[] {
+  const ignore = ignoreAdvice(run, result);
+  if (!isTooLarge(result)) return isLarge(result) ? ignore.map((reason) => ({ reason, commands: [] })) : [];
+  if (run.declared.notation !== undefined)
+    return [
+      {
+        reason: "Lower constants with --set, or add a CONSTRAINT or SYMMETRY to the configuration.",
+        commands: [],
+      },
+    ];
+  const path = documentPath(RECIPES);
+  const suits = run.suitsReduce && result.reduce === undefined && !result.isAllToAll;
+  const commands = suits ? orElse(() => [reducedCommand(run, options)], []) : [];
+  const sentences = [...ignore, `To shrink the model, see "Specs that are fast" in ${path}.`];
+  if (commands.length > 0)
+    sentences.push(
+      "Try --reduce, which stores sets of states, but checks no deadlock and no temporal property:",
+    );
+  return [{ reason: sentences.join(" "), commands, path }];
 }
 
-/** Says how many attempts an `m.ignore` without a test needed. */
-export function learningInWords({ ignoreLearned }: SearchResult): string[] {
-  if (ignoreLearned === undefined) return [];
-  const { networks, rounds, keptTypes } = ignoreLearned;
-  const kept = keptTypes.length === 0 ? "" : `; it never drops ${listed(keptTypes)}`;
-  return [`m.ignore on ${listed(networks)}, in ${plural(rounds, "attempt")}${kept}`];
+/** Throws if another option rules `--reduce` out. */
+function reducedCommand({ file }: RunInfo, options: CheckedOptions): string {
+  const { skipIdle, maxDepth, deadlock, ...kept } = decisive(options.given);
+  const { given } = checkOptions({ ...kept, reduce: true }, options.caller);
+  return commandFor(file, { ...options, given }, false);
 }
 
-/** Returns a paragraph for each cause. `recipes` is the path of docs/guides/RECIPES.md. */
-export function speedAdvice(
-  result: SearchResult,
-  recipes = "docs/guides/RECIPES.md",
-  variables: Declared["variables"] = [],
-): string[] {
+/** Names the code that has slowed the search down. Only an edit helps, so there is no command. */
+export function speedAdvice(result: SearchResult, variables: Declared["variables"] = []): Advice[] {
+  const path = documentPath(RECIPES);
+  return whySlow(result, path, variables).map((reason) => ({ reason, commands: [], path }));
+}
+
+function whySlow(result: SearchResult, recipes: string, variables: Declared["variables"]): string[] {
   const { whyWhole, failure, slowVariables = [], crowdedVariables = [], wholeReaders = [] } = result;
   if (whyWhole?.kind === "internal")
     return [

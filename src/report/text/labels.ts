@@ -1,0 +1,34 @@
+/** The labels of a check's text report, in their order. docs/commands/CLI.md explains each of them. */
+import { hang } from "../layout.ts";
+
+export const LABELS = [
+  "Checked",
+  "Bounds",
+  "Faults",
+  "Assumed",
+  "Search",
+  "States",
+  "Sets",
+  "Time",
+  "Next",
+  "Command",
+  "Debug",
+  "Warning",
+  "Note",
+  "Types",
+  "Cause",
+  "Read",
+  "Verdict",
+] as const;
+
+export type Label = (typeof LABELS)[number];
+
+/** Prose wraps at words. A command or other code stays on one line, so that it can be copied. */
+export type Paragraph = string | { readonly code: string };
+
+export function labelled(label: Label, paragraphs: readonly Paragraph[], width: number): string[] {
+  return paragraphs.flatMap((one, at) => {
+    const start = (at === 0 ? label : "").padEnd(10);
+    return typeof one === "string" ? hang(start, one, width) : start + one.code;
+  });
+}
