@@ -42,7 +42,7 @@ function dscheck(words) {
  * @type {(label: string, output: string) => string[]}
  */
 function commandUnder(label, output) {
-  const command = new RegExp(`^${label} .*\\n(?: .*\\n)*? +(?:npx )?dscheck (.*)`, "m").exec(output);
+  const command = new RegExp(`${label}.*\\n(?: .*\\n)*? +(?:npx )?dscheck (.*)`, "m").exec(output);
   if (command === null) throw new BenchError(`the report has no command under ${label}:\n${output}`);
   return command[1].split(" ");
 }
@@ -112,7 +112,9 @@ async function measureVariant({ name, lemma }) {
   if (!/^Verdict +VIOLATED/m.test(found.output))
     throw new BenchError(`the simulation misses the bug of ${name}`);
   // A simulation starts with a short exhaustive search. If that search finds the bug, the given bounds are enough.
-  const exhaustive = /^Spent /m.test(found.output) ? commandUnder("Spent", found.output) : [spec];
+  const exhaustive = found.output.includes("The failure needs")
+    ? commandUnder("The failure needs", found.output)
+    : [spec];
   const repair = [...exhaustive, "--set", "fixed=true"];
   console.log(`${name}: the simulation printed its bounds after ${found.cpuSeconds.toFixed(1)} s`);
   compareWithTarget(await secondsToShowRepair(repair), PRINTED_SECONDS);
@@ -120,7 +122,7 @@ async function measureVariant({ name, lemma }) {
 
   const large = [...withFourServers(repair), "--reduce"];
   const probe = await dscheck([...large, "--max-states", PROBE_SETS]);
-  const faster = commandUnder("Faster", probe.output);
+  const faster = commandUnder("other\\s+properties:", probe.output);
   const withRounds = await secondsToHold(faster);
   // That command skips the lemma that has shown the bug, so it alone might pass without the repair.
   await showsBug(faster);

@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Compares the CPU time of two small checks with that in another built tree: node bench/start.js DIRECTORY [PAIRS].
- * The checks print text, as for a user, because only a text report has the line `Beyond`. The two runs of a pair follow
+ * The checks print text, as for a user, because only a text report has the advice after a pass. The two runs of a pair follow
  * each other, in alternating order, because a machine's speed varies. Then it compares the wall time of a second
  * `check()` in one process.
  */

@@ -75,7 +75,7 @@ test("reproduce shows the four runs of mallory-11 in at most 200 lines", { timeo
     /Cause Step 15, .* could if disk\[n1\]\.taking were still 0/,
   );
   const simulated = stdout.slice(stdout.indexOf("Run 4 of 4"));
-  expect(simulated).toMatch(/nodes=5.*A trace from a simulation.*\nWalks .*As recorded/s);
+  expect(simulated).toMatch(/nodes=5.*A trace from a simulation.*\nSearch +[\d,]+ walk.*As recorded/s);
   expect(simulated).not.toContain("shortest");
   expect(stdout.trimEnd().split("\n").length, stdout).toBeLessThanOrEqual(200);
 });

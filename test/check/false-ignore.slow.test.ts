@@ -36,7 +36,7 @@ describe("a violation that the false test hides", () => {
   test("has a text report that names the test, and a scenario that replays", () => {
     const scenario = join(scratch.directory, "found.yaml");
     const { stdout } = dscheck([join(ROOT, SPEC), "--workers", "1", "--report", `scenario=${scenario}`]);
-    expect(stdout).toContain("Coverage  m.ignore(net) was off in this check: its test is true for a message");
+    expect(stdout).toContain("Search    m.ignore(net) was off in this check: its test is true for a message");
     expect(dscheck(["replay", scenario]).stdout).toContain("FewCounted");
   });
 

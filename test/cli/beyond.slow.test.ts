@@ -51,10 +51,11 @@ const fixedQuorum = (size: string): Parts => ({
 
 const run = (words: readonly string[], directory = scratch.directory) =>
   dscheck([...words, "--workers", "1"], directory);
-const beyondIn = (stdout: string): string[] => stdout.match(/(?<=^Beyond {4}).*/gm) ?? [];
+const beyondIn = (stdout: string): string[] =>
+  stdout.match(/(?<=(?:that was off|higher bounds):\n +)npx .*/g) ?? [];
 
-describe("the line Beyond", () => {
-  const COMMAND = "try: npx dscheck counter.ts";
+describe("the advice after a pass", () => {
+  const COMMAND = "npx dscheck counter.ts";
 
   test.each<[string, Parts, string, string]>([
     ["budgets", { parameters: STEPS, limit: "p.steps" }, "", `${COMMAND} --simulate --vary`],
@@ -73,19 +74,19 @@ describe("the line Beyond", () => {
         model: `if (p.flood > 0) throw new Error("no floods"); ${RESETS}`,
       },
       "--faults reset=0",
-      `faults that were off: flood, reset; ${COMMAND} --faults reset=1 --simulate --vary`,
+      `${COMMAND} --faults reset=1 --simulate --vary`,
     ],
     [
       "a fault, but nothing to vary",
       { parameters: fault("reset", ", max: 1"), model: RESETS },
       "",
-      `faults that were off: reset; ${COMMAND} --faults reset=1 --simulate`,
+      `${COMMAND} --faults reset=1 --simulate`,
     ],
     [
       "only a temporal property",
       { parameters: fault("reset"), model: RESETS, property: TEMPORAL },
       "",
-      `faults that were off: reset; ${COMMAND} --faults reset=1 --simulate --vary`,
+      `${COMMAND} --faults reset=1 --simulate --vary`,
     ],
     [
       "only a temporal property, and no fault",
@@ -104,7 +105,9 @@ describe("the line Beyond", () => {
 
   test("names only the faults if the spec refuses them all", () => {
     writeSpec({ parameters: fault("flood"), model: 'if (p.flood > 0) throw new Error("no floods");' });
-    expect(beyondIn(run(["counter.ts"]).stdout)).toEqual(["faults that were off: flood"]);
+    const { stdout } = run(["counter.ts"]);
+    expect(stdout).toContain("Faults    none (off: flood)");
+    expect(beyondIn(stdout)).toEqual([]);
   });
 
   test.each<[string, Parts, string[], string]>([
@@ -138,7 +141,7 @@ test("a trace of --vary with other nodes warns of a fixed quorum", () => {
   const kinds = ["markdown", "sarif", "html"];
   const reports = kinds.flatMap((kind) => ["--report", `${kind}=report.${kind}`]);
   expect(text("--vary=nodes,steps", ...reports)).toMatch(
-    /Resized The trace has nodes=4 instead of 3\. .*quorum, compute it from the size/,
+    /The trace has nodes=4 instead of 3\. .*quorum, compute it from the size/,
   );
   const [markdown, sarif, html] = kinds.map((kind) =>
     readFileSync(join(scratch.directory, `report.${kind}`), "utf8"),
@@ -148,12 +151,12 @@ test("a trace of --vary with other nodes warns of a fixed quorum", () => {
     expect(report).toContain("4 instead of 3");
   const atGivenSize = text("--vary", "--set", "quorum=1");
   expect(atGivenSize).toContain("VIOLATED");
-  expect(atGivenSize).not.toContain("Resized");
+  expect(atGivenSize).not.toContain("The trace has");
 });
 
 describe("a search that stops at a limit names the shortcuts that are off", () => {
   const smallerIn = (stdout: string): string =>
-    /^Smaller {3}(.*(?:\n {10}.*)*)/m.exec(stdout)![1]!.replaceAll(/\s+/g, " ");
+    /^Next {6}(.*(?:\n {10}.*)*)/m.exec(stdout)![1]!.replaceAll(/\s+/g, " ");
 
   function stoppedVariant(protocol: string, definition: string): string {
     const define = `define${protocol}`;
@@ -175,7 +178,7 @@ describe("a search that stops at a limit names the shortcuts that are off", () =
   test("of a Zab variant, which has no keeps", () => {
     const change = "{ rules: () => ({ isQuorum: (count) => count > 1 }) }";
     expect(stoppedVariant("Zab", `{ name: "variant", change: ${change} }`)).toMatch(
-      /^The shortcut "payload" is off, which adds states\. (?!To switch)/,
+      /The shortcut "payload" is off, which adds states\.(?! To switch)/,
     );
   });
 

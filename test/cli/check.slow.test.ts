@@ -190,8 +190,10 @@ describe("output", () => {
   test("reports go to files beside it", () => {
     const [text, data] = [join(scratch.directory, "report.txt"), join(scratch.directory, "report.json")];
     const { stdout } = dscheck([COUNTERS, "--quiet", "--report", `text=${text}`, "--report", `json=${data}`]);
-    expect(stdout).toMatch(/^(Warning|Verdict) /);
-    expect(readFileSync(text, "utf8").endsWith(stdout)).toBe(true);
+    const [written, summary] = stdout.split("\n\n");
+    expect(written).toBe(`Wrote the text report to ${text}\nWrote the json report to ${data}`);
+    expect(summary).toMatch(/^Checked /);
+    expect(readFileSync(text, "utf8").endsWith(summary)).toBe(true);
     expect(JSON.parse(readFileSync(data, "utf8"))).toMatchObject({ verdict: "holds-within" });
   });
 

@@ -30,10 +30,11 @@ test("check() gives the result that it gives with reduce: true", async () => {
   expect(await checked(PAXOS, OPTIONS)).toMatchObject({ verdict: "holds", reduce, properties });
 });
 
-test("the command that repeats a violation has --reduce", () => {
+test("the report of a violation does not name --reduce", () => {
   const { code, stdout } = run(["--set", "bug=votes-ignored"]);
   expect(code).toBe(EXIT.invariant);
-  expect(stdout).toMatch(/^Command .* --reduce/m);
+  expect(stdout).toMatch(/^Command .*=any/m);
+  expect(stdout).not.toContain("--reduce");
 });
 
 test("ci passes without its checkpoint, but refuses counts", () => {

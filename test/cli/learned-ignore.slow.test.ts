@@ -17,7 +17,7 @@ const inOneLine = (text: string): string => text.replaceAll(/\s+/g, " ");
 
 test("the text report says how many rounds were needed, and the graph says that it keeps the messages", () => {
   const { stdout, stderr } = check("chain", "--dump-graph", join(scratch.directory, "graph.dot"));
-  expect(inOneLine(stdout)).toContain("Learned m.ignore on net, in 4 attempts; it never drops A on net");
+  expect(inOneLine(stdout)).toContain("learned m.ignore on net, in 4 attempts; it never drops A on net");
   expect(stderr).toContain("keeps the messages that m.ignore(net) drops");
 });
 
@@ -62,7 +62,7 @@ test("a search that grows too large suggests m.ignore only for the networks that
     network("retaining", "sent-set");
     network("plain");`;
   const { stdout } = dscheck([scratch.write("large.ts", specText({ model })), "--max-states", "1"]);
-  expect(inOneLine(stdout)).toContain("Smaller Add m.ignore(plain) to drop messages");
+  expect(inOneLine(stdout)).toContain("Add m.ignore(plain) to drop messages");
 });
 
 // These tests are last, because a process may be unable to start another once it has reserved memory for a search.

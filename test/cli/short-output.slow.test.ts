@@ -15,10 +15,10 @@ describe("a pass", () => {
     ["specs/raft.ts", "--nodes", "3"],
     ["specs/zab.ts"],
     ["specs/first/lock-service.ts", "--set", "fencing=true"],
-  ])("of %s takes at most 12 lines", (...words) => {
+  ])("of %s takes at most 16 lines", (...words) => {
     const { code, stdout } = dscheck(words);
     expect(code).toBe(0);
-    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(12);
+    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(16);
     expect(stdout).toMatch(/^Verdict {3}HOLDS WITHIN BOUNDS/m);
     expect(stdout).toMatch(/^States {4}[\d,]+ generated, [\d,]+ distinct, 0 queued/m);
   });
@@ -33,14 +33,19 @@ describe("a pass", () => {
     const [short, full] = [dscheck(words).stdout, dscheck([...words, "--verbose"]).stdout].map(unwrapped);
     for (const text of [
       "Action Never is never enabled",
-      "ASSUMED, not checked: clocks do not drift",
+      "Assumed clocks do not drift",
       "deadlocks were not checked",
       "properties checked (--property)",
     ]) {
       expect(short).toContain(text);
       expect(full).toContain(text);
     }
-    for (const text of ["Fine invariant holds", "cross-checked", "symmetry and purity", "Depth"]) {
+    for (const text of [
+      "Fine invariant holds",
+      "cross-checked",
+      "symmetry and purity",
+      "TLC would report depth",
+    ]) {
       expect(short).not.toContain(text);
       expect(full).toContain(text);
     }
@@ -50,9 +55,9 @@ describe("a pass", () => {
 describe("a failure", () => {
   const dqlite = "specs/dqlite.ts --nodes 5 --set snapshots=0 --set defect=failed-write-kept --no-properties";
 
-  test("of 13 steps takes at most 60 lines, and ends with the cause and the verdict", () => {
+  test("of 13 steps takes at most 64 lines, and ends with the cause and the verdict", () => {
     const { stdout } = dscheck([...dqlite.split(" "), "--faults", "restart=0,writeError=1"]);
-    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(60);
+    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(64);
     expect(labelsOf(stdout)).toEqual(["States", "Command", "Cause", "Verdict"]);
     expect(stdout.replaceAll(/\s+/g, " ").match(/is the first that differs/g)).toHaveLength(1);
     for (let step = 1; step <= 13; step++)
@@ -83,6 +88,14 @@ describe("a failure", () => {
     const { stdout } = dscheck([scratch.write("discard.ts", specText({ model })), "--continue"]);
     expect(stdout).toMatch(/Reconnect\n +discarded +->n1 {2}Commit/);
     expect(stdout).toMatch(/^Checked .*Late is NOT REACHED/m);
+  });
+
+  test("advises the diagram, unless the command has written it", () => {
+    scratch.write("on.ts", specText({ model: 'm.invariant("Off", (s) => !s.get(on));' }));
+    const [, words] = /diagram:\n +npx dscheck (.*)/.exec(dscheck(["on.ts"], scratch.directory).stdout)!;
+    const { stdout } = dscheck(words.split(" "), scratch.directory);
+    expect(stdout).toContain("Wrote the html report to trace.html");
+    expect(stdout).not.toContain("diagram");
   });
 
   test("does not break a path with spaces", () => {

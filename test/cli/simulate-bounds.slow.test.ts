@@ -71,7 +71,7 @@ test("the report says which neighbours were searched completely, with any number
   const { code, stdout } = dscheck([file, ...VARY, "--workers", "1", "--expect", "nothing-found"]);
   // The lock has 23 positions, and `wide` two values.
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    `Nearby searched completely: tries=2 (46 states) not searched completely: wide=2 (${neighbours![0].states} states to depth ${neighbours![0].depth}, until --max-states)`,
+    `searched completely: tries=2 (46 states) not searched completely: wide=2 (${neighbours![0].states} states to depth ${neighbours![0].depth}, until --max-states)`,
   );
   expect(code).toBe(0);
 });

@@ -24,7 +24,7 @@ test("what is found has no step that it does not need, and is found again with t
   const found = (workers: string) => {
     const { code, stdout } = dscheck([large(2), "--simulate", "--seed", "3", "--workers", workers]);
     expect(code).toBe(12);
-    return stdout.replaceAll(/\n(Time|Walks).*/g, "");
+    return stdout.replaceAll(/\n(Time|Search).*/g, "");
   };
   const text = found("1");
   expect(text).toContain("Invariant Few is violated after 10 steps");

@@ -25,14 +25,14 @@ test("the report names a cell that is new in every state, and what to do", () =>
   expect(
     reportOf(`const all = m.cell("all", List([0, 0]));
     m.action("Up", { i: [0, 1] }, (s, { i }) => s.update(all, (both) => both.update(i, next)));`),
-  ).toMatch(/^Faster +all has too many distinct values.*m\.perNode/ms);
+  ).toMatch(/^Next +all has too many distinct values.*m\.perNode/ms);
 });
 
 test("it names none where the same state has several variables", () => {
   expect(
     reportOf(`const cells = [m.cell("a", 0), m.cell("b", 0)];
     m.action("Up", { i: [0, 1] }, (s, { i }) => s.update(cells[i], next));`),
-  ).not.toContain("Faster");
+  ).not.toContain("Next");
 });
 
 test("it names such a variable of a node, too", () => {
@@ -40,7 +40,7 @@ test("it names such a variable of a node, too", () => {
     reportOf(`const nodes = m.scalarset("node", 1);
     const own = m.perNode("own", nodes, List([0, 0]));
     m.action("Up", { i: nodes, k: [0, 1] }, (s, { i, k }) => s.update(own, i, (both) => both.update(k, next)));`),
-  ).toMatch(/^Faster +own has too many distinct values(?!.*m\.perNode).*Reset\s+each/ms);
+  ).toMatch(/^Next +own has too many distinct values(?!.*m\.perNode).*Reset\s+each/ms);
 });
 
 test("it names the functions that go through all of a split Set, until they ask for one member", () => {
@@ -50,11 +50,11 @@ test("it names the functions that go through all of a split Set, until they ask 
     m.action("Look", (s) => isSent(s, 0) && s);
     m.invariant("Bounded", (s) => !isSent(s, 13));`;
   expect(reportOf(subsets("s.get(sent).some((one) => one.n === n)"), "8,192")).toMatch(
-    /^Faster +Look and Bounded iterate over all of sent,.*has\(\)/ms,
+    /^Next +Look and Bounded iterate over all of sent,.*has\(\)/ms,
   );
   const repaired = reportOf(subsets("s.get(sent).has(value({ n }))"), "8,192", "--verbose");
-  expect(repaired).toMatch(/^Split +sent/m);
-  expect(repaired).not.toContain("Faster");
+  expect(repaired).toMatch(/sent: stored key by key/);
+  expect(repaired).not.toContain("Next");
 });
 
 test("it names a split Set whose members name no nodes", () => {
@@ -64,5 +64,5 @@ test("it names a split Set whose members name no nodes", () => {
     m.action("Send", { n: Range(0, 15) }, (s, { n }) => s.update(sent, (all) => all.add(value({ n }))));`,
       "32,768",
     ),
-  ).toMatch(/^Faster +dscheck stores many members of sent together as one value.*"from"\s+and\s+"to"/ms);
+  ).toMatch(/^Next +dscheck stores many members of sent together as one value.*"from"\s+and\s+"to"/ms);
 });

@@ -35,31 +35,31 @@ test("a comparison by identity has the search repeated on whole values, which fi
   );
   expect(report).toMatch(/VIOLATED.*Lacks/);
   expect(report).toMatch(
-    /Faster Each Set or Map was stored as one value.*spec\.ts:8: Lacks: depends on the object identity/,
+    /Each Set or Map was stored as one value.*spec\.ts:8: Lacks: depends on the object identity/,
   );
 });
 
 test("a variable stays whole if a later value does not fit", () => {
   const report = run(specWith(`m.action("End", (s) => s.get(sent)?.size === 11 && s.set(sent, null));`));
   expect(report).toContain("2,049 distinct");
-  expect(report).not.toContain("Split");
+  expect(report).not.toContain("stored key by key");
 });
 
 test("a split search goes on from its checkpoint", () => {
   const file = specWith("");
   const checkpoint = ["--checkpoint", join(dirname(file), "checkpoint")];
-  expect(run(file, ...checkpoint, "--max-states", "1000")).toMatch(/STOPPED.*Split sent:/);
+  expect(run(file, ...checkpoint, "--max-states", "1000")).toMatch(/sent: stored key by key.*STOPPED/);
   const report = run("resume", checkpoint[1]!);
-  expect(report).toMatch(/22,529 generated, 2,048 distinct.*Split sent:/);
+  expect(report).toMatch(/sent: stored key by key.*22,529 generated, 2,048 distinct/);
   expect(report).not.toContain("the search restarts");
 });
 
 test("a search that was stopped before its variables were split splits them when it is resumed", () => {
   const file = specWith("");
   const directory = join(dirname(file), "early");
-  expect(run(file, "--checkpoint", directory, "--max-states", "10")).not.toContain("Split");
+  expect(run(file, "--checkpoint", directory, "--max-states", "10")).not.toContain("stored key by key");
   expect(run("resume", directory)).toMatch(
-    /22,529 generated, 2,048 distinct.*Split sent:.*the search restarts/,
+    /sent: stored key by key.*22,529 generated, 2,048 distinct.*the search restarts/,
   );
 });
 
@@ -86,7 +86,7 @@ test("a filter that counts its calls is given all members", () => {
     m.action("Note", {}, { x: ofSix }, (s) => s.set(out, 1));
     m.invariant("Never", (s) => s.get(out) === 0);`),
   );
-  expect(report).toMatch(/VIOLATED.*Never.*Split sent:/);
+  expect(report).toMatch(/sent: stored key by key.*VIOLATED.*Never/);
 });
 
 test("so is one that keeps members in a mutable Set", () => {
@@ -104,7 +104,7 @@ test("so is one that keeps members in a mutable Set", () => {
 test("--no-split keeps a Set whole, with the same counts", () => {
   const report = run(specWith(""), "--no-split");
   expect(report).toContain("22,529 generated, 2,048 distinct");
-  expect(report).not.toContain("Split");
+  expect(report).not.toContain("stored key by key");
 });
 
 test("a default value that update() gets back stays out of the Map", () => {
@@ -113,7 +113,7 @@ test("a default value that update() gets back stays out of the Map", () => {
     m.invariant("Kept", (s) => s.get(sent).size < 5 || keeps(s.get(sent)));`),
     "--no-audit",
   );
-  expect(report).toMatch(/VIOLATED.*Kept.*returns an equal value/);
+  expect(report).toMatch(/returns an equal value.*VIOLATED.*Kept/);
 });
 
 test.each([
@@ -127,7 +127,7 @@ test.each([
     m.invariant("Kept", (s) => s.get(sent).size < 5 || keeps(s.get(sent)));`),
     "--no-audit",
   );
-  expect(report).toMatch(/VIOLATED.*Kept.*returns an equal value/);
+  expect(report).toMatch(/returns an equal value.*VIOLATED.*Kept/);
 });
 
 test("a step that adds more members than an effect has room for is made on whole values", () => {
@@ -137,7 +137,7 @@ test("a step that adds more members than an effect has room for is made on whole
     m.invariant("Few", (s) => s.get(sent).size < 33000);`),
     "--no-audit",
   );
-  expect(report).toMatch(/VIOLATED.*Few.*changes more than 32767 members/);
+  expect(report).toMatch(/changes more than 32767 members.*VIOLATED.*Few/);
 });
 
 test("a history does not fail the search in a step for one member, where the action throws for another", () => {

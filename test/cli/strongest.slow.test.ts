@@ -1,4 +1,4 @@
-/** The line `Strongest`. */
+/** The advice on the strongest check of a protocol. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
@@ -32,7 +32,7 @@ function commandAfter(spec: string, directory = ROOT): string | undefined {
     directory,
   );
   expect(code).toBe(0);
-  return /^Strongest .*?(npx [^\n]*)/ms.exec(stdout)?.[1];
+  return / {2}To check (?!again).*?(npx [^\n]*)/ms.exec(stdout)?.[1];
 }
 
 test.for(strongestChecks())("a pass leads to the README's command for $spec", ({ after, spec }) => {
@@ -65,5 +65,5 @@ test("a search without a pass has no such line", () => {
     ["specs/raft.ts", "--nodes", "5", "--max-states", "1", "--workers", "1"],
     ROOT,
   );
-  expect([code, stdout.includes("Strongest")]).toEqual([152, false]);
+  expect([code, stdout.includes("To check ")]).toEqual([152, false]);
 });

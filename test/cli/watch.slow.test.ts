@@ -250,7 +250,7 @@ test("a spec that does not load at first, or never finishes loading, is watched 
   await it.printed("dscheck: counter.ts: the file never finishes loading");
   it.save("lib/last.ts", lastIs(2));
   it.save("counter.ts", spec());
-  expect(await it.printed("Time ")).toContain("Verdict   HOLDS");
+  expect(await it.printed("Verdict ")).toContain("Verdict   HOLDS");
 });
 
 test("options that are about one run's files or exit code are refused, as are wrong ones", () => {

@@ -110,7 +110,7 @@ const EVIDENCE: Readonly<Record<Option | Exclude<CommandMode, "check" | "tlc" | 
   format: prints(/^\{\n {2}"dscheck"/m),
   report: prints(/<testsuites/),
   // Only the full report has its verdict before the counts.
-  verbose: prints(/^Verdict .*^(States|Sets) /ms),
+  verbose: prints(/^(States|Sets) .*(stored\s+exactly|none\s+stored)/ms),
   coverage: prints(/^Actions$/m),
   quiet: { inOutput: ({ output }) => !/untouched/.test(output) },
 };

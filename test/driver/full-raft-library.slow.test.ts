@@ -181,7 +181,7 @@ describe("the command", () => {
   });
 
   test("calls no property vacuous if the driver shows everything", () => {
-    expect(command("none", "", "--no-audit").text).toMatch(/^(?!.*vacuous).*15 properties hold/);
+    expect(command("none", "", "--no-audit").text).toMatch(/^(?!.*vacuous).*13 more properties hold/);
   });
 
   test("saves a walk as a scenario that says which message of a link arrives", () => {
@@ -242,7 +242,7 @@ describe("the command", () => {
 
   test("prints spent budgets with which a search finds the violation", () => {
     const { text } = command("keeps-next", "", ...SIMULATE, "--seed", "1");
-    const spent = /Spent (.*?);/.exec(text)![1].replaceAll(",", "");
+    const spent = /The failure needs (.*?)[;.]/.exec(text)![1].replaceAll(",", "");
     expect(spent).toContain("timers=0");
     expect(command("keeps-next", spent).text).toContain("VIOLATED: invariant NextAboveMatch");
   });

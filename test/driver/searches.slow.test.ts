@@ -96,10 +96,10 @@ describe("a driver function", () => {
     );
 
   test.each([
-    ["Date.now()", 0, /HOLDS.*ASSUMED, not checked: the passing of time/],
-    ["new Date().getTime()", 0, /HOLDS.*ASSUMED, not checked: the passing of time/],
-    ["3 + Math.random()", 12, /VIOLATED.*ASSUMED, not checked: the values of Math.random/],
-    ["(console.log(Date.now()), new Date(0).getTime())", 0, /HOLDS(?!.*ASSUMED)/],
+    ["Date.now()", 0, /Assumed the passing of time.*HOLDS/],
+    ["new Date().getTime()", 0, /Assumed the passing of time.*HOLDS/],
+    ["3 + Math.random()", 12, /Assumed the values of Math.random.*VIOLATED/],
+    ["(console.log(Date.now()), new Date(0).getTime())", 0, /^(?!.*Assumed).*HOLDS/],
   ])("that evaluates %s has a verdict with just its assumptions", (expression, exitCode, verdict) => {
     const { code, stdout } = dscheck([reading(expression), "--workers", "2"]);
     expect([code, stdout.replace(/\s+/g, " ")]).toEqual([exitCode, expect.stringMatching(verdict)]);

@@ -1,12 +1,12 @@
 /** The order in which a check restarts its search. No spec causes a bug or all restarts, so the search is a mock. */
 import { afterEach, expect, test, vi } from "vitest";
+import { speedAdvice } from "../../src/check/advice/speed.ts";
 import { searchByPlan } from "../../src/check/attempts/search-by-plan.ts";
 import { needsMessages } from "../../src/engine/ignore/ignore-off.ts";
 import { FIRST_ATTEMPT } from "../../src/engine/ignore/learner.ts";
 import { SplitWanted } from "../../src/engine/split/split-wanted.ts";
 import { ObjectionError } from "../../src/plan/objection-error.ts";
 import { splitsOf } from "../../src/plan/plan.ts";
-import { speedAdvice } from "../../src/report/text/speed-advice.ts";
 import { type Halt, outcomeOf } from "../../src/search/attempt/outcome.ts";
 import { failureOf } from "../../src/search/failure-of.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
@@ -25,7 +25,14 @@ async function restarted(errors: readonly (Error | Halt)[], given: Partial<Searc
     const halt = halts[searches.push(options) - 1] ?? null;
     return outcomeOf(result({ verdict: halt === null ? "holds" : "failed", failure: halt }), halt);
   });
-  return { found, searches, advice: speedAdvice(found).join(), stderr: write.mock.calls.join() };
+  return {
+    found,
+    searches,
+    advice: speedAdvice(found)
+      .map(({ reason }) => reason)
+      .join(),
+    stderr: write.mock.calls.join(),
+  };
 }
 
 const SPLIT = new SplitWanted({});

@@ -10,7 +10,7 @@ function outlook(levels: number[], queued: number) {
 
 test("a partly filled level does not count as shrinking", () => {
   expect(outlook([1, 10, 100, 5], 104)).toEqual({
-    topic: "Outlook",
+    topic: "outlook",
     reason: expect.stringContaining("still grow (10, then 100 states)"),
     commands: ["simulate", "longer"],
   });
@@ -18,7 +18,7 @@ test("a partly filled level does not count as shrinking", () => {
 
 test("a search that is nearly done only needs more time", () => {
   expect(outlook([1, 100, 1000, 800, 500, 200], 200)).toEqual({
-    topic: "Outlook",
+    topic: "outlook",
     reason: expect.stringContaining("nearly done"),
     commands: ["longer"],
   });

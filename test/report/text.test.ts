@@ -2,8 +2,10 @@
  * The report for people, from results made by hand. The whole texts are in golden/, to be read as prose
  * when they change; `vitest -u` rewrites them.
  */
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { RunInfo } from "../../src/report/run-info.ts";
+import { LABELS } from "../../src/report/text/labels.ts";
 import { paintFor, wantsColour } from "../../src/report/text/style.ts";
 import { textReport } from "../../src/report/text/text.ts";
 import type { SearchResult } from "../../src/search/result.ts";
@@ -323,18 +325,23 @@ describe.each(CASES)("%s", (name, info, found) => {
     expect(text).not.toMatch(/verified|proved|correct/i);
     expect(text).toMatch(/\nVerdict {3}[A-Z ]+[: ]/);
     expect(text).toMatch(/\nStates +[\d,]+ generated, [\d,]+ distinct, [\d,]+ queued; stored exactly/);
-    expect(text).toMatch(/\nDepth +[\d,]+ steps? \(TLC would report depth [\d,]+\)/);
+    expect(text).toMatch(/\n +depth: [\d,]+ steps? \(TLC would report depth [\d,]+\)/);
   });
 
-  test("the last line of all that is not well is the command that shows it again", () => {
-    const lines = text.trimEnd().split("\n");
-    if (found.verdict.startsWith("holds")) expect(text).not.toContain(info.command);
-    else expect(lines[lines.length - 1]).toBe(info.command);
+  test("has the command that shows it again, unless it passes", () => {
+    expect(text.includes(`\nCommand   ${info.command}\n`)).toBe(!found.verdict.startsWith("holds"));
+  });
+
+  test.each([true, false])("has its labels in order, with the verdict last (compact: %s)", (compact) => {
+    const summary = textReport(info, found, null, { ...PLAIN, compact, quiet: true });
+    const labels = [...new Set(summary.match(/^\S+/gm))];
+    expect(labels).toEqual(LABELS.filter((label) => labels.includes(label)));
+    expect(summary).toMatch(/\nVerdict .*\n( .*\n)*$/);
   });
 
   test("quiet, it is the last lines alone", () => {
     const quiet = textReport(info, found, null, { ...PLAIN, quiet: true });
-    expect(quiet).toMatch(/^(Warning|Verdict) {3}/);
+    expect(quiet).toMatch(/^(Checked|Bounds|Faults|States) /);
     expect(text.endsWith(quiet)).toBe(true);
   });
 });
@@ -344,16 +351,16 @@ test("full states are told at every step", () =>
 
 test("an expectation is told with the verdict", () => {
   expect(textReport(run(), VIOLATED, { outcome: "violated", met: true }, PLAIN)).toContain(
-    "\nExpected  violated: met\n",
+    " Expected violated: met\n",
   );
   expect(textReport(run(), HOLDS, { outcome: "deadlock", met: false }, PLAIN)).toContain(
-    "\nExpected  deadlock: NOT MET\n",
+    " Expected deadlock: NOT MET\n",
   );
 });
 
-test("an expectation that is not met is a failure, and ends with its command", () => {
+test("an expectation that is not met is a failure, and has its command", () => {
   const command = `${run().command}\n`;
-  expect(textReport(run(), HOLDS, { outcome: "deadlock", met: false }, PLAIN).endsWith(command)).toBe(true);
+  expect(textReport(run(), HOLDS, { outcome: "deadlock", met: false }, PLAIN)).toContain(command);
   expect(textReport(run(), HOLDS, { outcome: "holds", met: true }, PLAIN)).not.toContain(command);
 });
 
@@ -372,15 +379,15 @@ test("colour is for terminals, unless NO_COLOR says otherwise", () => {
   expect(wantsColour({}, {})).toBe(false);
 });
 
-test("what the search never saw stands above the verdict, or under coverage while it may still come", () => {
+test("what the search never saw stands above the verdict, or under Checked while it may still come", () => {
   const told = (found: SearchResult): string => textReport(run(), found, null, { ...PLAIN, quiet: true });
   const coverage = { actions: { Timeout: { enabled: 0, generated: 0 } } };
   expect(told({ ...HOLDS, coverage })).toMatch(
-    /^Warning {3}Action Timeout is never enabled \(specs\/raft\.ts:60\)\nVerdict {3}HOLDS/,
+    /\nWarning {3}Action Timeout is never enabled \(specs\/raft\.ts:60\)\nVerdict {3}HOLDS/,
   );
   const early = told({ ...stopped("seconds"), coverage });
-  expect(early).toMatch(/^Verdict {3}STOPPED/);
-  expect(early).toContain("\nCoverage  never enabled so far: Timeout\n");
+  expect(early).toMatch(/\nVerdict {3}STOPPED/);
+  expect(early).toContain("Checked   actions never enabled so far: Timeout\n");
 });
 
 test("with every state explored, what the violation did not stop is decided", () => {
@@ -411,4 +418,59 @@ test("a value that a step property read on one side of the step is not shown as 
   const text = textReport(run(), found, null, PLAIN);
   expect(text).toContain("floor  3, before the step  (initial value)");
   expect(text).toContain("limit  1  (initial value)");
+});
+
+test("the manual explains exactly the labels of a report", () => {
+  const page = readFileSync(new URL("../../docs/commands/CLI.md", import.meta.url), "utf8");
+  const section = page.split(/^## /m).find((text) => text.startsWith("Lines of a report"))!;
+  expect(
+    section
+      .match(/^\|.*?\|/gm)!
+      .join()
+      .match(/(?<=`)\w+/g),
+  ).toEqual(LABELS);
+});
+
+describe("the default report", () => {
+  const textOf = (settings: Partial<RunInfo>, found = HOLDS, compact = true): string =>
+    textReport(run(settings), found, null, { ...PLAIN, compact }).replaceAll(/\s+/g, " ");
+  const declared = { ...run().declared, actions: [] };
+
+  test("says in the verdict that a pass had no faults", () => {
+    expect(textOf({ declared, faultsOff: ["loss"] })).toMatch(
+      /Faults none \(off: loss\).*Verdict .*No faults/,
+    );
+  });
+
+  test.each<[string, Partial<RunInfo>, SearchResult?]>([
+    ["a fault budget", {}, WITHIN],
+    ["any number of faults", { unlimitedFaults: ["loss"] }],
+    ["Byzantine nodes", { hasByzantineQuorum: true }],
+    ["TLA+", { declared: { ...declared, notation: { modelValues: [] } } }],
+    [
+      "a fault without a budget",
+      { declared: { ...declared, actions: [{ name: "Burn", fault: true, location: null }] } },
+    ],
+  ])("does not deny the faults of a spec with %s", (_, settings, found) => {
+    expect(textOf({ declared, ...settings }, found)).not.toMatch(/No faults|Faults none/);
+  });
+
+  test("names a bound by its parameter only if their values agree", () => {
+    expect(textOf({ parameters: { maxElections: 2 } }, WITHIN)).toContain("Bounds maxElections=2,");
+    expect(textOf({ parameters: { maxElections: 3 } }, WITHIN)).toContain("Bounds elections=2,");
+  });
+
+  test.each([true, false])("assumes the shortcuts, which --verbose names (packaged: %s)", (isRecorded) => {
+    const on = ["ignored", "refusals"];
+    const tests = on.map((shortcut) => ({ shortcut, parameters: {}, states: 1, isComplete: true }));
+    const shortcuts = { on, isRecorded, tests, simplifications: [], untested: [], switchedOff: [] };
+    expect(textOf({ shortcuts })).toMatch(/Assumed .*2 shortcuts.*Verdict .*assumptions/);
+    expect(textOf({ shortcuts }, HOLDS, false)).toContain("ignored and refusals hide no violation");
+  });
+
+  test("has two pieces of advice, and --verbose has all", () => {
+    const advice = ["a", "b", "c"].map((name) => ({ reason: `${name}:`, commands: [`run ${name}`] }));
+    expect(textOf({ advice })).toContain("Next a: run a b: run b Verdict");
+    expect(textOf({ advice }, HOLDS, false)).toContain("b: run b c: run c Verdict");
+  });
 });

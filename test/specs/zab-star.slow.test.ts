@@ -111,12 +111,12 @@ describe("the command", () => {
     return { code, text: (stdout + stderr).replace(/\s+/g, " ") };
   }
 
-  test("names the faults and the assumption in its verdict", () => {
+  test("names the faults and the assumption in its report", () => {
     const { code, text } = run(
       "specs/plain/zab-star.ts --reduce --strict --set election=free --faults restart=any",
     );
     expect(text).toContain("any number of disconnects and restarts");
-    expect(text).toContain("ASSUMED, not checked: ordering the steps by leader hides no violation");
+    expect(text).toContain("Assumed ordering the steps by leader hides no violation");
     expect(code).toBe(0);
   });
 
@@ -128,6 +128,6 @@ describe("the command", () => {
 
   test.for(["plain/zab.ts", "zab.ts"])("points from a large search of %s to the star", (spec) => {
     const { text } = run(`specs/${spec} --nodes 5 --max-states 10 --no-audit`);
-    expect(text).toMatch(/Smaller .*dscheck\/specs\/plain\/zab-star\.ts with --reduce/);
+    expect(text).toMatch(/Next .*dscheck\/specs\/plain\/zab-star\.ts with --reduce/);
   });
 });

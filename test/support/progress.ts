@@ -9,7 +9,7 @@ const STARTS = [
 
 const PROGRESS = new RegExp(`^(${STARTS.map(({ source }) => source).join("|")}).*\\n`, "gm");
 
-const ADVICE = /^Smaller {3}.*\n(?: {10}.*\n)*/gm;
+const ADVICE = /^Next {6}.*\n(?: {10}.*\n)*/gm;
 
 /** Returns what a command has written to standard error, without its progress lines. */
 export function withoutProgress(stderr: string): string {

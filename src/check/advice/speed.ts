@@ -7,8 +7,6 @@ import { orElse } from "../errors.ts";
 import { commandFor, decisive } from "../options/check-words.ts";
 import { type CheckedOptions, checkOptions } from "../options/options.ts";
 
-const RECIPES = "guides/RECIPES.md";
-
 /** The stop reasons which mean that the model is too large for the available space or time. */
 const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
 
@@ -87,7 +85,7 @@ export function sizeAdvice(run: RunInfo, result: SearchResult, options: CheckedO
         commands: [],
       },
     ];
-  const path = documentPath(RECIPES);
+  const path = documentPath("guides/RECIPES.md");
   const suits = run.suitsReduce && result.reduce === undefined && !result.isAllToAll;
   const commands = suits ? orElse(() => [reducedCommand(run, options)], []) : [];
   const sentences = [...ignore, `To shrink the model, see "Specs that are fast" in ${path}.`];
@@ -107,7 +105,7 @@ function reducedCommand({ file }: RunInfo, options: CheckedOptions): string {
 
 /** Names the code that has slowed the search down. Only an edit helps, so there is no command. */
 export function speedAdvice(result: SearchResult, variables: Declared["variables"] = []): Advice[] {
-  const path = documentPath(RECIPES);
+  const path = documentPath("guides/RECIPES.md");
   return whySlow(result, path, variables).map((reason) => ({ reason, commands: [], path }));
 }
 

@@ -22,7 +22,7 @@ function advice(isFull: string, use: string, max = 7) {
   const { code, stdout } = dscheck(["loop.js", "--reduce", "--workers", "1"], scratch.directory);
   expect(code).toBe(0);
   return {
-    text: stdout.split(/^Faster/m)[1]?.replaceAll(/\s+/g, " ") ?? "",
+    text: stdout.split(/^Next/m)[1]?.replaceAll(/\s+/g, " ") ?? "",
     place: `loop.js:${1 + lines.findIndex((line) => line.includes(isFull))}:`,
   };
 }

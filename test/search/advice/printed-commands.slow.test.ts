@@ -15,19 +15,23 @@ const reportOf = (line: string): CheckReport => JSON.parse(run(`${line} --format
 
 /** Returns the arguments of the first command that is printed under a line. */
 function commandAfter(start: string, text: string): string | undefined {
-  return new RegExp(`${start} .*\\n(?: .*\\n)*? +npx dscheck (.*)`).exec(text)?.[1];
+  return new RegExp(`${start}.*\\n(?: .*\\n)*? +npx dscheck (.*)`).exec(text)?.[1];
 }
 
-describe("Faster", () => {
+describe("the advice on obstacles", () => {
   test("prints a command in which rounds apply", () => {
     const text = run(`${RAFT} --reduce`);
     expect(inOneLine(text)).toContain("prevent rounds. To check only");
-    expect(reportOf(commandAfter("Faster", text)!).reduce?.rounds).toMatchObject({ applied: true });
+    expect(reportOf(commandAfter("other\\s+properties:", text)!).reduce?.rounds).toMatchObject({
+      applied: true,
+    });
   });
 
   test("prints a command in which m.ignore learns its test", () => {
     const text = run(`${RAFT} --set learnIgnored=true`);
-    expect(reportOf(commandAfter("Faster", text)!).ignoreLearned?.networks).toEqual(["network"]);
+    expect(reportOf(commandAfter("other\\s+properties:", text)!).ignoreLearned?.networks).toEqual([
+      "network",
+    ]);
   });
 
   test("drops no property if an action prevents rounds too", () => {
@@ -37,7 +41,7 @@ describe("Faster", () => {
   });
 });
 
-describe("Smaller", () => {
+describe("the advice on shortcuts", () => {
   test("names the module that switches a shortcut off", () => {
     const line = `${RAFT} --set snapshots=true --max-states 5`;
     expect(inOneLine(run(`${line} --set compaction=true`))).toContain(

@@ -38,9 +38,9 @@ test("every report counts sets, and names what was not checked", () => {
     readFileSync(join(scratch.directory, `report.${format}`), "utf8"),
   );
   expect(code).toBe(EXIT.ok);
-  expect(inOneLine(stdout)).toContain(`every checked property holds within the bounds below. ${UNCHECKED}`);
+  expect(inOneLine(stdout)).toContain(`every checked property holds within the listed bounds. ${UNCHECKED}`);
   expect(stdout).toMatch(/^Sets +13 generated, 4 stored, 0 queued/m);
-  expect(stdout).toContain("Rounds    m.rounds was off, because the spec does not declare it");
+  expect(stdout).not.toContain("m.rounds");
   expect(JSON.parse(json)).toMatchObject({
     workers: 1,
     states: { generated: 0, distinct: 0 },
@@ -57,7 +57,7 @@ test("a trace has causes, and is not called shortest", () => {
   const { stdout } = check("--set", "most=1", "--format=json");
   expect(JSON.parse(stdout).violations).toMatchObject([{ property: "Few", causes: expect.any(Array) }]);
   const text = inOneLine(check("--set", "most=1", "--expect", "violated:Few").stdout);
-  expect(text).toMatch(/shorter traces may exist.*violated:Few: met.*VIOLATED: invariant Few after 3 steps/);
+  expect(text).toMatch(/shorter traces may exist.*VIOLATED: invariant Few after 3 steps.*violated:Few: met/);
   expect(text).not.toContain("shortest");
 });
 
@@ -65,12 +65,12 @@ test("the verdict says why the ordinary search ran", () => {
   const text = inOneLine(check("--property", "Starts").stdout);
   expect(text).toContain("The ordinary search ran, because only temporal properties are checked.");
   expect(text).toMatch(/States \d+ generated/);
-  expect(text).toContain("Rounds m.rounds was off, because the ordinary search ran");
+  expect(text).toContain("Search m.rounds was off, because the ordinary search ran");
 });
 
 test("the report says why the rounds were off", () => {
   const { stdout } = dscheck(["specs/plain/paxos.ts", "--reduce", "--set", "bug=promise-broken"]);
-  expect(inOneLine(stdout)).toMatch(/Rounds m\.rounds was off, because action HandleAccept .*VIOLATED/);
+  expect(inOneLine(stdout)).toMatch(/Search m\.rounds was off, because action HandleAccept .*VIOLATED/);
 });
 
 test("a limit stops the search without a verdict", () => {
@@ -80,7 +80,7 @@ test("a limit stops the search without a verdict", () => {
 
 test("a search that is too large suggests the option", () => {
   const { stdout } = dscheck([spec, "--set", "pings=99", "--max-states", "100", "--workers", "1"]);
-  expect(inOneLine(stdout)).toContain("Try --reduce");
+  expect(inOneLine(stdout)).toMatch(/Try --reduce.*: npx dscheck \S+ --set pings=99 --reduce /);
 });
 
 const echoes = scratch.write(
@@ -103,7 +103,7 @@ const echoes = scratch.write(
 
 test("an all-to-all protocol gets no such suggestion", () => {
   const { stdout } = dscheck([echoes, "--nodes=4", "--max-states=20", "--workers=1"]);
-  expect([stdout.includes("Smaller"), stdout.includes("--reduce")]).toEqual([true, false]);
+  expect([stdout.includes("shrink"), stdout.includes("--reduce")]).toEqual([true, false]);
 });
 
 test.each([
@@ -113,7 +113,7 @@ test.each([
   const run = (words: string) => dscheck([echoes, "--reduce", ...words.split(" ")]).stdout;
   const [, command] = /A and B prevent rounds.*\n(.*)/.exec(run(given))!;
   expect(command.match(/--\S*property \w+/g)?.join(" ")).toBe(advised);
-  expect(run(advised)).toContain("steps were taken in the order of m.rounds");
+  expect(run(advised)).toContain("steps were taken in the order of their rounds");
 });
 
 test.each([

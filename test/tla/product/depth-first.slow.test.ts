@@ -38,8 +38,8 @@ test("a deep violation is found at once, and no report calls its trace a shortes
 test("a stopped search claims no complete level", () => {
   const { code, stdout } = dscheck(["tlc", DEQUE, "Bits", "--max-states", "50"], scratch.directory);
   expect(code).toBe(152);
-  expect(stdout).toMatch(/^Order +depth-first/m);
-  expect(stdout).not.toMatch(/Outlook|complete/);
+  expect(stdout).toMatch(/^Search +depth-first/m);
+  expect(stdout).not.toMatch(/estimate|levels|complete/);
 });
 
 test("a search that must be repeated by levels gets a note, and never writes a file twice", () => {
@@ -89,7 +89,7 @@ test.each(['TLCGet("diameter")', 'TLCGet("stats").diameter'])(
     const { code, stdout } = searchFork(`Short == ${diameter} < 9`, "CONSTRAINT Short INVARIANT Near");
     expect(code).toBe(12);
     expect(stdout).toContain("repeated breadth-first");
-    expect(stdout).toMatch(/^Order +one worker/m);
+    expect(stdout).toMatch(/^Search +one worker/m);
   },
 );
 
@@ -117,7 +117,7 @@ Logged == CSVWrite("%1$s", <<TLCGet("diameter")>>, "shown.csv")
   scratch.write("Shown.cfg", "INIT Init NEXT Next INVARIANT Logged");
   const { code, stdout } = dscheck(["tlc", DEQUE, "Shown"], scratch.directory);
   expect(code, stdout).toBe(0);
-  expect(stdout).toMatch(/^Order +depth-first/m);
+  expect(stdout).toMatch(/^Search +depth-first/m);
 });
 
 test("a width for printed values is ignored with a note", () => {

@@ -75,5 +75,5 @@ test("a refusal names each obstacle with its line, and its command finds the bug
 
 test("a large bounded search prints the command for any number of terms", () => {
   const { text } = command([], "--max-states 120000");
-  expect(text).toMatch(/Unbounded .*: npx dscheck raft\.ts --set maxTerm=any /);
+  expect(text).toMatch(/often far smaller: npx dscheck raft\.ts --set maxTerm=any /);
 });
