@@ -15,10 +15,10 @@ describe("a pass", () => {
     ["specs/raft.ts", "--nodes", "3"],
     ["specs/zab.ts"],
     ["specs/first/lock-service.ts", "--set", "fencing=true"],
-  ])("of %s takes at most 16 lines", (...words) => {
+  ])("of %s takes at most 18 lines", (...words) => {
     const { code, stdout } = dscheck(words);
     expect(code).toBe(0);
-    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(16);
+    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(18);
     expect(stdout).toMatch(/^Verdict {3}HOLDS WITHIN BOUNDS/m);
     expect(stdout).toMatch(/^States {4}[\d,]+ generated, [\d,]+ distinct, 0 queued/m);
   });
@@ -33,7 +33,7 @@ describe("a pass", () => {
     const [short, full] = [dscheck(words).stdout, dscheck([...words, "--verbose"]).stdout].map(unwrapped);
     for (const text of [
       "Action Never is never enabled",
-      "Assumed clocks do not drift",
+      "Assumed but not checked: clocks do not drift",
       "deadlocks were not checked",
       "properties checked (--property)",
     ]) {

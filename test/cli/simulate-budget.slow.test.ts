@@ -137,7 +137,9 @@ test("some walks keep the messages that a wrong m.ignore test drops", async () =
 
 test("a simulation that finds nothing names m.ignore as an assumption", () => {
   const { stdout } = dscheck([ignoring(99), "--simulate", "--vary", "--max-states", "300", "--workers", "1"]);
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain("Assumed m.ignore(net) drops only messages");
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+    "Assumed but not checked: m.ignore(net) drops only messages",
+  );
 });
 
 test("a key that release 0.4.0 printed gives its violation", () => {

@@ -456,8 +456,8 @@ describe("the default report", () => {
   });
 
   test("names a bound by its parameter only if their values agree", () => {
-    expect(textOf({ parameters: { maxElections: 2 } }, WITHIN)).toContain("Bounds maxElections=2,");
-    expect(textOf({ parameters: { maxElections: 3 } }, WITHIN)).toContain("Bounds elections=2,");
+    expect(textOf({ parameters: { maxElections: 2 } }, WITHIN)).toContain(" maxElections=2,");
+    expect(textOf({ parameters: { maxElections: 3 } }, WITHIN)).toContain(" elections=2,");
   });
 
   test.each([true, false])("assumes the shortcuts, which --verbose names (packaged: %s)", (isRecorded) => {
@@ -466,6 +466,11 @@ describe("the default report", () => {
     const shortcuts = { on, isRecorded, tests, simplifications: [], untested: [], switchedOff: [] };
     expect(textOf({ shortcuts })).toMatch(/Assumed .*2 shortcuts.*Verdict .*assumptions/);
     expect(textOf({ shortcuts }, HOLDS, false)).toContain("ignored and refusals hide no violation");
+  });
+
+  test("gives the size of the model, even if no bound was reached", () => {
+    for (const found of [HOLDS, WITHIN])
+      expect(textOf({}, found)).toContain("Bounds nodes=3, maxElections=2");
   });
 
   test("has two pieces of advice, and --verbose has all", () => {

@@ -116,7 +116,7 @@ describe("the command", () => {
       "specs/plain/zab-star.ts --reduce --strict --set election=free --faults restart=any",
     );
     expect(text).toContain("any number of disconnects and restarts");
-    expect(text).toContain("Assumed ordering the steps by leader hides no violation");
+    expect(text).toContain("Assumed but not checked: ordering the steps by leader hides no violation");
     expect(code).toBe(0);
   });
 

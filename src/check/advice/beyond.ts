@@ -32,7 +32,8 @@ export async function beyondOf(pass: Pass, signal?: AbortSignal): Promise<Advice
   if (found === null) return [];
   const addsFault = found.parameters.some(({ name, value }) => faultsOff.includes(name) && value === 1);
   const how = found.given.simulate ? "look for bugs in random runs" : "check again";
-  const reason = `To ${how} with ${addsFault ? "a fault that was off" : "higher bounds"}:`;
+  const larger = found.given.vary ? ", where --vary tries higher bounds" : " with higher bounds";
+  const reason = `To ${how}${addsFault ? " with a fault that was off" : larger}:`;
   return [{ reason, commands: [commandFor(run.file, { ...pass.options, ...found }, false)] }];
 }
 

@@ -17,7 +17,7 @@ function firstFew(names: readonly string[]): string {
 export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
   if (result.sampled !== undefined) {
     const tested = result.violations.length === 0 ? (result.simulation?.checked ?? []) : [];
-    return tested.length === 0 ? [] : [`${firstFew(tested)}, in some states only`];
+    return tested.length === 0 ? [] : [`${firstFew(tested)}, tested on a sample of the states`];
   }
   const [holding, reached] = [named(result, "holds"), named(result, "reached")];
   const { sawAll, isComplete, notChecked } = conclusionOf(run, result);
@@ -30,7 +30,7 @@ export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
     ...(holding.length > 0 ? [hold + soFar] : []),
     ...(open.length > 0 ? [`not yet decided: ${firstFew(open)}`] : []),
     ...(reached.length > 0 && (holding.length > 0 || result.violations.length === 0)
-      ? [`${goals} reached`]
+      ? [`${goals} reachable`]
       : []),
     // Without a violation, the verdict names the unreached goals.
     ...(sawAll && result.violations.length > 0
@@ -57,20 +57,29 @@ export function undecidedInWords(run: RunInfo, result: SearchResult): string[] {
 export function boundsInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
   const { bounds, isComplete } = conclusionOf(run, result);
   if (bounds === null) return [];
-  if (bounds.length === 0) {
-    if (compact)
-      return isComplete && Object.keys(run.parameters).length > 0 ? ["only the parameters of this run"] : [];
+  if (!compact && bounds.length === 0)
     return result.bounds.length > 0 ? ["none was reached"] : isComplete ? ["none declared"] : [];
-  }
   const texts = bounds.map(({ name, limit, kind }) => {
     const text = limit === null ? name : limitInWords(run, name, limit);
     return compact || kind === "bound" ? text : `${text} (${kind === "fault" ? "faults" : kind})`;
   });
-  const { nodes } = run.parameters;
-  if (compact) return [[...(typeof nodes === "number" ? [`nodes=${nodes}`] : []), ...texts].join(", ")];
+  if (compact)
+    return [[...new Set([...sizesOf(run, bounds.length > 0), ...texts])].join(", ")].filter(Boolean);
   const { boundTerminal } = result.states;
   const ends = `; ${plural(boundTerminal, "state")} had no successor because of a bound`;
   return [`reached: ${texts.join(", ")}${boundTerminal === 0 ? "" : ends}`];
+}
+
+/** The size of a model limits its verdict too. If no bound was reached, any number may be such a size. */
+function sizesOf({ parameters, declared }: RunInfo, hasBounds: boolean): string[] {
+  const isTla = declared.notation !== undefined;
+  const sizes = Object.entries(parameters)
+    .filter(
+      ([name, value]) => isTla || name === "nodes" || (!hasBounds && typeof value === "number" && value > 0),
+    )
+    .map((entry) => entry.join("="));
+  if (isTla || "nodes" in parameters) return sizes;
+  return [...declared.idSets.map(({ name, members }) => plural(members.length, `${name} id`)), ...sizes];
 }
 
 /** Prefers the name that `--set` takes: `maxElections=2` for the budget `elections`, if the values agree. */
@@ -94,7 +103,8 @@ export function assumptionsInWords(
       ? `the spec's ${names.length} ${noun}s, which omit some behaviours, hide no violation`
       : hideNothing(noun, names);
   const all = [...shortcuts.on, ...shortcuts.simplifications];
-  if (shortcuts.isRecorded && all.length > 0) return [...assumed, claim("shortcut", all)];
+  const hint = compact && all.length > 1 ? " (--verbose names them)" : "";
+  if (shortcuts.isRecorded && all.length > 0) return [...assumed, claim("shortcut", all) + hint];
   const [inFull, shown] = [assumedOfShortcuts(shortcuts), assumedOfShortcuts(shortcuts, claim)];
   return assumed.map((text) => shown[inFull.indexOf(text)] ?? text);
 }
@@ -148,10 +158,11 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   if (!compact) texts.push(...added.map(whyAdded));
   else if (added.length > 0)
     texts.push(`also checked ${listed(added.map((one) => one.property))}, which the shortcuts depend on`);
-  const isTla = run.declared.notation !== undefined;
+  const [option = run.declared.notation ? "CHECK_DEADLOCK FALSE" : "--no-deadlock"] =
+    /(?<= )(--no)?-deadlock\b/.exec(run.command) ?? [];
   // With --skip-idle or --reduce, the verdict says this.
   if (notChecked.deadlocks && result.skipIdle === undefined && result.reduce === undefined)
-    texts.push(`deadlocks were not checked (${isTla ? "CHECK_DEADLOCK FALSE or " : ""}--no-deadlock)`);
+    texts.push(`deadlocks were not checked (${option})`);
   return texts;
 }
 

@@ -22,7 +22,7 @@ import { neighboursInWords, resizedInWords, walksInWords } from "./simulation-te
 import { causeLines, type TextOptions } from "./trace-text.ts";
 import { typesLines } from "./types-text.ts";
 import { roundsInWords } from "./unlimited-text.ts";
-import { verdictParagraphs } from "./verdict-text.ts";
+import { isError, verdictParagraphs } from "./verdict-text.ts";
 
 /** Only `--verbose` prints more advice. */
 const ADVICE_MAX = 2;
@@ -45,7 +45,13 @@ export function summaryLines(
     result.findings === undefined && (violations.length === 1 || options.quiet) ? violations : [];
   const assumed = assumptionsInWords(run, conclusion, compact);
   const failsAnyway = (noteFailure(notesOf(run), run.notePolicy) ?? typeFailure(run.types)) !== null;
+  const isOnlyError =
+    kind === "failed" &&
+    result.failure?.kind !== "assertion" &&
+    violations.every(isError) &&
+    !result.properties.some((one) => one.verdict === "violated");
   const caveats = [
+    isOnlyError && !claimsAbsence && "This error does not say whether the properties hold.",
     (isPass || kind === "nothing-found") && lacksFaults(run, result) && "No faults were injected.",
     assumed.length > 0 && kind !== "stopped" && "This rests on the assumptions above.",
     isPass && failsAnyway && "The command still fails; see above.",
@@ -57,7 +63,7 @@ export function summaryLines(
     ]),
     ...row("Bounds", hasScope ? boundsInWords(run, result, compact) : []),
     ...row("Faults", hasScope ? faultsOfRun(run, result, compact) : []),
-    ...row("Assumed", assumed.length === 0 ? [] : [assumed.join("; ")]),
+    ...row("Assumed", assumed.length === 0 ? [] : [`but not checked: ${assumed.join("; ")}`]),
     ...row("Search", searchInWords(run, result, compact)),
     ...row(result.reduce?.sets === undefined ? "States" : "Sets", countsInWords(result, compact)),
     ...row("Time", [timeInWords(result, compact)]),

@@ -56,9 +56,10 @@ export function roundsInWords({ reduce, violations }: SearchResult, compact: boo
   const order = "steps were taken in the order of their rounds";
   // A trace has only real steps.
   const isExact = added.length === 0 || violations.length > 0;
-  const text = isExact
-    ? order
-    : `${order}. The search also covered behaviours in which ${addedInWords(added)}`;
+  const extra = compact
+    ? "extra behaviours, which cannot hide a violation"
+    : `behaviours in which ${addedInWords(added)}`;
+  const text = isExact ? order : `${order}. The search also covered ${extra}`;
   if (compact || inferred === undefined) return [text];
   return [text, "dscheck inferred this declaration:", ...inferred.split("\n").map((code) => ({ code }))];
 }

@@ -22,7 +22,7 @@ test("the verdict names what is unlimited, and its assumption", () => {
   );
   expect(code).toBe(EXIT.ok);
   expect(text).toContain("This covers any number of elections and restarts.");
-  expect(text).toContain("Assumed the spec treats large round numbers like the first 6");
+  expect(text).toContain("Assumed but not checked: the spec treats large round numbers like the first 6");
 });
 
 test("a violation has a trace with real ballots", () => {
