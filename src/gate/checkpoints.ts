@@ -145,7 +145,7 @@ export class CiCheckpoints {
     let line: string | null = null;
     for (const name of this.#names(this.#startOf(check)))
       for (const { directory, version, states, isLater } of otherSearches(join(this.#root, name))) {
-        const why = isLater ? `is from a newer dscheck (${version})` : takeOver(directory, own, now);
+        const why = isLater ? `is from a newer dscheck (${version})` : takeOver(check, directory, own, now);
         if (why === null) return;
         line ??= `${check.name}: the search starts over, because its checkpoint (${plural(states, "state")}) ${why}; the checkpoint remains in ${displayPath(directory)}, so that dscheck ${version} can still resume it`;
       }
@@ -269,10 +269,13 @@ function whyNot(directory: string, about: SearchedSpec): string | null {
 }
 
 /** Copies the checkpoint of another dscheck version into `own`. Returns null on success, otherwise the reason. */
-function takeOver(directory: string, own: string, now: PresentSpec): string | null {
+function takeOver(check: CiCheck, directory: string, own: string, today: PresentSpec): string | null {
   try {
     const manifest = readManifest(directory)!;
     const found = { place: directory, manifest, about: aboutIn(directory, manifest) };
+    const { version, begunIn = version } = found.about;
+    // The search keeps the model of its release. But pinned counts are those of today's model.
+    const now = check.counts === undefined ? { ...today, about: { ...today.about, begunIn } } : today;
     const why = whyOutdated(found, now) ?? whyNot(directory, now.about);
     if (why === null) copyCheckpoint(own, found, now.about);
     return why;

@@ -22,7 +22,7 @@ import type { CiCheck } from "./recorded-check.ts";
 import { differencesFrom, optionsOf, wordsOf } from "./recorded-check.ts";
 import { isCacheable, type Key, keyOf, type ResultCache } from "./result-cache.ts";
 import { inputOfError, notRun } from "./rows.ts";
-import { isRepeatable, isUntimed, NOTHING_FOUND, secondsOf, withoutHolds } from "./simulation.ts";
+import { isRepeatable, isUntimed, NOTHING_FOUND, secondsOf } from "./simulation.ts";
 import type { TypesOf } from "./type-checks.ts";
 
 export interface CiOptions {
@@ -218,14 +218,21 @@ async function runCheck(
     };
     // A resumed search would miss the branches that only the earlier runs took.
     const recording = check.recordsBranches && !saved?.statesBefore && { recordsBranches: true as const };
-    const options = allowingReduce({ ...given, ...recording, search: { ...given.search, ...optional } });
+    // No coverage rule applies to a simulation, so its pass could be vacuous.
+    const simulating = check.simulate && { neverPasses: true as const };
+    const options = allowingReduce({
+      ...given,
+      ...recording,
+      ...simulating,
+      search: { ...given.search, ...optional },
+    });
     const checked = await checkApart(check.path, options, {
       signal,
       onProgress: (progress) => onProgress(check, progress),
     });
     const { violations, unconfirmed } = checked.result;
     if (signal.aborted && violations.length === 0 && unconfirmed === undefined) return null;
-    return check.simulate ? withoutHolds(checked) : checked;
+    return checked;
   } catch (error) {
     if (signal.aborted) return null;
     const file = displayPath(check.path);

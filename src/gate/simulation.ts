@@ -4,10 +4,7 @@
  */
 import { wrongOption } from "../check/errors.ts";
 import { checkOptions, SIMULATED } from "../check/options/options.ts";
-import { withoutVerdict } from "../check/simulate/outcome.ts";
 import type { Arguments } from "../command/arguments.ts";
-import { judgementOf } from "../report/conclusion.ts";
-import { checkReport } from "../report/formats/json.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import type { CheckConfig } from "./config.ts";
 import type { CiCheck } from "./recorded-check.ts";
@@ -74,14 +71,4 @@ export function withWalkFlags(check: CiCheck, { seed, effort }: WalkFlags): CiCh
     ...(check.maxStates !== undefined && { maxStates: effort * check.maxStates }),
     ...(!isUntimed(check) && { maxSeconds: effort * secondsOf(check) }),
   };
-}
-
-/** Removes the verdict of a simulation that covered its whole model. No coverage rule has ruled out a vacuous pass. */
-export function withoutHolds(input: ReportInput): ReportInput {
-  const { result, report } = input;
-  if (!judgementOf(result).isPass) return input;
-  const message = 'the model is small enough for a full search; remove "simulate" to get a verdict';
-  const stopped = { by: "sample", message, growing: "" } as const;
-  const undecided = withoutVerdict(result, stopped);
-  return { ...input, result: undecided, report: checkReport(input.run, undecided, report, input.fullStates) };
 }

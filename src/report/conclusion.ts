@@ -129,10 +129,14 @@ export function conclusionOf(run: RunInfo, result: SearchResult): Conclusion {
   };
 }
 
+export function isPassing(verdict: Verdict): boolean {
+  return verdict === "holds" || verdict === "holds-within";
+}
+
 export function judgementOf(result: SearchResult): Judgement {
   const { stopped, failure, properties, violations } = result;
   const verdict = verdictOf(result);
-  const isPass = verdict === "holds" || verdict === "holds-within";
+  const isPass = isPassing(verdict);
   // A pass has queued states only if the spec has ended the search with TLCSet("exit").
   const isDrained = failure === null && queuedOf(result) === 0;
   const isComplete = isDrained && (isPass || verdict === "unreached");

@@ -87,12 +87,15 @@ class Driver:
                 tar.add(os.path.realpath(file), name_there)
         self.context.addArchive(archive + "#" + directory)
 
+    def use_storage(self, url):
+        self.storage = url.rstrip("/")
+        self.file_system = self.files("").getFileSystem(self.context._jsc.hadoopConfiguration())
+
     def open(self, asked):
         """Starts or resumes a search."""
         self.search = asked["search"]
         self.send(self.search, self.search, asked["files"])
-        self.storage = asked["storage"].rstrip("/")
-        self.file_system = self.files("").getFileSystem(self.context._jsc.hadoopConfiguration())
+        self.use_storage(asked["storage"])
         self.runs = {}
         last = self.last_commit()
         # The first levels are in Parquet if the search began in format 1 (src/formats.ts).
@@ -238,6 +241,9 @@ def answer(driver, asked, data):
     do = asked["do"]
     if do == "open":
         return driver.open(asked), b""
+    if do == "last-commit":
+        driver.use_storage(asked["storage"])
+        return {"committed": driver.last_commit()}, b""
     if do == "count-tasks":
         return {"tasks": driver.count_tasks()}, b""
     if do == "demand":

@@ -13,8 +13,10 @@ import { Notebook } from "../check/notes/notebook.ts";
 import type { CheckRequest } from "../check/prepare/prepare.ts";
 import { removeDirectory, temporaryDirectory } from "../check/system/temporary-directory.ts";
 import { presentSpec } from "../check/upgrade/evidence.ts";
+import type { RunInfo } from "../report/run-info.ts";
 import { outcomeOf, type SearchOutcome } from "../search/attempt/outcome.ts";
 import type { SearchHooks, SearchOptions, UnloadedSpec } from "../search/result.ts";
+import { asInRelease } from "../spec/variants/former-models.ts";
 import { type AskCoordinator, resultOnCluster, searchOn } from "./cluster-search.ts";
 import { type Progressed, progressOf } from "./counts.ts";
 import type { FileCopies } from "./data-reads.ts";
@@ -24,6 +26,7 @@ import type { Notify } from "./setup/executors.ts";
 import type { ClusterStorage } from "./setup/partitions.ts";
 import { openCluster } from "./spark-cluster.ts";
 import { DIST_URL, type DriverOptions, IMMUTABLE_URL, type SentFiles, SparkDriver } from "./spark-driver.ts";
+import type { Committed } from "./stored-search.ts";
 
 interface SparkHooks extends SearchHooks {
   readonly notify: Notify;
@@ -72,8 +75,9 @@ export async function searched(
   storage: ClusterStorage,
   spec: UnloadedSpec,
   given: SearchOptions,
-  { onLoaded, onProgress, onObserved, notify }: SparkHooks,
+  hooks: SparkHooks,
 ): Promise<SearchOutcome> {
+  const { onLoaded, onProgress, onObserved, notify } = hooks;
   const began = performance.now();
   const seconds = (): number => (performance.now() - began) / 1000;
   const ask = (await spec.ask) as CheckRequest;
@@ -87,8 +91,20 @@ export async function searched(
     // Warn now, and not only in the report: without symmetry, the search may take days longer.
     if (symmetryOff !== null) process.stderr.write(`dscheck: ${symmetryOff.message}\n`);
     onLoaded?.(loadInfo);
-    const about = await searchedSpec(resolve(ask.file), ask.bundle, ask.options);
+    const { begunIn } = ask.options;
+    const about = {
+      ...(await searchedSpec(resolve(ask.file), ask.bundle, ask.options)),
+      ...(begunIn && { begunIn }),
+    };
     const driver = await begun(`dscheck ${ask.file}`);
+    const ownStorage = storageFor(storage, ask.options, options);
+    const release = await releaseWithOtherModel(driver, ownStorage, loadInfo as RunInfo);
+    if (release !== null) {
+      // The storage can be read only through the driver, so the spec has been loaded with the wrong model.
+      await thread.end();
+      const former = Promise.resolve({ ...ask, options: { ...ask.options, begunIn: release } });
+      return await searched(async () => driver, storage, { ...spec, ask: former }, given, hooks);
+    }
     const bundle = ask.bundle.file;
     const mentioned = about.environment.map(([name]) => name);
     const environment = environmentToSend(bundle, mentioned);
@@ -99,7 +115,7 @@ export async function searched(
     const notebook = new Notebook(about.path);
     const seen = () => thread.call("seenSoFar");
     const local = { now, files, ask: askCoordinator, seen, notebook, locator: locator(bundle), notify };
-    const cluster = await openCluster(driver, storageFor(storage, ask.options, options), local);
+    const cluster = await openCluster(driver, ownStorage, local);
     const onLevel = (progressed: Progressed): void =>
       onProgress?.({
         ...progressOf(progressed),
@@ -118,6 +134,19 @@ export async function searched(
     await thread.end();
     removeDirectory(scratch);
   }
+}
+
+/** Returns the release in which the stored search began, if the spec had another model then (`m.isModelOf`); else null. */
+async function releaseWithOtherModel(
+  driver: SparkDriver,
+  { url }: ClusterStorage,
+  { parameters, formerModels }: RunInfo,
+): Promise<string | null> {
+  if (formerModels === undefined) return null;
+  const { head } = await driver.ask<{ committed: Committed | null }>({ do: "last-commit", storage: url });
+  if (head.committed === null) return null;
+  const { version, begunIn = version } = head.committed.about;
+  return asInRelease(parameters, formerModels, begunIn) === parameters ? null : begunIn;
 }
 
 /**

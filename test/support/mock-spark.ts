@@ -35,7 +35,7 @@ type Request =
   | { readonly do: "begin"; readonly partitions: readonly number[]; readonly lengths: readonly number[] }
   | { readonly do: "commit"; readonly committed: Committed }
   | { readonly do: "read-commit"; readonly depth: number }
-  | { readonly do: "read-initial" | "count-tasks" }
+  | { readonly do: "read-initial" | "last-commit" | "count-tasks" }
   | Expansion;
 
 interface Expansion {
@@ -127,6 +127,8 @@ class MockDriver {
       case "open":
         this.#startExecutor(request.files);
         return [{ committed: commits.at(-1) ?? null, settings: { "spark.master": "local" } }];
+      case "last-commit":
+        return [{ committed: commits.at(-1) ?? null }];
       case "count-tasks":
         return [{ tasks: 1 }];
       case "begin": {

@@ -36,8 +36,6 @@ export interface CheckpointAbout extends SearchedSpec {
   readonly observations?: readonly Observation[];
   /** The shortcuts that dscheck has switched off for this search. `words` does not name them. */
   readonly switchedOff?: readonly SwitchedOffShortcut[];
-  /** The release whose model of the spec the search uses, if that is not `version`. `words` does not name it. */
-  readonly begunIn?: string;
   /** Set in the copy of another version's checkpoint, until this version has repeated its first levels. */
   readonly isCopy?: true;
 }

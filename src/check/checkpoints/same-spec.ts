@@ -30,6 +30,8 @@ import { packageVersion } from "../version.ts";
 /** The search that a stored result or checkpoint belongs to. */
 export interface SearchedSpec {
   readonly version: string;
+  /** The release whose model of the spec the search uses, if that is not `version`. `words` does not name it. */
+  readonly begunIn?: string;
   /** The hash of this build of dscheck. */
   readonly tool: string;
   /** The value of ENGINE (src/formats.ts) in the dscheck that ran the search. */

@@ -61,6 +61,8 @@ export interface CheckedOptions {
   readonly maySelectReduce?: true;
   /** Set if the result must say which branches of a TypeScript spec have run. */
   readonly recordsBranches?: true;
+  /** Set if a simulation gives no verdict even after it has searched its whole model. */
+  readonly neverPasses?: true;
   /** Set for a search on Spark, which gives no result if it is ended early. */
   readonly isOnCluster?: true;
   /** Set by a caller that tests the shortcuts itself. The check then neither tests them nor switches them off. */

@@ -21,6 +21,7 @@ import { isTla } from "../load/tla-files.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { displayPath } from "../paths.ts";
 import { type SpecToCheck, unloadedSpec } from "../prepare/unloaded-spec.ts";
+import { withoutPass } from "../simulate/outcome.ts";
 import { describeRun, explainResult } from "./explain.ts";
 
 export interface FinishedRun
@@ -63,7 +64,7 @@ export async function checkHere(
     const result = await explainResult(described, last, bundled, progress);
     const run = await adviser.advised({ run: described, result, options, search: trialsOf(spec, hooks) });
     return {
-      ...concluded(run, result, options),
+      ...concluded(run, options.neverPasses ? withoutPass(result) : result, options),
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,
       variablesRead: variablesRead(bundled),
       ...(recorder && { branches: recorder.branchesOf(bundled) }),

@@ -6,7 +6,7 @@
  */
 
 import type { Objection, SwitchedOffShortcut } from "../../plan/objection.ts";
-import { amended, judgementOf } from "../../report/conclusion.ts";
+import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts/shortcuts.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
@@ -17,6 +17,7 @@ import { firstByKey } from "../../util/maps.ts";
 import { orElse } from "../errors.ts";
 import type { Bundle } from "../load/bundle.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { withoutVerdict } from "../simulate/outcome.ts";
 import type { Searched } from "../simulate/state.ts";
 import { EarlyTest, type Test } from "./early-test.ts";
 import type { TestResult } from "./model-test.ts";
@@ -127,16 +128,8 @@ function readsOfShortcuts({ notebook, found }: Observed, run: RunInfo, isPass: b
 }
 
 function asInterrupted(found: SearchResult): SearchResult {
-  return amended(found, {
-    stopped: {
-      by: "interrupt",
-      message: "interrupted while the shortcuts were being tested; no verdict",
-      growing: "",
-    },
-    properties: found.properties.map((one) =>
-      ["holds", "vacuous", "unreached"].includes(one.verdict) ? { ...one, verdict: "undecided" } : one,
-    ),
-  });
+  const message = "interrupted while the shortcuts were being tested; no verdict";
+  return withoutVerdict(found, { by: "interrupt", message, growing: "" });
 }
 
 function withShortcuts(

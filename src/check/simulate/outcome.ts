@@ -1,6 +1,6 @@
 /** Reads and changes the result of one search. */
 
-import { amended } from "../../report/conclusion.ts";
+import { amended, judgementOf } from "../../report/conclusion.ts";
 import type { BoundResult, SearchResult } from "../../search/result.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
 
@@ -15,6 +15,12 @@ export function withoutVerdict(result: SearchResult, stopped: SearchResult["stop
     ["holds", "vacuous", "unreached"].includes(one.verdict) ? { ...one, verdict: "undecided" as const } : one,
   );
   return amended(result, { properties, stopped });
+}
+
+/** Implements `neverPasses`. */
+export function withoutPass(result: SearchResult): SearchResult {
+  const message = 'the model is small enough for a full search; remove "simulate" to get a verdict';
+  return judgementOf(result).isPass ? withoutVerdict(result, { by: "sample", message, growing: "" }) : result;
 }
 
 /** Returns a result with the violations that all searches have found. A later error keeps its verdict, but hides no trace. */

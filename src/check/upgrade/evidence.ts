@@ -41,7 +41,7 @@ export interface Evidence {
   readonly module: ParsedModule;
   /** Set if the search may have begun in a still earlier version, and was continued by the version that stored it. */
   readonly mayBeContinued?: boolean;
-  /** Set if the search would continue on the model of its release. Searches of `ci` and on Spark use today's model. */
+  /** Set if the search would continue on the model of its release. */
   readonly keepsModel?: boolean;
 }
 
@@ -59,7 +59,6 @@ export function evidenceOf({ place, manifest, about }: FoundCheckpoint, now: Pre
     : {
         ...evidenceFrom(search, about, now),
         mayBeContinued: isBesideOther(place),
-        keepsModel: "begunIn" in now.about,
       };
 }
 
@@ -68,6 +67,7 @@ export function evidenceFrom(search: Evidence["search"], about: SearchedSpec, no
   return {
     search,
     words: about.words,
+    keepsModel: now.about.begunIn !== undefined,
     tla,
     module: new ParsedModule(tla === null ? now.code : "", now.inputs.flatMap(sourceFilesAt)),
   };

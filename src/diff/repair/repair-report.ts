@@ -1,4 +1,6 @@
 /** The result of `--max-nodes`, which checks a bug and its repair in the same models. */
+
+import { isPassing } from "../../report/conclusion.ts";
 import type { ReportedError } from "../../report/formats/json.ts";
 import type { NoteFields } from "../../report/notes.ts";
 import type { Verdict } from "../../search/result.ts";
@@ -74,16 +76,14 @@ export interface RepairReport extends RepairTable, RepairOutcome, NoteFields {
   readonly exitCode: number;
 }
 
-export function holds(verdict: Verdict): boolean {
-  return verdict === "holds" || verdict === "holds-within";
-}
-
 export function isCounted({ repair, doubt }: RepairRow): boolean {
-  return repair !== null && holds(repair.verdict) && doubt === null;
+  return repair !== null && isPassing(repair.verdict) && doubt === null;
 }
 
 export function refutesRepair({ repair, unrelated }: RepairRow): boolean {
-  return unrelated === undefined && repair !== null && !holds(repair.verdict) && repair.verdict !== "stopped";
+  return (
+    unrelated === undefined && repair !== null && !isPassing(repair.verdict) && repair.verdict !== "stopped"
+  );
 }
 
 export function repairOutcome({ rows }: RepairTable): RepairOutcome {

@@ -45,6 +45,7 @@ const KINDS: [string, string, object, number, string][] = [
   ["counts", QUEUE, { counts: { distinct: 99 } }, 1, "expected 99"],
   ["coverage", QUEUE, { parameters: { requests: 1 } }, 1, "TakeTwo"],
   ["note", model('m.noteIfUnused("helper", "helper is unused", () => 0);'), { strict: true }, 1, "helper"],
+  ["types", model('const size: number = "three"; void size;'), { types: "error" }, 1, "not assignable"],
 ];
 
 const SCENARIO = "spec: invariant.ts\nexpect: violated:Fits\nsteps: [Put, Put, Put]\n";

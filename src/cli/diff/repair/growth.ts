@@ -5,12 +5,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { withoutShortcut } from "../../../check/shortcuts/switch-off.ts";
 import { disabledActions, doubtAbout } from "../../../diff/repair/doubt.ts";
-import {
-  holds,
-  type RepairRow,
-  type RepairTable,
-  refutesRepair,
-} from "../../../diff/repair/repair-report.ts";
+import { type RepairRow, type RepairTable, refutesRepair } from "../../../diff/repair/repair-report.ts";
+import { judgementOf } from "../../../report/conclusion.ts";
 import type { Note } from "../../../report/notes.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import type { Violation } from "../../../step/trace.ts";
@@ -123,8 +119,9 @@ export class Growth {
     this.#raised = raised;
     this.#mayReduce = mayReduce;
     this.#bugFailures.push(failure);
-    const doubt = holds(repair.result.verdict) ? doubtAbout(bug, repair) : null;
-    const disabled = holds(repair.result.verdict) ? disabledActions(bug, repair) : [];
+    const { isPass } = judgementOf(repair.result);
+    const doubt = isPass ? doubtAbout(bug, repair) : null;
+    const disabled = isPass ? disabledActions(bug, repair) : [];
     this.#rows.push({
       ...row,
       repair: repair.summary,

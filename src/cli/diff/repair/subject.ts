@@ -5,6 +5,7 @@ import { withValues } from "../../../check/shortcuts/switch-off.ts";
 import { shellCommand } from "../../../check/system/shell.ts";
 import type { RepairCheck } from "../../../diff/repair/repair-report.ts";
 import { assumptionsOf } from "../../../report/assumptions.ts";
+import { judgementOf } from "../../../report/conclusion.ts";
 import type { CheckedVersion, VersionThread } from "../diff-version.ts";
 import type { GivenParameters } from "../diff-worker.ts";
 
@@ -69,7 +70,7 @@ export async function checkSubject(
 function summaryOf({ run, result }: CheckedVersion, command: string | null): RepairCheck {
   const [first] = result.violations;
   return {
-    verdict: result.verdict,
+    verdict: judgementOf(result).verdict,
     failure: first === undefined ? null : { name: first.property, steps: first.trace.length - 1 },
     isReduced: result.reduce?.applied === true,
     ...(result.waitingForFaults && { waitingForFaults: result.waitingForFaults }),
