@@ -2,7 +2,7 @@
 import "./cause-api.ts";
 import { REDUCTIONS as RAFT_REDUCTIONS } from "../specs/raft/reductions.ts";
 import { REDUCTIONS as ZAB_REDUCTIONS } from "../specs/zab/reductions.ts";
-import { firstDifference, hasSameReductions } from "../src/check/compare/first-difference.ts";
+import { firstDifference, hasSameShortcuts } from "../src/check/compare/first-difference.ts";
 import { evaluateAction } from "../src/engine/evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../src/engine/evaluation/instances.ts";
 import { comparisonSentences } from "../src/report/difference.ts";
@@ -78,13 +78,16 @@ export async function namedDifference(
   const made = replayed(stepper, reported);
   if (made.length === 0) return null;
   const trace = [null, ...made].map((one, at) => traceStep(stepper, at, one, one?.parts ?? made[0].from));
-  const failing = { reductions: stepper.model.reductions, reductionsOff: [...stepper.model.reductionsOff] };
+  const failing = {
+    shortcutPremises: stepper.model.shortcutPremises,
+    shortcutsOff: [...stepper.model.shortcutsOff],
+  };
   try {
     const repaired = spec.instantiate(
       spec.resolve({ ...subject.parameters, ...subject.repair }),
-      failing.reductionsOff,
+      failing.shortcutsOff,
     );
-    const found = hasSameReductions(repaired, failing) ? firstDifference(repaired, trace) : null;
+    const found = hasSameShortcuts(repaired, failing) ? firstDifference(repaired, trace) : null;
     if (found === null) return null;
     return {
       step: found.step,

@@ -494,3 +494,20 @@ test("no file names a directory of one machine", () => {
   expect(named).toEqual([]);
   expect(path.test(["cd ", "home", "someone"].join("/"))).toBe(true);
 });
+
+test("no two types differ only in their last letter, unless one is the plural of the other", () => {
+  const declared = /^(?:export )?(?:abstract )?(?:class|interface|type) (\w+)/gm;
+  const names = new Set(
+    sources.flatMap((file) => [...read(file).matchAll(declared)].map(([, name]) => name)),
+  );
+  expect(names.size).toBeGreaterThan(1000);
+  const confusable = [...names]
+    .filter((name) => name.length > 5 && !name.endsWith("s"))
+    .flatMap((name) =>
+      ["", ..."drs"]
+        .map((letter) => name.slice(0, -1) + letter)
+        .filter((other) => other !== name && names.has(other))
+        .map((other) => [name, other]),
+    );
+  expect(confusable).toEqual([]);
+});

@@ -147,9 +147,9 @@ class StateSets {
   /** For each set, the target states of each label. Computed on demand. */
   readonly #targets: (Map<number, number[]> | undefined)[] = [];
   readonly #after: Map<number, number>[] = [];
-  /** Visited marks for `#closed`: a state is visited if its mark equals `#round`. */
+  /** Visited marks for `#closed`: a state is visited if its mark equals `#stamp`. */
   readonly #mark: Int32Array;
-  #round = 0;
+  #stamp = 0;
   #memberCount = 0;
 
   constructor(system: TransitionSystem, membersMax: number) {
@@ -210,11 +210,11 @@ class StateSets {
 
   #closed(states: readonly number[]): number {
     const { firstStep, label, target } = this.#system;
-    const round = ++this.#round;
+    const stamp = ++this.#stamp;
     const members: number[] = [];
     const reach = (state: number): void => {
-      if (this.#mark[state] === round) return;
-      this.#mark[state] = round;
+      if (this.#mark[state] === stamp) return;
+      this.#mark[state] = stamp;
       members.push(state);
     };
     states.forEach(reach);

@@ -6,7 +6,7 @@
 import type { MessagePort } from "node:worker_threads";
 import { driverWaitBegins, driverWaitEnds } from "../search/spec-calls.ts";
 import { specScope } from "../util/spec-scope.ts";
-import type { Launch, Reply, Task } from "./launcher.ts";
+import type { Launch, LauncherReply, Task } from "./launcher.ts";
 import type { Setup } from "./process-thread.ts";
 import { commandName, DriverEnded } from "./protocol.ts";
 
@@ -38,14 +38,14 @@ export class LaunchedDriver {
   }
 
   /** Starts the process if there is none. */
-  request(task: Task): Reply {
+  request(task: Task): LauncherReply {
     this.#replied[0] = 0;
     this.#port.postMessage(task);
     driverWaitBegins();
     // Pairs with the store in process-thread.ts, which follows the posting of the reply.
     while (Atomics.load(this.#replied, 0) === 0) Atomics.wait(this.#replied, 0, 0);
     driverWaitEnds();
-    const reply = this.#threads.receiveMessageOnPort(this.#port)!.message as Reply;
+    const reply = this.#threads.receiveMessageOnPort(this.#port)!.message as LauncherReply;
     this.#standardError = reply.standardError;
     return reply;
   }

@@ -33,7 +33,7 @@ export type Task =
 
 export type Request = Launch & Task;
 
-export interface Reply {
+export interface LauncherReply {
   readonly lines: readonly string[];
   /** Completes the sentence "the driver ..."; null if every command got its line. */
   readonly failure: string | null;
@@ -88,7 +88,7 @@ function spawnDriver(request: Request, scratch: string): ChildProcess {
   return child;
 }
 
-function send(socket: Socket, reply: Reply): void {
+function send(socket: Socket, reply: LauncherReply): void {
   socket.write(jsonLines([JSON.stringify(reply)]));
 }
 

@@ -8,7 +8,7 @@ import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { type MessagePort, workerData } from "node:worker_threads";
 import { messageOf } from "../spec/errors.ts";
-import type { Launch, Reply, Request, Task } from "./launcher.ts";
+import type { Launch, LauncherReply, Request, Task } from "./launcher.ts";
 
 export interface Setup {
   /** A temporary directory. The threads that have the same one share a launcher. */
@@ -73,7 +73,7 @@ port.on("message", async (task: Task | null) => {
     port.postMessage(JSON.parse((await current.replies.next()).value));
   } catch (error) {
     const failure = `could not be reached (${messageOf(error)})`;
-    port.postMessage({ lines: [], failure, standardError: "" } satisfies Reply);
+    port.postMessage({ lines: [], failure, standardError: "" } satisfies LauncherReply);
   }
   // Pairs with the load in launched-driver.ts, which then takes the message.
   Atomics.store(replied, 0, 1);

@@ -15,13 +15,13 @@ import { HIDDEN, unfinishedValue, value } from "../spec/values/value.ts";
 import { stateValue } from "./state-values.ts";
 
 type Step = WatchedStep<Id, object, object>;
-type Watched = Readonly<Record<string, unknown>>;
+type WatchedValues = Readonly<Record<string, unknown>>;
 /** A step as a state value, which cannot hold arrays. */
 type Event = Omit<Step, "sent" | "outputs"> & {
   readonly sent: List<LibraryMessage>;
   readonly outputs: List<object>;
 };
-export type Watch = History<Watched, Event>;
+export type Watch = History<WatchedValues, Event>;
 export type AnyWatchOptions = WatchOptions<Step, string, unknown>;
 
 export function watchEvent(
@@ -49,9 +49,9 @@ export function declareWatch(m: Model, options: AnyWatchOptions): Watch {
   const rules = Object.keys(options?.rules ?? {});
   if (rules.length === 0 || typeof options.step !== "function")
     throw new SpecError('watch() requires the options "rules", with at least one rule, and "step"');
-  const quiet: Watched = Object.fromEntries(rules.map((rule) => [rule, null]));
-  const initial = value<Watched>({ ...quiet, [HIDDEN]: options.memory ?? null });
-  const history = m.history<Watched, Event>("warnings", initial, (old, event) => {
+  const quiet: WatchedValues = Object.fromEntries(rules.map((rule) => [rule, null]));
+  const initial = value<WatchedValues>({ ...quiet, [HIDDEN]: options.memory ?? null });
+  const history = m.history<WatchedValues, Event>("warnings", initial, (old, event) => {
     const step = { ...event, sent: event.sent.toArray(), outputs: event.outputs.toArray() };
     const next = Object.assign(unfinishedValue(), old);
     const memory = options.step(old[HIDDEN], step, (rule, text) => {

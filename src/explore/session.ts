@@ -58,7 +58,7 @@ export interface Found {
 }
 
 /** The result of replaying a path: its longest valid prefix, with the states and steps along that prefix. */
-interface Followed {
+interface FollowedPath {
   readonly path: Path;
   /** Has one element more than `made`, because no step leads to the initial state. */
   readonly states: readonly Parts[];
@@ -267,7 +267,7 @@ export class Session {
     return { path: carried, told: isSame ? null : "after the reload, your steps lead to different states" };
   }
 
-  #follow(path: Path): Followed {
+  #follow(path: Path): FollowedPath {
     const wanted = path.length === 0 && this.#initial.length === 1 ? [0] : path;
     const [first, ...rest] = wanted;
     if (first === undefined) return { path: [], states: [], made: [], cutShort: null };
@@ -311,7 +311,7 @@ export class Session {
     return { ...step, step: at };
   }
 
-  #title(failure: FailureNow | null, { states, made }: Followed): string {
+  #title(failure: FailureNow | null, { states, made }: FollowedPath): string {
     if (failure === null)
       return made.length === 0 ? "An initial state" : `A path of ${plural(made.length, "step")}`;
     // `headline` needs a trace, although it uses only the trace's length.

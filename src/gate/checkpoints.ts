@@ -275,7 +275,8 @@ function takeOver(check: CiCheck, directory: string, own: string, today: Present
     const found = { place: directory, manifest, about: aboutIn(directory, manifest) };
     const { version, begunIn = version } = found.about;
     // The search keeps the model of its release. But pinned counts are those of today's model.
-    const now = check.counts === undefined ? { ...today, about: { ...today.about, begunIn } } : today;
+    const now =
+      Object.keys(check.counts ?? {}).length === 0 ? { ...today, about: { ...today.about, begunIn } } : today;
     const why = whyOutdated(found, now) ?? whyNot(directory, now.about);
     if (why === null) copyCheckpoint(own, found, now.about);
     return why;

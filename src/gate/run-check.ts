@@ -23,7 +23,7 @@ import { differencesFrom, optionsOf, wordsOf } from "./recorded-check.ts";
 import { isCacheable, type Key, keyOf, type ResultCache } from "./result-cache.ts";
 import { inputOfError, notRun } from "./rows.ts";
 import { isRepeatable, isUntimed, NOTHING_FOUND, secondsOf } from "./simulation.ts";
-import type { TypesOf } from "./type-checks.ts";
+import type { CheckTypesOf } from "./type-checks.ts";
 
 export interface CiOptions {
   /** Null if results are not cached. */
@@ -60,7 +60,7 @@ export interface LookedUp {
 export async function lookUp(
   checks: readonly CiCheck[],
   { cache, base, changedOnly }: Pick<CiOptions, "cache" | "base" | "changedOnly">,
-  typesOf: TypesOf,
+  typesOf: CheckTypesOf,
 ): Promise<LookedUp[]> {
   const found: LookedUp[] = [];
   for (const check of checks) {

@@ -10,7 +10,7 @@ import { notePolicyOf } from "./notes.ts";
 import type { CiCheck } from "./recorded-check.ts";
 
 /** Resolves to the types of a check's spec; to undefined if they are off, or the spec is not TypeScript. */
-export type TypesOf = (check: CiCheck) => Promise<TypeCheck | undefined>;
+export type CheckTypesOf = (check: CiCheck) => Promise<TypeCheck | undefined>;
 
 interface Modes {
   /** The value of `--types`. It overrides the configuration. */
@@ -20,7 +20,7 @@ interface Modes {
 }
 
 /** The returned function compiles a spec once, however many checks name it. */
-export function ciTypes({ flag, config }: Modes, signal: AbortSignal): TypesOf {
+export function ciTypes({ flag, config }: Modes, signal: AbortSignal): CheckTypesOf {
   const known = new Map<string, Promise<TypeCheck>>();
   return async (check) => {
     const { path, files = {}, types } = check;

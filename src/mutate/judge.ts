@@ -1,7 +1,7 @@
 /** Judges each mutant by its search: whether the spec's properties catch it, and which survivors are redundant. */
 
 import { type ChangedLines, changedLines, leavesOut } from "./edit.ts";
-import type { Placed } from "./read-mutants.ts";
+import type { PlacedMutant } from "./read-mutants.ts";
 import type { Counts, Searched } from "./search.ts";
 
 /**
@@ -25,16 +25,16 @@ export interface TriedChange extends ChangedLines {
 }
 
 /** A mutant with the result of its search. `at` is its index among all mutants. */
-export interface Tried extends Judged {
+export interface Tried extends MutantOutcome {
   readonly at: number;
-  readonly placed: Placed;
+  readonly placed: PlacedMutant;
   /** Null if the search ran out of time or memory. */
   readonly searched: Searched | null;
 }
 
-type Judged = Pick<TriedChange, "outcome" | "noticedBy">;
+type MutantOutcome = Pick<TriedChange, "outcome" | "noticedBy">;
 
-export function judge(searched: Searched | null, original: Searched): Judged {
+export function judge(searched: Searched | null, original: Searched): MutantOutcome {
   if (searched === null) return { outcome: "undecided", noticedBy: null };
   const noticedBy = noticedIn(searched, original);
   if (noticedBy !== null) return { outcome: "noticed", noticedBy };

@@ -6,7 +6,7 @@ import { displayPath } from "../check/paths.ts";
 import { type Mutant, mutantsIn } from "./mutants.ts";
 import { switchedSource } from "./switched-source.ts";
 
-export interface Placed {
+export interface PlacedMutant {
   readonly file: string;
   readonly source: string;
   readonly mutant: Mutant;
@@ -19,7 +19,7 @@ export async function readMutants(path: string) {
   const original = await bundle(path);
   original.dispose();
   const texts = new Map<string, string>();
-  const all: Placed[] = [];
+  const all: PlacedMutant[] = [];
   /** The files that could not be parsed and so were not mutated. */
   const unread: { file: string; message: string }[] = [];
   for (const file of original.inputs.filter((input) => packageOf(input) === packageOf(path))) {

@@ -5,7 +5,7 @@
 import type { Splits } from "../engine/split/plan.ts";
 import type { SourceLocation } from "../spec/call-site.ts";
 import type { Remark } from "../spec/model/front-end.ts";
-import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
+import type { IgnoreOff, MessagesToKeep } from "../spec/state/ignoring.ts";
 
 /** `because` states the fact in words. */
 export type Objection = { readonly because: string } & (AboutReductions | AboutSets);
@@ -24,7 +24,7 @@ type AboutReductions =
   /** `m.ignore` could change a verdict on these networks, for example because a property reads one. */
   | { readonly reason: "needs-messages"; readonly networks: readonly IgnoreOff[] }
   /** The test that dscheck learns for an `m.ignore` has dropped a message that matters. `learned` keeps that message. */
-  | { readonly reason: "wrong-drop"; readonly learned: Learned }
+  | { readonly reason: "wrong-drop"; readonly learned: MessagesToKeep }
   /** The written test of an `m.ignore` is false. The check then fails with that error, unless it finds a violation. */
   | { readonly reason: "false-ignore"; readonly network: IgnoreOff; readonly statesSearched: number }
   /** A TLA+ spec is not symmetric. The remark is the warning to print. */

@@ -4,7 +4,7 @@
  */
 import type { Splits } from "../engine/split/plan.ts";
 import type { Remark } from "../spec/model/front-end.ts";
-import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
+import type { IgnoreOff, MessagesToKeep } from "../spec/state/ignoring.ts";
 import type { AboutSets, SwitchedOffShortcut } from "./objection.ts";
 
 export type Method =
@@ -40,7 +40,7 @@ export interface Plan extends Asked {
   /** The networks on which `m.ignore` is off. */
   readonly ignoreOff: readonly IgnoreOff[];
   /** The messages that a learned `m.ignore` test keeps; undefined in the first attempt. */
-  readonly learned: Learned | undefined;
+  readonly learned: MessagesToKeep | undefined;
   /** How Sets and Maps are stored by key. With "when-large" and "never", they are stored whole. */
   readonly splits: Splits | "when-large" | "never";
   /** Whether the compact search may leave tests to a tester. */

@@ -129,10 +129,10 @@ export interface RunInfo {
   readonly command: string;
   /** Set if an exhaustive search stopped at a limit. */
   readonly next?: NextCommands;
-  /** The properties that prevent a reduction, with the command that leaves them out. */
+  /** The properties that prevent a shortcut, with the command that leaves them out. */
   readonly obstacles?: Obstacles & {
     readonly command: string;
-    /** Set if a trial of the command has kept the reduction to its end. */
+    /** Set if a trial of the command has kept the shortcut to its end. */
     readonly isConfirmed?: true;
   };
   /** The changes that switch shortcuts on; absent if unknown. For the text report only. */
@@ -167,19 +167,19 @@ export interface RunInfo {
     /** With `--only` or `--skip-property`: these options, and the properties that they leave out. */
     readonly filter?: { readonly only: string | null; readonly skipped: readonly string[] };
     readonly leftOut?: readonly string[];
-    /** The properties that were not selected, but are checked because a reduction depends on them. */
+    /** The properties that were not selected, but are checked because a shortcut depends on them. */
     readonly added?: readonly AddedProperty[];
   } | null;
   /** Set by `--require-progress`. */
   readonly requiresProgress?: true;
-  /** The properties that each reduction depends on (`m.restsOn`); absent if the spec has no reductions. */
-  readonly reductions?: readonly { readonly name: string; readonly restsOn: readonly string[] }[];
-  /** The reductions for which `m.reduces` returned false; absent if there are none. */
-  readonly reductionsOff?: readonly string[];
-  /** For some of these reductions: how the user can switch them on. */
-  readonly reductionRemedies?: Readonly<Record<string, string>>;
+  /** The properties that each shortcut depends on (`m.restsOn`); absent if the spec has no shortcuts. */
+  readonly shortcutPremises?: readonly { readonly name: string; readonly restsOn: readonly string[] }[];
+  /** The shortcuts for which `m.reduces` returned false; absent if there are none. */
+  readonly shortcutsOff?: readonly string[];
+  /** For some of these shortcuts: how the user can switch them on. */
+  readonly shortcutRemedies?: Readonly<Record<string, string>>;
   /** The shortcuts for which `m.reduces` is true, and the names of `m.simplifies`; absent if none. */
-  readonly reductionsOn?: readonly string[];
+  readonly shortcutsOn?: readonly string[];
   /** The last release of each former model that the spec keeps (`m.isModelOf`). */
   readonly formerModels?: readonly string[];
   /** The value of the parameter `model-of`, if it has selected one of those models. */
@@ -235,17 +235,17 @@ export interface AddedProperty {
   readonly reductions: readonly string[];
 }
 
-/** Returns a phrase such as `the reduction "payload" depends on it`. */
+/** Returns a phrase such as `the shortcut "payload" depends on it`. */
 export function dependencyText(reductions: readonly string[]): string {
   return `the ${reductions.length === 1 ? "shortcut" : "shortcuts"} ${listed(reductions.map((name) => `"${name}"`))} ${reductions.length === 1 ? "depends" : "depend"} on it`;
 }
 
-/** Returns a message if a reduction depends on a violated property, which makes every "holds" unreliable; else null. */
-export function unsoundReduction(
-  { reductions = [] }: Pick<RunInfo, "reductions">,
+/** Returns a message if a shortcut depends on a violated property, which makes every "holds" unreliable; else null. */
+export function unsoundShortcut(
+  { shortcutPremises = [] }: Pick<RunInfo, "shortcutPremises">,
   { properties }: Pick<SearchResult, "properties">,
 ): string | null {
-  for (const { name, restsOn } of reductions) {
+  for (const { name, restsOn } of shortcutPremises) {
     const broken = restsOn.find((one) =>
       properties.some((property) => property.name === one && property.verdict === "violated"),
     );

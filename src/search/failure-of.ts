@@ -82,7 +82,7 @@ function asThrown(error: unknown, model: Model | null): SearchFailure {
       ...(isOfPlainValue(error) && { isPlainValue: true }),
       ...(error instanceof FalseIgnoreError && { falseIgnore: error.network }),
       ...(error instanceof FalseIgnoreError &&
-        error.reduction !== undefined && { falseReduction: error.reduction }),
+        error.reduction !== undefined && { falseShortcut: error.reduction }),
     };
   if (error instanceof SpecError)
     return { kind: "spec", message: error.message, action: null, location: ownPlaceOf(error) };

@@ -42,14 +42,14 @@ const SLOW_EVALUATIONS_MIN = 5000;
 const JOINED_STATES_MAX = 100_000;
 
 /** The fields that the main thread copies into the SearchResult, unless they are empty. */
-type Copied = Required<
+type CopiedFields = Required<
   Pick<SearchResult, "levels" | "properties" | "bounds" | "reached" | "symmetry" | "whyNever">
 > &
   Required<Pick<SearchResult, "slowVariables" | "crowdedVariables" | "splitVariables" | "wholeReaders">> &
   Pick<SearchResult, "assumed" | "ignoreLearned" | "inOrder" | "isDepthFirst" | "obstacles" | "specWarnings">;
 
 /** The data that the serial section sends to the main thread. */
-export interface Outcomes extends StateCounts, Copied {
+export interface Outcomes extends StateCounts, CopiedFields {
   readonly stop: number;
   /** Names the variables that kept growing, if a limit ended the search; see bfs/unbounded.ts. */
   readonly growing: string;
@@ -279,7 +279,9 @@ export class ResultData {
       violations.every(({ kind }) => kind === "temporal") &&
       levels[2 * control[CONTROL.levelCount] - 1] === 0;
     // If a reduction relies on a violated property, it may have skipped states, so no other property is proved.
-    const isGrounded = !model.reductions.some(({ restsOn }) => restsOn.some((name) => violated.has(name)));
+    const isGrounded = !model.shortcutPremises.some(({ restsOn }) =>
+      restsOn.some((name) => violated.has(name)),
+    );
     const complete =
       isGrounded &&
       (this.stop === STOP.none || this.stop === STOP.bounds) &&

@@ -7,15 +7,15 @@ import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Note, Observation } from "../spec/notes.ts";
 import type { PropertySelection } from "../spec/selection.ts";
-import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
+import type { IgnoreOff, MessagesToKeep } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
 import type { AddedBehaviour } from "./attempt/relaxed.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
 import type { Sample, SearchKind } from "./kind/search-kind.ts";
+import type { FixedSizes, WalkReport } from "./walks/batch.ts";
 import type { ExplainedFailure } from "./walks/dependencies/dependencies.ts";
 import type { RepairSearch } from "./walks/lowering/needed.ts";
 import type { ProgressObstacle } from "./walks/progress/answers.ts";
-import type { FixedSizes, WalkReport } from "./walks/round.ts";
 
 // Reports may import types from this file, but not from the spec layer.
 export { addedInWords } from "./attempt/relaxed.ts";
@@ -57,7 +57,7 @@ export interface SearchOptions {
   /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */
   readonly trustsSymmetry?: boolean;
   /** False disables the cross-check, so that tests can show what the search and the audit find without it. */
-  readonly secondOpinion?: boolean;
+  readonly crossCheck?: boolean;
   /** False: a search that stops at a limit does not look for violations of temporal properties in its states. */
   readonly checksAtLimit?: false;
   /** The name of the failure that the user expects, or "deadlock". A search does not end early at another lasso. */
@@ -132,7 +132,7 @@ export interface SearchFailure {
   /** The network whose written `m.ignore` test is false, if that is the failure. */
   readonly falseIgnore?: string;
   /** The reduction that this test belongs to, if the spec has named one. */
-  readonly falseReduction?: string;
+  readonly falseShortcut?: string;
   /** Set if a POSTCONDITION has the value FALSE; absent if it cannot be evaluated. */
   readonly isFalsePostcondition?: true;
 }
@@ -192,7 +192,7 @@ export interface SearchResult {
    * The number of states in which the cross-check evaluated the spec directly and agreed with the search. Null if it
    * could not run, e.g. because states were on disk. Absent if the workers did not finish.
    */
-  readonly secondOpinion?: { readonly states: number } | null;
+  readonly crossCheck?: { readonly states: number } | null;
   /** Variables that have so many values that memoized evaluations are seldom reused. */
   readonly slowVariables?: readonly string[];
   /** Variables that are split by node, but are still slow: the part for elements without a node has too many values. */
@@ -236,7 +236,9 @@ export interface SearchResult {
   /** Set if a search has stopped, and a node answers a broadcast with a broadcast. `--reduce` would gain little. */
   readonly isAllToAll?: true;
   /** The networks whose `m.ignore` test was learned, in `rounds` searches, except for `keptTypes`; absent if none. */
-  readonly ignoreLearned?: Pick<Learned, "rounds" | "keptTypes"> & { readonly networks: readonly string[] };
+  readonly ignoreLearned?: Pick<MessagesToKeep, "rounds" | "keptTypes"> & {
+    readonly networks: readonly string[];
+  };
   /** The TLA+ construct that required the ordered search (one worker, no cache, TLC's order); absent if none. */
   readonly inOrder?: string;
   /** Set after a depth-first search. Traces, `depth` and `levels` then follow its paths, which need not be shortest. */

@@ -65,7 +65,7 @@ export function resultOf(
     ...(outcomes?.audit == null ? {} : { audit: outcomes.audit }),
     ...(outcomes === null
       ? {}
-      : { secondOpinion: outcomes.crossChecked === null ? null : { states: outcomes.crossChecked } }),
+      : { crossCheck: outcomes.crossChecked === null ? null : { states: outcomes.crossChecked } }),
     specWarnings: outcomes?.specWarnings ?? [],
     ...(outcomes === null ? {} : { whyNever: outcomes.whyNever }),
     ...(outcomes?.slowVariables.length ? { slowVariables: outcomes.slowVariables } : {}),

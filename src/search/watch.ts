@@ -64,7 +64,7 @@ const ROOM_GRACE_SHARE = 0.25;
  */
 const AT_LIMIT_SHARE = 0.1;
 
-export interface Watched {
+export interface WatchedSearch {
   readonly control: Int32Array;
   /** The shared memory of spec-calls.ts. */
   readonly calls: SharedArrayBuffer;
@@ -79,7 +79,7 @@ export interface Watched {
 }
 
 export class Watch {
-  readonly #watched: Watched;
+  readonly #watched: WatchedSearch;
   readonly #options: SearchOptions;
   readonly #hooks: SearchHooks;
   readonly #started: number;
@@ -110,7 +110,7 @@ export class Watch {
   /** The last limit that was reached. While traces are built, a limit is noted only here, not in CONTROL.interrupt. */
   #limit: number = STOP.none;
 
-  constructor(watched: Watched, options: SearchOptions, hooks: SearchHooks) {
+  constructor(watched: WatchedSearch, options: SearchOptions, hooks: SearchHooks) {
     this.#watched = watched;
     this.#options = options;
     this.#hooks = hooks;

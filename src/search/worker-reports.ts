@@ -1,7 +1,7 @@
 /** Collects on the main thread what the workers of a search have found. */
 
 import { distinctChanges, type OuterChange } from "../guard/outer-changes.ts";
-import type { Walked } from "../spec/model/ordered.ts";
+import type { WalkerResults } from "../spec/model/ordered.ts";
 import { withCauses } from "../step/ranking.ts";
 import type { Violation } from "../step/trace.ts";
 import type { Halt } from "./attempt/outcome.ts";
@@ -35,7 +35,7 @@ export class WorkerReports {
   /** The workers of `dscheck tlc -simulate` that have ended their walks. */
   readonly walkers: WalkerReport[] = [];
 
-  get walked(): Walked[] {
+  get walked(): WalkerResults[] {
     return this.walkers.toSorted((a, b) => a.worker - b.worker).map(({ walked }) => walked);
   }
 

@@ -12,7 +12,7 @@ import { type Counted, NOTHING, type Progressed, progressOf, sumOf } from "./cou
 import type { Level, Marked } from "./expander.ts";
 
 /** The counts of the tasks that expanded a level, and the number of new states. */
-export interface Expanded {
+export interface ExpandedLevel {
   readonly counted: readonly Counted[];
   readonly stateCount: number;
 }
@@ -26,7 +26,7 @@ export interface Cluster {
   /** Writes the first level. */
   begin(blocks: readonly Found[]): Promise<void>;
   /** Expands a level and writes the next one. `widths` has the state count of each stored level. Idempotent. */
-  expand(level: Level, widths: readonly number[]): Promise<Expanded>;
+  expand(level: Level, widths: readonly number[]): Promise<ExpandedLevel>;
   /** Persists the progress, from which a resumed search continues. */
   commit(progressed: Progressed): Promise<void>;
   /**

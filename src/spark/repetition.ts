@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Found } from "./blocks/exchange.ts";
 import { inPresentFormat } from "./blocks/format-1.ts";
-import type { Expanded } from "./cluster-search.ts";
+import type { ExpandedLevel } from "./cluster-search.ts";
 import type { Progressed } from "./counts.ts";
 import type { Level } from "./expander.ts";
 import { Merge } from "./merge.ts";
@@ -16,7 +16,7 @@ export interface StoredLevels {
   progressedAt(depth: number): Promise<Progressed>;
   initialBlocks(): Promise<readonly Found[]>;
   /** Like `Cluster.expand`, but stores nothing. `widths` selects the first levels as the known states. */
-  count(level: Level, widths: readonly number[]): Promise<Expanded>;
+  count(level: Level, widths: readonly number[]): Promise<ExpandedLevel>;
 }
 
 export interface FirstLevel {

@@ -6,7 +6,7 @@ import type { Notebook } from "../check/notes/notebook.ts";
 import { FORMATS } from "../formats.ts";
 import type { Note } from "../spec/notes.ts";
 import type { Found } from "./blocks/exchange.ts";
-import type { AskCoordinator, Cluster, Expanded } from "./cluster-search.ts";
+import type { AskCoordinator, Cluster, ExpandedLevel } from "./cluster-search.ts";
 import type { Progressed } from "./counts.ts";
 import { DataCheck, inWords, partlyRepeated, unrecordedData } from "./data-check.ts";
 import type { Level, Marked } from "./expander.ts";
@@ -198,15 +198,15 @@ export class SparkCluster implements Cluster, StoredLevels {
     await this.#ask(head, Buffer.concat(blocks.map(({ block }) => block)));
   }
 
-  expand(level: Level, widths: readonly number[]): Promise<Expanded> {
+  expand(level: Level, widths: readonly number[]): Promise<ExpandedLevel> {
     return this.#expanded(level, widths, true);
   }
 
-  count(level: Level, widths: readonly number[]): Promise<Expanded> {
+  count(level: Level, widths: readonly number[]): Promise<ExpandedLevel> {
     return this.#expanded(level, widths, false);
   }
 
-  async #expanded(level: Level, widths: readonly number[], stores: boolean): Promise<Expanded> {
+  async #expanded(level: Level, widths: readonly number[], stores: boolean): Promise<ExpandedLevel> {
     const { head } = await this.#ask<{ counted: TaskReport[]; states: number; known: number }>({
       do: "expand",
       level,

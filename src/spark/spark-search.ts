@@ -101,7 +101,6 @@ export async function searched(
     const release = await releaseWithOtherModel(driver, ownStorage, loadInfo as RunInfo);
     if (release !== null) {
       // The storage can be read only through the driver, so the spec has been loaded with the wrong model.
-      await thread.end();
       const former = Promise.resolve({ ...ask, options: { ...ask.options, begunIn: release } });
       return await searched(async () => driver, storage, { ...spec, ask: former }, given, hooks);
     }

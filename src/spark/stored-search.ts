@@ -7,7 +7,7 @@ import { withRevisions } from "../check/upgrade/revisions.ts";
 import { STATS } from "../engine/store/memory.ts";
 import { ENGINE, FORMATS } from "../formats.ts";
 import type { Observation } from "../spec/notes.ts";
-import type { Expanded } from "./cluster-search.ts";
+import type { ExpandedLevel } from "./cluster-search.ts";
 import { type CountsSchema, type Progressed, sumOf } from "./counts.ts";
 import type { DataRead } from "./data-reads.ts";
 
@@ -82,7 +82,7 @@ function namesIn({ model, notes }: CountsSchema): unknown {
  * action must take the same number of steps, and every successor must be stored. This tests that two builds agree on
  * the encoding of states, their representatives and their partitions.
  */
-export function isRepeated(before: Progressed, after: Progressed, again: Expanded): boolean {
+export function isRepeated(before: Progressed, after: Progressed, again: ExpandedLevel): boolean {
   const { stats, notes, failure } = again.counted.reduce(sumOf, before);
   return (
     failure === null &&

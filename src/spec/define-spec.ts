@@ -155,17 +155,17 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   }
 
   /**
-   * Declares the model for parameter values as `resolve` returns them. `m.reduces` is false for `reductionsOff`, and
-   * `m.replaysWith` is true for `reductionsOn`.
+   * Declares the model for parameter values as `resolve` returns them. `m.reduces` is false for `shortcutsOff`, and
+   * `m.replaysWith` is true for `shortcutsOn`.
    */
   instantiate(
     values: Readonly<Record<string, ParameterValue>>,
-    reductionsOff: readonly string[] = [],
-    reductionsOn: readonly string[] = [],
+    shortcutsOff: readonly string[] = [],
+    shortcutsOn: readonly string[] = [],
   ): Model {
     const limits = this.withLimits(values);
     expectOnlyLimits(this, limits, (finite) => this.#sealed(finite));
-    const sealed = this.#sealed(limits, reductionsOff, reductionsOn);
+    const sealed = this.#sealed(limits, shortcutsOff, shortcutsOn);
     for (const [name, parameter] of Object.entries(this.parameters))
       if (limits[name] === UNLIMITED && parameter.default !== UNLIMITED)
         if (parameter.type === "integer" && parameter.allowsAny) this.#expectUnlimited(name, sealed, limits);
@@ -176,12 +176,12 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
 
   #sealed(
     values: Readonly<Record<string, ParameterValue>>,
-    reductionsOff: readonly string[] = [],
-    reductionsOn: readonly string[] = [],
+    shortcutsOff: readonly string[] = [],
+    shortcutsOn: readonly string[] = [],
   ): Model {
     const guesses: Answers = (question, name) => question === "hasProperty" || Number(values[name]) > 0;
     return declareWithLookahead(guesses, (answers) =>
-      this.#declare(values, answers, reductionsOff, reductionsOn),
+      this.#declare(values, answers, shortcutsOff, shortcutsOn),
     ).seal();
   }
 
@@ -212,17 +212,17 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   #declare(
     values: Readonly<Record<string, ParameterValue>>,
     lookahead: Answers,
-    reductionsOff: readonly string[],
-    reductionsOn: readonly string[],
+    shortcutsOff: readonly string[],
+    shortcutsOn: readonly string[],
   ): Model {
     const model = new Model();
     model.lookahead = lookahead;
     const unlimited = plainIntegers(this.parameters).filter(([name]) => values[name] === UNLIMITED);
     model.hasUnlimitedParameter = unlimited.length > 0;
     model.hasUnlimitedBound = unlimited.some(([, { allowsAny }]) => !allowsAny);
-    for (const name of reductionsOff) model.reductionsOff.add(name);
+    for (const name of shortcutsOff) model.shortcutsOff.add(name);
     for (const name of switchedOffIn(values)) model.switchedOff.add(name);
-    for (const name of reductionsOn) model.replayReductions.set(name, true);
+    for (const name of shortcutsOn) model.replayShortcuts.set(name, true);
     if (isRelease(values[MODEL_OF])) model.modelOf = values[MODEL_OF];
     const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]]));
     // Let the spec read the budgets from --faults, so that it can switch off a reduction that those faults break.

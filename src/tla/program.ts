@@ -33,7 +33,7 @@ import { configure } from "./terms/configure.ts";
 import { useOf } from "./terms/effects.ts";
 import { beginsWithFalse } from "./terms/false-start.ts";
 import { factsOf, LEVEL, levelOf } from "./terms/level.ts";
-import { Modules, type Named } from "./terms/modules.ts";
+import { Modules, type NamedTerm } from "./terms/modules.ts";
 import { unfolded } from "./terms/substitute.ts";
 import { isOperation, operation, type Term, termsIn, type Variable } from "./terms/term.ts";
 import { drawsIn } from "./uncovered.ts";
@@ -42,7 +42,7 @@ import { Symmetry } from "./values/symmetry.ts";
 import { textOf } from "./values/text.ts";
 import { type Atom, hasSymmetric, type Value } from "./values/value.ts";
 
-export type { Named };
+export type { NamedTerm };
 
 export interface ProgramInput {
   /** The root module comes first. */
@@ -79,18 +79,18 @@ export class Program {
   readonly subscript: Term | null;
   /** The conjuncts of the SPECIFICATION other than Init and `[][Next]_v`, such as fairness. */
   readonly temporal: readonly Term[];
-  readonly invariants: readonly Named[];
-  readonly constraints: readonly Named[];
-  readonly actionConstraints: readonly Named[];
-  readonly properties: readonly Named[];
-  readonly postconditions: readonly Named[];
-  readonly possible: readonly Named[];
-  readonly periodic: Named | null;
-  readonly view: Named | null;
-  readonly alias: Named | null;
+  readonly invariants: readonly NamedTerm[];
+  readonly constraints: readonly NamedTerm[];
+  readonly actionConstraints: readonly NamedTerm[];
+  readonly properties: readonly NamedTerm[];
+  readonly postconditions: readonly NamedTerm[];
+  readonly possible: readonly NamedTerm[];
+  readonly periodic: NamedTerm | null;
+  readonly view: NamedTerm | null;
+  readonly alias: NamedTerm | null;
   readonly checksDeadlock: boolean;
   readonly symmetry: Symmetry | null;
-  readonly permutations: Named | null;
+  readonly permutations: NamedTerm | null;
   /** The place of a SYMMETRY that is not applied because it lacks some permutations of its sets; else null. */
   readonly partialSymmetry: Place | null;
   /**
@@ -197,7 +197,7 @@ export class Program {
   }
 
   /** Evaluates an assumption. As in TLC, an assumption without a value fails like a false one. */
-  #holds({ name, place, term }: Named): boolean {
+  #holds({ name, place, term }: NamedTerm): boolean {
     try {
       return this.compiler.lastingMisses.watch(() => this.compiler.predicate(term)(NO_STATE, []));
     } catch (error) {
@@ -230,7 +230,7 @@ export class Program {
     };
   }
 
-  #section(section: Section, levelMax: number): Named[] {
+  #section(section: Section, levelMax: number): NamedTerm[] {
     const distinct = new Map(this.#config.names[section].map((one) => [one.name, one]));
     return [...distinct.values()].map(({ name, place }) => {
       const parts = name.split("!").map((part) => ({ name: part, place, args: [] }));
@@ -283,7 +283,7 @@ function writtenLevelOf(term: Term): number {
 
 type Behaviour = Pick<Program, "init" | "next" | "subscript" | "temporal">;
 
-function behaviourOf({ name, place, term: whole }: Named): Behaviour {
+function behaviourOf({ name, place, term: whole }: NamedTerm): Behaviour {
   const initial: Term[] = [];
   const steps: (readonly Term[])[] = [];
   const temporal: Term[] = [];
@@ -325,7 +325,7 @@ function withValues(constants: readonly ConfigConstant[], input: ProgramInput): 
 }
 
 /** Returns the formulas that the search evaluates on states and steps. */
-export function searchedIn(program: Program): (Term | Named | null)[] {
+export function searchedIn(program: Program): (Term | NamedTerm | null)[] {
   const { init, next, temporal, invariants, constraints, actionConstraints, properties, view } = program;
   return [init, next, ...temporal, ...invariants, ...constraints, ...actionConstraints, ...properties, view];
 }

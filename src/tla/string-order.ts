@@ -84,12 +84,12 @@ export function readingOf({ module, imports, tokens }: ParsedFile): Reading {
   };
 }
 
-type Placed = { readonly text: string; readonly place: Place };
+type PlacedString = { readonly text: string; readonly place: Place };
 
 /** Collects the strings in a syntax tree. In `{e : x \in S}`, the strings of S come before those of e. */
-function stringsIn(node: unknown, found: Placed[]): Placed[] {
+function stringsIn(node: unknown, found: PlacedString[]): PlacedString[] {
   if (typeof node !== "object" || node === null) return found;
-  if ("text" in node) found.push(node as Placed);
+  if ("text" in node) found.push(node as PlacedString);
   else if (!("file" in node)) for (const child of Object.values(node)) stringsIn(child, found);
   return found;
 }

@@ -45,7 +45,7 @@ describe("what a check has not read yet in a process that begins in the middle",
     const model = lateReads.instantiate({ step });
     const found = await exploreOnCluster(model, {}, COLD);
     expect(found.violations.map(({ property }) => property)).toEqual([name]);
-    expect(lasting(found)).toEqual(lasting(explore(model, { secondOpinion: false })));
+    expect(lasting(found)).toEqual(lasting(explore(model, { crossCheck: false })));
   });
 });
 
@@ -55,7 +55,7 @@ test.each(["invariant", "budget", "step"] as const)(
     const [onCluster, inMemory] = [needsIgnored.instantiate({ form }), needsIgnored.instantiate({ form })];
     const found = await exploreOnCluster(onCluster, {}, COLD);
     expect(found.violations.map(({ property }) => property)).toEqual(["Holds"]);
-    expect(lasting(found)).toEqual(lasting(explore(inMemory, { secondOpinion: false })));
+    expect(lasting(found)).toEqual(lasting(explore(inMemory, { crossCheck: false })));
     expect(onCluster.ignoreOff).toEqual(inMemory.ignoreOff);
   },
 );
@@ -68,7 +68,7 @@ test("random specs, with and without symmetry, ending at the first violation and
       const model = modelOf((m) => declareTable(m, given));
       for (const symmetry of [true, false])
         for (const keepGoing of [true, false]) {
-          const options = { symmetry, keepGoing, audit: false as const, secondOpinion: false, depthMax: 8 };
+          const options = { symmetry, keepGoing, audit: false as const, crossCheck: false, depthMax: 8 };
           const whole = explore(model, options);
           if (whole.distinct > STATES_MAX) continue;
           expect(lasting(await exploreOnCluster(model, options, isWarm ? WARM : COLD))).toEqual(
@@ -93,7 +93,7 @@ describe("every case of the engine", () => {
       keepGoing: true,
       depthMax: 12,
       audit: false as const,
-      secondOpinion: false,
+      crossCheck: false,
     };
     let whole: Explored;
     try {

@@ -101,7 +101,7 @@ test("--only guarantees is refused for a spec that names none", () => {
 test("a search prints the advice on shortcuts once, when it has become large", () => {
   const written: string[] = [];
   const hooks = withAdvice({ onProgress: progressLine({ write: (text) => written.push(text) }).show });
-  hooks.onLoaded!({ reductionsOff: ["pairs"], reductionRemedies: { pairs: "ask" } });
+  hooks.onLoaded!({ shortcutsOff: ["pairs"], shortcutRemedies: { pairs: "ask" } });
   const counts = [1000, 400_000, 500_000].map((distinct) => {
     hooks.onProgress!({
       distinct,

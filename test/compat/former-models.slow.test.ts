@@ -5,10 +5,13 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { defineRaft } from "../../specs/raft/define.ts";
 import { bundle } from "../../src/check/load/bundle.ts";
+import { hashOf } from "../../src/check/load/content-hash.ts";
 import { sourcesHash } from "../../src/check/shortcuts/record.ts";
 import { cleanEnvironment, dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { explore } from "../support/engine.ts";
 import { install } from "../support/install.mjs";
+import { onMockSpark, storageIn } from "../support/mock-spark.ts";
+import { NO_SPARK } from "../support/platform.ts";
 
 const STORED = join(ROOT, "test/compat/stored/added-invariant");
 const VARIANTS = join(ROOT, "test/compat/programs/raft-variants");
@@ -46,6 +49,42 @@ test("a checkpoint keeps its model through two resumes", () => {
 
 test("a directory of --disk continues", () => {
   expect(reportOf("resume", "disk")).toMatchObject(FINISHED);
+});
+
+test("an unfinished search in the cache of the gate continues", () => {
+  const name = ["gate.ts", "inv-term.ts", "code"].map((text) => hashOf(text).slice(0, 16)).join("-");
+  cpSync(join(STORED, "kept"), join(scratch.directory, "cache/checkpoints", name), { recursive: true });
+  scratch.write(
+    "gate.ts",
+    'import { defineConfig } from "dscheck"; export default defineConfig({ checks: [{ spec: "inv-term.ts" }] });',
+  );
+  const { status, stdout, stderr } = node(
+    command,
+    ..."ci --config gate.ts --cache cache --workers 1".split(" "),
+  );
+  expect(stderr).not.toContain("starts over");
+  expect([status, stdout]).toEqual([0, expect.stringContaining("843 states")]);
+});
+
+// 0.6.0 wrote spark.json through its mock of Spark, with --max-states 4.
+test.skipIf(NO_SPARK)("a search on Spark keeps its model through two resumes", async () => {
+  const storage = storageIn(readFileSync(join(STORED, "spark.json"), "utf8"));
+  const user = { directory: scratch.directory, environment: {} };
+  const resumed = async (...words: string[]) => {
+    const ran = await onMockSpark(
+      ["inv-term.ts", "--format", "json", ...words],
+      storage,
+      { user, executor: user },
+      command,
+    );
+    return JSON.parse(ran.stdout);
+  };
+  expect(await resumed("--max-states", "20")).toMatchObject({
+    error: null,
+    exitCode: 152,
+    parameters: FORMER,
+  });
+  expect(await resumed()).toMatchObject(FINISHED);
 });
 
 test("a gate may allow a merged action, but no unknown one", () => {
@@ -99,7 +138,7 @@ test("a new search has the model of 0.7.0, unless model-of names an earlier rele
     change: { declare: (m) => m.invariant("Mine", () => true) },
   });
   const statesWith = (values: Record<string, string>): number =>
-    explore(spec.instantiate(spec.resolve(values)), { audit: false, secondOpinion: false }).levels.reduce(
+    explore(spec.instantiate(spec.resolve(values)), { audit: false, crossCheck: false }).levels.reduce(
       (a, b) => a + b,
     );
   expect([statesWith({}), statesWith({ "model-of": "0.7.0" }), statesWith(FORMER)]).toEqual([62, 62, 843]);

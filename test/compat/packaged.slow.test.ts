@@ -15,7 +15,7 @@ type AnySpec = Pick<Spec, "name" | "resolve" | "instantiate">;
 type Values = Readonly<Record<string, ParameterValue>>;
 
 const search = (spec: AnySpec, values: Values): Explored =>
-  explore(spec.instantiate(spec.resolve(values)), { audit: false, secondOpinion: false });
+  explore(spec.instantiate(spec.resolve(values)), { audit: false, crossCheck: false });
 
 const failures = ({ violations }: Explored): string[] => violations.map(({ property }) => property);
 const names = ({ properties }: Explored): string[] => properties.map(({ name }) => name);

@@ -6,9 +6,8 @@
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CheckReport } from "../../src/report/formats/json.ts";
-import type { Committed } from "../../src/spark/stored-search.ts";
 import { Scratch } from "../cli/binary.ts";
-import { onMockSpark, type Storage } from "../support/mock-spark.ts";
+import { onMockSpark, type Storage, storageIn } from "../support/mock-spark.ts";
 import { NO_SPARK } from "../support/platform.ts";
 
 const [user, executor] = [new Scratch(), new Scratch()];
@@ -24,16 +23,7 @@ for (const spec of ["from-file.ts", "from-variable.ts"]) user.write(spec, frozen
 
 const empty = (): Storage => ({ levels: [], commits: [] });
 
-function stored(name: string, levelCount?: number): Storage {
-  const all: { commit: Committed; rows: [number, string][] }[] = JSON.parse(frozen(`${name}.json`));
-  const levels = all.slice(0, levelCount);
-  return {
-    commits: levels.map(({ commit }) => commit),
-    levels: levels.map(({ rows }) =>
-      rows.map(([partition, text]) => ({ partition, block: new Uint8Array(Buffer.from(text, "base64")) })),
-    ),
-  };
-}
+const stored = (name: string, levelCount?: number) => storageIn(frozen(`${name}.json`), levelCount);
 
 interface Sizes {
   readonly here: number;

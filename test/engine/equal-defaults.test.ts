@@ -16,7 +16,7 @@ function statesAfter(change: (known: Known, own: Own) => Known): number {
     const known = m.cell<Known>("known", Map());
     m.action("Note", (s) => s.update(known, (all) => change(all, s.get(server))));
   });
-  return explore(model, { audit: false, secondOpinion: false }).distinct;
+  return explore(model, { audit: false, crossCheck: false }).distinct;
 }
 
 const withTerm = (term: number) => (one: unknown) => (one as Own).set("term", term);

@@ -99,7 +99,7 @@ function modelWith(
 }
 
 const found = (model: ReturnType<typeof modelOf>): Explored =>
-  explore(model, { deadlock: false, secondOpinion: false });
+  explore(model, { deadlock: false, crossCheck: false });
 
 const pointing = (count: number, isPointing: (i: number, j: number) => boolean) =>
   range(count).map((i) => range(count).filter((j) => isPointing(i, j)));

@@ -37,7 +37,7 @@ export default defineSpec({ name: "test", parameters: {}, model(m) {
 } });
 export const unused = ImmutableMap;`);
   try {
-    const { specWarnings, failure } = await spec.search({ audit: false, secondOpinion: false });
+    const { specWarnings, failure } = await spec.search({ audit: false, crossCheck: false });
     expect(failure).toBeNull();
     return specWarnings.map(({ name, location }) => `${name} ${location === null ? "nowhere" : "somewhere"}`);
   } finally {

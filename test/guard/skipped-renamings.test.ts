@@ -12,7 +12,7 @@ type Node = ModelValue<"node">;
 const ASYMMETRIC = /is not symmetric: it treats \w+ and \w+ differently/;
 
 const search = (declare: (m: Model) => void) =>
-  explore(modelOf(declare), { deadlock: false, secondOpinion: false });
+  explore(modelOf(declare), { deadlock: false, crossCheck: false });
 
 /** Declares nodes that take the tickets 1 to `count`, one after the other. The other nodes keep 0. */
 function tickets(m: Model, size: number, count: number) {

@@ -45,7 +45,7 @@ export default defineSpec({ name: "test", parameters: {}, model(m) {
   m.action("Up", (s) => s.set(x, new Date(0).lacking()));
 } });`);
   try {
-    const result = await spec.search({ audit: false, secondOpinion: false });
+    const result = await spec.search({ audit: false, crossCheck: false });
     expect(JSON.stringify(result.violations)).toContain("(intermediate value).lacking is not a function");
   } finally {
     spec.dispose();

@@ -88,7 +88,7 @@ test("three servers reach the logs and commits of the ordinary search with four 
   const model = await modelOfRow({ spec, parameters: { maxElections: 4 } });
   explore(
     model,
-    { properties: ["Watch"], audit: false, deadlock: false, secondOpinion: false },
+    { properties: ["Watch"], audit: false, deadlock: false, crossCheck: false },
     memoryFor(model, MEMORY_BYTES),
   );
   console.log(`${unlimited.size} combinations of logs and commits`);

@@ -5,7 +5,7 @@ import { bundledText, explore, modelOf } from "../support/engine.ts";
 
 /** Searches without the cross-check, which would find in a small model what the search has missed. */
 function searched(declare: (m: Model) => void, symmetry = true) {
-  return explore(modelOf(declare), { deadlock: false, secondOpinion: false, symmetry });
+  return explore(modelOf(declare), { deadlock: false, crossCheck: false, symmetry });
 }
 
 /** Ten states at depth 1, and ten successors of each. `isInside` is asked only at depth 2. */
@@ -112,7 +112,7 @@ export default defineSpec({ name: "ring", parameters: {}, model(m) {
     if ([0, 1, 2, 3, 4].every((k) => at(k) < 5 || at(k) + at(k + 1) < 9)) inside++;
   }
   for (const workers of [1, 2]) {
-    const { states } = await spec.search({ workers, deadlock: false, secondOpinion: false });
+    const { states } = await spec.search({ workers, deadlock: false, crossCheck: false });
     expect(states).toMatchObject({ distinct: inside, generated: 1 + 5 * inside });
   }
   spec.dispose();

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { withoutLineNumbers } from "../../src/search/walks/causes/error-texts.ts";
 import { causeOf } from "../../src/search/walks/causes/names.ts";
-import { type Caused, isListed, needsTrace } from "../../src/search/walks/causes/traced.ts";
+import { type CausedFailure, isListed, needsTrace } from "../../src/search/walks/causes/traced.ts";
 import { crashName } from "../../src/search/walks/failure-names.ts";
 
 const CRASH = { message: "no entry", where: "append", root: "/home/ann", line: 17 };
@@ -17,7 +17,7 @@ KeyError: '${message}'
 `,
   Java: ({ message, where, line }) => `java.lang.RuntimeException: step failed
 \tat raft.Node.step(Node.java:${line})
-Caused by: java.lang.NullPointerException: ${message}
+CausedFailure by: java.lang.NullPointerException: ${message}
 \tat java.base/java.util.Objects.requireNonNull(Objects.java:233)
 \tat raft.Log.${where}(Log.java:${line})
 \t... ${line} more`,
@@ -91,9 +91,9 @@ test("names never change, because users list them in --known", () => {
 describe("an entry of --known that fits only roughly", () => {
   const naming = { routine: [], direct: [] };
   const listed = ["NoCrash (panic) at Put", "NoCrash (panic) at Get"];
-  const having = (...traced: Caused[]) => ({ ...naming, listed, traced });
+  const having = (...traced: CausedFailure[]) => ({ ...naming, listed, traced });
 
-  function crash(text: string, action = "Put"): Caused {
+  function crash(text: string, action = "Put"): CausedFailure {
     const alarm = { failure: crashName(text), warning: null, thrown: null, stepCount: 1 };
     const trace = { steps: [{ action, isDelivery: false, type: null }], alarm, earlier: [] };
     return { cause: causeOf(trace, naming, []), failure: alarm.failure, isWarning: false };

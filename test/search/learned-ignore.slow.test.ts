@@ -48,7 +48,7 @@ test.each([
   expect(expected.violations).toEqual(violations);
   for (const audit of [true, false]) {
     const model = spec.instantiate({ form, learn: true });
-    const found = explore(model, { audit, secondOpinion: audit });
+    const found = explore(model, { audit, crossCheck: audit });
     expect(findingsOf(found)).toEqual(expected);
     if (typeof roundsOrReason === "number") expect(found.ignoreLearned?.rounds).toBe(roundsOrReason);
     else
@@ -124,7 +124,7 @@ describe("a network whose messages depend on two variables", () => {
   });
 
   test("gives the same result on disk and after a resume", () => {
-    const options = { audit: false, secondOpinion: false };
+    const options = { audit: false, crossCheck: false };
     const expected = lasting(explore(announcing("learned"), options));
     expect(lasting(onDisk(announcing("learned"), options, 10))).toEqual(expected);
     expect(lasting(resumed(announcing("learned"), options, { depthMax: 2 }))).toEqual(expected);

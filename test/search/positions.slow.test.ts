@@ -261,7 +261,7 @@ test("an order of five ids that alone is wrong is noticed, though none that diff
     m.invariant("NotThatOrder", (s) => [...nodes].map((i) => s.get(turn, i)).join() !== "3,4,5,1,2");
     m.final("End", () => true);
   });
-  expect(() => explore(model, { secondOpinion: false })).toThrow("NotThatOrder is not symmetric");
+  expect(() => explore(model, { crossCheck: false })).toThrow("NotThatOrder is not symmetric");
 });
 
 test("a second parameter with a default value is no position", () => {

@@ -33,7 +33,7 @@ test("agrees with the reference search on counts by depth, violations and reacha
       const model = modelOf((m) => declareTable(m, JSON.parse(text) as Table));
       const { depthMax } = oracleOf(model, STATES_MAX);
       const reference = referenceRun(model, depthMax);
-      const search = () => explore(model, { symmetry: false, depthMax, audit: false, secondOpinion: false });
+      const search = () => explore(model, { symmetry: false, depthMax, audit: false, crossCheck: false });
       if (reference.distinctByDepth.every((count) => count === 0) && reference.violated.size === 0) {
         expect(search).toThrow(REFUSAL);
         return;

@@ -40,9 +40,9 @@ describe("one worker", () => {
         for (const options of VARIANTS) {
           // The audit evaluates more than a search must, which hides what is skipped wrongly. The second opinion costs more
           // than the search, and finds nothing that the oracle does not: one for each spec shows that it agrees.
-          const secondOpinion = options.symmetry && options.keepGoing;
+          const crossCheck = options.symmetry && options.keepGoing;
           const search = () =>
-            explore(model, { ...options, depthMax, audit: !options.keepGoing, secondOpinion });
+            explore(model, { ...options, depthMax, audit: !options.keepGoing, crossCheck });
           const expected = oracle.expected({ ...options, depthMax });
           if (isRefused(expected)) {
             expect(search).toThrow(REFUSAL);
@@ -79,7 +79,7 @@ describe("worker threads", () => {
             // Each number of workers searches with crowded tables once, and once without.
             const crowded = options.symmetry === (workers !== 2);
             const result = await spec.search(
-              { ...options, depthMax, workers, audit: workers === 2, secondOpinion: workers === 2 },
+              { ...options, depthMax, workers, audit: workers === 2, crossCheck: workers === 2 },
               { table: text, crowded },
             );
             if (isRefused(expected)) {

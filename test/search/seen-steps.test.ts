@@ -41,7 +41,7 @@ describe("steps with the same successor", () => {
   });
 
   test("are told apart on disk, after a resume and on a cluster", async () => {
-    const options = { audit: false, secondOpinion: false };
+    const options = { audit: false, crossCheck: false };
     const expected = lasting(explore(model, options));
     expect(lasting(onDisk(model, options, 2))).toEqual(expected);
     expect(lasting(resumed(model, options, { depthMax: 2 }))).toEqual(expected);

@@ -61,7 +61,7 @@ describe.each<[string, Omit<Reads, "isStale">]>([
 
   test("the reference search, the disk, a resumed search and a cluster agree", async () => {
     expect([...new Reference(model).run().violated]).toEqual([["Fresh", 2]]);
-    const options = { audit: false, secondOpinion: false };
+    const options = { audit: false, crossCheck: false };
     const expected = lasting(explore(model, options));
     expect(lasting(onDisk(model, options, 2))).toEqual(expected);
     expect(lasting(resumed(model, options, { depthMax: 1 }))).toEqual(expected);

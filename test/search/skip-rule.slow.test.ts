@@ -33,7 +33,7 @@ function countingRuns(declare: (m: Model, count: () => void) => void): { runs: n
       runs++;
     }),
   );
-  const { distinct } = explore(model, { deadlock: false, audit: false, secondOpinion: false });
+  const { distinct } = explore(model, { deadlock: false, audit: false, crossCheck: false });
   return { runs, distinct };
 }
 

@@ -203,7 +203,7 @@ describe("a search with split variables", () => {
       const all = m.cell("all", Set([1, 2, 3]));
       m.action("Drop", (s) => s.update(all, (set) => set.subtract(given())));
     });
-    const { distinct } = explore(splitModel(model, BY_MEMBER), { audit: false, secondOpinion: false });
+    const { distinct } = explore(splitModel(model, BY_MEMBER), { audit: false, crossCheck: false });
     expect(distinct).toBe(Set([1, 2, 3]).subtract(given()).size === 3 ? 1 : 2);
   });
 
@@ -218,7 +218,7 @@ describe("a search with split variables", () => {
         return s.update(messages, (set) => set.delete(message));
       });
     });
-    const options = { audit: false, secondOpinion: false, deadlock: false };
+    const options = { audit: false, crossCheck: false, deadlock: false };
     expect(explore(splitModel(model, BY_MEMBER), options).distinct).toBe(2 ** 8);
     expect(runs).toBe(8);
   });
@@ -291,14 +291,14 @@ describe("a search with split variables", () => {
       withSet((set) => (set.has(Stack([1])) ? Set() : set)),
       BY_MEMBER,
     );
-    expect(() => explore(model, { audit: false, secondOpinion: false })).toThrow(/treats them as equal/);
+    expect(() => explore(model, { audit: false, crossCheck: false })).toThrow(/treats them as equal/);
   });
 });
 
 describe("specs made to deceive it", () => {
   const Server = Record({ term: 0 }, "Deceiving");
   const BY_ID = { 0: { by: "id", set: 0 } } as const;
-  const alone = { secondOpinion: false, deadlock: false };
+  const alone = { crossCheck: false, deadlock: false };
 
   test.each([0, 1])(
     "an action for the members of node %i alone is refused, though at first each node has one",

@@ -89,7 +89,7 @@ describe("reads", () => {
         return s.spend(sends).send(net, { type: "X", to: node!, n: s.get(phase) });
       });
     });
-    const { distinct } = explore(model, { audit: false, secondOpinion: false });
+    const { distinct } = explore(model, { audit: false, crossCheck: false });
     expect(distinct).toBe(210);
     // The budget, the mailbox and the number are not read: one combination. What ends up in a table is run again
     // when it turns out what belongs into its key.

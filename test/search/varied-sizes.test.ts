@@ -1,7 +1,7 @@
 /** The values that `--vary` gives to the sizes of a spec without a parameter `nodes`. */
 import { expect, test } from "vitest";
 import { defineSpec, flag, integer } from "../../src/index.ts";
-import type { VariedChoice } from "../../src/search/walks/round.ts";
+import type { VariedChoice } from "../../src/search/walks/batch.ts";
 import { Sizes } from "../../src/search/walks/sizes.ts";
 import { Variants } from "../../src/search/walks/variants.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";

@@ -36,7 +36,7 @@ export default defineSpec({ name: "twins", parameters: {}, model(m) {
   m.invariant("Unfair", (s) => s.get(leader) === null || s.get(leader) !== [...nodes][1]);
 } });`);
   for (const workers of [1, 2]) {
-    const { failure } = await spec.search({ workers, deadlock: false, secondOpinion: false });
+    const { failure } = await spec.search({ workers, deadlock: false, crossCheck: false });
     expect(failure?.message).toMatch(/Unfair is not symmetric/);
   }
   spec.dispose();

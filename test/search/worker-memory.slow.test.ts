@@ -75,7 +75,7 @@ test("workers leave random walks when memory becomes scarce, and the first one c
   const spec = await bundledText(counters({ top }));
   const memoryBytesMax = 2 ** 32;
   const seen = new SharedArrayBuffer(2 ** 24);
-  const round = {
+  const batch = {
     seed: 1,
     firstWalk: 0,
     statesMax: null,
@@ -92,7 +92,7 @@ test("workers leave random walks when memory becomes scarce, and the first one c
   const interrupt = new AbortController();
   const onWalks = vi.fn();
   const { stopped } = await spec.search(
-    { workers: 3, memoryBytesMax, secondsMax: 60, kind: { name: "walks", round, keepsIgnored: false } },
+    { workers: 3, memoryBytesMax, secondsMax: 60, kind: { name: "walks", batch, keepsIgnored: false } },
     {},
     {
       onWalks,

@@ -46,7 +46,7 @@ function ownRaft(m: Model, more: object = {}): void {
 
 test("a cluster needs no faults and no properties, and then has no reduction that rests on them", () => {
   const model = modelOf((m) => ownRaft(m, { broken: true, features: 2, faults: 1, restarts: true }));
-  expect(model.reductions).toEqual([]);
+  expect(model.shortcutPremises).toEqual([]);
   expect(explore(model, { deadlock: false }).violations).toEqual([]);
 });
 
@@ -85,7 +85,7 @@ test("an ensemble obeys equalEpoch and unreduced, and has no reduction whose pro
       const flags = { lateJoin: true, giveUp: true, lazy: false, split: false };
       declareEnsemble(m, m.scalarset("node", 3), { ...bounds, ...flags, rules, election: "oracle" });
     });
-    expect(model.reductions).toEqual([]);
+    expect(model.shortcutPremises).toEqual([]);
     return explore(model, { deadlock: false, audit: false }).distinct;
   };
   expect(search({ equalEpoch: "strict" })).toBe(search({ followsEqualEpoch: false }));

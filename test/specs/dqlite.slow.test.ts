@@ -124,7 +124,7 @@ test.each(CORRECTIONS_OF_DQLITE)(
   "the corrected result for $properties",
   async ({ set, properties, before, now }) => {
     const outcomeOf = (spec: Pick<Spec, "resolve" | "instantiate">) => {
-      const options = { properties, audit: false, secondOpinion: false };
+      const options = { properties, audit: false, crossCheck: false };
       const { violations, distinct } = explore(spec.instantiate(spec.resolve(set)), options);
       return { failed: violations.map(({ property }) => property), distinct };
     };

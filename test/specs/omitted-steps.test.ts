@@ -12,7 +12,7 @@ import { explore } from "../support/engine.ts";
 /** Returns each violated property, and the step at which the spec without the change differs. */
 function findingsOf(spec: Pick<Spec, "instantiate" | "resolve">): unknown[] {
   const model = spec.instantiate(spec.resolve({}));
-  const unchanged = spec.instantiate(spec.resolve({ changed: false }), [...model.reductionsOff]);
+  const unchanged = spec.instantiate(spec.resolve({ changed: false }), [...model.shortcutsOff]);
   const { violations } = explore(model, { audit: false });
   return violations.flatMap(({ property, trace }) => [property, firstDifference(unchanged, trace)]);
 }

@@ -15,7 +15,7 @@ type AnySpec = Pick<Spec, "resolve" | "instantiate" | "parameters">;
 const name = "mine";
 const modelOf = (spec: AnySpec, values: Values = {}) =>
   spec.instantiate(spec.resolve({ nodes: 2, ...values }));
-const search = (model: Model) => explore(model, { audit: false, secondOpinion: false });
+const search = (model: Model) => explore(model, { audit: false, crossCheck: false });
 const namesOf = (all: readonly { readonly name: string }[]): string[] => all.map((one) => one.name);
 const qualified = (one: string): string => `packaged.${one}`;
 const each = <T>(names: readonly string[], value: T) => Object.fromEntries(names.map((one) => [one, value]));
@@ -41,8 +41,8 @@ function outlineOf(model: Model, rename: (name: string) => string | []) {
         ...[[one.name], one.except, Object.keys(one.sees ?? {})].map((all) => all.flatMap(rename)),
       ]),
     fair: model.fairness.map(({ actions }) => actions.flatMap(rename)),
-    grounds: model.reductions.map(({ restsOn }) => restsOn.flatMap(rename)),
-    shortcuts: [...model.reductionsOn.keys()],
+    grounds: model.shortcutPremises.map(({ restsOn }) => restsOn.flatMap(rename)),
+    shortcuts: [...model.shortcutsOn.keys()],
   };
 }
 

@@ -31,6 +31,6 @@ test("entryFor applies without the reduction of entries", () => {
 
 test("its own lemmas about messages leave m.ignore on", () => {
   const model = raft.instantiate(raft.resolve({ nodes: 2, requests: 1 }));
-  explore(model, { audit: false, secondOpinion: false });
+  explore(model, { audit: false, crossCheck: false });
   expect(model.ignoreOff).toEqual([]);
 });

@@ -177,7 +177,7 @@ describe("reads", () => {
 describe("an added invariant", () => {
   const ALL = ["entries", "heartbeats", "ignored", "refusals", "sending", "steps"];
   const offWith = (declare: NonNullable<Change["declare"]>, startAfter?: string[]): string[] =>
-    [...modelWith({ declare }, {}, startAfter).reductionsOff].sort();
+    [...modelWith({ declare }, {}, startAfter).shortcutsOff].sort();
   // The text of this `declare` names no field, so only the samples show the reads.
   const ofEach =
     (holds: (me: ServerRecord) => boolean) =>
@@ -229,7 +229,7 @@ describe("an added invariant", () => {
       const mine = feature({ name: "mine", declare: () => m.invariant("Mine", () => true) });
       declareCluster(m, nodes, { rules: paperRules(nodes), features: [mine], maxElections: 1, requests: 1 });
     });
-    expect([...model.reductionsOff].sort()).toEqual(ALL);
+    expect([...model.shortcutsOff].sort()).toEqual(ALL);
   });
 
   test("whose read no sample shows makes the check start again without the shortcut", async () => {

@@ -16,7 +16,7 @@ type Values = Parameters<typeof trialOf>[1];
 const GUARANTEES = {
   properties: { only: "guarantees", skipped: [] },
   audit: false,
-  secondOpinion: false,
+  crossCheck: false,
 } as const;
 
 const declared = (spec: Pick<Spec, "resolve" | "instantiate">, values: Values = {}) =>

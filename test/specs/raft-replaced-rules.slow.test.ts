@@ -33,7 +33,7 @@ const readsInHelper: Change = {
 };
 
 describe("the reductions", () => {
-  const offWith = (change: Change): string[] => [...modelWith({ change }).reductionsOff].sort();
+  const offWith = (change: Change): string[] => [...modelWith({ change }).shortcutsOff].sort();
 
   test("are off if a replaced rule reads a field that they change", () => {
     expect(offWith({ rules: () => ({ mayAppend: (me) => me.log.isEmpty() }) })).toEqual(["steps"]);
@@ -58,7 +58,7 @@ describe("the reductions", () => {
       const mayAppend = (me: ServerRecord): boolean => nodes.every((j) => isIdle(me, j));
       declareCluster(m, nodes, { rules: { ...paperRules(nodes), mayAppend }, maxElections: 1, requests: 1 });
     });
-    expect(model.reductionsOff).toContain("sending");
+    expect(model.shortcutsOff).toContain("sending");
     expect(model.assumed).toEqual([
       "the reductions refusals, heartbeats stay sound with the replaced rule mayAppend and the spec's own actions and properties",
     ]);
@@ -72,7 +72,7 @@ describe("the reductions", () => {
   test.each([[ROUND], [["Retry(n1, n2)"]]])("stay on with a note if the prefix needs them: %j", (steps) => {
     const startAfter = [...ELECTION, "BecomeLeader(n1)", "ClientRequest(n1)", ...steps];
     const model = modelWith({ change: readsInHelper, startAfter }, { retry: 1 });
-    expect(model.reductionsOff).not.toContain("sending");
+    expect(model.shortcutsOff).not.toContain("sending");
     expect(model.notes).toMatchObject([{ name: "sending" }]);
   });
 

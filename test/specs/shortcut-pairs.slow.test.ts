@@ -12,7 +12,7 @@ const pairsOf = (names: readonly string[]) =>
 
 function violatedWithout(spec: Spec, values: Record<string, number>, off: string[]): string[] {
   const model = spec.instantiate(spec.resolve(withShortcutsOff(values, off)));
-  expect([...model.reductionsOff]).toEqual(expect.arrayContaining(off));
+  expect([...model.shortcutsOff]).toEqual(expect.arrayContaining(off));
   return explore(model, { audit: false }).violations.map(({ property }) => property);
 }
 

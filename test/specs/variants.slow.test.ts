@@ -12,7 +12,7 @@ type AnySpec = Pick<Spec, "resolve" | "instantiate">;
 const modelOf = (spec: AnySpec, values: Values = {}) =>
   spec.instantiate(spec.resolve({ nodes: 2, ...values }));
 const search = (spec: AnySpec, values: Values = {}) =>
-  explore(modelOf(spec, values), { audit: false, secondOpinion: false });
+  explore(modelOf(spec, values), { audit: false, crossCheck: false });
 const failures = (spec: AnySpec, values: Values = {}): string[] =>
   search(spec, values).violations.map(({ property, trace }) => `${property} ${trace.at(-1)!.actionName}`);
 

@@ -85,7 +85,7 @@ describe("in Raft", () => {
 
   test("it switches off the shortcuts of its rule, and heartbeats", () => {
     const offWith = (name: string) =>
-      [...modelOf(defineRaft({ name: "mine", change: failing(name) }), {}).reductionsOff].sort();
+      [...modelOf(defineRaft({ name: "mine", change: failing(name) }), {}).shortcutsOff].sort();
     expect(offWith("isUpToDate")).toEqual(["heartbeats", "steps"]);
     expect(offWith("appended")).toEqual(["entries", "heartbeats", "sending", "steps"]);
   });

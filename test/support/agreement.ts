@@ -128,7 +128,7 @@ const COMBINATIONS = [true, false].flatMap((symmetry) =>
       keepGoing,
       deadlock,
       audit: deadlock,
-      secondOpinion: symmetry && keepGoing,
+      crossCheck: symmetry && keepGoing,
     })),
   ),
 );

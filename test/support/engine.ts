@@ -106,7 +106,7 @@ export function explore(
     takeSpecError();
     return { model, memory, storage, openCheckpoint, copy: splittingOf(model).declared };
   };
-  return searchHere(attempt, { ...DEFAULTS, secondOpinion: true, ...options });
+  return searchHere(attempt, { ...DEFAULTS, crossCheck: true, ...options });
 }
 
 /** What a search in this thread found. */

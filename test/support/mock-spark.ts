@@ -24,6 +24,18 @@ export interface Storage {
   readonly commits: Committed[];
 }
 
+/** Reads a frozen storage. */
+export function storageIn(json: string, levelCount?: number): Storage {
+  const all: { commit: Committed; rows: [number, string][] }[] = JSON.parse(json);
+  const levels = all.slice(0, levelCount);
+  return {
+    commits: levels.map(({ commit }) => commit),
+    levels: levels.map(({ rows }) =>
+      rows.map(([partition, text]) => ({ partition, block: new Uint8Array(Buffer.from(text, "base64")) })),
+    ),
+  };
+}
+
 export interface Machine {
   readonly directory: string;
   readonly environment: NodeJS.ProcessEnv;
@@ -57,6 +69,7 @@ export async function onMockSpark(
   words: readonly string[],
   storage: Storage,
   machines: { readonly user: Machine; readonly executor: Machine },
+  binary = BINARY,
 ): Promise<Ran> {
   const scratch = new Scratch();
   const socket = join(scratch.directory, "socket");
@@ -67,7 +80,7 @@ export async function onMockSpark(
     const given = { cwd, env: { ...cleanEnvironment(), ...environment } };
     const child = execFile(
       process.execPath,
-      [BINARY, "spark", ...words, ...cluster],
+      [binary, "spark", ...words, ...cluster],
       given,
       (_, stdout, stderr) => {
         isOver = true;

@@ -17,7 +17,7 @@ const MEMORY_BYTES = 2 ** 30;
 const OPTIONS = {
   audit: false,
   deadlock: false,
-  secondOpinion: false,
+  crossCheck: false,
   keepGoing: true,
   statesMax: 5_000_000,
 };

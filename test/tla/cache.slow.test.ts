@@ -18,7 +18,7 @@ const SLOW = raw`Slow(e) == IF \E n \in 1..500 : n = 1 \/ e THEN e ELSE FALSE`;
 
 /** Searches without the cross-check, which uses no cache and would find what the search has missed. */
 function searched(one: TlaCase) {
-  const { distinct, violations } = explore(modelOf(one), { deadlock: false, secondOpinion: false });
+  const { distinct, violations } = explore(modelOf(one), { deadlock: false, crossCheck: false });
   return { distinct, failures: violations.map(({ kind, trace }) => [kind, trace.length - 1]) };
 }
 

@@ -43,7 +43,7 @@ function lasting({ violations, ...found }: Explored): unknown {
 const outcomeOf = (search: () => Explored | Promise<Explored>): Promise<unknown> =>
   (async () => search())().then(lasting, (error: Error) => error.message);
 
-const OPTIONS = { deadlock: false, audit: false as const, secondOpinion: false };
+const OPTIONS = { deadlock: false, audit: false as const, crossCheck: false };
 const TASKS = { partitions: 3, blockStates: 40, isWarm: false };
 
 test.each(Object.entries(CASES))("%s", async (_, one) => {

@@ -12,7 +12,7 @@ const { raw } = String;
 function searched(one: TlaCase, options: Partial<SearchOptions> = {}) {
   const { generated, distinct, violations } = explore(modelOf(one), {
     deadlock: false,
-    secondOpinion: false,
+    crossCheck: false,
     ...options,
   });
   const failures = violations.map(({ kind, trace, message }) => [kind, trace.length - 1, message ?? ""]);

@@ -23,7 +23,7 @@ const { raw } = String;
 function searched(one: TlaCase) {
   const { generated, distinct, violations } = explore(modelOf(one), {
     deadlock: false,
-    secondOpinion: false,
+    crossCheck: false,
   });
   return { generated, distinct, violated: violations.map(({ trace }) => trace.length - 1) };
 }

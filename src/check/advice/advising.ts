@@ -2,7 +2,7 @@
 
 import { switchedOffInWords } from "../../report/assumptions.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { reductionAdvice } from "../../report/text/speed-advice.ts";
+import { shortcutAdvice } from "../../report/text/speed-advice.ts";
 import type { Progress, SearchHooks } from "../../search/result.ts";
 import type { Locator } from "../load/source-map.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -26,8 +26,8 @@ export function withAdvice(
   const advise = async (run: RunInfo): Promise<void> => {
     unexplained = null;
     const needs = explain && (await explain(run));
-    if (last === undefined && run.reductionRemedies !== undefined)
-      [advice] = reductionAdvice({ ...run, ...needs });
+    if (last === undefined && run.shortcutRemedies !== undefined)
+      [advice] = shortcutAdvice({ ...run, ...needs });
   };
   return {
     ...hooks,

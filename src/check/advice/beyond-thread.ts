@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { mute } from "../../guard/patches/spec-console.ts";
-import type { ParameterValues } from "../../search/walks/round.ts";
+import type { ParameterValues } from "../../search/walks/batch.ts";
 import { canStart, limitsOf, type Variant, Variants } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { orElse } from "../errors.ts";

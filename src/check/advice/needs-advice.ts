@@ -33,7 +33,7 @@ export class NeedsAdvice {
     const key = JSON.stringify(run.parameters);
     const fields =
       this.#ofShortcuts.get(key) ??
-      this.#find(run, "shortcuts", run.reductionsOff ?? []).then((needs) =>
+      this.#find(run, "shortcuts", run.shortcutsOff ?? []).then((needs) =>
         needs === null ? {} : { shortcutNeeds: needs },
       );
     this.#ofShortcuts.set(key, fields);

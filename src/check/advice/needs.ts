@@ -1,6 +1,6 @@
 /** Finds the parameters that keep a shortcut off, or a goal out of reach. */
 import type { Need } from "../../report/run-info.ts";
-import type { ParameterValues } from "../../search/walks/round.ts";
+import type { ParameterValues } from "../../search/walks/batch.ts";
 import { Variants } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { STANDARD_FAULT_NAMES } from "../../spec/faults/index.ts";
@@ -21,7 +21,7 @@ export function needsOfShortcuts(spec: Spec, given: ParameterValues, shortcuts: 
     .flatMap((name) => undoingOf(spec, name))
     .filter(([name, value]) => given[name] !== value);
   return grouped(shortcuts, (name) =>
-    settings.find([], undoing, undoing, ({ reductionsOn }) => reductionsOn.has(name)),
+    settings.find([], undoing, undoing, ({ shortcutsOn }) => shortcutsOn.has(name)),
   );
 }
 

@@ -1,5 +1,5 @@
 /** Finds parameter values with which a spec declares a model of some kind. It declares models, but searches none. */
-import type { ParameterValues } from "../../search/walks/round.ts";
+import type { ParameterValues } from "../../search/walks/batch.ts";
 import { canStart } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";

@@ -5,7 +5,7 @@ import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec, openSpec } from "../load/load-spec.ts";
 import { checkOptions, type RawOptions } from "../options/options.ts";
 import { givenParameters } from "../options/options-for-spec.ts";
-import { firstDifference, hasSameReductions } from "./first-difference.ts";
+import { firstDifference, hasSameShortcuts } from "./first-difference.ts";
 import { repairsOf, type Values, versionName } from "./repair.ts";
 import { type Counterexample, sameFailureWith } from "./same-failure.ts";
 
@@ -53,7 +53,7 @@ function withoutFalseBlame(
   const shared = { sharedWith: versionName(changes) };
   if (found === null || !("step" in found)) return shared;
   // A step that differs for another switch, such as a seeded bug, still explains the failure.
-  const model = loaded.instantiate(loaded.resolve({ ...run.parameters, ...unchanged }), run.reductionsOff);
+  const model = loaded.instantiate(loaded.resolve({ ...run.parameters, ...unchanged }), run.shortcutsOff);
   return firstDifference(model, failure.trace)?.step === found.step ? shared : found;
 }
 
@@ -67,8 +67,8 @@ function firstDifferences(
   const found: (Comparison | null)[] = traces.map(() => null);
   for (const { name, loaded, values } of versions) {
     if (!found.includes(null)) break;
-    const model = loaded.instantiate(loaded.resolve(values), run.reductionsOff);
-    if (!hasSameReductions(model, run)) continue;
+    const model = loaded.instantiate(loaded.resolve(values), run.shortcutsOff);
+    if (!hasSameShortcuts(model, run)) continue;
     for (const [at, trace] of traces.entries()) {
       if (found[at] !== null || trace.length < 2) continue;
       const difference = firstDifference(model, trace);

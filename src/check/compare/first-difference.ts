@@ -52,14 +52,14 @@ interface OmissionAt {
   readonly omission: Omission;
 }
 
-/** With other reductions than in the failing run, the first difference would show a reduction, and not the mistake. */
-export function hasSameReductions(
+/** With other shortcuts than in the failing run, the first difference would show a shortcut, and not the mistake. */
+export function hasSameShortcuts(
   correct: Model,
-  { reductionsOff = [], reductions = [] }: Pick<RunInfo, "reductionsOff" | "reductions">,
+  { shortcutsOff = [], shortcutPremises = [] }: Pick<RunInfo, "shortcutsOff" | "shortcutPremises">,
 ): boolean {
   return (
-    [...correct.reductionsOff].every((name) => reductionsOff.includes(name)) &&
-    correct.reductions.every(({ name }) => reductions.some((other) => other.name === name))
+    [...correct.shortcutsOff].every((name) => shortcutsOff.includes(name)) &&
+    correct.shortcutPremises.every(({ name }) => shortcutPremises.some((other) => other.name === name))
   );
 }
 

@@ -22,7 +22,7 @@ export type Counterexample = Pick<Violation, "kind" | "property" | "trace">;
 /** The parameters of the failing check, and the shortcuts that it had off. */
 export interface FailingModel {
   readonly parameters: Values;
-  readonly reductionsOff?: readonly string[] | undefined;
+  readonly shortcutsOff?: readonly string[] | undefined;
 }
 
 /**
@@ -32,13 +32,13 @@ export interface FailingModel {
 export function sameFailureWith(
   switches: Values,
   { spec, resolve, instantiate }: LoadedFile,
-  { parameters, reductionsOff }: FailingModel,
+  { parameters, shortcutsOff }: FailingModel,
   failure: Counterexample,
 ): Values | null {
   if (failure.kind === "temporal" || failure.kind === "no-progress") return null;
   // A spec may refuse a value with any error.
   const declared = (changes: Values) =>
-    orElse(() => instantiate(resolve({ ...parameters, ...changes }), reductionsOff), null);
+    orElse(() => instantiate(resolve({ ...parameters, ...changes }), shortcutsOff), null);
   const fails = (model: Model | null) =>
     model !== null && supposing(() => failsAlong(model, failure)) === true;
   const model = declared(switches);

@@ -11,7 +11,7 @@ import { sourceFilesOf } from "./metafile.ts";
 import { optionalInTypes, optionalParametersIn } from "./optional-types.ts";
 import { locator, sourcePlace } from "./source-map.ts";
 
-interface Compiled {
+interface CompiledBundle {
   readonly file: string;
   readonly text: string;
   readonly metafile: Metafile;
@@ -27,7 +27,7 @@ const RECENT_MAX = 4;
  * Lints the bundle, and overwrites `file` with the rules' edits. Throws a UserError if a rule finds a mistake. Returns
  * the source files that import a module by a computed name.
  */
-export function lintBundle(compiled: Compiled, rules: readonly Rule[]): Iterable<string> {
+export function lintBundle(compiled: CompiledBundle, rules: readonly Rule[]): Iterable<string> {
   const { file, text } = compiled;
   const linted = rules.length === 0 ? lintedRecently(compiled) : lintedWith(compiled, rules);
   if ("mistake" in linted) {
@@ -39,14 +39,14 @@ export function lintBundle(compiled: Compiled, rules: readonly Rule[]): Iterable
   return linted.computedImports;
 }
 
-function lintedRecently(compiled: Compiled): LintResult {
+function lintedRecently(compiled: CompiledBundle): LintResult {
   const key = JSON.stringify([compiled.text, compiled.sources, sourceFilesOf(compiled.metafile)]);
   const linted = cached(recent, key, () => lintedWith(compiled, []));
   if (recent.size > RECENT_MAX) recent.delete(recent.keys().next().value!);
   return linted;
 }
 
-function lintedWith({ text, metafile, sources }: Compiled, rules: readonly Rule[]): LintResult {
+function lintedWith({ text, metafile, sources }: CompiledBundle, rules: readonly Rule[]): LintResult {
   return lint(text, sourceFilesOf(metafile), {
     rules,
     runtimeUrl: RUNTIME_URL,

@@ -56,10 +56,10 @@ export async function openSpec(file: string, bundled: Bundle): Promise<LoadedFil
         throw failure(file, bundled, error, "an assumption of the spec threw an error");
       }
     },
-    instantiate(values, reductionsOff, reductionsOn) {
+    instantiate(values, shortcutsOff, shortcutsOn) {
       try {
         return asSpecCall(declarationName(spec), () =>
-          withoutNondeterminismNow(bundled, () => spec.instantiate(values, reductionsOff, reductionsOn)),
+          withoutNondeterminismNow(bundled, () => spec.instantiate(values, shortcutsOff, shortcutsOn)),
         );
       } catch (error) {
         // The user asked for a fault that the model cannot have.

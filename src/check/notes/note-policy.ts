@@ -7,7 +7,7 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import { type Note, type NoteFields, type NotePolicy, noteFailure, noteFields } from "../../report/notes.ts";
 import { EXIT } from "../errors.ts";
 
-type Reported = Pick<ReportInput, "run" | "result" | "report">;
+type ReportedRun = Pick<ReportInput, "run" | "result" | "report">;
 
 /** The fields that say how a command has ended. */
 interface Ending {
@@ -32,7 +32,10 @@ export function withNotes<Report extends Ending>(
 }
 
 /** Applies the policy to a check, whose report so far shows all notes. */
-export function withNotePolicy<Run extends Reported>(checked: Run, notePolicy: NotePolicy | undefined): Run {
+export function withNotePolicy<Run extends ReportedRun>(
+  checked: Run,
+  notePolicy: NotePolicy | undefined,
+): Run {
   if (notePolicy === undefined) return checked;
   const run = { ...checked.run, notePolicy };
   const { notes: _shown, hiddenNotes: _hidden, ...report } = checked.report;

@@ -112,7 +112,7 @@ function checkModelOf(spec: Spec, model: Model, options: CheckedOptions): void {
 function checkSwitchedOff(spec: Spec, model: Model, options: CheckedOptions): void {
   // With the parameters that dscheck has chosen, the spec may lack a shortcut.
   if (options.hasOtherParameters || options.switchedOff || options.given.repeat !== undefined) return;
-  const known = [...model.reductionsOn.keys(), ...model.reductionsOff].map(switchNameOf);
+  const known = [...model.shortcutsOn.keys(), ...model.shortcutsOff].map(switchNameOf);
   const unknown = [...model.switchedOff].find((name) => !known.includes(name));
   if (unknown === undefined) return;
   const remedy = known.length === 0 ? "remove the parameter" : `choose among ${known.join(", ")}`;

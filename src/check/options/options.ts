@@ -195,7 +195,7 @@ function readSearchOptions(reader: OptionReader, kind: SearchKind): SearchOption
     audit: !trustsSymmetry && reader.audit(),
     ...(reader.flag("split", true) ? {} : { split: false }),
     ...(reader.flag("trustView", false) ? { trustsView: true } : {}),
-    ...(trustsSymmetry && { trustsSymmetry, secondOpinion: false }),
+    ...(trustsSymmetry && { trustsSymmetry, crossCheck: false }),
     ...(checkpoint === null ? {} : { checkpoint }),
   };
 }

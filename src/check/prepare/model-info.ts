@@ -62,13 +62,13 @@ export function runInfo(
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
     ...(options.requiresProgress && { requiresProgress: true }),
-    ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
-    ...(model.reductionsOn.size > 0 && { reductionsOn: [...model.reductionsOn.keys()] }),
+    ...(model.shortcutPremises.length === 0 ? {} : { shortcutPremises: model.shortcutPremises }),
+    ...(model.shortcutsOn.size > 0 && { shortcutsOn: [...model.shortcutsOn.keys()] }),
     ...formerModelsOf(model),
     ...(model.simplifications.size > 0 && { simplifications: [...model.simplifications] }),
-    ...(model.reductionsOff.size === 0 ? {} : { reductionsOff: [...model.reductionsOff] }),
-    ...(model.reductionRemedies.size > 0 && {
-      reductionRemedies: Object.fromEntries(model.reductionRemedies),
+    ...(model.shortcutsOff.size === 0 ? {} : { shortcutsOff: [...model.shortcutsOff] }),
+    ...(model.shortcutRemedies.size > 0 && {
+      shortcutRemedies: Object.fromEntries(model.shortcutRemedies),
     }),
     ...(faultsOff.length > 0 && { faultsOff }),
     ...(assumed.length === 0 ? {} : { assumed }),
@@ -101,7 +101,7 @@ function formerModelsOf({ formerModels, modelOf }: Model): Pick<RunInfo, "former
 
 /** Returns the networks that lack an `m.ignore`; none if the spec gives its own advice, because its user may only extend it. */
 function networksToAdvise(model: Model): string[] {
-  if (model.reductionRemedies.size > 0) return [];
+  if (model.shortcutRemedies.size > 0) return [];
   return model.variables.filter((one) => lacksIgnore(model, one)).map(({ name }) => name);
 }
 
@@ -174,7 +174,7 @@ function selectedFrom(model: Model, selected: PropertySelection): RunInfo["selec
   const filter = filterOf(selected);
   const added = checked
     .filter((one) => !one.isRequired && !asked.includes(one))
-    .map(({ name }) => ({ property: name, reductions: reductionsOn(model, name) }));
+    .map(({ name }) => ({ property: name, reductions: shortcutsRestingOn(model, name) }));
   return {
     checked: checked.length,
     declared: byName(model.properties).length,
@@ -184,16 +184,18 @@ function selectedFrom(model: Model, selected: PropertySelection): RunInfo["selec
   };
 }
 
-/** Returns the reductions whose soundness depends on a property. */
-function reductionsOn({ reductions }: Model, property: string): string[] {
-  return [...new Set(reductions.filter(({ restsOn }) => restsOn.includes(property)).map(({ name }) => name))];
+/** Returns the shortcuts whose soundness depends on a property. */
+function shortcutsRestingOn({ shortcutPremises }: Model, property: string): string[] {
+  return [
+    ...new Set(shortcutPremises.filter(({ restsOn }) => restsOn.includes(property)).map(({ name }) => name)),
+  ];
 }
 
-/** Returns the description of each property. If a reduction relies on the property, the description says so. */
+/** Returns the description of each property. If a shortcut relies on the property, the description says so. */
 function meaningsOf(model: Model): RunInfo["meanings"] {
   return Object.fromEntries(
     model.properties.map(({ name, meaning }) => {
-      const reductions = reductionsOn(model, name);
+      const reductions = shortcutsRestingOn(model, name);
       if (reductions.length === 0) return [name, meaning];
       const rests = dependencyText(reductions);
       if (meaning === "") return [name, capital(rests)];

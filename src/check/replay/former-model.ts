@@ -4,11 +4,11 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import { asInRelease, MODEL_OF } from "../../spec/variants/former-models.ts";
 import { type Claim, judge, type Scenario } from "../../step/scenario.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
-import { attempt, modelForScenario, muted, reductionsForScenario } from "./scenario-model.ts";
+import { attempt, modelForScenario, muted, shortcutsForScenario } from "./scenario-model.ts";
 
 type Values = Readonly<Record<string, ParameterValue>>;
 
-export interface Recorded {
+export interface RecordedScenario {
   readonly scenario: Scenario;
   readonly claim: Claim | null;
   readonly writtenBy?: string;
@@ -22,7 +22,7 @@ export function parametersForSteps(
   loaded: LoadedFile,
   given: Values,
   usual: Model,
-  recorded: Recorded,
+  recorded: RecordedScenario,
 ): Values {
   const { formerModels } = usual;
   if (formerModels.size === 0 || Object.hasOwn(given, MODEL_OF)) return given;
@@ -33,9 +33,9 @@ export function parametersForSteps(
     .reduce((best, one) => (one.fit > best.fit ? one : best)).values;
 }
 
-function modelWith(loaded: LoadedFile, values: Values, recorded: Recorded): Model {
+function modelWith(loaded: LoadedFile, values: Values, recorded: RecordedScenario): Model {
   const instantiate = (on: readonly string[]): Model => loaded.instantiate(values, [], on);
-  const on = reductionsForScenario(instantiate, instantiate([]), recorded);
+  const on = shortcutsForScenario(instantiate, instantiate([]), recorded);
   return modelForScenario(instantiate(on), () => instantiate(on), recorded);
 }
 
@@ -43,7 +43,7 @@ function modelWith(loaded: LoadedFile, values: Values, recorded: Recorded): Mode
  * Grows with the steps that the model takes, because a repaired spec refuses a step in every model. It is highest if the
  * steps also show the claimed failure or goal. The claim `holds` does not count, so that no choice hides a failure.
  */
-function fitOf(model: Model, { scenario, claim }: Recorded): number {
+function fitOf(model: Model, { scenario, claim }: RecordedScenario): number {
   if (!scenario.steps.every(({ action }) => hasAction(model, action))) return -1;
   const { run, failsAt } = muted(() => attempt(model, scenario));
   if (run === null) return failsAt;

@@ -43,7 +43,7 @@ import { declaredBy, runInfo } from "../prepare/model-info.ts";
 import { shellCommand } from "../system/shell.ts";
 import { hasAction, parametersForSteps } from "./former-model.ts";
 import { scenarioError } from "./scenario-errors.ts";
-import { fitsExactly, modelForScenario, reductionsForScenario } from "./scenario-model.ts";
+import { fitsExactly, modelForScenario, shortcutsForScenario } from "./scenario-model.ts";
 
 /** The subject of an error in a scenario: a parameter, a step number (0 is the initial state), or the `expect` line. */
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
@@ -108,13 +108,9 @@ export async function runReplay(
         used: parameters[parameter],
       }));
     const usual = parameters === asked ? current : loaded.instantiate(parameters);
-    const reductionsOn = reductionsForScenario(
-      (on) => loaded.instantiate(parameters, [], on),
-      usual,
-      request,
-    );
-    const instantiate = (): Model => loaded.instantiate(parameters, [], reductionsOn);
-    const exact = modelForScenario(reductionsOn.length === 0 ? usual : instantiate(), instantiate, request);
+    const shortcutsOn = shortcutsForScenario((on) => loaded.instantiate(parameters, [], on), usual, request);
+    const instantiate = (): Model => loaded.instantiate(parameters, [], shortcutsOn);
+    const exact = modelForScenario(shortcutsOn.length === 0 ? usual : instantiate(), instantiate, request);
     useNotation(declaredBy(exact));
     checkNames(spec, exact, request);
     // A new version of dscheck may change the variables of a packaged spec, and the user cannot undo that. So allow the

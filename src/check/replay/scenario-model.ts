@@ -1,6 +1,6 @@
 /**
  * Decides, for each network, whether a replay applies `m.ignore` to drop messages. A scenario does not record whether
- * the original check used that reduction, so the steps are tried both with and without it.
+ * the original check used that shortcut, so the steps are tried both with and without it.
  */
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { reducedNetworks } from "../../engine/ignore/ignore-off.ts";
@@ -52,15 +52,15 @@ export function modelForScenario(
   });
 }
 
-/** Returns the reductions of `m.replaysWith` if the steps fit only with them; else none. */
-export function reductionsForScenario(
-  instantiate: (reductionsOn: readonly string[]) => Model,
+/** Returns the shortcuts of `m.replaysWith` if the steps fit only with them; else none. */
+export function shortcutsForScenario(
+  instantiate: (shortcutsOn: readonly string[]) => Model,
   usual: Model,
   request: { readonly scenario: Scenario; readonly claim: Claim | null },
 ): readonly string[] {
-  const offered = [...usual.replayReductions.keys()];
-  const fitsWith = (reductions: readonly string[]): boolean => {
-    const fresh = (): Model => instantiate(reductions);
+  const offered = [...usual.replayShortcuts.keys()];
+  const fitsWith = (shortcuts: readonly string[]): boolean => {
+    const fresh = (): Model => instantiate(shortcuts);
     return fitsExactly(modelForScenario(fresh(), fresh, request), request.scenario);
   };
   return offered.length > 0 && !fitsWith([]) && fitsWith(offered) ? offered : [];

@@ -15,7 +15,7 @@ import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";
 import { keysText } from "../options/repeat-keys.ts";
-import type { Traced } from "../simulate/cause-book.ts";
+import type { TracedFailure } from "../simulate/cause-book.ts";
 import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent/spent.ts";
 import { withModelOf } from "../upgrade/former-model.ts";
@@ -116,7 +116,7 @@ function hasRunToItsEnd({ failure, stopped, unconfirmed }: SearchResult): boolea
 function commandOfFinding(
   file: string,
   options: CheckedOptions,
-  { key, isWarning, violation }: Traced,
+  { key, isWarning, violation }: TracedFailure,
 ): string {
   const { known, expect, ...others } = options.given;
   const given = isWarning ? withSelection(others, [violation.property]) : others;

@@ -6,7 +6,7 @@ import {
   type ShortcutTest,
   type UntestedShortcut,
 } from "../../report/shortcuts/shortcuts.ts";
-import type { ParameterValues } from "../../search/walks/round.ts";
+import type { ParameterValues } from "../../search/walks/batch.ts";
 import { canStart, type Variant } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
@@ -108,7 +108,7 @@ export class ModelTest {
   }
 
   testEach(names: readonly string[]): void {
-    for (const name of names.filter((one) => this.#variant.model.reductionsOn.has(one)))
+    for (const name of names.filter((one) => this.#variant.model.shortcutsOn.has(one)))
       this.#depth = Math.max(this.#depth, this.#attempt([name], THOROUGH)?.depth ?? 0);
   }
 
@@ -118,7 +118,7 @@ export class ModelTest {
     const isNeeded = (name: string): boolean =>
       untested.some(({ shortcut }) => shortcut === name) && !tests.some(({ shortcut }) => shortcut === name);
     const all = this.#withNested(
-      names.filter((name) => this.#variant.model.reductionsOn.has(name) && !isNeeded(name)),
+      names.filter((name) => this.#variant.model.shortcutsOn.has(name) && !isNeeded(name)),
     );
     if (all.length < 2) return;
     const searched = this.#attempt(all, this.#firstLevels?.isComplete ? LONG : MEDIUM);
@@ -144,8 +144,8 @@ export class ModelTest {
 
   /** Adds the shortcuts that the spec uses only once others are off, as in `m.reduces(a) || m.reduces(b)`. */
   #withNested(off: readonly string[]): readonly string[] {
-    const on = orElse(() => [...this.#without(off).model.reductionsOn.keys()], []);
-    const nested = on.filter((name) => !this.#variant.model.reductionsOn.has(name));
+    const on = orElse(() => [...this.#without(off).model.shortcutsOn.keys()], []);
+    const nested = on.filter((name) => !this.#variant.model.shortcutsOn.has(name));
     return nested.length === 0 ? off : this.#withNested([...off, ...nested]);
   }
 

@@ -1,5 +1,5 @@
 /** Chooses the parameters with which the shortcuts of a large check are tested. No value exceeds that of the check. */
-import type { ParameterValues } from "../../search/walks/round.ts";
+import type { ParameterValues } from "../../search/walks/batch.ts";
 import { Sizes } from "../../search/walks/sizes.ts";
 import { canStart, type Variant } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";

@@ -2,7 +2,7 @@
 
 import type { SwitchedOffShortcut } from "../../plan/objection.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { ParameterValues } from "../../search/walks/round.ts";
+import type { ParameterValues } from "../../search/walks/batch.ts";
 import type { HiddenRead } from "../../spec/shortcuts/hidden-fields.ts";
 import { SHORTCUTS_OFF, withShortcutsOff } from "../../spec/shortcuts/switch.ts";
 import { wordsFor } from "../options/check-words.ts";

@@ -78,7 +78,7 @@ function namesForFullSize(
 }
 
 /** The audit of the check itself tests a shortcut that is an `m.ignore`, and it does so at the full size. */
-function namesToTest({ reductionsOn, ignores }: Model, isAudited: boolean): string[] {
+function namesToTest({ shortcutsOn, ignores }: Model, isAudited: boolean): string[] {
   const audited = isAudited ? ignores.map(({ options }) => options?.reduction) : [];
-  return [...reductionsOn.keys()].filter((name) => !audited.includes(name));
+  return [...shortcutsOn.keys()].filter((name) => !audited.includes(name));
 }

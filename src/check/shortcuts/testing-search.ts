@@ -36,11 +36,11 @@ const NO_TESTS: TestResult = { tests: [], jointTests: [], untested: [], hidden: 
 /** `watch` adds to the hooks of an exhaustive search. */
 type Search<Last> = (watch: (hooks: SearchHooks) => SearchHooks) => Promise<Last>;
 
-interface Observed extends Searched {
+interface ObservedSearch extends Searched {
   readonly notebook: { readonly observations: readonly Observation[] };
 }
 
-export interface Tested<Last> {
+export interface TestedSearch<Last> {
   /** Its `seconds` include those of the test. */
   readonly searched: Last;
   readonly objection: Objection | null;
@@ -61,7 +61,10 @@ export class ShortcutTester {
   }
 
   /** Runs a search, and tests the shortcuts that it had on. */
-  async tested<Last extends Observed>(options: CheckedOptions, search: Search<Last>): Promise<Tested<Last>> {
+  async tested<Last extends ObservedSearch>(
+    options: CheckedOptions,
+    search: Search<Last>,
+  ): Promise<TestedSearch<Last>> {
     const { signal } = this.#check;
     const early = new EarlyTest(options, this.#test, signal);
     const last = await search(early.watch).catch(early.cancel);
@@ -101,7 +104,7 @@ export class ShortcutTester {
 
   readonly #test: Test = async (run, request, stop) => {
     const { bundling, options } = this.#check;
-    if (run.reductionsOn === undefined || options.keepsShortcuts || (await this.#recording)) return NO_TESTS;
+    if (run.shortcutsOn === undefined || options.keepsShortcuts || (await this.#recording)) return NO_TESTS;
     return testInThread(run.file, await bundling, request, stop);
   };
 }
@@ -117,12 +120,12 @@ function objectionTo(shortcuts: readonly SwitchedOffShortcut[]): Objection {
  * Returns one read for each shortcut that is on, although a property can observe it. After a failure, only the failed
  * property counts: it may have failed because the shortcut gives a value another form.
  */
-function readsOfShortcuts({ notebook, found }: Observed, run: RunInfo, isPass: boolean): HiddenRead[] {
-  const { reductionsOn = [] } = run;
+function readsOfShortcuts({ notebook, found }: ObservedSearch, run: RunInfo, isPass: boolean): HiddenRead[] {
+  const { shortcutsOn = [] } = run;
   const matters = (name: string): boolean =>
     isPass || found.violations.some(({ property }) => property === name);
   const reads = hiddenReadsIn(notebook.observations).filter(
-    ({ shortcut, property }) => reductionsOn.includes(shortcut) && matters(property),
+    ({ shortcut, property }) => shortcutsOn.includes(shortcut) && matters(property),
   );
   return firstByKey(reads, ({ shortcut }) => shortcut);
 }
@@ -137,7 +140,7 @@ function withShortcuts(
   found: SearchResult,
   evidence: Omit<Shortcuts, "on" | "simplifications">,
 ): RunInfo {
-  const { reductionsOn: on = [], simplifications = [] } = run;
+  const { shortcutsOn: on = [], simplifications = [] } = run;
   if (on.length + simplifications.length + evidence.switchedOff.length === 0) return run;
   // Random walks can miss the failure that the test has found.
   const missed =

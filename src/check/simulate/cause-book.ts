@@ -3,7 +3,7 @@ import { isError } from "../../report/text/verdict-text.ts";
 import type { Finding, SearchResult } from "../../search/result.ts";
 import { type Alarm, causeOf, covers, type NamedStep, simplestOf } from "../../search/walks/causes/names.ts";
 import {
-  type Caused,
+  type CausedFailure,
   coversRoughly,
   isListed,
   type KnownCauses,
@@ -15,7 +15,7 @@ import { groups } from "../../util/maps.ts";
 import type { Key } from "../options/repeat-keys.ts";
 
 /** A confirmed failure, and the key of the search that repeats it. */
-export interface Traced extends Caused {
+export interface TracedFailure extends CausedFailure {
   readonly violation: Violation;
   readonly key: Key;
   /** The time from the start of the simulation to the confirmation. */
@@ -29,7 +29,7 @@ export interface Naming extends Pick<KnownCauses, "listed" | "routine" | "direct
 }
 
 export class CauseBook {
-  readonly traced: Traced[] = [];
+  readonly traced: TracedFailure[] = [];
   readonly naming: Naming;
 
   constructor(naming: Naming) {
@@ -43,12 +43,12 @@ export class CauseBook {
   }
 
   /** Returns whether a failure fails the simulation. An error of the spec always does. */
-  fails(one: Traced): boolean {
+  fails(one: TracedFailure): boolean {
     return isError(one.violation) || (!one.isWarning && !isListed(one, this.known));
   }
 
   /** Names the violations of a search that no walk has prepared. Returns those that need a trace, which it records. */
-  addAll(key: Key, violations: readonly Violation[], seconds: number): Traced[] {
+  addAll(key: Key, violations: readonly Violation[], seconds: number): TracedFailure[] {
     const rank = (one: Violation): number =>
       2 * stepsOf(one).length + Number(this.#alarmOf(one).warning === null);
     const ordered = violations.toSorted((a, b) => rank(a) - rank(b));
@@ -69,12 +69,12 @@ export class CauseBook {
    * that an entry of `--known` is unmatched.
    */
   fields(
-    commandOf: (one: Traced) => string,
+    commandOf: (one: TracedFailure) => string,
     isWhole: boolean,
   ): Pick<SearchResult, "findings" | "unmatchedKnown"> {
     const { listed } = this.naming;
     const causes = this.traced.map(({ cause }) => cause);
-    const findingOf = ({ cause }: Traced): string => simplestOf(cause, causes);
+    const findingOf = ({ cause }: TracedFailure): string => simplestOf(cause, causes);
     const findings = groups(this.traced, findingOf).map((all) =>
       this.#finding(findingOf(all[0]), all, commandOf),
     );
@@ -88,7 +88,11 @@ export class CauseBook {
     };
   }
 
-  #finding(name: string, traced: readonly Traced[], commandOf: (one: Traced) => string): Finding {
+  #finding(
+    name: string,
+    traced: readonly TracedFailure[],
+    commandOf: (one: TracedFailure) => string,
+  ): Finding {
     const all = traced.toSorted((a, b) => a.cause.needs.length - b.cause.needs.length);
     const harms = all.filter(({ isWarning }) => !isWarning);
     const shown = harms.find((one) => this.fails(one)) ?? harms.at(0) ?? all[0];
@@ -107,7 +111,7 @@ export class CauseBook {
     };
   }
 
-  #caused(violation: Violation, earlier: readonly Violation[]): Caused {
+  #caused(violation: Violation, earlier: readonly Violation[]): CausedFailure {
     const alarm = this.#alarmOf(violation);
     const trace = {
       steps: stepsOf(violation).map(namedStep),

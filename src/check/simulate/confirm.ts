@@ -23,27 +23,27 @@ export async function confirm(
   const isAnnounced = caused !== undefined || !state.tolerates(failure);
   if (isAnnounced) state.noteSuspect(suspect, "confirming");
   state.options = withParameters(given, suspect.parameters);
-  const { shows, round, outcome } = await searchFor(state, suspect, key, {
+  const { shows, guided, outcome } = await searchFor(state, suspect, key, {
     ...hooks,
     signal: state.graceOver.signal,
   });
   if (shows === "failure") return outcome;
   // A stall that cannot fail the simulation must not do so by using up the time.
-  if (!isAnnounced && key.testsProgress === true && round.found.stopped?.by === "seconds") {
+  if (!isAnnounced && key.testsProgress === true && guided.found.stopped?.by === "seconds") {
     state.options = given;
     state.totals.noteSlowStall(failure);
     return null;
   }
   // The suspect stays, and the report names it.
-  if (shows === "nothing" && isCut(round.found)) return endedBy(round);
+  if (shows === "nothing" && isCut(guided.found)) return endedBy(guided);
   state.options = given;
   if (isAnnounced) state.settleSuspect();
   if (shows === "refuted") state.refuted.add(failure);
   if (shows !== "nothing") return outcome;
-  const isDueToDropping = caused === undefined && !key.keepsIgnored && round.found.ignoreOff !== undefined;
-  if (!isDueToDropping) return endedByError(round, "rule", notRepeated(failure));
+  const isDueToDropping = caused === undefined && !key.keepsIgnored && guided.found.ignoreOff !== undefined;
+  if (!isDueToDropping) return endedByError(guided, "rule", notRepeated(failure));
   // Later walks keep all messages.
-  state.ignoreOff = round.found.ignoreOff;
+  state.ignoreOff = guided.found.ignoreOff;
   return outcome;
 }
 

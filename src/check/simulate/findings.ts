@@ -1,13 +1,14 @@
 /** The failures that a simulation has found, and the keys that repeat them. */
-import type { Caused } from "../../search/walks/causes/traced.ts";
+
+import { type Candidate, type Holding, holdingWith, type ParameterValues } from "../../search/walks/batch.ts";
+import type { CausedFailure } from "../../search/walks/causes/traced.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
-import { type Candidate, type Holding, holdingWith, type ParameterValues } from "../../search/walks/round.ts";
 import type { Violation } from "../../step/trace.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";
 import { type Key, keysText } from "../options/repeat-keys.ts";
-import type { CauseBook, Traced } from "./cause-book.ts";
+import type { CauseBook, TracedFailure } from "./cause-book.ts";
 
 /** A failure that has no confirmed trace yet. */
 export interface Suspect {
@@ -16,10 +17,10 @@ export interface Suspect {
   /** The parameters that the key needs instead of the given ones. */
   readonly parameters: ParameterValues;
   /** Set if a worker has named the failure's cause. */
-  readonly caused?: Caused;
+  readonly caused?: CausedFailure;
 }
 
-/** `keepsIgnored`: whether all walks of the candidate's round kept the messages that `m.ignore` drops. */
+/** `keepsIgnored`: whether all walks of the candidate's batch kept the messages that `m.ignore` drops. */
 export function suspectOf({ walk, failure, route }: Candidate, keepsIgnored: boolean): Suspect {
   if (route === null) return { failure, key: { walk, keepsIgnored }, parameters: {} };
   return {
@@ -128,12 +129,12 @@ export class Findings {
   }
 
   /** Records a confirmed failure whose cause a worker has named. */
-  addTraced(traced: Traced): void {
+  addTraced(traced: TracedFailure): void {
     this.causes!.traced.push(traced);
     this.#note(traced);
   }
 
-  #note(traced: Traced): void {
+  #note(traced: TracedFailure): void {
     // A new text may make an entry of --known ambiguous, so an earlier finding may fail only now.
     for (const one of this.causes!.traced)
       if (this.causes!.fails(one) && !this.violations.includes(one.violation))

@@ -1,21 +1,21 @@
 /** The searches that follow the path of a walk. Each audits the spec, finds the failure again, and records its trace. */
 import { isError } from "../../report/text/verdict-text.ts";
 import type { SearchHooks, SearchResult } from "../../search/result.ts";
-import type { Caused } from "../../search/walks/causes/traced.ts";
+import type { CausedFailure } from "../../search/walks/causes/traced.ts";
 import { failureName, NO_CRASH } from "../../search/walks/failure-names.ts";
 import { selectedAmong } from "../../spec/selection.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 import { endedBy, type Outcome } from "./ending.ts";
+import { record, type SearchChanges, searchWith } from "./one-search.ts";
 import { withoutVerdict, withViolations } from "./outcome.ts";
-import { record, type SearchChanges, searchWith } from "./round.ts";
 import { decideStall } from "./stall-search.ts";
 import type { Searched, SimulationState } from "./state.ts";
 
 export interface Guided {
   /** "tolerated": a stall or a warning that does not fail the simulation. "refuted": a stall whose property holds. */
   readonly shows: "failure" | "tolerated" | "refuted" | "nothing";
-  readonly round: Searched;
+  readonly guided: Searched;
   readonly outcome: Outcome;
 }
 
@@ -45,16 +45,16 @@ export async function searchAlong(
   const { searched, stuck, isRefuted } = await followAndDecide(state, key, hooks);
   const isTolerated = stuck !== undefined && state.tolerates(failureName(stuck));
   if (isTolerated) findings.tolerate(stuck, key, state.options, searched.loadedInfo!.parameters);
-  const round = stuck === undefined || isTolerated ? searched : withStuck(searched, stuck, state.seed);
-  state.latest = round;
+  const guided = stuck === undefined || isTolerated ? searched : withStuck(searched, stuck, state.seed);
+  state.latest = guided;
   const knownCount = findings.names.length;
-  const outcome = record(state, key, round);
-  if (findings.names.length > knownCount) return { shows: "failure", round, outcome };
-  if (isTolerated) return { shows: "tolerated", round, outcome };
-  return { shows: isRefuted && !isCut(round.found) ? "refuted" : "nothing", round, outcome };
+  const outcome = record(state, key, guided);
+  if (findings.names.length > knownCount) return { shows: "failure", guided, outcome };
+  if (isTolerated) return { shows: "tolerated", guided, outcome };
+  return { shows: isRefuted && !isCut(guided.found) ? "refuted" : "nothing", guided, outcome };
 }
 
-interface Followed {
+interface FollowedRoute {
   readonly searched: Searched;
   /** The lasso or stall that the progress test has found on the path. */
   readonly stuck: Violation | undefined;
@@ -65,7 +65,7 @@ async function followAndDecide(
   state: SimulationState,
   key: GuideKey,
   hooks: SearchHooks,
-): Promise<Followed & { readonly isRefuted: boolean }> {
+): Promise<FollowedRoute & { readonly isRefuted: boolean }> {
   const refuted: string[] = [];
   for (;;) {
     const guided = guidedBy(state, key, [...state.findings.known, ...refuted]);
@@ -80,7 +80,7 @@ async function followPath(
   state: SimulationState,
   guided: SearchChanges,
   hooks: SearchHooks,
-): Promise<Followed> {
+): Promise<FollowedRoute> {
   const reported: Violation[] = [];
   const onStuck = (violation: Violation): void => void reported.push(violation);
   const search = (): Promise<Searched> =>
@@ -122,19 +122,19 @@ export async function searchForWarning(
 ): Promise<Guided> {
   const { latest } = state;
   const changes = { ...guidedBy(state, key), properties: [name], keepGoing: false };
-  const round = await searchWith(state, changes, state.confirmUntil, hooks);
-  const violation = round.found.violations.find(({ property }) => property === name);
-  if (violation === undefined) return { shows: "nothing", round, outcome: null };
-  state.findings.tolerate(violation, key, state.options, round.loadedInfo!.parameters);
+  const guided = await searchWith(state, changes, state.confirmUntil, hooks);
+  const violation = guided.found.violations.find(({ property }) => property === name);
+  if (violation === undefined) return { shows: "nothing", guided, outcome: null };
+  state.findings.tolerate(violation, key, state.options, guided.loadedInfo!.parameters);
   state.latest = latest;
-  return { shows: "tolerated", round, outcome: null };
+  return { shows: "tolerated", guided, outcome: null };
 }
 
 /** Checks only the property of a failure whose cause a worker has named. */
 export async function searchForCause(
   state: SimulationState,
   key: GuideKey,
-  caused: Caused,
+  caused: CausedFailure,
   hooks: SearchHooks,
 ): Promise<Guided> {
   const { findings, latest, widest } = state;
@@ -143,13 +143,13 @@ export async function searchForCause(
   const { found, loadedInfo } = await searchWith(state, changes, state.confirmUntil, hooks);
   state.latest = latest;
   // The report needs all properties, which this search lacks.
-  const round = { found: { ...found, properties: (widest?.found ?? found).properties }, loadedInfo };
+  const guided = { found: { ...found, properties: (widest?.found ?? found).properties }, loadedInfo };
   const failed = found.violations.filter((one) => failureName(one) === caused.failure);
   const violation = failed.find(isError) ?? failed.at(0);
-  if (violation === undefined) return { shows: "nothing", round, outcome: null };
+  if (violation === undefined) return { shows: "nothing", guided, outcome: null };
   findings.addTraced({ ...caused, violation, key, seconds: state.seconds });
   state.settleSuspect();
-  return { shows: "failure", round, outcome: isCut(found) ? endedBy(round) : null };
+  return { shows: "failure", guided, outcome: isCut(found) ? endedBy(guided) : null };
 }
 
 /** Every search on a library checks NoCrash, so that stands in for an assertion or a deadlock. */

@@ -4,8 +4,8 @@ import type { SampleKey } from "../options/repeat-keys.ts";
 import type { Outcome } from "./ending.ts";
 import { skipsNothing } from "./evidence.ts";
 import { findNeighbours } from "./neighbours.ts";
+import { record, searchWith } from "./one-search.ts";
 import { isExhaustive } from "./outcome.ts";
-import { record, searchWith } from "./round.ts";
 import { type Searched, type SimulationState, WIDTH_MIN } from "./state.ts";
 
 /** The first search ends at a level of more states than this. It is slow, because the audit tests all first evaluations. */
@@ -17,21 +17,21 @@ export const WIDENING = 4;
 /** Runs the first search, which is exhaustive and ends at the first wide level. */
 export async function searchNarrowLevels(state: SimulationState): Promise<Outcome> {
   const narrow = { widthMax: NARROW_WIDTH };
-  const { round, outcome } = await searchLevels(state, { width: WIDTH_MIN }, state.secondsMax, narrow);
-  state.widest = round;
-  state.ignoreOff = round.found.ignoreOff;
+  const { searched, outcome } = await searchLevels(state, { width: WIDTH_MIN }, state.secondsMax, narrow);
+  state.widest = searched;
+  state.ignoreOff = searched.found.ignoreOff;
   findNeighbours(state);
   return outcome;
 }
 
 /** Searches a sample of this width, and chooses the width of the next sample. */
 export async function sampleLevels(state: SimulationState, width: number, until: number): Promise<Outcome> {
-  const { round, outcome } = await searchLevels(state, sampleKey(state, width), until);
-  const { stopped, states, memory, properties } = round.found;
+  const { searched, outcome } = await searchLevels(state, sampleKey(state, width), until);
+  const { stopped, states, memory, properties } = searched.found;
   // A search whose workers were terminated has no results for the properties.
   const { found: widest } = state.widest!;
   if (states.distinct > widest.states.distinct && properties.length >= widest.properties.length)
-    state.widest = round;
+    state.widest = searched;
   if (stopped?.by === "seconds") return outcome;
   const nextBytes = memory.peakBytes + 2 * WIDENING * states.distinct * memory.bytesPerState;
   const fits = nextBytes < state.options.search.memoryBytesMax;
@@ -55,22 +55,22 @@ export async function searchLevels(
   key: SampleKey,
   until: number,
   limit: Pick<SampleKind, "widthMax"> = {},
-): Promise<{ readonly round: Searched; readonly outcome: Outcome }> {
+): Promise<{ readonly searched: Searched; readonly outcome: Outcome }> {
   const { findings } = state;
   const kind: SampleKind = { name: "sample", ...key, seed: state.seed, ...limit };
   const onFound = (properties: readonly string[]): void => {
     const failure = findings.firstUnknown(properties);
     if (failure !== undefined) state.noteSuspect({ failure, key, parameters: {} }, "confirming");
   };
-  let round = await searchWith(state, { kind }, until, { onFound });
-  const { stopped, unconfirmed } = round.found;
+  let searched = await searchWith(state, { kind }, until, { onFound });
+  const { stopped, unconfirmed } = searched.found;
   // The time ran out between a finding and its trace.
   if (stopped?.by === "seconds" && !stopped.unended && findings.firstUnknown(unconfirmed) !== undefined)
-    round = await searchWith(state, { kind }, state.confirmUntil, { onFound });
-  state.noteHolding(round);
+    searched = await searchWith(state, { kind }, state.confirmUntil, { onFound });
+  state.noteHolding(searched);
   state.settleSuspect();
-  const outcome = record(state, key, round);
-  if (skipsNothing(round.found)) state.full = round.found;
-  if (isExhaustive(round.found) || round.found.stopped?.by === "states") state.width = null;
-  return { round, outcome };
+  const outcome = record(state, key, searched);
+  if (skipsNothing(searched.found)) state.full = searched.found;
+  if (isExhaustive(searched.found) || searched.found.stopped?.by === "states") state.width = null;
+  return { searched, outcome };
 }

@@ -10,8 +10,8 @@ import { withSelection } from "../options/options.ts";
 import { type DepthKey, keysText } from "../options/repeat-keys.ts";
 import { type Ending, endedBy, type Outcome } from "./ending.ts";
 import { withParameters } from "./findings.ts";
+import { record, searchWith, WHOLE_LEVELS } from "./one-search.ts";
 import { isExhaustive } from "./outcome.ts";
-import { record, searchWith, WHOLE_LEVELS } from "./round.ts";
 import type { Neighbour, Searched, SimulationState } from "./state.ts";
 
 /** The process may keep the memory of a finished search for a while, and later walks need room too. */
@@ -95,13 +95,13 @@ async function searchNeighbour(
   const given = state.options;
   state.options = optionsOf(neighbour, given);
   state.neighbour = neighbour;
-  const round = await searchKeepingFindings(state, until, weightOf(neighbour) * neighbour.statesHad);
-  const { found } = round;
+  const searched = await searchKeepingFindings(state, until, weightOf(neighbour) * neighbour.statesHad);
+  const { found } = searched;
   state.neighbour = null;
-  state.noteHolding(round);
+  state.noteHolding(searched);
   state.settleSuspect();
   noteOutcome(neighbour, found);
-  if (neighbour.outcome === "failed" || found.stopped?.unended !== undefined) return endWith(state, round);
+  if (neighbour.outcome === "failed" || found.stopped?.unended !== undefined) return endWith(state, searched);
   state.options = given;
   for (const { name, verdict } of found.properties)
     if (verdict === "reached") state.totals.sum.reached.add(name);
@@ -137,10 +137,10 @@ async function searchKeepingFindings(
     memoryBytesMax: MEMORY_SHARE * memoryBytesMax,
     statesMax: Number.isFinite(statesMax) ? Math.ceil(statesMax) : null,
   };
-  const round = await searchWith(state, changes, until, { onFound });
-  const { stopped, unconfirmed } = round.found;
+  const searched = await searchWith(state, changes, until, { onFound });
+  const { stopped, unconfirmed } = searched.found;
   if (unconfirmed === undefined || stopped?.by === "interrupt" || stopped?.unended !== undefined)
-    return round;
+    return searched;
   return searchWith(state, { kind: WHOLE_LEVELS }, state.confirmUntil, { onFound });
 }
 
@@ -163,12 +163,12 @@ function outcomeOf(found: SearchResult): SearchedNeighbour["outcome"] {
 }
 
 /** Records the search of a neighbour that ends the simulation. Its parameters stay. */
-function endWith(state: SimulationState, round: Searched): Ending {
-  const key = keyOf(round.found, state.options);
+function endWith(state: SimulationState, searched: Searched): Ending {
+  const key = keyOf(searched.found, state.options);
   const { vary, ...given } = state.options.given;
   state.options = { ...state.options, given: { ...given, repeat: keysText([key]) } };
-  record(state, key, round);
-  return endedBy(round);
+  record(state, key, searched);
+  return endedBy(searched);
 }
 
 /** Returns the key of a search that ends in the same way. A lasso depends on the levels in which it was sought. */

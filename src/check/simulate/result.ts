@@ -29,7 +29,7 @@ export interface Simulated extends Searched {
 
 export function resultOf(state: SimulationState, ending: Outcome): Simulated {
   const { options, findings, totals } = state;
-  const round = ending?.searched ?? state.widest!;
+  const deciding = ending?.searched ?? state.widest!;
   const { unconfirmed: _, ...searched } = resultAtEnd(state, ending);
   const timed: SearchResult = {
     ...searched,
@@ -41,8 +41,8 @@ export function resultOf(state: SimulationState, ending: Outcome): Simulated {
   const found = isOneSearch ? timed : combined(state, timed);
   const why = missingEvidence(found, {
     options: options.search,
-    deadlockChecked: round.loadedInfo?.deadlockChecked ?? options.search.deadlock,
-    hasAssertions: round.loadedInfo?.hasAssertions === true,
+    deadlockChecked: deciding.loadedInfo?.deadlockChecked ?? options.search.deadlock,
+    hasAssertions: deciding.loadedInfo?.hasAssertions === true,
     varies: options.varies === true,
     steps: totals.sum.steps,
     checked: [...totals.scope.checked, ...totals.tested, ...state.holdingAsGiven],
@@ -51,7 +51,7 @@ export function resultOf(state: SimulationState, ending: Outcome): Simulated {
   });
   const repeating = isOneSearch ? options : findings.repeating(options);
   return {
-    ...round,
+    ...deciding,
     found: withEvidence(found, why),
     repeating,
     tolerated: openStalls(state, found),

@@ -114,7 +114,7 @@ interface Cycle {
 
 async function runCycle(state: SimulationState, seconds: number): Promise<Outcome> {
   if (!hasWork(state)) return null;
-  // Each round starts new driver processes, and levels are slow on a library. So only stale walks give way to them.
+  // Each batch starts new driver processes, and levels are slow on a library. So only stale walks give way to them.
   const isFirstOnLibrary = isOnLibrary(state) && state.nextWalk === 0;
   if (isFirstOnLibrary) return walkUntil(state, { until: state.secondsMax, endsIfStale: true });
   const start = state.seconds;

@@ -1,6 +1,6 @@
 /** A stall is no proof. So before one is reported, a short exhaustive search tries to decide its property. */
 import type { Violation } from "../../step/trace.ts";
-import { type SearchChanges, searchWith, WHOLE_LEVELS } from "./round.ts";
+import { type SearchChanges, searchWith, WHOLE_LEVELS } from "./one-search.ts";
 import type { SimulationState } from "./state.ts";
 
 const STATES_MAX = 20_000;

@@ -7,13 +7,13 @@ import type {
   SearchOptions,
   SearchResult,
 } from "../../search/result.ts";
+import { type Holding, holdingWith } from "../../search/walks/batch.ts";
 import {
   type Dependencies,
   type ExplainedFailure,
   NO_DEPENDENCIES,
 } from "../../search/walks/dependencies/dependencies.ts";
 import { isStallName } from "../../search/walks/failure-names.ts";
-import { type Holding, holdingWith } from "../../search/walks/round.ts";
 import { isTargeted } from "../../spec/selection.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { Findings, type Suspect } from "./findings.ts";
@@ -34,8 +34,12 @@ export interface Searched {
   readonly loadedInfo: RunInfo | null;
 }
 
-/** Loads the spec as `options` describe it, and searches it with the options `round`. */
-export type Search = (options: CheckedOptions, hooks: SearchHooks, round: SearchOptions) => Promise<Searched>;
+/** Loads the spec as `options` describe it, and searches it with the options `search`. */
+export type Search = (
+  options: CheckedOptions,
+  hooks: SearchHooks,
+  search: SearchOptions,
+) => Promise<Searched>;
 
 /** A neighbour of the given parameters, and how far its search has come; see neighbours.ts. */
 export type Neighbour = { -readonly [Field in keyof SearchedNeighbour]: SearchedNeighbour[Field] } & {
@@ -79,7 +83,7 @@ export class SimulationState {
   /** The neighbour that is being searched. */
   neighbour: Neighbour | null = null;
   nextWalk = 0;
-  /** See the fields of `WalkRound` with these names. */
+  /** See the fields of `WalkBatch` with these names. */
   readonly holding: Holding[] = [];
   readonly refuted = new Set<string>();
   patience = 1;

@@ -1,8 +1,8 @@
-/** Adds up the workers' reports of all rounds of walks. */
+/** Adds up the workers' reports of all batches of walks. */
 import type { SearchResult, UnfinishedRuns, WalkCoverage } from "../../search/result.ts";
+import { emptyReport, type WalkReport, type WalkScope } from "../../search/walks/batch.ts";
 import { stallName } from "../../search/walks/failure-names.ts";
 import { addAnswer, addAnswers, isTested, obstaclesOf } from "../../search/walks/progress/answers.ts";
-import { emptyReport, type WalkReport, type WalkScope } from "../../search/walks/round.ts";
 
 export class WalkTotals {
   readonly sum = emptyReport();

@@ -1,18 +1,18 @@
-/** The rounds of random walks of a simulation. A round ends at a limit or, unless it is a continuing round, at its first failure. */
+/** The batches of random walks of a simulation. A batch ends at a limit or, unless it is a continuing batch, at its first failure. */
 import { randomUUID } from "node:crypto";
 import type { WalksKind } from "../../search/kind/search-kind.ts";
+import { BATCH_STATES_MAX, type WalkBatch, type WalkReport } from "../../search/walks/batch.ts";
 import type { Dependencies, VariedFailure } from "../../search/walks/dependencies/dependencies.ts";
-import { ROUND_STATES_MAX, type WalkReport, type WalkRound } from "../../search/walks/round.ts";
 import { mayHaveTurns } from "../../search/walks/turns/turn-walks.ts";
 import { type CheckedOptions, dropsFaults } from "../options/options.ts";
 import type { WalkKey } from "../options/repeat-keys.ts";
+import { BatchEnds } from "./batch-ends.ts";
 import { CauseQueue } from "./cause-queue.ts";
 import { confirm } from "./confirm.ts";
 import type { Ending, Outcome } from "./ending.ts";
 import { suspectOf } from "./findings.ts";
+import { searchWith } from "./one-search.ts";
 import { hasProgressTest, untestedProperties } from "./required-progress.ts";
-import { searchWith } from "./round.ts";
-import { RoundEnds } from "./round-ends.ts";
 import type { Searched, SimulationState } from "./state.ts";
 
 /** The shrinker has its own limit on steps. This one is for specs with slow steps, and applies only with a time limit. */
@@ -26,7 +26,7 @@ const UNDECIDED_STATES = 20_000;
 const COVERED_STATES = 5_000;
 
 type Walks = Pick<
-  WalkRound,
+  WalkBatch,
   "firstWalk" | "statesMax" | "endsIfStale" | "choice" | "dropsFaults" | "omitsTurns"
 >;
 
@@ -37,20 +37,20 @@ interface WalkLimits {
   readonly endsIfStale?: boolean;
 }
 
-interface RoundResult {
+interface BatchResult {
   readonly outcome: Outcome;
-  /** False if a limit has ended the round. */
+  /** False if a limit has ended the batch. */
   readonly isEndedByWalk: boolean;
 }
 
-/** Takes rounds of walks until a round ends without a failure, or a failure ends the simulation. */
+/** Takes batches of walks until a batch ends without a failure, or a failure ends the simulation. */
 export async function walkUntil(state: SimulationState, limits: WalkLimits): Promise<Outcome> {
   const { until, untilStates = state.statesMax, endsIfStale = false } = limits;
   const statesLeft = (): number => Math.min(untilStates, state.statesMax) - state.totals.stateCount;
   while (state.canWalk && statesLeft() > 0 && state.seconds < until) {
-    const statesMax = Number.isFinite(statesLeft()) ? Math.min(statesLeft(), ROUND_STATES_MAX) : null;
+    const statesMax = Number.isFinite(statesLeft()) ? Math.min(statesLeft(), BATCH_STATES_MAX) : null;
     const walks = { firstWalk: state.nextWalk, statesMax, endsIfStale };
-    const { outcome, isEndedByWalk } = await takeRound(state, walks, until, state.ignoreOff !== undefined);
+    const { outcome, isEndedByWalk } = await takeBatch(state, walks, until, state.ignoreOff !== undefined);
     if (outcome !== null || !isEndedByWalk) return outcome;
   }
   return null;
@@ -63,7 +63,7 @@ async function repeatWalk(
   keepsIgnored: boolean,
   until = state.confirmUntil,
 ): Promise<Outcome> {
-  return (await takeRound(state, onlyWalk(walk), until, keepsIgnored)).outcome;
+  return (await takeBatch(state, onlyWalk(walk), until, keepsIgnored)).outcome;
 }
 
 export async function repeatWalkKey(
@@ -72,7 +72,7 @@ export async function repeatWalkKey(
 ): Promise<Outcome> {
   for (const reading of readingsOfKey(state.options, walk)) {
     const walks = { ...onlyWalk(walk), ...reading };
-    const { outcome, isEndedByWalk } = await takeRound(state, walks, state.confirmUntil, keepsIgnored);
+    const { outcome, isEndedByWalk } = await takeBatch(state, walks, state.confirmUntil, keepsIgnored);
     if (outcome !== null || isEndedByWalk) return outcome;
   }
   return null;
@@ -140,10 +140,10 @@ export async function explanationOf(
   explains: VariedFailure,
 ): Promise<Dependencies | null> {
   const { latest, findings, ignoreOff } = state;
-  const round = { ...roundOf(state, onlyWalk(0)), explains };
+  const batch = { ...batchOf(state, onlyWalk(0)), explains };
   const kind: WalksKind = {
     name: "walks",
-    round,
+    batch,
     keepsIgnored: findings.keepsIgnored || ignoreOff !== undefined,
   };
   const reports: WalkReport[] = [];
@@ -155,19 +155,19 @@ export async function explanationOf(
 }
 
 /** Takes walks, and confirms their failures. */
-async function takeRound(
+async function takeBatch(
   state: SimulationState,
   walks: Walks,
   until: number,
   keepsIgnored: boolean,
-): Promise<RoundResult> {
+): Promise<BatchResult> {
   // Without a time limit, the result must not depend on which worker is faster.
   if (state.findings.causes === null || state.options.search.secondsMax === null)
     return walkToFirstFailure(state, walks, until, keepsIgnored);
-  return { outcome: await takeContinuingRound(state, walks, until, keepsIgnored), isEndedByWalk: false };
+  return { outcome: await takeContinuingBatch(state, walks, until, keepsIgnored), isEndedByWalk: false };
 }
 
-function roundOf(state: SimulationState, walks: Walks): WalkRound {
+function batchOf(state: SimulationState, walks: Walks): WalkBatch {
   const { options, findings } = state;
   return {
     choice: options.varied ?? "cluster",
@@ -187,8 +187,8 @@ function roundOf(state: SimulationState, walks: Walks): WalkRound {
   };
 }
 
-/** A new round would start new threads and drivers after each finding, which takes longer than finding most. */
-async function takeContinuingRound(
+/** A new batch would start new threads and drivers after each finding, which takes longer than finding most. */
+async function takeContinuingBatch(
   state: SimulationState,
   walks: Walks,
   until: number,
@@ -201,10 +201,10 @@ async function takeContinuingRound(
     if (report.candidate !== undefined) queue.add(report.candidate);
   };
   const signal = AbortSignal.any([queue.signal, ...(state.hooks.signal ? [state.hooks.signal] : [])]);
-  const walkRound = { ...roundOf(state, walks), channel: randomUUID() };
-  const kind: WalksKind = { name: "walks", round: walkRound, keepsIgnored };
-  const round = await searchWith(state, { kind }, until, { onWalks, signal }).finally(() => queue.drained());
-  return outcomeOfRound(state, round, queue.outcome, queue.outcome !== null);
+  const batch = { ...batchOf(state, walks), channel: randomUUID() };
+  const kind: WalksKind = { name: "walks", batch, keepsIgnored };
+  const walked = await searchWith(state, { kind }, until, { onWalks, signal }).finally(() => queue.drained());
+  return outcomeOfBatch(state, walked, queue.outcome, queue.outcome !== null);
 }
 
 /** Takes walks until one fails, and confirms that failure. */
@@ -213,9 +213,9 @@ async function walkToFirstFailure(
   walks: Walks,
   until: number,
   keepsIgnored: boolean,
-): Promise<RoundResult> {
+): Promise<BatchResult> {
   const { options, findings } = state;
-  const ends = new RoundEnds();
+  const ends = new BatchEnds();
   const onWalks = (report: WalkReport): void => {
     state.totals.add(report, state.seconds);
     state.nextWalk += report.walks;
@@ -223,8 +223,8 @@ async function walkToFirstFailure(
     if (ends.failing !== null && ends.failing === report.candidate)
       state.noteSuspect(suspectOf(ends.failing, keepsIgnored), "shrinking");
   };
-  const kind: WalksKind = { name: "walks", round: roundOf(state, walks), keepsIgnored };
-  const round = await searchWith(state, { kind }, until, { onWalks });
+  const kind: WalksKind = { name: "walks", batch: batchOf(state, walks), keepsIgnored };
+  const walked = await searchWith(state, { kind }, until, { onWalks });
   const { walk, first, failing } = ends;
   if (walk !== null) state.nextWalk = walk + 1;
   // The walk is taken again, to look for the harm that follows a warning.
@@ -233,40 +233,40 @@ async function walkToFirstFailure(
   if (walk !== null && first === null) state.patience *= PATIENCE_FACTOR;
   const isOvertaken = failing !== null && failing !== first;
   // After an error or an interrupt, the suspect stays, and the report names it.
-  const isOrderly = round.found.failure === null && (round.found.stopped?.by ?? "seconds") === "seconds";
+  const isOrderly = walked.found.failure === null && (walked.found.stopped?.by ?? "seconds") === "seconds";
   if (isOvertaken && isOrderly) state.settleSuspect();
   const hasRoute = first !== null && first.route !== null;
   const refutedCount = state.refuted.size;
   const confirmed =
     hasRoute && (isOrderly || !isOvertaken) ? await confirm(state, suspectOf(first, keepsIgnored)) : null;
-  let outcome = outcomeOfRound(state, round, confirmed, hasRoute);
+  let outcome = outcomeOfBatch(state, walked, confirmed, hasRoute);
   // The search has refuted the stall only for the lowered parameters, and not for those of the walk.
   if (state.refuted.size > refutedCount && options.varies === true)
     outcome ??= await repeatWalk(state, walk!, keepsIgnored);
-  // Without a time limit, the next round reaches the overtaken walk, unless that walk lies beyond the budget.
+  // Without a time limit, the next batch reaches the overtaken walk, unless that walk lies beyond the budget.
   if (isOvertaken && options.search.secondsMax !== null)
     outcome ??= await repeatWalk(state, failing.walk, keepsIgnored);
   return { outcome, isEndedByWalk: walk !== null };
 }
 
 /**
- * An error or a limit that has ended a round of walks also ends the simulation. An error counts even beside a violation.
- * `confirmed`: the outcome of confirming the round's failures. `hasRoute`: whether such a failure has ended the round.
+ * An error or a limit that has ended a batch of walks also ends the simulation. An error counts even beside a violation.
+ * `confirmed`: the outcome of confirming the batch's failures. `hasRoute`: whether such a failure has ended the batch.
  */
-function outcomeOfRound(
+function outcomeOfBatch(
   state: SimulationState,
-  round: Searched,
+  walked: Searched,
   confirmed: Outcome,
   hasRoute: boolean,
 ): Outcome {
-  const { failure, stopped } = round.found;
+  const { failure, stopped } = walked.found;
   if (failure !== null) {
     if (confirmed?.by === "error") return { ...confirmed, failure };
-    const searched = confirmed?.searched ?? (hasRoute ? state.latest! : round);
+    const searched = confirmed?.searched ?? (hasRoute ? state.latest! : walked);
     return { by: "error", searched, failure, stopped: searched.found.stopped };
   }
   if (hasRoute) return confirmed;
   const isStopped = stopped !== null && (stopped.by !== "seconds" || stopped.unended !== undefined);
   if (!isStopped && state.findings.suspect === null) return null;
-  return { by: "limit", searched: { ...round, found: (state.widest ?? round).found }, stopped };
+  return { by: "limit", searched: { ...walked, found: (state.widest ?? walked).found }, stopped };
 }

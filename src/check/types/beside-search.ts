@@ -9,13 +9,13 @@ import { EXIT } from "../errors.ts";
 import { type CheckedTypes, checkTypes } from "./check-types.ts";
 import type { TypeRequest } from "./type-request.ts";
 
-type Reported = Pick<ReportInput, "run" | "report">;
+type ReportedRun = Pick<ReportInput, "run" | "report">;
 
 /**
  * Runs the compiler and `search` at the same time, and adds the types to the search's result. The argument of `search`
  * resolves when the compiler has ended and its temporary files are gone; it never rejects.
  */
-export async function searchWithTypes<Run extends Reported>(
+export async function searchWithTypes<Run extends ReportedRun>(
   request: TypeRequest | null,
   signal: AbortSignal | undefined,
   search: (compiled: Promise<CheckedTypes | null>) => Promise<Run>,
@@ -35,7 +35,7 @@ export async function searchWithTypes<Run extends Reported>(
 }
 
 /** Adds the types to a result. They never change its verdict, nor the exit code of an error or an interrupt. */
-export function withTypes<Run extends Reported>(searched: Run, types: TypeCheck): Run {
+export function withTypes<Run extends ReportedRun>(searched: Run, types: TypeCheck): Run {
   const { run, report } = searched;
   const error = report.error === null && report.exitCode !== EXIT.interrupted ? typeError(types) : null;
   const ending = error && { error, exitCode: error.code };

@@ -5,6 +5,6 @@ import type { Model } from "../../spec/model/model.ts";
  * Without these two shortcuts, a correct leader may send a heartbeat twice, so today's Raft omits the lemma SaidOnce. The old
  * copies omit it only with `unreduced=all`, which was their only way to switch both off.
  */
-export function isRetiredLemma(property: string, { reductionsOff }: Model): boolean {
-  return property === "SaidOnce" && reductionsOff.has("sending") && reductionsOff.has("heartbeats");
+export function isRetiredLemma(property: string, { shortcutsOff }: Model): boolean {
+  return property === "SaidOnce" && shortcutsOff.has("sending") && shortcutsOff.has("heartbeats");
 }

@@ -2,13 +2,13 @@
 import { EXIT, UserError } from "../../check/errors.ts";
 import { runReplay } from "../../check/replay/run-replay.ts";
 import type { ReplayReport } from "../../report/formats/replay-json.ts";
-import type { Driven } from "../drive/drive.ts";
+import type { DriveResult } from "../drive/drive.ts";
 import { requestIn } from "../replay/replay-file.ts";
 
 /** The lines about a step that show the delivered message, and how the node changes. */
 const ON_NODE = /^(received |server\[)/;
 
-export async function replayOnLibrary(file: string, driver: string, library: string): Promise<Driven> {
+export async function replayOnLibrary(file: string, driver: string, library: string): Promise<DriveResult> {
   const request = await requestIn(file, null);
   const property = request.claim!.name!;
   const parameters = { ...request.parameters, driver };
@@ -26,7 +26,7 @@ function outcomeOf(
   { expected, findings }: ReplayReport,
   property: string,
   library: string,
-): Pick<Driven, "answer" | "reason"> {
+): Pick<DriveResult, "answer" | "reason"> {
   if (expected?.met) return { answer: "reproduced", reason: `${property} is violated` };
   if (findings.length === 0)
     return { answer: "not reproduced", reason: "the library took all steps, and did not fail" };

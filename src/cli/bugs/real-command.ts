@@ -10,7 +10,7 @@ import { resources } from "../../command/raw-options.ts";
 import { documentText, paint, print, printOn, width } from "../../command/terminal.ts";
 import { scriptFile } from "../../report/formats/script.ts";
 import { hang, listed } from "../../report/layout.ts";
-import type { Driven } from "../drive/drive.ts";
+import type { DriveResult } from "../drive/drive.ts";
 import { driveInThread, drivenText } from "../drive/drive-command.ts";
 import { runRecorded } from "../suite/suite.ts";
 import { bugStory } from "./bug-text.ts";
@@ -21,7 +21,7 @@ import { type PublishedBug, readBugs, recordedCheck } from "./registry.ts";
 /** A built version of the library, which is ready to take the counterexample. */
 interface Version {
   readonly isRepaired: boolean;
-  readonly drive: () => Promise<Driven>;
+  readonly drive: () => Promise<DriveResult>;
 }
 
 export async function realCommand(given: Arguments, json: boolean): Promise<number> {
@@ -33,7 +33,7 @@ export async function realCommand(given: Arguments, json: boolean): Promise<numb
   if (!json) await printOn(bugStory(bug, paint(), width(), given.flags.has("verbose")));
   const versions = "driver" in bug ? versionsForScenario(bug) : await versionsForModel(bug, given);
   if (versions === null) return interrupted.aborted ? EXIT.interrupted : EXIT.stopped;
-  const real: (Driven & { readonly isRepaired: boolean })[] = [];
+  const real: (DriveResult & { readonly isRepaired: boolean })[] = [];
   for (const [at, { isRepaired, drive }] of versions.entries()) {
     const driven = await drive();
     real.push({ ...driven, isRepaired });
@@ -107,7 +107,7 @@ function versionsForScenario({ id, system, driver: { folder, faulty, repaired } 
   return versions;
 }
 
-function replayInThread(file: string, driver: string, library: string): Promise<Driven> {
+function replayInThread(file: string, driver: string, library: string): Promise<DriveResult> {
   const thread = new SpecThread<typeof import("./library-replay.ts")>(
     new URL("./library-replay.js", import.meta.url),
   );

@@ -30,7 +30,7 @@ import { reportConditions } from "./conditions.ts";
 import { FORMATS, type FormatInput } from "./conform-formats.ts";
 import { conformReport } from "./conform-report.ts";
 import { conformText } from "./conform-text.ts";
-import type { Judged } from "./conform-thread.ts";
+import type { JudgedLog } from "./conform-thread.ts";
 import { STANDARD_INPUT } from "./json-lines.ts";
 import type { Setup, SubjectInfo } from "./subject.ts";
 import { expandWildcards } from "./wildcards.ts";
@@ -142,7 +142,7 @@ async function judgeAll(
   setup: Setup,
   logs: readonly (readonly string[])[],
   onNote: OnNote,
-): Promise<{ info: SubjectInfo; judged: Judged[] }> {
+): Promise<{ info: SubjectInfo; judged: JudgedLog[] }> {
   const { workers, secondsMax } = setup.options.search;
   const threads = Array.from(
     { length: Math.min(workers, logs.length) },
@@ -151,7 +151,7 @@ async function judgeAll(
         onNote,
       }),
   );
-  const judged: Judged[] = [];
+  const judged: JudgedLog[] = [];
   const waiting = logs.entries();
   try {
     const [info] = await Promise.all(
@@ -175,7 +175,7 @@ async function judgeAll(
 }
 
 /** Adds a timeout to `answer`. The thread cannot enforce --max-seconds if a spec or map function never returns. */
-function inTime(answer: Promise<Judged>, file: string, secondsMax: number | null): Promise<Judged> {
+function inTime(answer: Promise<JudgedLog>, file: string, secondsMax: number | null): Promise<JudgedLog> {
   if (secondsMax === null) return answer;
   const message = `${file}: no verdict: the check did not stop at the --max-seconds limit; look for an infinite loop in the spec or in the --map file`;
   return new Promise((done, failed) => {

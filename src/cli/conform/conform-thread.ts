@@ -7,7 +7,7 @@ import { LogJudge } from "./log-judge.ts";
 import { prefixTrace } from "./prefix-trace.ts";
 import { openSubject, type Setup, type Subject, type SubjectInfo } from "./subject.ts";
 
-export interface Judged {
+export interface JudgedLog {
   readonly result: LogResult;
   readonly trace: readonly TraceStep[];
 }
@@ -23,7 +23,7 @@ export async function open(setup: Setup): Promise<SubjectInfo> {
 }
 
 /** Checks one log, which has several files under `--merge`. A conforming log gets a trace only if `isFirst`. */
-export function judge(files: readonly string[], isFirst: boolean): Judged {
+export function judge(files: readonly string[], isFirst: boolean): JudgedLog {
   const { stepper, source, setup } = subject;
   const { result, path } = new LogJudge(subject, files).judge();
   const isShown = setup.wantsTraces && path !== null && (isFirst || result.verdict !== "conforms");

@@ -18,9 +18,9 @@ export async function checkVersions(
   for (const [side, thread] of threads.entries()) checks.push(await thread.check(parameters[side], options));
   const names = checks.flatMap(({ run }) => run.shortcuts?.switchedOff ?? []).map(({ shortcut }) => shortcut);
   if (names.length === 0) return checks;
-  const changed = checks.map(({ run: { reductionsOn = [], reductionsOff = [] } }, side) =>
+  const changed = checks.map(({ run: { shortcutsOn = [], shortcutsOff = [] } }, side) =>
     names
-      .filter((name) => reductionsOn.includes(name) || reductionsOff.includes(name))
+      .filter((name) => shortcutsOn.includes(name) || shortcutsOff.includes(name))
       .reduce(withoutShortcut, parameters[side]),
   );
   return checkVersions(threads, changed, options);

@@ -103,7 +103,7 @@ export function trace(path: readonly number[]): TraceStep[] {
 
 export function reductions(): Reductions {
   return {
-    on: [...version.model!.reductionsOn].map(([name, howToSwitchOff]) => ({ name, howToSwitchOff })),
+    on: [...version.model!.shortcutsOn].map(([name, howToSwitchOff]) => ({ name, howToSwitchOff })),
     preserved: version.model!.preserved.map(({ name }) => name),
   };
 }

@@ -10,7 +10,7 @@ import { documentText, paint, print, width } from "../../command/terminal.ts";
 import { columns, hang } from "../../report/layout.ts";
 import { printable } from "../../report/printable.ts";
 import { notesText } from "../../report/text/notes-text.ts";
-import type { Driven, DriveRequest } from "./drive.ts";
+import type { DriveRequest, DriveResult } from "./drive.ts";
 
 const EXIT_CODES = { reproduced: EXIT.invariant, "not reproduced": EXIT.ok, "cannot follow": EXIT.mismatch };
 
@@ -32,7 +32,7 @@ export async function driveCommand(given: Arguments, json: boolean): Promise<num
 }
 
 /** The driver processes end with the thread. */
-export function driveInThread(request: DriveRequest, onNote: OnNote = printNote): Promise<Driven> {
+export function driveInThread(request: DriveRequest, onNote: OnNote = printNote): Promise<DriveResult> {
   const thread = new SpecThread<typeof import("./drive.ts")>(new URL("./drive.js", import.meta.url), {
     onNote,
   });
@@ -40,7 +40,7 @@ export function driveInThread(request: DriveRequest, onNote: OnNote = printNote)
 }
 
 export function drivenText(
-  { library, property, answer, reason, stepCount, steps }: Driven,
+  { library, property, answer, reason, stepCount, steps }: DriveResult,
   hasSteps: boolean,
 ): string {
   const rows = steps.map(({ step, text, commands }) => [`${step}`, text, commands.join("; ")].map(printable));

@@ -29,7 +29,7 @@ export interface DriveRequest {
   readonly directory: string;
 }
 
-export interface Driven {
+export interface DriveResult {
   readonly library: string;
   readonly property: string;
   readonly answer: Answer;
@@ -95,13 +95,13 @@ function expectDone(returned: unknown): void {
   if (returned instanceof Promise) throw new Error("a map must not be async");
 }
 
-export async function drive(request: DriveRequest): Promise<Driven> {
+export async function drive(request: DriveRequest): Promise<DriveResult> {
   const script = await readScript(request.trace, request.violation);
   const map = await loadMap(request.map, script);
   const { property } = script;
-  const steps: Driven["steps"][number][] = [];
+  const steps: DriveResult["steps"][number][] = [];
   // The first ending counts, even if a `try` in the map catches the error.
-  let ending = null as Pick<Driven, "answer" | "reason"> | null;
+  let ending = null as Pick<DriveResult, "answer" | "reason"> | null;
   const end = (answer: Answer, reason: string): never => {
     ending ??= { answer, reason };
     throw new Error("the replay has ended");

@@ -8,7 +8,7 @@ import { optionWords, parameterWords } from "../../check/options/option-table.ts
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { runInfo } from "../../check/prepare/model-info.ts";
-import { parametersForSteps, type Recorded } from "../../check/replay/former-model.ts";
+import { parametersForSteps, type RecordedScenario } from "../../check/replay/former-model.ts";
 import { muted } from "../../check/replay/scenario-model.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { withModelOf } from "../../check/upgrade/former-model.ts";
@@ -36,7 +36,7 @@ export interface Loading {
   /** Validates the spec before its parameters are resolved. */
   readonly check?: (spec: Spec) => void;
   /** Steps that may need a former model of the spec. */
-  readonly recorded?: Recorded;
+  readonly recorded?: RecordedScenario;
   /** Returns the model to explore in place of the given one. */
   readonly choose?: (model: Model, instantiate: () => Model) => Model;
   /** For a reload: the networks on which `m.ignore` must be off, as found by the previous background search. */

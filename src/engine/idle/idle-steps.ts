@@ -50,7 +50,7 @@ function needsIdleSteps(because: string): ObjectionError {
   return new ObjectionError({ reason: "needs-idle-steps", because });
 }
 
-interface Watched extends Basis {
+interface WatchedEngine extends Basis {
   readonly checks: Checks;
   readonly transitions: ActionEvaluations;
 }
@@ -61,12 +61,12 @@ export class IdleSteps {
   /** The budgets that the losses on these networks spend. */
   readonly lossBudgets: readonly StateVariable[];
   readonly #links: ReadonlySet<number>;
-  readonly #engine: Watched;
+  readonly #engine: WatchedEngine;
   readonly #specErrors: SpecErrors;
   readonly #fewer: FewerMessages;
 
   /** Installs the hooks of the reduction in `engine`. */
-  constructor(engine: Watched, specErrors: SpecErrors) {
+  constructor(engine: WatchedEngine, specErrors: SpecErrors) {
     const { model, parts, checks, transitions } = engine;
     this.#engine = engine;
     this.#specErrors = specErrors;

@@ -11,7 +11,7 @@ interface Write {
 }
 
 /** A write puts `id` at a position of the part in a slot. The position of the whole part is -1. */
-interface Stored {
+interface StoredId {
   readonly slot: number;
   readonly position: number;
   readonly id: number;
@@ -39,7 +39,7 @@ export function changesNothing(
 }
 
 /** Returns null if the result of the write depends on the old value. */
-function storedBy(parts: PartStore, { slot, code }: Write): Stored[] | null {
+function storedBy(parts: PartStore, { slot, code }: Write): StoredId[] | null {
   if (code < 0) return [{ slot, position: -1, id: -1 - code }];
   const { code: operation, operand } = parts.operations.operationOf(code);
   if (operation === "put" || operation === "drop") {

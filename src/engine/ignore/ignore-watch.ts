@@ -35,14 +35,14 @@ const CHANGES_LINKS = NOTE_TAGS.ignoreWatch.changesLinks;
 /** The sort position of a reason to restart. It precedes all spec errors, which the restarted search finds again. */
 export const RESTART_PLACE = -2;
 
-interface Watched extends Basis {
+interface WatchedEngine extends Basis {
   readonly checks: Checks;
   readonly transitions: Transitions;
   readonly ignored: IgnoredMessages;
 }
 
 /** Starts watching, and returns `checkSteps`. `selected`: the names of the checked properties; null for all. */
-export function watchIgnored(engine: Watched, specErrors: SpecErrors, selected: PropertySelection) {
+export function watchIgnored(engine: WatchedEngine, specErrors: SpecErrors, selected: PropertySelection) {
   const { model, parts, checks, transitions, ignored } = engine;
   if (ignored.learned === null)
     want(off([...model.learnedNetworks], "a search on a cluster cannot learn the test"));

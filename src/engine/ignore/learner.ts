@@ -1,12 +1,12 @@
 /**
- * The test of an `m.ignore` that the spec declares without one. It is learned in rounds, and each round is a search.
+ * The test of an `m.ignore` that the spec declares without one. It is learned in attempts, and each attempt is a search.
  *
- * Within a round the test is fixed: a message is dropped if its delivery has no effect now (no-effect.ts), unless an
- * earlier round has found that it must be kept. The workers note each drop, and each change of a receiver's variable.
- * The changes form a graph on the values of that variable. The round is refuted if a message was dropped at a value from
- * which the graph leads to a value that would not drop it. The next round keeps the message at all such values.
+ * Within an attempt the test is fixed: a message is dropped if its delivery has no effect now (no-effect.ts), unless an
+ * earlier attempt has found that it must be kept. The workers note each drop, and each change of a receiver's variable.
+ * The changes form a graph on the values of that variable. The attempt is refuted if a message was dropped at a value from
+ * which the graph leads to a value that would not drop it. The next attempt keeps the message at all such values.
  *
- * A round that is not refuted has missed nothing. Take a behaviour that keeps all messages, and assume that the round
+ * An attempt that is not refuted has missed nothing. Take a behaviour that keeps all messages, and assume that the attempt
  * has followed it up to some step. Then the graph has all changes so far, so delivering a dropped message has no effect.
  * Any other step is also possible without the dropped messages, or ignore-watch.ts would have switched `m.ignore` off.
  *
@@ -15,7 +15,7 @@
  */
 
 import { ObjectionError } from "../../plan/objection-error.ts";
-import type { Learned } from "../../spec/state/ignoring.ts";
+import type { MessagesToKeep } from "../../spec/state/ignoring.ts";
 import type { Engine } from "../engine.ts";
 import { KeySet } from "../key-set.ts";
 import { NOTE_TAGS } from "../parts/note-tags.ts";
@@ -25,13 +25,13 @@ import { type Renaming, swapsOf } from "../symmetry/renamings.ts";
 import type { LearnedTest, Link } from "./ignored.ts";
 import { NoEffect } from "./no-effect.ts";
 
-export const FIRST_ATTEMPT: Learned = { rounds: 1, kept: [], keptTypes: [] };
+export const FIRST_ATTEMPT: MessagesToKeep = { rounds: 1, kept: [], keptTypes: [] };
 
-/** From this round on, a wrong drop keeps all messages of its type. Otherwise each message could cost a round. */
-const TYPES_FROM_ROUND = 3;
+/** From this attempt on, a wrong drop keeps all messages of its type. Otherwise each message could cost an attempt. */
+const TYPES_FROM_ATTEMPT = 3;
 
-/** A round that is refuted before its end has learned less, so this many such rounds do not count. */
-const EARLY_ROUNDS_MAX = 8;
+/** An attempt that is refuted before its end has learned less, so this many such attempts do not count. */
+const EARLY_ATTEMPTS_MAX = 8;
 
 /** The tags of notes (see `saveNote`): [change, slot, after, before] and [drop, ordinal of the link, message, value]. */
 const NOTE = NOTE_TAGS.learner;
@@ -43,7 +43,7 @@ type Triples = Map<number, Set<number>>[];
 
 export class Learner implements LearnedTest {
   readonly #engine: Engine;
-  readonly #learned: Learned;
+  readonly #learned: MessagesToKeep;
   readonly #kept: ReadonlySet<number>;
   readonly #noEffect: NoEffect;
   /** The notes that this worker has saved. Looking here is faster than saving a note again. */
@@ -83,7 +83,7 @@ export class Learner implements LearnedTest {
     this.#engine.parts.saveNote([tag, at, first, second]);
   }
 
-  /** Tests all drops of the round so far. Returns null if none is refuted, and "unknown" if `mustEnd` cut it short. */
+  /** Tests all drops of the attempt so far. Returns null if none is refuted, and "unknown" if `mustEnd` cut it short. */
   verify(mustEnd: () => boolean, isEarly = false): ObjectionError | "unknown" | null {
     const { parts, ignored } = this.#engine;
     const earlier = this.#closed(NOTE.change, mustEnd, ([slot, after, before], swap) => {
@@ -96,8 +96,8 @@ export class Learner implements LearnedTest {
       return [link.ordinal, parts.renameMessage(slot, message, swap), parts.rename(by.ordinal, value, swap)];
     });
     if (earlier === null || drops === null) return "unknown";
-    const { rounds, earlyRounds = 0 } = this.#learned;
-    const early = Math.min(earlyRounds + Number(isEarly), EARLY_ROUNDS_MAX);
+    const { rounds: attempts, earlyRounds: earlyBefore = 0 } = this.#learned;
+    const early = Math.min(earlyBefore + Number(isEarly), EARLY_ATTEMPTS_MAX);
     const [kept, keptTypes] = [new Set(this.#kept), new Set(this.#learned.keptTypes)];
     let isRefuted = false;
     for (const link of ignored.links)
@@ -110,7 +110,7 @@ export class Learner implements LearnedTest {
         for (const value of needing) for (const before of graph.get(value) ?? []) needing.add(before);
         if (![...dropped].some((value) => needing.has(value))) continue;
         isRefuted = true;
-        if (rounds - early >= TYPES_FROM_ROUND) keptTypes.add(this.#typeOf(link, message));
+        if (attempts - early >= TYPES_FROM_ATTEMPT) keptTypes.add(this.#typeOf(link, message));
         else for (const value of needing) if (isIgnored(value)) kept.add(this.#hashOf(link, message, value));
       }
     if (!isRefuted) return null;
@@ -118,7 +118,7 @@ export class Learner implements LearnedTest {
     return new ObjectionError({
       reason: "wrong-drop",
       because: "m.ignore dropped a message that has an effect later",
-      learned: { rounds: rounds + 1, earlyRounds: early, ...keeps },
+      learned: { rounds: attempts + 1, earlyRounds: early, ...keeps },
     });
   }
 
@@ -142,7 +142,7 @@ export class Learner implements LearnedTest {
     return all;
   }
 
-  /** Returns a 53-bit hash of the contents of a message and a value. Unlike their ids, it is the same in every round. */
+  /** Returns a 53-bit hash of the contents of a message and a value. Unlike their ids, it is the same in every attempt. */
   #hashOf({ slot, by }: Link, message: number, value: number): number {
     const { parts, memory } = this.#engine;
     const [one, other] = [parts.rowOf(parts.messageKindAt(slot), message), parts.rowOf(by.ordinal, value)];

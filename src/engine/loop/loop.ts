@@ -22,13 +22,13 @@ import { createKeptLinks } from "./kept-links.ts";
 import { recompiled } from "./recompiled.ts";
 import { createRepresentatives, type Representatives } from "./representatives.ts";
 import { createResults } from "./results.ts";
-import { createStored, type Stored } from "./stored.ts";
+import { createStored, type SuccessorStore } from "./stored.ts";
 import { createSuccessors, type LoopEvents } from "./successors.ts";
 
 export interface Loop {
   readonly batch: OpenBatch;
   readonly representatives: Representatives;
-  readonly stored: Stored;
+  readonly stored: SuccessorStore;
   /** Reloads the bit layout of states and starts an empty batch. Called after a barrier. */
   refresh(): void;
   clear(): void;

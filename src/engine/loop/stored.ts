@@ -6,7 +6,7 @@ import { fixedWords, type OpenBatch } from "./batch.ts";
 /** The id of a pair that is not stored. */
 const MISSING = -1;
 
-export interface Stored {
+export interface SuccessorStore {
   /** Reserves room for all successors of the batch until `store`. Returns false if a table must grow first. */
   readonly reserve: () => boolean;
   /** Stores the representatives in `batch.fresh`. Returns how many are new. */
@@ -15,7 +15,7 @@ export interface Stored {
   readonly lookUp: () => void;
 }
 
-export function createStored(batch: OpenBatch, table: StateTable): Stored {
+export function createStored(batch: OpenBatch, table: StateTable): SuccessorStore {
   const { roots, inner } = table;
   const own = {
     rootPairs: roots.pairs,

@@ -34,26 +34,27 @@ export class Barrier {
   /** Waits for all workers; `serial` runs in one of them while the others wait. */
   meet(serial: () => void): void {
     const control = this.#control;
-    const round = Atomics.load(control, CONTROL.round);
+    const generation = Atomics.load(control, CONTROL.generation);
     // Every worker does this atomic add, so the last one to arrive sees all earlier writes of the others.
     if (Atomics.add(control, CONTROL.arrived, 1) === this.size - 1) {
       try {
         serial();
       } finally {
         Atomics.store(control, CONTROL.arrived, 0);
-        // Pairs with the loads of `round` below and in `join`, so waiting workers see the serial section's writes.
-        Atomics.add(control, CONTROL.round, 1);
-        Atomics.notify(control, CONTROL.round);
+        // Pairs with the loads of `generation` below and in `join`, so waiting workers see the serial section's writes.
+        Atomics.add(control, CONTROL.generation, 1);
+        Atomics.notify(control, CONTROL.generation);
       }
       return;
     }
-    while (Atomics.load(control, CONTROL.round) === round) Atomics.wait(control, CONTROL.round, round);
+    while (Atomics.load(control, CONTROL.generation) === generation)
+      Atomics.wait(control, CONTROL.generation, generation);
   }
 
-  /** Admits all workers that have asked to join, from the next round on. Call it in the serial section. */
+  /** Admits all workers that have asked to join, from the next generation on. Call it in the serial section. */
   admit(): void {
     const control = this.#control;
-    control[CONTROL.joinedAt] = control[CONTROL.round] + 1;
+    control[CONTROL.joinedAt] = control[CONTROL.generation] + 1;
     // Pairs with the addition in `join`.
     control[CONTROL.joined] = Atomics.load(control, CONTROL.joining);
   }
@@ -65,9 +66,9 @@ export class Barrier {
     this.#rank = this.#together + before;
     Atomics.store(control, CONTROL.pause, 1);
     for (;;) {
-      const round = Atomics.load(control, CONTROL.round);
-      if (control[CONTROL.joined] > before && round >= control[CONTROL.joinedAt]) return;
-      Atomics.wait(control, CONTROL.round, round);
+      const generation = Atomics.load(control, CONTROL.generation);
+      if (control[CONTROL.joined] > before && generation >= control[CONTROL.joinedAt]) return;
+      Atomics.wait(control, CONTROL.generation, generation);
     }
   }
 }

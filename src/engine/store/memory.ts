@@ -7,9 +7,9 @@
 
 /** The control words of the engine and the worker loop. Each is written with Atomics or in the serial section. */
 export const CONTROL = {
-  /** Barrier: the number of workers that have arrived, and the number of the current round. */
+  /** Barrier: the number of workers that have arrived, and the number of the current generation. */
   arrived: 0,
-  round: 1,
+  generation: 1,
   /** 1 if a thread asks all workers to come to the barrier before the level ends. */
   pause: 2,
   /** Why the search has to end early; see engine/stop.ts. Written by any thread. */
@@ -48,7 +48,7 @@ export const CONTROL = {
   stoppedBy: 61,
   /** 1 while tables grow or state files are in use. Both can be slow, so the watchdog allows more time. */
   makingRoom: 62,
-  /** Barrier: how many late workers have asked to join, how many were admitted, and the round when they start. */
+  /** Barrier: how many late workers have asked to join, how many were admitted, and the generation when they start. */
   joining: 63,
   joined: 64,
   joinedAt: 65,
@@ -166,15 +166,17 @@ function words(bytes: number): Int32Array {
 }
 
 /** The parts of SharedMemory that decide the size of a savepoint. */
-type Copied = Record<"headers" | "partCounts" | "tables" | "files", Int32Array> & { statsStride: number };
+type SavedMemory = Record<"headers" | "partCounts" | "tables" | "files", Int32Array> & {
+  statsStride: number;
+};
 
 /** Returns the size in words of an in-memory savepoint without its deferred states; see savepoint.ts. */
-export function copiedWords({ statsStride, headers, partCounts, tables, files }: Copied): number {
+export function copiedWords({ statsStride, headers, partCounts, tables, files }: SavedMemory): number {
   const copies = headers.length + partCounts.length + tables.length + files.length;
   return HEADER_WORDS + 2 * statsStride + CONTROL_WORDS + copies;
 }
 
-export function savepointWords(memory: Copied): number {
+export function savepointWords(memory: SavedMemory): number {
   return copiedWords(memory) + DEFERRED_MAX;
 }
 

@@ -14,7 +14,7 @@ import { codeBesideNames } from "./named-code.ts";
 
 type Helpers = ReadonlyMap<string, readonly string[]>;
 
-interface Named {
+interface NamedDeclaration {
   readonly name: string;
   readonly location: SourceLocation | null;
 }
@@ -24,7 +24,7 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
   const texts = isTypeScript ? declaredTexts(bundle.file, readPrinted(bundle.file), model) : [];
   const helpers = isTypeScript ? helpersAmong(texts, model) : definitionsIn(bundle.inputs.filter(isTla));
   const plain = normalizerFor(bundle);
-  const declared = (kind: string, { name, location }: Named, text: string): Declaration => ({
+  const declared = (kind: string, { name, location }: NamedDeclaration, text: string): Declaration => ({
     kind,
     name,
     text: plain(text),

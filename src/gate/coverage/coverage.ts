@@ -33,7 +33,7 @@ export function checkAllowances(
   without: (shortcuts: readonly string[]) => Model,
 ): void {
   const isMerged = (action: string): boolean =>
-    orElse(() => without([...model.reductionsOn.keys()]).actions, []).some(({ name }) => name === action);
+    orElse(() => without([...model.shortcutsOn.keys()]).actions, []).some(({ name }) => name === action);
   const known: Readonly<Record<keyof Allowances, readonly { readonly name: string }[]>> = {
     neverEnabled: model.actions,
     vacuous: model.properties.filter(

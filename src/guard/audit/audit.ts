@@ -64,7 +64,7 @@ const SAVED_LEAST = 8;
 
 const NOTHING: readonly Read[] = [];
 
-type Plan = Pick<AuditPlan, "isChosen" | "isFull" | "isSample" | "verified">;
+type AuditChoices = Pick<AuditPlan, "isChosen" | "isFull" | "isSample" | "verified">;
 
 /** An evaluation under a renaming, with the hash of its renamed input. */
 interface Form {
@@ -83,14 +83,14 @@ export class Audit {
   isActive = true;
   readonly plain: ReturnType<typeof plainAudit>;
   readonly #context: AuditContext;
-  readonly #plan: Plan;
+  readonly #plan: AuditChoices;
   readonly #specErrors: SpecErrors;
   readonly #renamings: AuditRenamings;
   readonly #renamedInstances: readonly RenamedInstances<Instance>[];
   /** For each function of the spec: the evaluations to repeat at the end of the search. */
   readonly #saved: RepeatableEvaluation[][];
 
-  constructor(context: AuditContext, plan: Plan, specErrors: SpecErrors) {
+  constructor(context: AuditContext, plan: AuditChoices, specErrors: SpecErrors) {
     const { model, parts, transitions } = context;
     this.#context = context;
     this.#renamings = new AuditRenamings(model, parts.names);

@@ -301,7 +301,7 @@ export function checkReport(
     reached: result.reached,
     coverage: result.coverage,
     audit: result.audit ?? null,
-    secondOpinion: result.secondOpinion ?? null,
+    secondOpinion: result.crossCheck ?? null,
     ...(result.inOrder === undefined ? {} : { inOrder: result.inOrder }),
     warnings: warningsOf(run, result),
     ...noteFields(run.notes, run.notePolicy),

@@ -14,7 +14,7 @@ import { conclusionOf, judgementOf } from "../conclusion.ts";
 import { plural } from "../layout.ts";
 import { type NotePolicy, notesInWords, notesOf, type ReportedNote } from "../notes.ts";
 import { printable } from "../printable.ts";
-import { type RunInfo, unsoundReduction, whyNotChecked } from "../run-info.ts";
+import { type RunInfo, unsoundShortcut, whyNotChecked } from "../run-info.ts";
 import { repositoryPath } from "../source-root.ts";
 import { paintFor } from "../text/style.ts";
 import { textReport } from "../text/text.ts";
@@ -287,7 +287,7 @@ function violationCase(
 }
 
 function undecided({ run, result }: ReportInput): string {
-  const why = unsoundReduction(run, result);
+  const why = unsoundShortcut(run, result);
   if (why !== null) return `undecided: ${why}`;
   return result.violations.length > 0 && result.stopped === null
     ? "undecided: the search ended at the first violation; use --continue to check the remaining properties"

@@ -2,7 +2,7 @@
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import { judgementOf } from "../conclusion.ts";
 import { grouped, listed, plural } from "../layout.ts";
-import { dependencyText, isLeftOut, type RunInfo, unsoundReduction } from "../run-info.ts";
+import { dependencyText, isLeftOut, type RunInfo, unsoundShortcut } from "../run-info.ts";
 
 function named({ properties }: SearchResult, verdict: PropertyResult["verdict"]): string[] {
   return properties.filter((property) => property.verdict === verdict).map(({ name }) => name);
@@ -34,7 +34,7 @@ export function undecidedInWords(run: RunInfo, result: SearchResult): string[] {
   const { length } = named(result, "undecided");
   if (result.violations.length === 0 || length === 0) return [];
   const count = length === 1 ? "1 property is undecided" : `${length} properties are undecided`;
-  const why = unsoundReduction(run, result);
+  const why = unsoundShortcut(run, result);
   if (why !== null) return [`${count}: ${why}`];
   // A failed test of the rounds leaves them undecided even with --continue.
   if (run.unlimitedRounds !== undefined) return [`${count}; repair the violation, and check again`];
@@ -130,7 +130,7 @@ const NO_CROSS_CHECK = "dscheck skipped its self-test (a cross-check of sample s
 
 /** Describes the audit of symmetry and purity, and the cross-check. */
 function auditInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
-  const { audit, secondOpinion: crossCheck, states, inOrder } = result;
+  const { audit, crossCheck, states, inOrder } = result;
   const texts: string[] = [];
   // A TLA+ spec may have nothing to audit, because only evaluations that may break symmetry are audited.
   const hasAudit = audit !== undefined && (audit.runs > 0 || run.declared.notation === undefined);

@@ -18,11 +18,11 @@ export function isLarge({ states }: SearchResult): boolean {
 }
 
 /** Whether a report names the shortcuts that are off. */
-export function namesShortcuts({ reductionRemedies }: RunInfo, result: SearchResult): boolean {
+export function namesShortcuts({ shortcutRemedies }: RunInfo, result: SearchResult): boolean {
   return (
     isTooLarge(result) ||
     result.stopped?.by === "interrupt" ||
-    (isLarge(result) && reductionRemedies !== undefined)
+    (isLarge(result) && shortcutRemedies !== undefined)
   );
 }
 
@@ -35,16 +35,16 @@ export function ignoreAdvice({ withoutIgnore = [] }: RunInfo, { reduce }: Search
 }
 
 /** Names the reductions that the spec has switched off, and the remedies that it offers for them. */
-export function reductionAdvice(run: RunInfo): string[] {
-  const { reductionsOff = [], reductionRemedies = {} } = run;
-  if (reductionsOff.length === 0) return [];
-  const isOne = reductionsOff.length === 1;
-  const remedies = [...new Set(Object.values(reductionRemedies))].map((remedy) => {
-    const names = reductionsOff.filter((name) => reductionRemedies[name] === remedy);
-    const which = names.length < reductionsOff.length ? quoted(names) : isOne ? "it" : "them";
+export function shortcutAdvice(run: RunInfo): string[] {
+  const { shortcutsOff = [], shortcutRemedies = {} } = run;
+  if (shortcutsOff.length === 0) return [];
+  const isOne = shortcutsOff.length === 1;
+  const remedies = [...new Set(Object.values(shortcutRemedies))].map((remedy) => {
+    const names = shortcutsOff.filter((name) => shortcutRemedies[name] === remedy);
+    const which = names.length < shortcutsOff.length ? quoted(names) : isOne ? "it" : "them";
     return `To switch ${which} on, ${remedy}.`;
   });
-  const off = isOne ? `shortcut ${quoted(reductionsOff)} is` : `shortcuts ${quoted(reductionsOff)} are`;
+  const off = isOne ? `shortcut ${quoted(shortcutsOff)} is` : `shortcuts ${quoted(shortcutsOff)} are`;
   return [[`The ${off} off, which adds states.`, ...remedies, ...whyOff(run)].join(" ")];
 }
 
@@ -57,16 +57,16 @@ function whyOff({
   spec,
   parameters,
   shortcutNeeds,
-  reductionsOff = [],
-  reductionRemedies = {},
+  shortcutsOff = [],
+  shortcutRemedies = {},
 }: RunInfo): string[] {
   if (shortcutNeeds === undefined) return [];
   const texts = shortcutNeeds.map(({ names, changes }) => {
     const causes = Object.keys(changes).map((name) => `${name}=${parameters[name]}`);
     return `${listed(causes)} ${causes.length === 1 ? "switches" : "switch"} ${quoted(names)} off.`;
   });
-  const explained = [...Object.keys(reductionRemedies), ...shortcutNeeds.flatMap(({ names }) => names)];
-  const others = reductionsOff.filter((name) => !explained.includes(name));
+  const explained = [...Object.keys(shortcutRemedies), ...shortcutNeeds.flatMap(({ names }) => names)];
+  const others = shortcutsOff.filter((name) => !explained.includes(name));
   return others.length === 0 ? texts : [...texts, `The code of ${spec} switches ${quoted(others)} off.`];
 }
 

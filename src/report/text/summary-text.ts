@@ -19,7 +19,7 @@ import {
   learningInWords,
   namesShortcuts,
   reduceAdvice,
-  reductionAdvice,
+  shortcutAdvice,
   speedAdvice,
 } from "./speed-advice.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
@@ -62,7 +62,7 @@ export function summaryLines(
     ...advise("Outlook"),
     ...advise("Unbounded"),
     ...row("Smaller", [
-      ...(namesShortcuts(run, result) ? reductionAdvice(run) : []),
+      ...(namesShortcuts(run, result) ? shortcutAdvice(run) : []),
       ...(isTooLarge(result)
         ? [smallerModel(run, result, options)]
         : isLarge(result)

@@ -34,7 +34,7 @@ export function objectionOfAttempt(outcome: SearchOutcome): Objection | null {
 
 /** An error is an objection too, because a reduction may have caused it. */
 export function objectionOfFailure(failure: Halt, statesSearched: number): Objection | null {
-  const { objection, kind, message, falseIgnore, falseReduction: reduction } = failure;
+  const { objection, kind, message, falseIgnore, falseShortcut: reduction } = failure;
   if (objection !== undefined) return objection;
   if (kind === "system") return null;
   if (falseIgnore === undefined)

@@ -25,10 +25,10 @@ import type { SearchOptions } from "../result.ts";
 import type { Outcomes } from "../result-data.ts";
 import { AUDIT } from "./control.ts";
 
-/** The ends of a round after which another round is possible. Other limits would stop the next round at once. */
+/** The ends of an attempt after which another attempt is possible. Other limits would stop the next attempt at once. */
 const REPEATABLE: ReadonlySet<number> = new Set([STOP.none, STOP.depth, STOP.states]);
 
-/** A smaller round is verified only at its end, where the most is learned from it. */
+/** A smaller attempt is verified only at its end, where the most is learned from it. */
 const VERIFIED_EARLY_MIN = 2 ** 16;
 
 interface FinalChecksSetup {
@@ -150,7 +150,7 @@ export class AuditHooks {
 
   /**
    * Verifies the drops from queues whenever a level has doubled the number of states. A wrong drop unblocks the rest of
-   * its queue, so the round may reach impossible states, and never end. Runs in the serial section.
+   * its queue, so the attempt may reach impossible states, and never end. Runs in the serial section.
    */
   verifyEarly(stored: number): void {
     const { model, memory } = this.#engine;
@@ -161,7 +161,7 @@ export class AuditHooks {
     if (found !== null && found !== "unknown") this.#specErrors.note(RESTART_PLACE, found);
   }
 
-  /** Returns whether the learned test dropped only harmless messages. If not, this round gives no verdict. */
+  /** Returns whether the learned test dropped only harmless messages. If not, this attempt gives no verdict. */
   #verifyDrops(learner: Learner): boolean {
     const { control } = this.#engine.memory;
     const found = learner.verify(() => control[CONTROL.interrupt] !== STOP.none);
@@ -179,7 +179,7 @@ export class AuditHooks {
 
   get #hasCrossCheck(): boolean {
     if (this.#engine.model.frontEnd?.hasBehaviour === false) return false;
-    return this.#options.secondOpinion !== false && this.#setup.hasWholeLevels();
+    return this.#options.crossCheck !== false && this.#setup.hasWholeLevels();
   }
 
   #crossCheck(copy: Model): void {

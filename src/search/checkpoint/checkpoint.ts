@@ -23,7 +23,7 @@ import type { Splits } from "../../engine/split/plan.ts";
 import { CONTROL, headerOf, type SharedMemory, STATS } from "../../engine/store/memory.ts";
 import { PairTable } from "../../engine/store/pair-table.ts";
 import { beginningOf, type NamedWords, type Saved } from "../../engine/store/savepoint.ts";
-import type { IgnoreOff, Learned } from "../../spec/state/ignoring.ts";
+import type { IgnoreOff, MessagesToKeep } from "../../spec/state/ignoring.ts";
 import { AUDIT } from "../audit/control.ts";
 import { BFS } from "../bfs/control.ts";
 import { DISK } from "../disk/control.ts";
@@ -61,8 +61,8 @@ interface ModelSchema {
   readonly plans?: Splits;
   /** Absent unless `m.ignore` is switched off on some network. */
   readonly ignoreOff?: readonly IgnoreOff[];
-  /** Absent unless an `m.ignore` without a test is past its first round. */
-  readonly learned?: Learned;
+  /** Absent unless an `m.ignore` without a test is past its first attempt. */
+  readonly learned?: MessagesToKeep;
   /** The model's constructs that engines before 15 misread; absent if it has none. Their checkpoints then differ here. */
   readonly corrected?: readonly string[];
 }
@@ -75,7 +75,7 @@ export interface CheckpointSchema {
   readonly slotCount: number;
 }
 
-export function schemaOf(engine: Engine, learned?: Learned): CheckpointSchema {
+export function schemaOf(engine: Engine, learned?: MessagesToKeep): CheckpointSchema {
   const { model, parts, checks, transitions, ignored, findings, values } = engine;
   const renamed = new Set(parts.names.sets);
   const kinds = persistedKinds(parts);

@@ -32,7 +32,7 @@ const DEFAULTS = {
   secondsMax: null,
   keepGoing: true,
   audit: false,
-  secondOpinion: false,
+  crossCheck: false,
 } as const;
 
 /**

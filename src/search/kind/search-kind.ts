@@ -3,7 +3,7 @@
  * demands its row in TRAITS, and a case in every switch over the kinds.
  */
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
-import type { WalkRound } from "../walks/round.ts";
+import type { WalkBatch } from "../walks/batch.ts";
 
 export type SearchKind =
   | LevelsKind
@@ -52,10 +52,10 @@ export interface GuidedKind {
   readonly testsProgress?: true;
 }
 
-/** One round of the random walks of `--simulate`. The workers store no states, and report to `SearchHooks.onWalks`. */
+/** One batch of the random walks of `--simulate`. The workers store no states, and report to `SearchHooks.onWalks`. */
 export interface WalksKind {
   readonly name: "walks";
-  readonly round: WalkRound;
+  readonly batch: WalkBatch;
   /** Whether written `m.ignore` tests are off. Learned tests are always off. */
   readonly keepsIgnored: boolean;
 }

@@ -136,7 +136,7 @@ export function fairComponents(graph: FairGraph, renamings: Renamings, sought: S
     tau[component[0]] = 0;
     const todo = [component[0]];
     /** The permutations that the cycles through the first node apply. */
-    const rounds = new Set<number>();
+    const permutations = new Set<number>();
     for (let node = todo.pop(); node !== undefined; node = todo.pop()) {
       for (let step = startOf(node); step < endOf(node); step++) {
         const target = targetOf(node, step);
@@ -145,7 +145,7 @@ export function fairComponents(graph: FairGraph, renamings: Renamings, sought: S
         if (tau[target] === -1) {
           tau[target] = there;
           todo.push(target);
-        } else if (tau[target] !== there) rounds.add(composed(there, inverse(tau[target])));
+        } else if (tau[target] !== there) permutations.add(composed(there, inverse(tau[target])));
       }
     }
     const threads = new Map<number, { readonly key: number; readonly size: number }>();
@@ -154,7 +154,8 @@ export function fairComponents(graph: FairGraph, renamings: Renamings, sought: S
       const known = threads.get(first);
       if (known !== undefined) return known;
       const orbit = new Set([first]);
-      for (const member of orbit) for (const round of rounds) orbit.add(renamed(member, round));
+      for (const member of orbit)
+        for (const permutation of permutations) orbit.add(renamed(member, permutation));
       const thread = { key: Math.min(...orbit), size: orbit.size };
       for (const member of orbit) threads.set(member, thread);
       return thread;

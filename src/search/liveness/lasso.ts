@@ -45,7 +45,7 @@ interface Place {
   readonly change: Change | null;
 }
 
-interface Decided {
+interface DecidedGraph {
   readonly nodes: Nodes;
   readonly fairSteps: FairSteps;
   readonly property: TemporalProperty;
@@ -53,7 +53,7 @@ interface Decided {
 }
 
 /** Builds the lasso, given a path that ends in the state where the violation begins. */
-export function lassoOf({ start, steps }: Path, context: TraceContext, decided: Decided): Lasso {
+export function lassoOf({ start, steps }: Path, context: TraceContext, decided: DecidedGraph): Lasso {
   const { nodes, fairSteps, property, decision } = decided;
   const stepsByState = new Map<string, StateSteps>();
   const instance = brokenIn(steps.at(-1)?.to ?? start);

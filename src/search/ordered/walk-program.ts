@@ -1,7 +1,7 @@
 /** A worker's program for `dscheck tlc -simulate`. All workers walk, and then the first one reports for all. */
 import type { Engine } from "../../engine/engine.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
-import { configured, type Walked, type Walks } from "../../spec/model/ordered.ts";
+import { configured, type WalkerResults, type Walks } from "../../spec/model/ordered.ts";
 import type { Violation } from "../../step/trace.ts";
 import type { SearchOptions } from "../result.ts";
 import { dumpFile } from "./dump-file.ts";
@@ -11,7 +11,7 @@ import { WalkTeam } from "./walk-team.ts";
 
 export interface WalkerReport {
   readonly worker: number;
-  readonly walked: Walked;
+  readonly walked: WalkerResults;
   /** The main thread reports these itself if another worker never finishes. */
   readonly violations: readonly Violation[];
 }
@@ -22,7 +22,7 @@ export interface WalkLink {
   readonly board: SharedArrayBuffer;
   readonly send: (report: WalkerReport) => void;
   /** Waits for the results of all workers. Only the first worker receives them. */
-  readonly receive: () => Promise<readonly Walked[]>;
+  readonly receive: () => Promise<readonly WalkerResults[]>;
 }
 
 /** Call this before loading the spec. Only the first worker shows the output of assumptions and of Init. */

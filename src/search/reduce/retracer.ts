@@ -4,7 +4,7 @@ import type { BoxSpace } from "./box-space.ts";
 import { CENTRE } from "./components.ts";
 import type { Expansion } from "./expansion.ts";
 import { type Box, NONE } from "./local-sets.ts";
-import { narrowed, type Retraced, type Retracer } from "./witnesses.ts";
+import { narrowed, type RetracedPath, type Retracer } from "./witnesses.ts";
 
 export class StepRetracer implements Retracer {
   readonly #space: BoxSpace;
@@ -28,7 +28,7 @@ export class StepRetracer implements Retracer {
     return this.#route(starts, target);
   }
 
-  back(parent: Box, target: Box): Retraced | null {
+  back(parent: Box, target: Box): RetracedPath | null {
     const routeFrom = (box: Box): Box[] | null => this.#route(this.#expansion.expand(box, parent), target);
     const source = narrowed(this.#space.sets, parent, (box) => routeFrom(box) !== null);
     const route = routeFrom(source);

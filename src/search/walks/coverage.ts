@@ -1,7 +1,8 @@
 /** Counts what one worker's walks cover, and reports it to the main thread a few times a second. */
+
+import { emptyReport, type WalkReport } from "./batch.ts";
 import { addAnswers, hasResult } from "./progress/answers.ts";
 import type { SampledTest } from "./progress/sampling.ts";
-import { emptyReport, type WalkReport } from "./round.ts";
 import type { Path, WalkedSystem } from "./system.ts";
 
 const REPORT_MS = 200;

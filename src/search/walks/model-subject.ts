@@ -1,10 +1,11 @@
-/** One worker's walks on an ordinary model, and on its variants if the round varies the parameters. */
+/** One worker's walks on an ordinary model, and on its variants if the batch varies the parameters. */
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { reserve } from "../reserve.ts";
 import type { SearchOptions } from "../result.ts";
 import { memoryNeeds, wipeMemory } from "../worker.ts";
+import type { Route, WalkBatch, WalkScope } from "./batch.ts";
 import { withoutFaults, withSingleFaults } from "./fewer-faults.ts";
 import { guideOf } from "./guide.ts";
 import {
@@ -19,7 +20,6 @@ import { type ProgressFinding, pathOf } from "./progress/progress-test.ts";
 import { Reproduction } from "./progress/reproduction.ts";
 import { ProgressSampling, type SampledTest, testedProperties } from "./progress/sampling.ts";
 import type { Random } from "./random.ts";
-import type { Route, WalkRound, WalkScope } from "./round.ts";
 import { drawSchedule } from "./schedule.ts";
 import { Shrinker } from "./shrink.ts";
 import { depthOfWalks, type Shrinking, type Subject, type WalkerSetup } from "./subject.ts";
@@ -51,7 +51,7 @@ export class ModelSubject implements Subject<Ids> {
   readonly givenSizes: WalkScope["givenSizes"];
   readonly staleStepsMax = Number.POSITIVE_INFINITY;
   readonly #setup: WalkerSetup;
-  readonly #round: WalkRound;
+  readonly #batch: WalkBatch;
   readonly #variants: Variants | null;
   /** The variants for the progress test; null if there is no such test, or nothing is varied. */
   readonly #liveVariants: Variants | null;
@@ -72,20 +72,20 @@ export class ModelSubject implements Subject<Ids> {
   /** Null until a walk needs the answer. */
   #suitsTurns: boolean | null = null;
 
-  constructor(setup: WalkerSetup, round: WalkRound) {
+  constructor(setup: WalkerSetup, batch: WalkBatch) {
     const { spec, given, options } = setup;
     this.#setup = setup;
-    this.#round = round;
+    this.#batch = batch;
     this.#last = { variant: given, keepsIgnored: false };
     const isStopped = (): boolean => setup.memory.control[CONTROL.interrupt] !== STOP.none;
-    this.#progress = new ProgressSampling(given.model, options, round, isStopped);
-    const { choice, dependencies } = round;
-    this.#variants = round.varies
+    this.#progress = new ProgressSampling(given.model, options, batch, isStopped);
+    const { choice, dependencies } = batch;
+    this.#variants = batch.varies
       ? new Variants(spec, given, options.properties, { choice, dependencies })
       : null;
     // Generous budgets may outlast a walk, which then misses a bug that needs a spent budget.
     this.#untested = [...new Set([given, ...(this.#variants?.generous() ?? [])])];
-    const testsVariants = round.varies && testedProperties(given.model, options).length > 0;
+    const testsVariants = batch.varies && testedProperties(given.model, options).length > 0;
     this.#liveVariants = testsVariants
       ? new Variants(spec, given, options.properties, { choice, dependencies, isForLiveness: true })
       : null;
@@ -94,7 +94,7 @@ export class ModelSubject implements Subject<Ids> {
     const isOnlyTested = tolerable !== undefined && this.#progress.isExclusive;
     this.#walked = isOnlyTested ? this.#tested : [...new Set([...this.#untested, ...this.#tested])];
     this.#withFewerFaults =
-      this.#variants !== null && round.dropsFaults
+      this.#variants !== null && batch.dropsFaults
         ? withFewerFaults(this.#variants, isOnlyTested ? this.#tested : this.#untested)
         : [];
     this.varied = variedValues([...this.#walked, ...this.#withFewerFaults]);
@@ -123,9 +123,9 @@ export class ModelSubject implements Subject<Ids> {
 
   /** Turns postpone all faults. So they serve only the broad walks of `--vary`, and a test of progress without faults. */
   #hasTurns(walk: number): boolean {
-    if (!mayHaveTurns(walk) || this.#round.omitsTurns) return false;
+    if (!mayHaveTurns(walk) || this.#batch.omitsTurns) return false;
     const { given, keepsIgnored } = this.#setup;
-    const isWanted = this.#progress.isExclusive ? !hasFaults(given.model) : this.#round.varies;
+    const isWanted = this.#progress.isExclusive ? !hasFaults(given.model) : this.#batch.varies;
     this.#suitsTurns ??= isWanted && hasRivals(this.#systemOf(given, keepsIgnored));
     return this.#suitsTurns;
   }
@@ -173,7 +173,7 @@ export class ModelSubject implements Subject<Ids> {
     const variant = this.#lastWalked;
     const system = this.#systems.get(variant)!;
     const isOver = (): boolean => shrinking.mustStop() || system.engine.parts.fill > FILL_WHILE_SHRINKING;
-    const reproduction = new Reproduction(finding, this.#round.known, isOver);
+    const reproduction = new Reproduction(finding, this.#batch.known, isOver);
     const report = (found: Reproduced): void =>
       onRoute({ ...this.#routeOf(found, true), testsProgress: true });
     const isReported = (found: Reproduced): boolean => {
@@ -188,7 +188,7 @@ export class ModelSubject implements Subject<Ids> {
       path: new Shrinker(system, random, () => isOver() || reproduction.isSpent).shrunk(best.path),
     };
     if (isReported(shrunk)) best = shrunk;
-    if (this.#liveVariants === null || this.#round.refuted.includes(finding.failure)) return;
+    if (this.#liveVariants === null || this.#batch.refuted.includes(finding.failure)) return;
     const systemOf = (other: Variant): ModelSystem => reproduction.watch(this.#newSystem(other, true, null));
     const depthMax = depthOfWalks(this.#setup.options);
     isReported(
@@ -236,7 +236,7 @@ export class ModelSubject implements Subject<Ids> {
     if (old !== null) wipeMemory(old.engine.memory);
     const engineCount = this.#walked.length + this.#withFewerFaults.length + this.#keeping.size;
     const memory = old?.engine.memory ?? engineMemory(model, options, engineCount);
-    return new ModelSystem(model, memory, { ...options, known: this.#round.known });
+    return new ModelSystem(model, memory, { ...options, known: this.#batch.known });
   }
 }
 

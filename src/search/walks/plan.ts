@@ -13,9 +13,9 @@ export interface PlannedStep {
   readonly node: number;
 }
 
-export type Plan = readonly PlannedStep[];
+export type PlannedSteps = readonly PlannedStep[];
 
-export function planOf(steps: readonly Step<unknown>[]): Plan {
+export function planOf(steps: readonly Step<unknown>[]): PlannedSteps {
   return steps.map(({ offer: { move, content }, outcome, node }) => ({ move, content, outcome, node }));
 }
 
@@ -33,7 +33,7 @@ export class Follower<State> {
   }
 
   /** Keeps the first `keptCount` steps of a path, and then follows `plan` until it ends or something fails. */
-  follow({ start, steps: old }: Path<State>, keptCount: number, plan: Plan): Path<State> {
+  follow({ start, steps: old }: Path<State>, keptCount: number, plan: PlannedSteps): Path<State> {
     const system = this.#system;
     const steps = old.slice(0, keptCount);
     let state = steps.at(-1)?.to ?? system.starts[start];
@@ -51,7 +51,7 @@ export class Follower<State> {
   }
 
   /** Returns a plan with other node names, without the moves that this system lacks. It may come from another system. */
-  renamed(plan: Plan, names: ReadonlyMap<string, string>): Plan {
+  renamed(plan: PlannedSteps, names: ReadonlyMap<string, string>): PlannedSteps {
     return plan.flatMap((planned) => {
       const move = this.#moves.get(planned.move.words.map((word) => names.get(word) ?? word).join("\n"));
       return move === undefined ? [] : [{ ...planned, move }];

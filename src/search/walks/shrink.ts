@@ -5,7 +5,7 @@
  * takes a detour. So the shrinker also changes the path at random, and deletes steps from each variant that still fails.
  * Its limits count steps and not time, so every run gives the same result.
  */
-import { Follower, type Plan, planOf } from "./plan.ts";
+import { Follower, type PlannedSteps, planOf } from "./plan.ts";
 import type { Random } from "./random.ts";
 import { MixedSchedule } from "./schedule.ts";
 import type { Path, Step, System } from "./system.ts";
@@ -105,7 +105,7 @@ export class Shrinker<State> {
     return detour.failure === null ? this.#follower.follow(detour, detour.steps.length, plan) : detour;
   }
 
-  #changed(plan: Plan): Plan {
+  #changed(plan: PlannedSteps): PlannedSteps {
     const random = this.#random;
     if (plan.length === 0) return plan;
     const at = random.below(plan.length);
@@ -122,7 +122,7 @@ export class Shrinker<State> {
   }
 
   /** Lets one node take the steps of another, or swaps the two. */
-  #withOtherNode(plan: Plan): Plan {
+  #withOtherNode(plan: PlannedSteps): PlannedSteps {
     const { nodes } = this.#system;
     if (nodes.length < 2) return plan;
     const [one, other] = [this.#random.pick(nodes), this.#random.pick(nodes)];

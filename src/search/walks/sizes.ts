@@ -3,7 +3,7 @@
 import type { Spec } from "../../spec/define-spec.ts";
 import { isAny } from "../../spec/faults/amounts.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { FixedSizes, ParameterValues } from "./round.ts";
+import type { FixedSizes, ParameterValues } from "./batch.ts";
 
 /** A spec may refuse the next values, for example all but those of the form 3f + 1. */
 const PROBED_CHANGES = [1, -1, 2, -2, 3, -3];

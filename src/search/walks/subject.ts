@@ -2,10 +2,10 @@
 import type { SharedMemory } from "../../engine/store/memory.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { SearchOptions } from "../result.ts";
-import type { Caused } from "./causes/traced.ts";
+import type { Route, WalkReport, WalkScope } from "./batch.ts";
+import type { CausedFailure } from "./causes/traced.ts";
 import type { SampledTest } from "./progress/sampling.ts";
 import type { Random } from "./random.ts";
-import type { Route, WalkReport, WalkScope } from "./round.ts";
 import type { Path, WalkedSystem } from "./system.ts";
 import type { Variant } from "./variants.ts";
 import type { Schedule } from "./walk.ts";
@@ -34,8 +34,8 @@ export interface Examining extends Omit<Shrinking, "onRoute"> {
   readonly onShrinking: (failure: string) => void;
 }
 
-export interface Examined {
-  /** The failure that ends the round, or null. */
+export interface ExaminedWalk {
+  /** The failure that ends the batch, or null. */
   readonly failure: string | null;
   /** Whether the walk has a failure whose cause was not determined. */
   readonly isSkipped: boolean;
@@ -47,7 +47,7 @@ export interface Subject<State> {
   readonly givenSizes?: WalkScope["givenSizes"];
   readonly alternatives?: WalkScope["alternatives"];
   readonly undivided?: WalkScope["undivided"];
-  /** Stale walks end a round only during this many first steps of a worker. */
+  /** Stale walks end a batch only during this many first steps of a worker. */
   readonly staleStepsMax: number;
   /** Returns the system for the walk with this number. The states of earlier walks become invalid. */
   nextSystem(random: Random, walk: number): WalkedSystem<State>;
@@ -55,14 +55,14 @@ export interface Subject<State> {
   /** Tests the temporal properties on the last walk, which has not failed. Returns null if this walk gets no test. */
   testProgress?(path: Path<State>, walk: number): SampledTest | null;
   /** Replaces the failure of the last walk by one with a new cause, if any. Returns null if causes are not named. */
-  examine?(path: Path<State>, examining: Examining): Examined | null;
+  examine?(path: Path<State>, examining: Examining): ExaminedWalk | null;
   /**
    * Shrinks the path of the last walk, or the finding of its progress test.
    * Reports a route even if shrinking throws. No walk may follow, unless `learn` comes first.
    */
   shrink(path: Path<State>, shrinking: Shrinking): void;
-  /** Lets the later walks of a continuing round pass a failure that a worker has traced. */
-  learn?(caused: Caused): void;
+  /** Lets the later walks of a continuing batch pass a failure that a worker has traced. */
+  learn?(caused: CausedFailure): void;
 }
 
 /** A walk keeps its states, so its length needs a limit even if --max-depth is huge. */

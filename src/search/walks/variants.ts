@@ -7,8 +7,8 @@ import type { Model } from "../../spec/model/model.ts";
 import { isByName, type PropertySelection, selectedAmong } from "../../spec/selection.ts";
 import { Stepper } from "../../step/stepper.ts";
 import { firstByKey } from "../../util/maps.ts";
+import type { ParameterValues, VariedChoice } from "./batch.ts";
 import { type Dependencies, NO_DEPENDENCIES, scaledQuorums } from "./dependencies/dependencies.ts";
-import type { ParameterValues, VariedChoice } from "./round.ts";
 import { Sizes } from "./sizes.ts";
 
 /** Walks try these numbers of nodes besides the given one, if the spec allows them. */

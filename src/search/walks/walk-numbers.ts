@@ -1,12 +1,13 @@
 /**
- * Hands out the numbers of a round's walks, so that the walks which count are the same for any number of workers.
+ * Hands out the numbers of a batch's walks, so that the walks which count are the same for any number of workers.
  *
- * A walk starts only if the walks before it are certain to leave some of the round's budget. So a running walk reserves
+ * A walk starts only if the walks before it are certain to leave some of the batch's budget. So a running walk reserves
  * the states of a walk of full length. A worker that finds the budget reserved ends; the last worker sees the exact sum.
  * A walk counts only when all walks before it have ended without a failure.
  */
+
+import type { WalkBatch } from "./batch.ts";
 import { WALKS } from "./control.ts";
-import type { WalkRound } from "./round.ts";
 import { depthOfWalks, type WalkerSetup } from "./subject.ts";
 
 const POLL_MS = 5;
@@ -18,11 +19,11 @@ export class WalkNumbers {
   readonly #statesMax: number | null;
   readonly #walkStatesMax: number;
 
-  constructor({ memory, worker, options }: WalkerSetup, round: WalkRound) {
+  constructor({ memory, worker, options }: WalkerSetup, batch: WalkBatch) {
     this.#control = memory.control;
-    this.#walking = new Int32Array(round.walking);
+    this.#walking = new Int32Array(batch.walking);
     this.#worker = worker;
-    this.#statesMax = round.statesMax;
+    this.#statesMax = batch.statesMax;
     this.#walkStatesMax = depthOfWalks(options) + 1;
   }
 
@@ -46,7 +47,7 @@ export class WalkNumbers {
     return Atomics.load(this.#control, WALKS.isClosed) === 1;
   }
 
-  /** Returns the number of this worker's next walk, counted within the round; null if the worker must end. */
+  /** Returns the number of this worker's next walk, counted within the batch; null if the worker must end. */
   claim(): number | null {
     if (this.isClosed || this.#isDismissed() || !this.#reserve()) return null;
     // Publish a lower bound first, so that `firstRunning` misses no claimed walk.
@@ -69,7 +70,7 @@ export class WalkNumbers {
     Atomics.store(this.#control, WALKS.isClosed, 1);
   }
 
-  /** Closes the round, and lowers `firstFailed` to `number`. */
+  /** Closes the batch, and lowers `firstFailed` to `number`. */
   noteFailure(number: number): void {
     this.close();
     for (let first = 0; first === 0 || first > number; ) {

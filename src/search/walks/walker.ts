@@ -1,14 +1,15 @@
 /**
- * One worker's part of a round of walks. After a failure, the walks that have begun still end, and the failure with the
+ * One worker's part of a batch of walks. After a failure, the walks that have begun still end, and the failure with the
  * lowest number counts. So the result does not depend on the number of workers; see also walk-numbers.ts.
  *
  * The worker reports a failure at once, and again whenever it has a better route to it. So the main thread keeps the
  * failure even if this thread is terminated.
  *
- * In a continuing round every failure counts. The worker shrinks it, tells the other workers its cause, and walks on.
+ * In a continuing batch every failure counts. The worker shrinks it, tells the other workers its cause, and walks on.
  */
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS, statsOf } from "../../engine/store/memory.ts";
+import { emptyReport, type Route, type WalkBatch, type WalkScope } from "./batch.ts";
 import { CauseChannel } from "./causes/cause-channel.ts";
 import { Coverage } from "./coverage.ts";
 import { explain } from "./dependencies/explain.ts";
@@ -18,52 +19,51 @@ import { ModelSubject } from "./model-subject.ts";
 import { PlainSubject } from "./plain/plain-subject.ts";
 import { testedProperties } from "./progress/sampling.ts";
 import { Random } from "./random.ts";
-import { emptyReport, type Route, type WalkRound, type WalkScope } from "./round.ts";
-import { depthOfWalks, type Examined, type Subject, type WalkerSetup } from "./subject.ts";
+import { depthOfWalks, type ExaminedWalk, type Subject, type WalkerSetup } from "./subject.ts";
 import type { Path, WalkedSystem } from "./system.ts";
 import { type Schedule, walk } from "./walk.ts";
 import { WalkNumbers } from "./walk-numbers.ts";
 
-export function walkRound(setup: WalkerSetup, round: WalkRound): void {
-  if (round.explains !== undefined)
-    return setup.post({ ...emptyReport(), explanation: explain(setup, round, round.explains) });
+export function walkBatch(setup: WalkerSetup, batch: WalkBatch): void {
+  if (batch.explains !== undefined)
+    return setup.post({ ...emptyReport(), explanation: explain(setup, batch, batch.explains) });
   const { driverHooks, frontEnd } = setup.given.model;
-  if (driverHooks !== null) new Walker(setup, round, new LiveSubject(setup, round)).run();
-  else if (frontEnd === null) new Walker(setup, round, new ModelSubject(setup, round)).run();
-  else new Walker(setup, round, new PlainSubject(setup, round)).run();
+  if (driverHooks !== null) new Walker(setup, batch, new LiveSubject(setup, batch)).run();
+  else if (frontEnd === null) new Walker(setup, batch, new ModelSubject(setup, batch)).run();
+  else new Walker(setup, batch, new PlainSubject(setup, batch)).run();
 }
 
 class Walker<State> {
   readonly #setup: WalkerSetup;
-  readonly #round: WalkRound;
+  readonly #batch: WalkBatch;
   readonly #control: Int32Array;
   readonly #numbers: WalkNumbers;
   readonly #coverage: Coverage;
   readonly #subject: Subject<State>;
-  /** Null unless the round continues after a failure. */
+  /** Null unless the batch continues after a failure. */
   readonly #channel: CauseChannel | null;
 
-  constructor(setup: WalkerSetup, round: WalkRound, subject: Subject<State>) {
+  constructor(setup: WalkerSetup, batch: WalkBatch, subject: Subject<State>) {
     this.#setup = setup;
-    this.#round = round;
+    this.#batch = batch;
     this.#control = setup.memory.control;
-    this.#numbers = new WalkNumbers(setup, round);
-    this.#coverage = new Coverage(round.seen, depthOfWalks(setup.options), setup.post);
+    this.#numbers = new WalkNumbers(setup, batch);
+    this.#coverage = new Coverage(batch.seen, depthOfWalks(setup.options), setup.post);
     this.#subject = subject;
-    this.#channel = round.channel === undefined ? null : new CauseChannel(round.channel);
+    this.#channel = batch.channel === undefined ? null : new CauseChannel(batch.channel);
     this.#coverage.report.scope = scopeOf(setup, subject);
   }
 
   run(): void {
     for (let number = this.#claim(); number !== null; number = this.#claim()) {
       for (const caused of this.#channel?.received() ?? []) this.#subject.learn!(caused);
-      const random = new Random(this.#round.seed, this.#round.firstWalk + number);
-      const system = this.#subject.nextSystem(random, this.#round.firstWalk + number);
-      const path = this.#walk(system, random, this.#round.firstWalk + number);
+      const random = new Random(this.#batch.seed, this.#batch.firstWalk + number);
+      const system = this.#subject.nextSystem(random, this.#batch.firstWalk + number);
+      const path = this.#walk(system, random, this.#batch.firstWalk + number);
       const stateCount = path.steps.length + 1;
       statsOf(this.#setup.memory, this.#setup.worker)[STATS.generated] += stateCount;
       const isWhole = path.failure === null && system.starts.length > 0;
-      const tested = isWhole ? this.#subject.testProgress?.(path, this.#round.firstWalk + number) : null;
+      const tested = isWhole ? this.#subject.testProgress?.(path, this.#batch.firstWalk + number) : null;
       const examined = this.#examine(number, path, random);
       const failure =
         examined === null ? (path.failure ?? tested?.finding?.failure ?? null) : examined.failure;
@@ -89,7 +89,7 @@ class Walker<State> {
 
   #claim(): number | null {
     const isStale = this.#coverage.isStale && this.#coverage.stepCount < this.#subject.staleStepsMax;
-    if (this.#round.endsIfStale && isStale) this.#numbers.close();
+    if (this.#batch.endsIfStale && isStale) this.#numbers.close();
     return this.#isStopped ? null : this.#numbers.claim();
   }
 
@@ -106,12 +106,12 @@ class Walker<State> {
     return walk(system, untilStopped, empty, depthOfWalks(this.#setup.options));
   }
 
-  #examine(number: number, path: Path<State>, random: Random): Examined | null {
+  #examine(number: number, path: Path<State>, random: Random): ExaminedWalk | null {
     const onShrinking = (failure: string): void => {
       this.#coverage.report.shrinking = failure;
       this.#coverage.post();
     };
-    // A walk after the round's first failure does not count. A continuing round closes at its limit.
+    // A walk after the batch's first failure does not count. A continuing batch closes at its limit.
     const mustStop = (): boolean =>
       this.#isStopped ||
       (this.#channel === null ? this.#numbers.firstFailed < number : this.#numbers.isClosed);
@@ -125,15 +125,15 @@ class Walker<State> {
     this.#postCandidate(number, failure, null);
   }
 
-  /** Ends the round like a failure, so that the same walks count for any number of workers. */
+  /** Ends the batch like a failure, so that the same walks count for any number of workers. */
   #askForPatience(number: number): void {
     this.#numbers.noteFailure(number);
-    this.#coverage.report.impatientWalk = this.#round.firstWalk + number;
+    this.#coverage.report.impatientWalk = this.#batch.firstWalk + number;
     this.#coverage.post();
   }
 
   #postCandidate(number: number, failure: string, route: Route | null): void {
-    this.#coverage.report.candidate = { walk: this.#round.firstWalk + number, failure, route };
+    this.#coverage.report.candidate = { walk: this.#batch.firstWalk + number, failure, route };
     this.#coverage.post();
   }
 
@@ -160,7 +160,7 @@ class Walker<State> {
   /** Reports each route to the failure, and returns the best. */
   #shrink(number: number, path: Path<State>, random: Random): Route {
     let best!: Route;
-    const endAt = performance.now() + 1000 * (this.#round.shrinkSecondsMax ?? Number.POSITIVE_INFINITY);
+    const endAt = performance.now() + 1000 * (this.#batch.shrinkSecondsMax ?? Number.POSITIVE_INFINITY);
     this.#subject.shrink(path, {
       random,
       mustStop: () => this.#control[CONTROL.interrupt] === STOP.interrupt || performance.now() > endAt,

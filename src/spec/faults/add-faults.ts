@@ -7,7 +7,7 @@ import { addAboutEach, addBudget, addCell, addVariable } from "../model/declare-
 import { checkIds, checkOptions } from "../model/declared.ts";
 import type { IdSet } from "../values/ids.ts";
 import { asLimit, type FaultAmount } from "./amounts.ts";
-import type { Declares } from "./declares.ts";
+import type { DeclaringMethods } from "./declares.ts";
 import { unlessDisabled } from "./disable.ts";
 import { Environment, type FaultContext } from "./environment.ts";
 import { FAULT_ACTIONS, STANDARD_FAULT_NAMES, STANDARD_FAULTS, type StandardFaultName } from "./index.ts";
@@ -144,7 +144,7 @@ function makeErasable(model: Declarations, outages: Outages): void {
       model.actions[at] = outages.erasable(action);
 }
 
-function declaresOf(model: Declarations): Declares {
+function declaresOf(model: Declarations): DeclaringMethods {
   return {
     cell: (name, initial) => addCell(model, freeName(model, name), initial),
     perNode: (name, owners, initial) => addAboutEach(model, freeName(model, name), owners, initial),

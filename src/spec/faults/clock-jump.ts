@@ -2,10 +2,10 @@
 
 import type { Budget } from "../state/variables.ts";
 import { expectLimited } from "./amounts.ts";
-import type { Declares } from "./declares.ts";
+import type { DeclaringMethods } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 
-export function declareClockJump(m: Declares, environment: Environment, budget: Budget): void {
+export function declareClockJump(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   expectLimited(budget, "each jump can move a clock further");
   const { owners, shown, jump } = environment.context.clocks!;
   const sizes = Array.from({ length: jump }, (_, at) => [at + 1, -at - 1]).flat();

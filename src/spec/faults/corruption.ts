@@ -16,7 +16,7 @@ import type { Budget } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
 import { expectLimited } from "./amounts.ts";
 import { downOf } from "./crash.ts";
-import type { Declares } from "./declares.ts";
+import type { DeclaringMethods } from "./declares.ts";
 import { stoppedBy } from "./disable.ts";
 import type { Environment, FaultContext } from "./environment.ts";
 import { at, type Crashed, partOf, partsOf, persistentValue, restartsOf, scopeOfRestart } from "./restart.ts";
@@ -42,7 +42,7 @@ export function storedItems({ variables }: FaultContext): readonly Item[] {
   );
 }
 
-export function declareCorruption(m: Declares, environment: Environment, budget: Budget): void {
+export function declareCorruption(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   expectLimited(budget, "each fault stores another copy of a disk");
   const { nodes } = environment.context;
   const items = storedItems(environment.context);
@@ -84,7 +84,11 @@ export function declareCorruption(m: Declares, environment: Environment, budget:
   environment.noteScope(budget, { ...scopeOfRestart(environment, "Restart"), corrupts: names });
 }
 
-export function declareDetectedCorruption(m: Declares, environment: Environment, budget: Budget): void {
+export function declareDetectedCorruption(
+  m: DeclaringMethods,
+  environment: Environment,
+  budget: Budget,
+): void {
   const { nodes } = environment.context;
   const down = downOf(m, environment);
   const damaged = m.cell("damaged", ImmutableSet<Id>());

@@ -2,11 +2,11 @@
 import { Set as ImmutableSet } from "immutable";
 import type { Budget, Cell } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
-import type { Declares } from "./declares.ts";
+import type { DeclaringMethods } from "./declares.ts";
 import { stoppedBy } from "./disable.ts";
 import type { Environment } from "./environment.ts";
 
-export function declareCrash(m: Declares, environment: Environment, budget: Budget): void {
+export function declareCrash(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   const { nodes } = environment.context;
   const down = downOf(m, environment);
   m.action(
@@ -22,7 +22,7 @@ export function declareCrash(m: Declares, environment: Environment, budget: Budg
 }
 
 /** Returns the variable that holds the nodes that are down; the first fault that needs it declares it. */
-export function downOf(m: Declares, environment: Environment): Cell<ImmutableSet<Id>> {
+export function downOf(m: DeclaringMethods, environment: Environment): Cell<ImmutableSet<Id>> {
   environment.down ??= m.cell("down", ImmutableSet<Id>());
   return environment.down;
 }

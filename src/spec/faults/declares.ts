@@ -7,7 +7,7 @@ import type { Cell, PerNode } from "../state/variables.ts";
 import type { Id, IdSet } from "../values/ids.ts";
 import type { FaultKind } from "./kinds.ts";
 
-export interface Declares {
+export interface DeclaringMethods {
   cell<T>(name: string, initial: T): Cell<T>;
   /** Declares a variable with a value for each node. No restart changes it. */
   perNode<T>(name: string, owners: IdSet, initial: T): PerNode<Id, T>;

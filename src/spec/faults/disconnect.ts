@@ -9,12 +9,12 @@ import type { Budget } from "../state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import type { Unordered } from "../values/unordered.ts";
 import { namesOf } from "./applied.ts";
-import type { Declares } from "./declares.ts";
+import type { DeclaringMethods } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 
 type Link = readonly [network: StateVariable, from: Id, to: Id];
 
-export function declareDisconnect(m: Declares, environment: Environment, budget: Budget): void {
+export function declareDisconnect(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   const { nodes, networks } = environment.context;
   const among = networks.filter(({ owners }) => owners.every((set) => set === nodes));
   const fault = { fault: "disconnect" } as const;

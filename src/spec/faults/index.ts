@@ -9,7 +9,7 @@ import { namesOf } from "./applied.ts";
 import { declareClockJump } from "./clock-jump.ts";
 import { declareCorruption, declareDetectedCorruption, storedItems } from "./corruption.ts";
 import { declareCrash } from "./crash.ts";
-import type { Declares } from "./declares.ts";
+import type { DeclaringMethods } from "./declares.ts";
 import { stoppedBy } from "./disable.ts";
 import { declareDisconnect } from "./disconnect.ts";
 import type { Environment, FaultContext } from "./environment.ts";
@@ -22,7 +22,7 @@ export interface StandardFault {
   readonly meaning: string;
   /** Returns why the fault cannot apply to the model, or null if it can. */
   readonly lacks: (context: FaultContext) => string | null;
-  readonly declare: (m: Declares, environment: Environment, budget: Budget) => void;
+  readonly declare: (m: DeclaringMethods, environment: Environment, budget: Budget) => void;
 }
 
 export const STANDARD_FAULTS = {

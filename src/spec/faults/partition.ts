@@ -11,10 +11,10 @@ import type { Id, IdSet } from "../values/ids.ts";
 import type { Unordered } from "../values/unordered.ts";
 import { value } from "../values/value.ts";
 import { namesOf } from "./applied.ts";
-import type { Declares } from "./declares.ts";
+import type { DeclaringMethods } from "./declares.ts";
 import { assumedOfTime, type Environment, endsOf, type Link } from "./environment.ts";
 
-export function declarePartition(m: Declares, environment: Environment, budget: Budget): void {
+export function declarePartition(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   const { nodes } = environment.context;
   const ends = endsOf(environment.context);
   const others = ends.filter((set) => set !== nodes);
@@ -35,7 +35,7 @@ export function declarePartition(m: Declares, environment: Environment, budget: 
   noteScope(environment, budget);
 }
 
-export function declareIsolation(m: Declares, environment: Environment, budget: Budget): void {
+export function declareIsolation(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   const { nodes } = environment.context;
   const ends = endsOf(environment.context);
   const cut = sidesOf(m, environment);
@@ -45,7 +45,7 @@ export function declareIsolation(m: Declares, environment: Environment, budget: 
   noteScope(environment, budget);
 }
 
-export function declareOneWayPartition(m: Declares, environment: Environment, budget: Budget): void {
+export function declareOneWayPartition(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   const { nodes, networks } = environment.context;
   const cut = m.cell("cut", ImmutableSet<Link>());
   environment.cut = cut;
@@ -92,7 +92,7 @@ function split(
   return s.spend(budget).set(sides, ImmutableSet(both));
 }
 
-function sidesOf(m: Declares, environment: Environment): Cell<ImmutableSet<ImmutableSet<Id>>> {
+function sidesOf(m: DeclaringMethods, environment: Environment): Cell<ImmutableSet<ImmutableSet<Id>>> {
   if (environment.sides !== null) return environment.sides;
   const sides = m.cell("sides", ImmutableSet<ImmutableSet<Id>>());
   environment.sides = sides;

@@ -5,11 +5,11 @@
 import { Set as ImmutableSet } from "immutable";
 import type { Budget } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
-import type { Declares } from "./declares.ts";
+import type { DeclaringMethods } from "./declares.ts";
 import { stoppedBy } from "./disable.ts";
 import type { Environment } from "./environment.ts";
 
-export function declarePause(m: Declares, environment: Environment, budget: Budget): void {
+export function declarePause(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   const { nodes } = environment.context;
   const paused = m.cell("paused", ImmutableSet<Id>());
   environment.paused = paused;

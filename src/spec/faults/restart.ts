@@ -15,19 +15,19 @@ import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget, PerNode } from "../state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { type FaultScope, namesOf } from "./applied.ts";
-import type { Declares } from "./declares.ts";
+import type { DeclaringMethods } from "./declares.ts";
 import type { Environment } from "./environment.ts";
 
-export function declareRestart(m: Declares, environment: Environment, budget: Budget): void {
+export function declareRestart(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   declare(m, environment, budget, "Restart", persistentValue);
 }
 
-export function declareAmnesia(m: Declares, environment: Environment, budget: Budget): void {
+export function declareAmnesia(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   declare(m, environment, budget, "LoseDisk", ({ start }) => start);
 }
 
 /** A `synced` variable reverts to its last synced value. Other variables behave as in any crash. */
-export function declarePowerLoss(m: Declares, environment: Environment, budget: Budget): void {
+export function declarePowerLoss(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   const synced = environment.context.variables.filter(({ kind }) => kind.synced);
   for (const { kind } of synced) kind.disk = m.copyOf(kind, `${kind.name} on disk`);
   // The disk starts with the node's initial values, including the changes of the spec's `m.initial()`.
@@ -76,7 +76,7 @@ export function persistentValue({ kind, before, start }: Crashed): unknown {
 }
 
 function declare(
-  m: Declares,
+  m: DeclaringMethods,
   environment: Environment,
   budget: Budget,
   name: RestartName,

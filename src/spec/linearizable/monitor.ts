@@ -142,7 +142,7 @@ function closure(
   from: Monitor["candidates"],
 ): Monitor["candidates"] {
   let all = from;
-  // Each round uses up one pending operation, so the loop ends.
+  // Each iteration uses up one pending operation, so the loop ends.
   for (let fresh = from; !fresh.isEmpty(); all = all.union(fresh))
     fresh = fresh
       .flatMap((one) => successors(object, open, one))

@@ -23,8 +23,8 @@ import type {
   PredicateDefinition,
   PreservedDefinition,
   PropertyDefinition,
-  ReductionDefinition,
   RoundsDefinition,
+  ShortcutDefinition,
 } from "./definitions.ts";
 import type { FrontEnd } from "./front-end.ts";
 import type { DriverHooks } from "./implementation.ts";
@@ -69,21 +69,21 @@ export class Declarations {
   /** Only for the engine. */
   readonly properties: PropertyDefinition[] = [];
   /** @internal */
-  readonly reductions: ReductionDefinition[] = [];
-  /** The reductions for which `m.reduces()` returns false. @internal */
-  readonly reductionsOff = new Set<string>();
-  /** For some of these reductions: how the user can switch them on. @internal */
-  readonly reductionRemedies = new Map<string, string>();
-  /** The reductions for which `m.reduces()` returns true, each with the way to switch it off. @internal */
-  readonly reductionsOn = new Map<string, string | null>();
+  readonly shortcutPremises: ShortcutDefinition[] = [];
+  /** The shortcuts for which `m.reduces()` returns false. @internal */
+  readonly shortcutsOff = new Set<string>();
+  /** For some of these shortcuts: how the user can switch them on. @internal */
+  readonly shortcutRemedies = new Map<string, string>();
+  /** The shortcuts for which `m.reduces()` returns true, each with the way to switch it off. @internal */
+  readonly shortcutsOn = new Map<string, string | null>();
   /** The names in the parameter `shortcuts-off`. @internal */
   readonly switchedOff = new Set<string>();
   /** The names of `m.simplifies()`. @internal */
   readonly simplifications = new Set<string>();
   /** @internal */
   readonly preserved: PreservedDefinition[] = [];
-  /** The reductions that the spec has passed to `m.replaysWith`, with its answers. @internal */
-  readonly replayReductions = new Map<string, boolean>();
+  /** The shortcuts that the spec has passed to `m.replaysWith`, with its answers. @internal */
+  readonly replayShortcuts = new Map<string, boolean>();
   /** The value of the parameter `model-of`. @internal */
   modelOf: string | null = null;
   /** The releases that the spec has passed to `m.isModelOf`. @internal */
@@ -183,13 +183,16 @@ export class Declarations {
     return this.variables;
   }
 
-  /** Returns the selected and required properties, and those that a reduction rests on. Only its name selects a warning. @internal */
+  /** Returns the selected and required properties, and those that a shortcut rests on. Only its name selects a warning. @internal */
   checkedProperties(selected: PropertySelection): readonly PropertyDefinition[] {
     if (selected === null) return this.properties.filter(({ isWarning }) => !isWarning);
     const asked = selectedAmong(this.properties, selected).filter(
       ({ isWarning }) => !isWarning || isByName(selected),
     );
-    const needed = [...asked.map(({ name }) => name), ...this.reductions.flatMap(({ restsOn }) => restsOn)];
+    const needed = [
+      ...asked.map(({ name }) => name),
+      ...this.shortcutPremises.flatMap(({ restsOn }) => restsOn),
+    ];
     return this.properties.filter(({ name, isRequired }) => isRequired || needed.includes(name));
   }
 }

@@ -215,11 +215,11 @@ export interface DriverHooks {
   expectTrace(operations: readonly Operation[], evaluateLast: () => void): void;
 }
 
-type Declare = (...given: never[]) => unknown;
-let declare: Declare | null = null;
+type DeclareLibrary = (...given: never[]) => unknown;
+let declare: DeclareLibrary | null = null;
 
 /** Registers the function behind `m.implementation`. It needs Node.js modules, which this layer does not import. */
-export function provideImplementation(provided: Declare): void {
+export function provideImplementation(provided: DeclareLibrary): void {
   declare = provided;
 }
 

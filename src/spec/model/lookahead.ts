@@ -8,7 +8,7 @@ export type Question = "hasProperty" | "hasFault" | "hasFaultAction" | "isSeen" 
 export type Answers = (question: Question, name: string) => boolean;
 
 /** How often a model may be declared again. A corrected answer can make the spec ask a new question, and so on. */
-const ROUNDS_MAX = 8;
+const PASSES_MAX = 8;
 
 /** Calls `declare` repeatedly, until its result confirms every answer that it was given. */
 export function declareWithLookahead<T extends { readonly declared: Answers }>(
@@ -16,7 +16,7 @@ export function declareWithLookahead<T extends { readonly declared: Answers }>(
   declare: (answers: Answers) => T,
 ): T {
   let answers = guesses;
-  for (let round = 1; ; round++) {
+  for (let pass = 1; ; pass++) {
     const given = answers;
     const asked: (readonly [Question, string])[] = [];
     const model = declare((question, name) => {
@@ -26,7 +26,7 @@ export function declareWithLookahead<T extends { readonly declared: Answers }>(
     answers = model.declared;
     const wrong = asked.find((one) => given(...one) !== answers(...one));
     if (wrong === undefined) return model;
-    if (round === ROUNDS_MAX)
+    if (pass === PASSES_MAX)
       throw new SpecError(
         `m.${wrong[0]}("${wrong[1]}") is circular: the call asks whether ${wrong[1]} is declared, but the spec uses the answer to decide whether to declare ${wrong[1]}; declare ${wrong[1]} independently of this call`,
       );

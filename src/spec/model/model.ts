@@ -384,11 +384,11 @@ export class Model extends PropertyMethods {
       );
     if ([remedy, howToSwitchOff].some((text) => text !== undefined && typeof text !== "string"))
       throw new SpecError('the remedy of m.reduces() must be a text, such as "set merged=true"');
-    if (!isSound || this.switchedOff.has(switchNameOf(reduction))) this.reductionsOff.add(reduction);
-    if (!isSound && remedy !== undefined) this.reductionRemedies.set(reduction, remedy);
-    if (this.reductionsOff.has(reduction)) this.reductionsOn.delete(reduction);
-    else this.reductionsOn.set(reduction, howToSwitchOff ?? null);
-    return this.reductionsOn.has(reduction);
+    if (!isSound || this.switchedOff.has(switchNameOf(reduction))) this.shortcutsOff.add(reduction);
+    if (!isSound && remedy !== undefined) this.shortcutRemedies.set(reduction, remedy);
+    if (this.shortcutsOff.has(reduction)) this.shortcutsOn.delete(reduction);
+    else this.shortcutsOn.set(reduction, howToSwitchOff ?? null);
+    return this.shortcutsOn.has(reduction);
   }
 
   /**
@@ -399,8 +399,8 @@ export class Model extends PropertyMethods {
     expectDeclaring(this, "a shortcut");
     if (typeof reduction !== "string")
       throw new SpecError('m.replaysWith() takes a name, such as m.replaysWith("merged votes")');
-    if (!this.replayReductions.has(reduction)) this.replayReductions.set(reduction, false);
-    return this.replayReductions.get(reduction)!;
+    if (!this.replayShortcuts.has(reduction)) this.replayShortcuts.set(reduction, false);
+    return this.replayShortcuts.get(reduction)!;
   }
 
   /** States a claim that the model relies on but no property checks. The report prints it when the properties hold. */

@@ -154,7 +154,7 @@ export interface WalkOptions extends Pick<OrderedOptions, "properties" | "deadlo
 }
 
 /** One worker's results, as plain data for another thread. TLA+ values are given by their codes. */
-export interface Walked {
+export interface WalkerResults {
   readonly result: OrderedResult;
   /** The number of the step at which each finding was made. */
   readonly foundAt: readonly number[];
@@ -165,7 +165,7 @@ export interface Walked {
 export interface Walking {
   /** Takes steps for a short time. Returns false when this worker has finished. */
   advance(): boolean;
-  walked(): Walked;
+  walked(): WalkerResults;
   /** Combines the results of all workers, and makes their registers available to the postconditions. */
-  merge(all: readonly Walked[]): OrderedResult;
+  merge(all: readonly WalkerResults[]): OrderedResult;
 }

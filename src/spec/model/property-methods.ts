@@ -14,7 +14,7 @@ import { VariantMethods } from "../variants/variant-methods.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
 import { addProperty } from "./declare-properties.ts";
 import { checkDeclaration } from "./declared.ts";
-import type { PreservedDefinition, PropertyDefinition, Sees, TemporalKind } from "./definitions.ts";
+import type { PreservedDefinition, PropertyDefinition, SeenParameters, TemporalKind } from "./definitions.ts";
 import type {
   ExplainedOptions,
   InvariantOptions,
@@ -78,14 +78,17 @@ export class PropertyMethods extends VariantMethods {
   }
 
   /** Declares a test that must hold on every step that changes any part of the state. */
-  stepProperty<const S extends Sees = SeesNothing, Seen extends SeenArguments<S> = SeenArguments<S>>(
+  stepProperty<
+    const S extends SeenParameters = SeesNothing,
+    Seen extends SeenArguments<S> = SeenArguments<S>,
+  >(
     name: string,
     test: (before: StateView, after: StateView, seen: Seen) => boolean,
     options?: StepOptions<S> & PremiseOptions<Ranges>,
   ): void;
   stepProperty<
     R extends Ranges,
-    const S extends Sees = SeesNothing,
+    const S extends SeenParameters = SeesNothing,
     Seen extends SeenArguments<S> = SeenArguments<S>,
   >(
     name: string,
@@ -200,10 +203,10 @@ export class PropertyMethods extends VariantMethods {
     if (properties.length === 0)
       throw new SpecError(`m.restsOn("${reduction}") names no property, and has no effect; remove it`);
     const names = properties.map((name) => this.naming.resolve("property", name));
-    const isKnown = this.reductions.some(
+    const isKnown = this.shortcutPremises.some(
       ({ name, restsOn }) => name === reduction && names.every((one) => restsOn.includes(one)),
     );
-    if (!isKnown) this.reductions.push({ name: reduction, restsOn: names });
+    if (!isKnown) this.shortcutPremises.push({ name: reduction, restsOn: names });
   }
 
   /**
@@ -217,7 +220,7 @@ export class PropertyMethods extends VariantMethods {
     properties: readonly string[],
   ): void {
     expectDeclaring(this, "m.hides()");
-    if (!this.reductionsOn.has(reduction) && !this.reductionsOff.has(reduction))
+    if (!this.shortcutsOn.has(reduction) && !this.shortcutsOff.has(reduction))
       throw new SpecError(`m.hides() names the shortcut ${reduction}, which no earlier m.reduces() declares`);
     if (variable?.kind === undefined || !Array.isArray(fields) || !Array.isArray(properties))
       throw new SpecError(

@@ -57,7 +57,7 @@ export function seal(model: Declarations): void {
     )
       model.properties[at] = { ...property, except: exemptActions(model, property) };
   applySees(model);
-  checkReductions(model);
+  checkShortcuts(model);
   checkFairness(model);
   building.isOver = true;
 }
@@ -90,9 +90,9 @@ function checkPersistent(variable: StateVariable): void {
       );
 }
 
-function checkReductions({ reductions, properties }: Declarations): void {
+function checkShortcuts({ shortcutPremises, properties }: Declarations): void {
   const names = properties.map(({ name }) => name);
-  for (const { name: reduction, restsOn } of reductions)
+  for (const { name: reduction, restsOn } of shortcutPremises)
     for (const name of restsOn) {
       const property = properties.find((one) => one.name === name);
       if (property === undefined)

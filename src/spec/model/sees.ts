@@ -11,13 +11,13 @@ import { isOptional } from "../source-facts.ts";
 import { show } from "../values/show.ts";
 import { isPlainObject } from "../values/value.ts";
 import type { Declarations } from "./declarations.ts";
-import type { ActionDefinition, PropertyDefinition, Sees, StutteringRule } from "./definitions.ts";
+import type { ActionDefinition, PropertyDefinition, SeenParameters, StutteringRule } from "./definitions.ts";
 import { noteUnless, ruleFor, stutteringRule } from "./stuttering.ts";
 
 type Fields = Record<string, unknown>;
 
 /** The parameters that `sees` adds: for each action, the listed arguments, or null on a step of another action. */
-export type SeenArguments<S extends Sees> = {
+export type SeenArguments<S extends SeenParameters> = {
   readonly [Action in keyof S]: { readonly [Name in S[Action][number]]: unknown } | null;
 };
 
@@ -42,7 +42,7 @@ export function seesAction({ sees }: PropertyDefinition, action: string): boolea
 }
 
 /** Validates the form of the option. `parameters` are the names of the property's ranges. */
-export function checkSees(property: string, sees: Sees, parameters: readonly string[]): void {
+export function checkSees(property: string, sees: SeenParameters, parameters: readonly string[]): void {
   const isNames = (names: unknown): boolean =>
     Array.isArray(names) && names.every((name) => typeof name === "string");
   if (!isPlainObject(sees) || !Object.values(sees).every(isNames))
@@ -56,7 +56,11 @@ export function checkSees(property: string, sees: Sees, parameters: readonly str
     );
 }
 
-export function checkStuttering(property: string, stuttering: unknown, sees: Sees | undefined): void {
+export function checkStuttering(
+  property: string,
+  stuttering: unknown,
+  sees: SeenParameters | undefined,
+): void {
   if (stuttering === undefined) return;
   if (typeof stuttering !== "boolean")
     throw new SpecError(
@@ -121,7 +125,7 @@ function checkArguments(property: string, action: ActionDefinition, wanted: read
 type Test = PropertyDefinition["step"];
 
 /** Wraps the spec's test, to pass it a parameter for each action. `seesAll`: it applies to no other action. */
-function seeingTest(property: PropertyDefinition, sees: Sees, seesAll: boolean): Test {
+function seeingTest(property: PropertyDefinition, sees: SeenParameters, seesAll: boolean): Test {
   return (before, after, bound) => {
     const step = (bound as { readonly [STEP]?: SeenStep })[STEP];
     // The search also tries a property on (s, s), as a step of an unseen action. This test need not expect one.

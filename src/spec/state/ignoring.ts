@@ -28,9 +28,9 @@ export interface IgnoreOff {
   readonly reduction?: string;
 }
 
-/** The input of a round that learns a test, as plain data. It is valid only for one spec with one set of parameters. */
-export interface Learned {
-  /** The number of attempts, including this one. */
+/** The input of an attempt that learns a test, as plain data. It is valid only for one spec with one set of parameters. */
+export interface MessagesToKeep {
+  /** The number of attempts, including this one. Checkpoints store this field and the next under these names. */
   readonly rounds: number;
   /** How many of them were refuted before their end. */
   readonly earlyRounds?: number;

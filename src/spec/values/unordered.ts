@@ -69,7 +69,7 @@ export type Origin = "declared" | "made" | "ordered";
 /** What an array holds: a set of ids, a set of ids that `subsets` made, or any items. */
 type Content = "ids" | "subset" | "items";
 
-type Called<T, Answer> = (one: T, position: number, all: T[]) => Answer;
+type ArrayCallback<T, Answer> = (one: T, position: number, all: T[]) => Answer;
 
 /** Throws if a method was called without its set of ids. */
 export function expectSet(self: unknown): void {
@@ -149,15 +149,15 @@ export class Unordered<T> extends Array<T> {
     test: (one: T, position: number, all: T[]) => one is S,
     self?: unknown,
   ): this is S[];
-  override every(test: Called<T, boolean>, self?: unknown): boolean;
-  override every(test: Called<T, boolean>, self?: unknown): boolean {
+  override every(test: ArrayCallback<T, boolean>, self?: unknown): boolean;
+  override every(test: ArrayCallback<T, boolean>, self?: unknown): boolean {
     const ask = Unordered.#caller(this, test, self);
     const passes = (item: T, at: number): boolean => isYes(ask(item, at), "every", test);
     const items = Unordered.itemsOf(behind(this));
     return Unordered.#stopsEarly(this) ? items.every(passes) : items.map(passes).every(Boolean);
   }
 
-  override some(test: Called<T, boolean>, self?: unknown): boolean {
+  override some(test: ArrayCallback<T, boolean>, self?: unknown): boolean {
     const ask = Unordered.#caller(this, test, self);
     const passes = (item: T, at: number): boolean => isYes(ask(item, at), "some", test);
     const items = Unordered.itemsOf(behind(this));
@@ -180,8 +180,8 @@ export class Unordered<T> extends Array<T> {
     test: (one: T, position: number, all: T[]) => one is S,
     self?: unknown,
   ): Unordered<S>;
-  override filter(test: Called<T, boolean>, self?: unknown): Unordered<T>;
-  override filter(test: Called<T, boolean>, self?: unknown): Unordered<T> {
+  override filter(test: ArrayCallback<T, boolean>, self?: unknown): Unordered<T>;
+  override filter(test: ArrayCallback<T, boolean>, self?: unknown): Unordered<T> {
     const ask = Unordered.#caller(this, test, self);
     return Unordered.#made(
       this,
@@ -204,7 +204,7 @@ export class Unordered<T> extends Array<T> {
   }
 
   /** Returns the result for each item, such as messages to send or outcomes of an action. Duplicates are kept. */
-  override map<const U>(make: Called<T, U>, self?: unknown): Unordered<U> {
+  override map<const U>(make: ArrayCallback<T, U>, self?: unknown): Unordered<U> {
     const ask = Unordered.#caller(this, make, self);
     return Unordered.#made(
       this,
@@ -382,7 +382,7 @@ export class Unordered<T> extends Array<T> {
   /** Returns a function that calls `run` as an array method would. Notes an order read if `run` can see positions. */
   static #caller<T, Answer>(
     all: Unordered<T>,
-    run: Called<T, Answer>,
+    run: ArrayCallback<T, Answer>,
     self: unknown,
   ): (item: T, at: number) => Answer {
     const isOrdered = behind(all).#origin === "ordered";

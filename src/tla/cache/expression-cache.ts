@@ -63,7 +63,7 @@ export class Caches {
 }
 
 /** Compiled code that begins by decrementing `pause`, and calls `get` if the result is negative. */
-interface Cached {
+interface CachedCode {
   run(frame: Frame, ...args: Argument[]): unknown;
 }
 
@@ -75,9 +75,9 @@ export class ExpressionCache {
   /** By `treeNumber`. */
   readonly #trees = new Map<number, Tree>();
   readonly #all: Caches;
-  readonly #code: Cached;
+  readonly #code: CachedCode;
 
-  constructor(all: Caches, code: Cached) {
+  constructor(all: Caches, code: CachedCode) {
     this.#all = all;
     this.#code = code;
   }

@@ -28,7 +28,7 @@ import type { Continuation } from "./runtime.ts";
 import { type Linker, type Mode, type Purpose, Unit } from "./unit.ts";
 
 /** `values` holds the values of the free locals. */
-export type Compiled<T> = (state: Frame, values: readonly Value[]) => T;
+export type CompiledFormula<T> = (state: Frame, values: readonly Value[]) => T;
 
 /** Calls `found` for each solution, until it returns true. `state` is null for an initial predicate. */
 export type Solver = (
@@ -74,11 +74,11 @@ export class Compiler implements Linker {
     return this.#symmetry !== null;
   }
 
-  value(term: Term, free: readonly Local[] = []): Compiled<Value> {
+  value(term: Term, free: readonly Local[] = []): CompiledFormula<Value> {
     return this.#expression(term, free, "value");
   }
 
-  predicate(term: Term, free: readonly Local[] = []): Compiled<boolean> {
+  predicate(term: Term, free: readonly Local[] = []): CompiledFormula<boolean> {
     return this.#expression(term, free, "truth");
   }
 
@@ -107,11 +107,11 @@ export class Compiler implements Linker {
     return fail(`the step gives no value to ${names.join("', ")}'; assign one, or add UNCHANGED`);
   }
 
-  #expression<T>(term: Term, free: readonly Local[], as: "value" | "truth"): Compiled<T> {
+  #expression<T>(term: Term, free: readonly Local[], as: "value" | "truth"): CompiledFormula<T> {
     return this.#placing(term, [as, ...free], (compiler) => {
       const unit = new Unit(compiler);
       const code = `${prologue(unit, term, free)}return ${expressionWriter(unit)[as](term)}`;
-      return this.#seeded(term, unit.finish<Compiled<T>>("s,values", code));
+      return this.#seeded(term, unit.finish<CompiledFormula<T>>("s,values", code));
     });
   }
 
@@ -231,7 +231,10 @@ export class Compiler implements Linker {
     const unit = new Unit(this);
     const writer = expressionWriter(unit);
     const code = isFunctionTerm(term) ? writer.function(term, true) : writer.computed(term);
-    const result = this.#seeded(term, unit.finish<Compiled<Result>>("s", `return ${code}`))(NO_STATE, []);
+    const result = this.#seeded(term, unit.finish<CompiledFormula<Result>>("s", `return ${code}`))(
+      NO_STATE,
+      [],
+    );
     if (result instanceof LazySet) result.isLasting = true;
     if (!(result instanceof DefinedFunction) || !isFunctionTerm(term) || appliesItself(term)) return result;
     const keys = result.domain();

@@ -1,7 +1,7 @@
 /** Caches the compiled pieces of formulas. A thread declares its model twice, but divides each formula only once. */
 
 import { cached } from "../../util/maps.ts";
-import type { Compiled, Solver } from "../compile/compiler.ts";
+import type { CompiledFormula, Solver } from "../compile/compiler.ts";
 import type { Program } from "../program.ts";
 import type { Split } from "../split/views.ts";
 import type { Term } from "../terms/term.ts";
@@ -18,7 +18,7 @@ export class Division {
   readonly #program: Program;
   readonly #divider: (kind: "action" | "predicate") => Divider;
   readonly #actions = new Map<TlaAction, Pieces<Solver>>();
-  readonly #predicates = new Map<Term, Pieces<Compiled<boolean>>>();
+  readonly #predicates = new Map<Term, Pieces<CompiledFormula<boolean>>>();
 
   /**
    * Returns the cached Division for `splits`. The cache key has only the kind of each split. So a variable must be
@@ -45,7 +45,7 @@ export class Division {
     );
   }
 
-  predicate(term: Term): Pieces<Compiled<boolean>> {
+  predicate(term: Term): Pieces<CompiledFormula<boolean>> {
     return cached(this.#predicates, term, () =>
       this.#divider("predicate")
         .predicate(term, ONE_ROW)

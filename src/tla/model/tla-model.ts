@@ -8,10 +8,10 @@ import type { OfRun } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
 import { cached } from "../../util/maps.ts";
-import type { Compiled } from "../compile/compiler.ts";
+import type { CompiledFormula } from "../compile/compiler.ts";
 import { Frame } from "../compile/frame.ts";
 import { attempt, BeyondLimits, FalseAssertion, type Place } from "../errors.ts";
-import { type Named, type Program, searchedIn } from "../program.ts";
+import { type NamedTerm, type Program, searchedIn } from "../program.ts";
 import { type Access, accessing, joined, type Step, taken } from "../split/access.ts";
 import { Encoder } from "../split/encoder.ts";
 import { initialStates } from "../split/initial.ts";
@@ -102,7 +102,7 @@ export class TlaModel {
     const choices = choicesOf(pieces, 0);
     // A piece is evaluated without the conjuncts before it, so it may be false or throw although the invariant holds.
     // In both cases, evaluate the whole invariant and use that result.
-    const test: Compiled<boolean> = (frame, [at, ...row]) =>
+    const test: CompiledFormula<boolean> = (frame, [at, ...row]) =>
       attempt(() => pieces[at as number].run(frame, row), false) || whole(frame, []);
     placing(place, () => {
       if (choices.length === 1)
@@ -159,7 +159,12 @@ export class TlaModel {
     return this.#layout.bySlot.get(slot) ?? null;
   }
 
-  #run<T>(compiled: Compiled<T>, before: StateView, after: StateView | null, values: readonly Value[]): T {
+  #run<T>(
+    compiled: CompiledFormula<T>,
+    before: StateView,
+    after: StateView | null,
+    values: readonly Value[],
+  ): T {
     // The ordered search has no engine states, and passes a Frame instead.
     if (before instanceof Frame) return asserting(() => compiled(before, values));
     return this.#evaluate(before, after, ({ frame }) => compiled(frame, values));
@@ -214,11 +219,11 @@ export class TlaModel {
    * Declares a constraint as several tests, one for each row of each piece (pieces.ts). If the rows of a piece contain
    * symmetric model values, all those rows form one test. A test for one row would single out that row's values.
    */
-  #constraint({ name, term }: Named): void {
+  #constraint({ name, term }: NamedTerm): void {
     const whole = this.program.compiler.predicate(term);
     for (const { run: holds, rows } of this.#division.predicate(term)) {
       for (const some of rows.flat().some(hasSymmetric) ? [rows] : rows.map((row) => [row])) {
-        const test: Compiled<boolean> = (frame) =>
+        const test: CompiledFormula<boolean> = (frame) =>
           attempt(() => some.every((row) => holds(frame, row)), null) ?? whole(frame, []);
         this.model.constraint(name, (state) => this.#run(test, state, null, []));
       }

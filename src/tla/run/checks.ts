@@ -1,11 +1,11 @@
 /** Evaluates properties and constraints for the ordered search and for random walks, and records the findings. */
 import { UnsupportedError } from "../../spec/errors.ts";
 import type { OrderedFinding, OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
-import type { Compiled } from "../compile/compiler.ts";
+import type { CompiledFormula } from "../compile/compiler.ts";
 import { type Frame, NO_STATE } from "../compile/frame.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
-import type { Named, Program } from "../program.ts";
+import type { NamedTerm, Program } from "../program.ts";
 import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import type { Move } from "./moves.ts";
@@ -18,7 +18,7 @@ import { callOf, stepsOf } from "./trace.ts";
 const FIRST_PERIOD_MS = 3000;
 const PERIOD_MS = 60_000;
 
-export type Test = Named & { readonly holds: Compiled<boolean> };
+export type Test = NamedTerm & { readonly holds: CompiledFormula<boolean> };
 type Tests = Readonly<Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly Test[]>>;
 type Found = Pick<OrderedFinding, "kind" | "property"> & Partial<OrderedFinding>;
 
@@ -44,10 +44,10 @@ export function isSameFinding(one: Found, other: Found): boolean {
 
 /** Compiles the constraints, and the properties with these names. */
 export function testsOf(program: Program, names: readonly string[]): Tests {
-  const compiled = (all: readonly Named[]): Test[] =>
+  const compiled = (all: readonly NamedTerm[]): Test[] =>
     all.map((one) => ({ ...one, holds: program.compiler.predicate(one.term) }));
-  const selected = (all: readonly Named[]): Named[] => all.filter(({ name }) => names.includes(name));
-  const conjuncts = (kind: SafetyKind): Named[] =>
+  const selected = (all: readonly NamedTerm[]): NamedTerm[] => all.filter(({ name }) => names.includes(name));
+  const conjuncts = (kind: SafetyKind): NamedTerm[] =>
     selected(program.properties).flatMap((one) => {
       const term = safetyTest(one.term, kind);
       return term === null ? [] : { ...one, term };

@@ -1,7 +1,7 @@
 /**
  * Hashes a state so that all its permutations get the same hash, without building any permutation.
  *
- * This is colour refinement. Each symmetric model value has a colour, at first that of its symmetry set. A round hashes
+ * This is colour refinement. Each symmetric model value has a colour, at first that of its symmetry set. An iteration hashes
  * the state with colours in place of these values. It then recolours each value by the hashes of the collections that
  * contain it. Nothing here may depend on the name or the order of a symmetric value, or an orbit would be stored twice.
  */
@@ -19,7 +19,7 @@ const SEED = { set: 1, function: 2, key: 3, orbit: 4 } as const;
 export class Colourer {
   readonly #atoms: readonly Atom[];
   #colours: readonly number[] = [];
-  /** For each occurrence of a symmetric value in this round: its index in `#atoms`, and a hash of its surroundings. */
+  /** For each occurrence of a symmetric value in this iteration: its index in `#atoms`, and a hash of its surroundings. */
   readonly #occurring: number[] = [];
   readonly #contexts: number[] = [];
   #count = 0;

@@ -12,7 +12,7 @@ import { childrenOf, type Term } from "../terms/term.ts";
 import { GETTERS } from "./operators.ts";
 
 /** OrderedSearch records these facts during a depth-first search, and passes them when its stack is empty. */
-interface Observed {
+interface DepthFirstFacts {
   /** The names of the constraints that rejected something. */
   readonly cutting: ReadonlySet<string>;
   /** Whether a stored state was reached again at a lower level. */
@@ -27,7 +27,7 @@ interface Doubt {
 }
 
 /** Decides whether a depth-first search must be repeated breadth-first, and adds a note if so. */
-export function mustRepeatByLevels(program: Program, observed: Observed): boolean {
+export function mustRepeatByLevels(program: Program, observed: DepthFirstFacts): boolean {
   const doubt = doubtAbout(program, observed);
   if (doubt === null) return false;
   const { use, reason, remedy } = doubt;
@@ -40,7 +40,7 @@ export function mustRepeatByLevels(program: Program, observed: Observed): boolea
 }
 
 /** Returns the formulas that decided which states were explored or tested, directly or through a register. */
-function decidingIn(program: Program, cutting: Observed["cutting"]): Term[] {
+function decidingIn(program: Program, cutting: DepthFirstFacts["cutting"]): Term[] {
   const { next, invariants, properties, constraints, actionConstraints } = program;
   const bounds = [...constraints, ...actionConstraints].filter(({ name }) => cutting.has(name));
   const direct = [next, ...invariants, ...properties, ...bounds];
@@ -48,7 +48,7 @@ function decidingIn(program: Program, cutting: Observed["cutting"]): Term[] {
   return [...direct, ...writers].flatMap((one) => (one === null ? [] : "term" in one ? one.term : one));
 }
 
-function doubtAbout(program: Program, { cutting, hasShorterPath }: Observed): Doubt | null {
+function doubtAbout(program: Program, { cutting, hasShorterPath }: DepthFirstFacts): Doubt | null {
   const deciding = decidingIn(program, cutting);
   const diameter = diameterIn(program, deciding);
   if (diameter !== null)

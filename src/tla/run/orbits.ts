@@ -7,11 +7,11 @@ import { isImage, type Symmetry } from "../values/symmetry.ts";
 import type { Atom, Value } from "../values/value.ts";
 import { Colourer, type Colouring } from "./colouring.ts";
 
-interface Coloured extends Pick<Colouring, "colours"> {
+interface ColouredState extends Pick<Colouring, "colours"> {
   readonly key: Value;
 }
 
-interface Entry<Item> extends Coloured {
+interface Entry<Item> extends ColouredState {
   readonly item: Item;
   /** The next entry with the same hash. */
   readonly next: Entry<Item> | undefined;
@@ -39,7 +39,7 @@ export class Orbits<Item> {
   }
 
   /** Tries the permutations that preserve the colours. Usually the first one succeeds. */
-  #canPermute(from: Coloured, to: Coloured): boolean {
+  #canPermute(from: ColouredState, to: ColouredState): boolean {
     const atoms = this.#atoms;
     const permutation = new Map<Atom, Atom>();
     const isTaken = atoms.map(() => false);

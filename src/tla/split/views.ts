@@ -165,7 +165,7 @@ function changedAt<T>(
   return copy;
 }
 
-interface Changed {
+interface ChangedSplit {
   readonly split: Split;
   readonly parts: Parts;
   readonly changes: readonly (Result | undefined)[];
@@ -173,7 +173,7 @@ interface Changed {
 }
 
 /** Whether two proxies are equal, comparing only their changes. Null unless both wrap the same stored value. */
-function equalChanges(a: Changed, b: Changed): boolean | null {
+function equalChanges(a: ChangedSplit, b: ChangedSplit): boolean | null {
   if (a.split !== b.split || a.parts !== b.parts) return null;
   for (let at = 0; at < Math.max(a.changes.length, b.changes.length); at++)
     if (a.changes[at] !== b.changes[at] && !equals(a.item(at), b.item(at))) return false;

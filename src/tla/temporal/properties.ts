@@ -10,7 +10,7 @@ import type { Remark } from "../../spec/model/front-end.ts";
 import { type Place, TlaError, unsupported } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { fileName } from "../parameters.ts";
-import type { Named } from "../program.ts";
+import type { NamedTerm } from "../program.ts";
 import { factsOf } from "../terms/level.ts";
 import { refusalOf } from "../terms/supported.ts";
 import type { Term } from "../terms/term.ts";
@@ -45,7 +45,7 @@ export function declareProperties(tla: TlaModel): Remark[] {
   for (const one of program.possible) declareLast(one, "possible");
   return remarks;
 
-  function declare(property: Named): void {
+  function declare(property: NamedTerm): void {
     const { place } = property;
     expectNoDraw(property.term);
     const conjuncts = reader.conjunctsOf(property.term);
@@ -79,7 +79,7 @@ export function declareProperties(tla: TlaModel): Remark[] {
     });
   }
 
-  function warnIfTrivial({ name, place }: Named, formula: Formula, { fairness, others }: Assumed): void {
+  function warnIfTrivial({ name, place }: NamedTerm, formula: Formula, { fairness, others }: Assumed): void {
     const rules = implications(reader.numberOf);
     const reason = rules.isValid(formula)
       ? "is a tautology"
@@ -95,7 +95,7 @@ export function declareProperties(tla: TlaModel): Remark[] {
   }
 
   /** Wraps `decide` to warn that fairness is missing if the counterexample ends by stuttering forever. */
-  function warningOfStuttering({ name, place }: Named, decide: Decide): Decide {
+  function warningOfStuttering({ name, place }: NamedTerm, decide: Decide): Decide {
     const cause =
       program.subscript === null
         ? "INIT and NEXT have no fairness; use a SPECIFICATION with WF or SF"
@@ -110,18 +110,18 @@ export function declareProperties(tla: TlaModel): Remark[] {
   }
 
   /** Declares a formula that is checked after the search; see OfRun. */
-  function declareLast(property: Named, role: "postcondition" | "possible"): void {
+  function declareLast(property: NamedTerm, role: "postcondition" | "possible"): void {
     const refusal = refusalOf(property.term);
     if (refusal === null) add(property, { kind: "temporal", role });
     else refuse(property, refusal);
   }
 
-  function refuse(property: Named, { message, at }: TlaError): void {
+  function refuse(property: NamedTerm, { message, at }: TlaError): void {
     add(property, { kind: "temporal", refusal: new UnsupportedError(message, at) });
   }
 
   function add(
-    { name, place }: Named,
+    { name, place }: NamedTerm,
     fields: Partial<PropertyDefinition>,
     declare = (): void => model.invariant(UNNAMED, () => true),
   ): void {

@@ -9,7 +9,7 @@ import type { Names } from "../values/names.ts";
 import { LEVEL, levelOf } from "./level.ts";
 import type { Modules } from "./modules.ts";
 import { counted } from "./resolve.ts";
-import type { DefinitionMeaning, Scope } from "./scope.ts";
+import type { DefinitionMeaning, NameScope } from "./scope.ts";
 import { type Definition, literal, operation, type Term, use } from "./term.ts";
 
 export function configure(modules: Modules, constants: readonly ConfigConstant[]): void {
@@ -91,7 +91,7 @@ function refuseUsers(modules: Modules, replaced: string): void {
   }
 }
 
-function definitionNamed(scope: Scope, { name, place }: Name): DefinitionMeaning {
+function definitionNamed(scope: NameScope, { name, place }: Name): DefinitionMeaning {
   const [first, ...others] = /\w!/.test(name) ? name.split("!") : [name];
   const meaning = scope.get({ name: first, place });
   if (meaning.kind === "instance" && meaning.parameters.length === 0 && others.length > 0)

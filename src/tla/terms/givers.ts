@@ -7,12 +7,12 @@
 
 import { cached } from "../../util/maps.ts";
 import { isFixed } from "./level.ts";
-import { type Definition, type Giver, type Term, termsIn } from "./term.ts";
+import { type Definition, type ModuleIdentity, type Term, termsIn } from "./term.ts";
 
-const owners = new WeakMap<Definition, readonly Giver[]>();
+const owners = new WeakMap<Definition, readonly ModuleIdentity[]>();
 
 /** Whether a definition uses an ENABLED, WF, SF or `\cdot` that is written in an instance other than `giver`. */
-export function bindsElsewhere(definition: Definition, giver: Giver): boolean {
+export function bindsElsewhere(definition: Definition, giver: ModuleIdentity): boolean {
   const all = cached(owners, definition, () =>
     termsIn(definition.body).flatMap((one) => (one.kind === "operator" && one.own ? [one.own] : [])),
   );
@@ -23,7 +23,7 @@ export function bindsElsewhere(definition: Definition, giver: Giver): boolean {
  * Marks an argument with the module that passes it, unless it is already marked. If the argument is a LET name, its
  * definition is marked instead, because a mark on the name would be lost in substitution.
  */
-export function marked(argument: Term, givenBy: Giver): Term {
+export function marked(argument: Term, givenBy: ModuleIdentity): Term {
   if (argument.givenBy !== undefined || isFixed(argument)) return argument;
   if (argument.kind === "lambda") return { ...argument, body: marked(argument.body, givenBy) };
   if (argument.kind !== "local") return { ...argument, givenBy };

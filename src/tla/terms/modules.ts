@@ -19,10 +19,17 @@ import type {
 import type { Names } from "../values/names.ts";
 import type { Answers } from "./answers.ts";
 import { counted, declareLocal, type Environment, isBuiltInName, Resolver } from "./resolve.ts";
-import { type DefinitionMeaning, isDeclared, type Meaning, Scope } from "./scope.ts";
-import { type Definition, type Giver, type Local, newLocal, type Term, type Variable } from "./term.ts";
+import { type DefinitionMeaning, isDeclared, type Meaning, NameScope } from "./scope.ts";
+import {
+  type Definition,
+  type Local,
+  type ModuleIdentity,
+  newLocal,
+  type Term,
+  type Variable,
+} from "./term.ts";
 
-export interface Named {
+export interface NamedTerm {
   readonly name: string;
   readonly place: Place;
   readonly term: Term;
@@ -36,9 +43,9 @@ export class Modules {
   readonly variables: Variable[] = [];
   readonly mapped: { name: string; index: number; place: Place }[] = [];
   readonly constants: Definition[] = [];
-  readonly assumptions: Named[] = [];
+  readonly assumptions: NamedTerm[] = [];
   /** Maps the name of a module to its scope in one of its instances. */
-  readonly scopes = new Map<string, Scope>();
+  readonly scopes = new Map<string, NameScope>();
   /** Maps a definition in the source text to its copies, one for each instance of its module. */
   readonly copies = new Map<object, Definition[]>();
   readonly aliases = new Map<Definition, Definition[]>();
@@ -49,7 +56,7 @@ export class Modules {
   /** The definitions that are ignored because their name was already defined, keyed by their place. */
   readonly conflicts = new Map<object, Name>();
   readonly open: ModuleSyntax[] = [];
-  readonly root: Scope;
+  readonly root: NameScope;
   readonly #resolver: Resolver;
 
   constructor(root: ModuleSyntax, files: ReadonlyMap<string, ModuleSyntax>, names: Names, answers: Answers) {
@@ -73,7 +80,7 @@ export class Modules {
   }
 
   /** Imports a name from another module into a scope. Records a conflict if an earlier definition takes precedence. */
-  adopt(scope: Scope, name: Name, meaning: Meaning, isLocal: boolean): void {
+  adopt(scope: NameScope, name: Name, meaning: Meaning, isLocal: boolean): void {
     scope.adopt(name, meaning, isLocal);
     const winner = scope.find(name.name)!;
     if (winner.kind !== "definition" || meaning.kind !== "definition") return;
@@ -83,7 +90,7 @@ export class Modules {
       this.conflicts.set(theirs, { name: name.name, place: theirs });
   }
 
-  library({ name, place }: Name): Scope {
+  library({ name, place }: Name): NameScope {
     const known = this.scopes.get(name);
     if (known !== undefined && !this.files.has(name)) return known;
     const module = LIBRARY.get(name);
@@ -92,7 +99,7 @@ export class Modules {
         place,
         `the module ${name} is not found; put ${name}.tla beside the specification, or name its directory with --library`,
       );
-    const scope = new Scope();
+    const scope = new NameScope();
     for (const base of module.extended ?? [])
       for (const [one, meaning] of this.library({ name: base, place }).exported) {
         const passed: Meaning =
@@ -124,12 +131,12 @@ class Instance implements Environment {
   /** Returns the term that is substituted for a constant or variable. Null for the root module. */
   readonly #substitute: ((declared: Declared) => Term) | null;
   readonly #declared = new Map<string, Meaning>();
-  readonly #scopes = new Map<ModuleSyntax, Scope>();
+  readonly #scopes = new Map<ModuleSyntax, NameScope>();
   /** The outer variables that WITH has already substituted for a variable of this instance. */
   readonly #taken = new Set<Variable>();
-  readonly #parent: Giver;
+  readonly #parent: ModuleIdentity;
   /** The scopes around the submodules that this instance has read. */
-  readonly #enclosing: Scope[] = [];
+  readonly #enclosing: NameScope[] = [];
 
   constructor(all: Modules, substitute: ((declared: Declared) => Term) | null, own: readonly Variable[]) {
     this.#all = all;
@@ -140,14 +147,14 @@ class Instance implements Environment {
     this.#parent = own;
   }
 
-  enclosingOf(name: string, meaning: Meaning): Giver | null {
+  enclosingOf(name: string, meaning: Meaning): ModuleIdentity | null {
     const isOuter =
       this.#substitute !== null && this.#enclosing.some((scope) => scope.find(name) === meaning);
     return isOuter ? this.#parent : null;
   }
 
-  read(module: ModuleSyntax, outer: Scope | null): Scope {
-    const scope = new Scope(outer, outer !== null);
+  read(module: ModuleSyntax, outer: NameScope | null): NameScope {
+    const scope = new NameScope(outer, outer !== null);
     if (outer !== null) this.#enclosing.push(outer);
     this.#all.open.push(module);
     for (const base of module.extended) {
@@ -167,7 +174,7 @@ class Instance implements Environment {
     return scope;
   }
 
-  #import(name: Name, from: Scope): Scope {
+  #import(name: Name, from: NameScope): NameScope {
     const inner = from.findModule(name.name);
     const module = inner?.syntax ?? this.#all.files.get(name.name);
     if (module === undefined) return this.#all.library(name);
@@ -176,7 +183,7 @@ class Instance implements Environment {
   }
 
   /** Adds the declarations and definitions in `units` to a scope. `module` is null in a LET. */
-  defineAll(units: readonly Unit[], scope: Scope, module: ModuleSyntax | null = null): Local[] {
+  defineAll(units: readonly Unit[], scope: NameScope, module: ModuleSyntax | null = null): Local[] {
     const locals: Local[] = [];
     const announced = new Map<string, Definition>();
     for (const unit of units)
@@ -261,14 +268,14 @@ class Instance implements Environment {
   /** Adds a definition to the scope. Returns a list with its Local if it is a LET without parameters, else []. */
   #define(
     unit: DefinitionSyntax,
-    scope: Scope,
+    scope: NameScope,
     announced: Map<string, Definition>,
     module: ModuleSyntax | null,
   ): Local[] {
     const { name, place } = unit;
     if (isBuiltInName(name)) throw wrong(place, `${name} is built into TLA+; choose another name`);
     const recursive = announced.get(name);
-    const inner = new Scope(scope);
+    const inner = new NameScope(scope);
     const parameters = unit.parameters.map((one) => declareLocal(inner, one, "parameter"));
     const body =
       (module === null ? null : overrideOf(module, name, parameters, place)) ??
@@ -300,7 +307,7 @@ class Instance implements Environment {
     return [];
   }
 
-  #statement(unit: StatementSyntax, scope: Scope): void {
+  #statement(unit: StatementSyntax, scope: NameScope): void {
     const { kind, name, place } = unit;
     if (kind === "theorem" && name === null) return;
     let body: Term;
@@ -319,10 +326,10 @@ class Instance implements Environment {
     scope.add(name, { ...meaning, source: { body: unit.body, scope } });
   }
 
-  #instantiate(unit: InstanceSyntax, scope: Scope): void {
+  #instantiate(unit: InstanceSyntax, scope: NameScope): void {
     const { module, substitutions, isLocal } = unit;
     const { place } = module;
-    const inner = new Scope(scope);
+    const inner = new NameScope(scope);
     const parameters = unit.parameters.map((one) => declareLocal(inner, one, "parameter"));
     const unused = new Set(substitutions);
     const substitute = ({ name, arity }: Declared): Term => {
@@ -345,7 +352,7 @@ class Instance implements Environment {
         one.place,
         `invalid substitution for ${one.name} in the WITH clause: ${one.name} is listed twice, or is not a constant or variable of ${module.name}`,
       );
-    const target = unit.name === null ? scope : new Scope();
+    const target = unit.name === null ? scope : new NameScope();
     for (const [name, meaning] of exported)
       if (!isDeclared(meaning))
         this.#all.adopt(

@@ -5,14 +5,14 @@ import type { Applied, Declared, Expression, ExpressionOf, Name, Unit } from "..
 import type { Names } from "../values/names.ts";
 import { FiniteSet, type Value } from "../values/value.ts";
 import type { Answers } from "./answers.ts";
-import { type DefinitionMeaning, type Meaning, Scope } from "./scope.ts";
+import { type DefinitionMeaning, type Meaning, NameScope } from "./scope.ts";
 import { subexpression } from "./subexpression.ts";
 import {
   type Definition,
-  type Giver,
   type Local,
   lambda,
   literal,
+  type ModuleIdentity,
   newLocal,
   type Operator,
   type Term,
@@ -25,15 +25,15 @@ export interface Environment {
   /** The mapped variables of the enclosing instance; see `own` in Term. */
   readonly own: readonly Variable[];
   /** In a submodule, returns the enclosing module if that module defines `name`. Otherwise returns null. */
-  enclosingOf(name: string, meaning: Meaning): Giver | null;
+  enclosingOf(name: string, meaning: Meaning): ModuleIdentity | null;
   /** Adds the definitions of a LET to a scope. Returns the locals that were created for them. */
-  defineAll(units: readonly Unit[], scope: Scope): Local[];
+  defineAll(units: readonly Unit[], scope: NameScope): Local[];
   /** Returns the definition for `M(a)!Op(b)`: a copy of Op that takes the instance's `parameters` before its own. */
   alias(definition: Definition, parameters: readonly Local[]): Definition;
 }
 
 /** A resolved name that still needs its last list of arguments. */
-interface Callee {
+interface UnappliedName {
   readonly arities: readonly number[];
   readonly call: (args: readonly Term[]) => Term;
 }
@@ -58,7 +58,7 @@ export function isBuiltInName(name: string): boolean {
   return VALUES.has(name) || BUILT_IN.has(name);
 }
 
-export function declareLocal(scope: Scope, name: Name | Declared, role: "bound" | "parameter"): Local {
+export function declareLocal(scope: NameScope, name: Name | Declared, role: "bound" | "parameter"): Local {
   const local = newLocal(name.name, role, "arity" in name ? name.arity : 0);
   scope.add(name, { kind: "local", local });
   return local;
@@ -71,7 +71,7 @@ export class Resolver {
     this.#around = around;
   }
 
-  term(expression: Expression, scope: Scope): Term {
+  term(expression: Expression, scope: NameScope): Term {
     const { place } = expression;
     switch (expression.kind) {
       case "number":
@@ -104,7 +104,7 @@ export class Resolver {
       case "binder":
         return this.binder(expression, scope, null);
       case "let": {
-        const inner = new Scope(scope);
+        const inner = new NameScope(scope);
         return this.#around
           .defineAll(expression.units, inner)
           .reduceRight<Term>(
@@ -113,7 +113,7 @@ export class Resolver {
           );
       }
       case "except": {
-        const inner = new Scope(scope);
+        const inner = new NameScope(scope);
         const old = declareLocal(inner, { name: "@", place }, "bound");
         const [base, ...path] = [expression.base, ...expression.path].map((one) => this.term(one, scope));
         return { kind: "except", base: base, path, old, body: this.term(expression.body, inner), place };
@@ -129,10 +129,10 @@ export class Resolver {
   /** Resolves a binder. `name` is the function's name in a definition `f[x \in S] == e`, and otherwise null. */
   binder(
     { binder, bounds: written, body, place }: ExpressionOf<"binder">,
-    scope: Scope,
+    scope: NameScope,
     name: Name | null,
   ): Term {
-    const inner = new Scope(scope);
+    const inner = new NameScope(scope);
     const bounds = written.map(({ names, isTuple, set }) => ({
       set: set && this.term(set, scope),
       locals: names.map((one) => declareLocal(inner, one, "bound")),
@@ -143,11 +143,11 @@ export class Resolver {
   }
 
   /** Resolves an argument: to a plain term if `arity` is 0, and otherwise to a lambda. */
-  argument(expression: Expression, arity: number, scope: Scope): Term {
+  argument(expression: Expression, arity: number, scope: NameScope): Term {
     if (arity === 0) return this.term(expression, scope);
     const { place } = expression;
     if (expression.kind === "lambda" && expression.parameters.length === arity) {
-      const inner = new Scope(scope);
+      const inner = new NameScope(scope);
       const parameters = expression.parameters.map((one) => declareLocal(inner, one, "parameter"));
       return { kind: "lambda", parameters, body: this.term(expression.body, inner), place };
     }
@@ -159,7 +159,7 @@ export class Resolver {
   }
 
   /** Explains `[x \in S -> e]`. It parses as a set of functions with the domain `x \in S`, where x is undefined. */
-  #checkArrow(domain: Expression, scope: Scope): void {
+  #checkArrow(domain: Expression, scope: NameScope): void {
     if (domain.kind !== "name" || domain.parts[0].name !== "\\in") return;
     const [member] = domain.parts[0].args;
     try {
@@ -177,17 +177,17 @@ export class Resolver {
       : this.#around.answers.to(term);
   }
 
-  #argumentsOf({ name, place, args }: Applied, arities: readonly number[], scope: Scope): Term[] {
+  #argumentsOf({ name, place, args }: Applied, arities: readonly number[], scope: NameScope): Term[] {
     if (args.length !== arities.length)
       throw wrong(place, `${name} takes ${counted(arities.length)}, not ${args.length}`);
     return args.map((arg, at) => this.argument(arg, arities[at], scope));
   }
 
-  #callee(expression: ExpressionOf<"name">, scope: Scope): Callee {
+  #callee(expression: ExpressionOf<"name">, scope: NameScope): UnappliedName {
     return this.#builtInCallee(expression) ?? this.#declaredCallee(expression, scope);
   }
 
-  #builtInCallee({ parts, place }: ExpressionOf<"name">): Callee | null {
+  #builtInCallee({ parts, place }: ExpressionOf<"name">): UnappliedName | null {
     const first = parts[0];
     const value = VALUES.get(first.name);
     if (value !== undefined) return { arities: [], call: () => literal(value, place) };
@@ -199,7 +199,7 @@ export class Resolver {
     };
   }
 
-  #declaredCallee({ parts, place }: ExpressionOf<"name">, scope: Scope): Callee {
+  #declaredCallee({ parts, place }: ExpressionOf<"name">, scope: NameScope): UnappliedName {
     const first = parts[0];
     const parameters: Local[] = [];
     const given: Term[] = [];
@@ -255,7 +255,7 @@ export class Resolver {
 
   #selected({ definition, source }: DefinitionMeaning, selectors: readonly Applied[]): Definition | null {
     const part = source && subexpression(source.body, selectors);
-    return part ? { ...definition, body: this.term(part, new Scope(source.scope, true)) } : null;
+    return part ? { ...definition, body: this.term(part, new NameScope(source.scope, true)) } : null;
   }
 }
 

@@ -16,32 +16,32 @@ export interface DefinitionMeaning {
    */
   readonly role: "defined" | "constant" | "standard" | "community" | "passed";
   /** The syntax of the definition, for resolving subexpression names such as `Def!2`. */
-  readonly source?: { readonly body: Expression; readonly scope: Scope };
+  readonly source?: { readonly body: Expression; readonly scope: NameScope };
 }
 
 export type Meaning =
   | DefinitionMeaning
   | { readonly kind: "variable"; readonly term: Term }
   | { readonly kind: "local"; readonly local: Local }
-  | { readonly kind: "instance"; readonly parameters: readonly Local[]; readonly scope: Scope };
+  | { readonly kind: "instance"; readonly parameters: readonly Local[]; readonly scope: NameScope };
 
 export function isDeclared(meaning: Meaning): boolean {
   return meaning.kind === "variable" || (meaning.kind === "definition" && meaning.role === "constant");
 }
 
-export class Scope {
-  readonly #outer: Scope | null;
+export class NameScope {
+  readonly #outer: NameScope | null;
   readonly #meanings = new Map<string, Meaning>();
   readonly #mayHide: boolean;
   /** The names that are not LOCAL. */
   readonly exported = new Map<string, Meaning>();
-  readonly modules = new Map<string, { readonly syntax: ModuleSyntax; readonly scope: Scope }>();
+  readonly modules = new Map<string, { readonly syntax: ModuleSyntax; readonly scope: NameScope }>();
 
   /**
    * `mayHide` allows a name to be redefined. `Def!2` needs that, because a part of Def is then resolved again later.
    * By that time, `outer` also holds names defined after Def, which may equal a name that Def binds.
    */
-  constructor(outer: Scope | null = null, mayHide = false) {
+  constructor(outer: NameScope | null = null, mayHide = false) {
     this.#outer = outer;
     this.#mayHide = outer === null ? mayHide : mayHide || outer.#mayHide;
   }
@@ -50,7 +50,7 @@ export class Scope {
     return this.#meanings.get(name) ?? this.#outer?.find(name);
   }
 
-  findModule(name: string): { readonly syntax: ModuleSyntax; readonly scope: Scope } | undefined {
+  findModule(name: string): { readonly syntax: ModuleSyntax; readonly scope: NameScope } | undefined {
     return this.modules.get(name) ?? this.#outer?.findModule(name);
   }
 

@@ -9,9 +9,9 @@ import { unfold } from "./substitute.ts";
 import {
   childrenOf,
   type Definition,
-  type Giver,
   isOperation,
   literal,
+  type ModuleIdentity,
   operation,
   type Term,
   type TermOf,
@@ -65,7 +65,7 @@ function isMarked(term: Term): boolean {
   return term.givenBy !== undefined || (term.kind === "call" && term.definedBy !== undefined);
 }
 
-function conjunctsOf(term: Term, own: Giver): Term[] {
+function conjunctsOf(term: Term, own: ModuleIdentity): Term[] {
   if (isMarked(term)) return [term];
   if (isOperation(term, "and")) return term.args.flatMap((arg) => conjunctsOf(arg, own));
   if (isOperation(term, "<<A>>_v")) {
@@ -77,7 +77,7 @@ function conjunctsOf(term: Term, own: Giver): Term[] {
 }
 
 /** Unfolds a term once. If it is a call, first marks the arguments as passed by `giver` (see givers.ts). */
-function unfoldedBy(term: Term, giver: Giver): Term | null {
+function unfoldedBy(term: Term, giver: ModuleIdentity): Term | null {
   return unfold(term.kind === "call" ? { ...term, args: term.args.map((arg) => marked(arg, giver)) } : term);
 }
 
@@ -85,10 +85,10 @@ function unfoldedBy(term: Term, giver: Giver): Term | null {
 class Uses {
   /** The first variable that two modules prime. */
   shared: Variable | null = null;
-  readonly #givers = new Map<Variable, Giver>();
+  readonly #givers = new Map<Variable, ModuleIdentity>();
   readonly #entered = new Set<Definition>();
 
-  add(term: Term, outer: Giver, isPrimed: boolean): void {
+  add(term: Term, outer: ModuleIdentity, isPrimed: boolean): void {
     if (levelOf(term) < (isPrimed ? LEVEL.state : LEVEL.action)) return;
     const giver = term.givenBy ?? outer;
     if (term.kind === "variable" || (term.kind === "mapped" && giver.includes(term.variable))) {
@@ -105,7 +105,7 @@ class Uses {
   }
 
   /** Adds a recursive call. It cannot be unfolded, so every variable in it conservatively counts as primed. */
-  #addRecursive({ definition, args, definedBy }: TermOf<"call">, giver: Giver): void {
+  #addRecursive({ definition, args, definedBy }: TermOf<"call">, giver: ModuleIdentity): void {
     for (const arg of args) this.add(arg, giver, true);
     if (this.#entered.has(definition)) return;
     this.#entered.add(definition);

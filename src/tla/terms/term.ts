@@ -60,10 +60,10 @@ export type Operator =
 export type Binder = "\\A" | "\\E" | "CHOOSE" | "filter" | "map" | "function" | "\\AA" | "\\EE";
 
 /** Identifies the root module or an instance, by its array of mapped variables (see Term). Compare it with `===`. */
-export type Giver = readonly Variable[];
+export type ModuleIdentity = readonly Variable[];
 
 /** `givenBy` is the module that passed the term as an argument; see givers.ts. */
-export type Term = { readonly place: Place; readonly givenBy?: Giver } & (
+export type Term = { readonly place: Place; readonly givenBy?: ModuleIdentity } & (
   | { readonly kind: "value"; readonly value: Value }
   | { readonly kind: "variable"; readonly variable: Variable }
   | { readonly kind: "local"; readonly local: Local; readonly args: readonly Term[] }
@@ -76,7 +76,7 @@ export type Term = { readonly place: Place; readonly givenBy?: Giver } & (
       /** The mapped variables of the instance that contains the call. */
       readonly own?: readonly Variable[];
       /** The enclosing module, if a submodule calls one of that module's definitions. */
-      readonly definedBy?: Giver;
+      readonly definedBy?: ModuleIdentity;
     }
   | {
       readonly kind: "operator";

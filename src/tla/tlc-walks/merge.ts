@@ -1,12 +1,12 @@
 /** Combines the results of the workers of a simulation. */
 
-import type { OrderedResult, Walked } from "../../spec/model/ordered.ts";
+import type { OrderedResult, WalkerResults } from "../../spec/model/ordered.ts";
 import type { Program } from "../program.ts";
 import { isSameFinding } from "../run/checks.ts";
 import { codeOf, valueOfCode } from "../values/code.ts";
 import { codedRegisters, decodedRegisters } from "./registers.ts";
 
-export function walkedOf(program: Program, result: OrderedResult, foundAt: readonly number[]): Walked {
+export function walkedOf(program: Program, result: OrderedResult, foundAt: readonly number[]): WalkerResults {
   return {
     result,
     foundAt,
@@ -19,7 +19,7 @@ export function walkedOf(program: Program, result: OrderedResult, foundAt: reado
 }
 
 /** Runs in the first worker. `all` is ordered by worker. */
-export function merged(program: Program, all: readonly Walked[], keepGoing: boolean): OrderedResult {
+export function merged(program: Program, all: readonly WalkerResults[], keepGoing: boolean): OrderedResult {
   const { run, names } = program;
   // The order depends on steps, not on time, so that the same seed gives the same counterexample.
   const found = all

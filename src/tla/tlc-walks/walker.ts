@@ -4,7 +4,7 @@
  * successors of that instance, and moves to a random one. It keeps only the initial states and the current walk.
  */
 
-import type { Counts, OrderedResult, Team, Walked, WalkOptions } from "../../spec/model/ordered.ts";
+import type { Counts, OrderedResult, Team, WalkerResults, WalkOptions } from "../../spec/model/ordered.ts";
 import type { Frame } from "../compile/frame.ts";
 import { valuesIn } from "../model/sample.ts";
 import type { TlaModel } from "../model/tla-model.ts";
@@ -88,7 +88,7 @@ export class Walker {
     return hasMore;
   }
 
-  walked(): Walked {
+  walked(): WalkerResults {
     return walkedOf(this.#tla.program, { ...this.#result, longest: this.#longest }, this.#foundAt);
   }
 

@@ -45,7 +45,7 @@ class Stream {
       return hash;
     }) as Words;
     this.#origin = this.#words.join();
-    for (let round = 0; round < 12; round++) this.next();
+    for (let count = 0; count < 12; count++) this.next();
     return this.#words;
   }
 }

@@ -30,7 +30,7 @@ test("random specs, with and without symmetry, ending at the first violation and
         const model = modelOf((m) => declareTable(m, given));
         for (const symmetry of [true, false])
           for (const keepGoing of [true, false]) {
-            const options = { symmetry, keepGoing, audit: false, secondOpinion: false, depthMax: 10 };
+            const options = { symmetry, keepGoing, audit: false, crossCheck: false, depthMax: 10 };
             const whole = explore(model, options);
             if (whole.distinct > STATES_MAX) continue;
             expect(lasting(onDisk(model, options, statesInMemory))).toEqual(lasting(whole));
@@ -51,7 +51,7 @@ describe("every case of the engine", () => {
   const impure = new Set(["math-random", "clock"]);
   test.each(CASE_NAMES.filter((name) => !impure.has(name)))("%s", (name) => {
     const model = cases.instantiate({ case: name, size: 3 });
-    const options = { deadlock: false, keepGoing: true, secondOpinion: false, depthMax: 12 };
+    const options = { deadlock: false, keepGoing: true, crossCheck: false, depthMax: 12 };
     let whole: Explored;
     try {
       whole = explore(model, options);
@@ -77,7 +77,7 @@ describe("in worker threads", () => {
     smallOrLarge(["one-cell", 14, 350], ["one-cell", 20, 1000]),
     smallOrLarge(["growth", 300, 300], ["growth", 1000, 1000]),
   ])("%s of size %d, with %d states in memory", async (name, size, statesInMemory) => {
-    const options = { deadlock: false, keepGoing: true, secondOpinion: false };
+    const options = { deadlock: false, keepGoing: true, crossCheck: false };
     const whole = await spec.search(options, { case: name, size });
     for (const workers of [1, 2, 3]) {
       const directory = mkdtempSync(join(tmpdir(), "dscheck-disk-"));

@@ -139,7 +139,7 @@ test.each<[string, string, Extension, NetworkKind?]>([
   ],
 ])("%s switches the skipping off", (_, reason, extend, kind = "bag") => {
   for (const audit of [true, false])
-    expect(skipping(modelWith(extend, kind), { audit, secondOpinion: false })).toContain(reason);
+    expect(skipping(modelWith(extend, kind), { audit, crossCheck: false })).toContain(reason);
 });
 
 test.each<[string, number, Extension, NetworkKind?]>([

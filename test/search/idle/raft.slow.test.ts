@@ -7,7 +7,7 @@ import { type Explored, explore } from "../../support/engine.ts";
 import { sweepOf } from "../../support/full.ts";
 import { ALL_STEPS, expectSameFindings, skipping } from "./compare.ts";
 
-const UNAUDITED = { audit: false, secondOpinion: false };
+const UNAUDITED = { audit: false, crossCheck: false };
 
 test("Raft with all its properties and with faults has fewer states and the same findings", () => {
   const declare = () => raft.instantiate(raft.resolve({ requests: 1, restart: 1, loss: 1 }));

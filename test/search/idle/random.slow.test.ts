@@ -16,7 +16,7 @@ import { randomModel, SEEN } from "./random-spec.ts";
 
 const seeds = (usual: number) => Array.from({ length: MORE || seedCount(usual, 300) }, (_, at) => at + 1);
 const SEEDS = seeds(15);
-const UNAUDITED = { ...ALL_STEPS, audit: false, secondOpinion: false };
+const UNAUDITED = { ...ALL_STEPS, audit: false, crossCheck: false };
 
 /** Returns the search that skips steps if it has fewer states, and otherwise null. */
 function compare(declare: () => Model, seed: number): Explored | null {

@@ -7,7 +7,7 @@ import { findingsOf } from "./findings.ts";
 import { type Reduced, searched, stateCountOf } from "./reduced.ts";
 import { withAllAmounts } from "./subsumed.ts";
 
-const OPTIONS = { keepGoing: true, deadlock: false, secondOpinion: false, audit: false };
+const OPTIONS = { keepGoing: true, deadlock: false, crossCheck: false, audit: false };
 
 export function ordinary(model: Model, options: Partial<SearchOptions> = {}): Explored {
   return explore(model, { ...OPTIONS, ...options });

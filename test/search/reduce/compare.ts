@@ -24,7 +24,7 @@ export function compare(declare: () => Model, seed: number): number | null {
     statesMax: STATES_MAX,
     keepGoing: true,
     deadlock: false,
-    secondOpinion: false,
+    crossCheck: false,
     symmetry: seed % 4 !== 0,
     audit: seed % 8 === 1,
   };

@@ -28,7 +28,7 @@ interface Searched {
 }
 
 function search(spec: Spec, values: Values, options: Partial<SearchOptions> = {}): Searched {
-  const all = { audit: false, secondOpinion: false, keepGoing: false, statesMax: STATES_MAX, ...options };
+  const all = { audit: false, crossCheck: false, keepGoing: false, statesMax: STATES_MAX, ...options };
   try {
     const model = spec.instantiate(spec.resolve(values));
     const run = options.kind?.name === "reduced" ? searchSets : explore;

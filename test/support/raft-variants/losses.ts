@@ -26,7 +26,7 @@ export function trialOf(
     kind: LEVELS,
     properties: null,
   });
-  return new Trials(declare, { ...settings, known, verdicts }).without(off ?? [...model.reductionsOn.keys()]);
+  return new Trials(declare, { ...settings, known, verdicts }).without(off ?? [...model.shortcutsOn.keys()]);
 }
 
 /** Returns the names of the failed properties, and the lost values. */

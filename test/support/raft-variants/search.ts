@@ -51,7 +51,7 @@ export function verdictsOf(
 ): Verdicts {
   const spec = specOf(replace, claims);
   const model = spec.instantiate(spec.resolve(values));
-  const all = { audit: false, secondOpinion: false, deadlock: false, keepGoing: true, ...options };
+  const all = { audit: false, crossCheck: false, deadlock: false, keepGoing: true, ...options };
   const { properties, stop } = explore(model, { statesMax: STATES_MAX, ...all }, memoryFor(model, BYTES_MAX));
   return {
     violated: properties.filter(({ verdict }) => verdict === "violated").map(({ name }) => name),

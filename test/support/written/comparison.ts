@@ -109,7 +109,7 @@ export function compareLearned(text: string, seed: number): Explored | null {
   const whole = modelOfText(keeping);
   const properties = whole.properties.filter(({ kind }) => !isTemporal(kind)).map(({ name }) => name);
   const options = { keepGoing: true, properties, audit: false };
-  const expected = explore(whole, { ...options, statesMax: UNREDUCED_STATES_MAX, secondOpinion: false });
+  const expected = explore(whole, { ...options, statesMax: UNREDUCED_STATES_MAX, crossCheck: false });
   if (expected.stop !== STOP.none) return null;
   const found = explore(modelOfText(learning), { ...options, symmetry: seed % 5 !== 0 });
   expect(verdictsOf(found)).toEqual(verdictsOf(expected));
@@ -126,7 +126,7 @@ export function compareLearned(text: string, seed: number): Explored | null {
 /** A search on disk, and one that another process goes on with at a level or within it, find what one in memory finds. */
 export function compareResumed(text: string, depthMax: number | null, depth: number): void {
   const model = modelOfText(text);
-  const options = { keepGoing: depth % 2 === 0, audit: false, secondOpinion: false, depthMax };
+  const options = { keepGoing: depth % 2 === 0, audit: false, crossCheck: false, depthMax };
   const whole = explore(model, options);
   const expected = lasting(whole);
   const half = 1 + (whole.distinct >> 1);

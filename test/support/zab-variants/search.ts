@@ -18,7 +18,7 @@ interface Outcome {
 function outcomeOf(change: Change, values: Values): Outcome {
   const spec = defineZab({ name: "generated", change });
   const model = spec.instantiate(spec.resolve(values));
-  const found = explore(model, { keepGoing: true, audit: false, secondOpinion: false });
+  const found = explore(model, { keepGoing: true, audit: false, crossCheck: false });
   if (found.failure !== undefined) throw new Error(found.failure.message);
   if (found.stop === STOP.memory || found.queued > 0) throw new Error("the search is not complete");
   const isStuck = found.violations.some(({ kind }) => kind === "deadlock");

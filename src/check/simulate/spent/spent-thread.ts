@@ -1,12 +1,12 @@
 /** The thread program that finds low parameters for the line `Spent`, with the methods of search/walks/lowering. */
 
 import type { SearchOptions } from "../../../search/result.ts";
+import type { ParameterValues } from "../../../search/walks/batch.ts";
 import { lowestFor, type Traces } from "../../../search/walks/lowering/along-trace.ts";
 import { Descent } from "../../../search/walks/lowering/descent.ts";
 import type { Needed } from "../../../search/walks/lowering/needed.ts";
 import { neighboursBelow } from "../../../search/walks/lowering/neighbours.ts";
 import { Probes } from "../../../search/walks/lowering/probes.ts";
-import type { ParameterValues } from "../../../search/walks/round.ts";
 import { type Variant, Variants } from "../../../search/walks/variants.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import type { Model } from "../../../spec/model/model.ts";

@@ -39,14 +39,14 @@ export interface TrialSettings {
 }
 
 /** Declares the model with these reductions off. */
-type Declare = (off: readonly string[]) => Model;
+type DeclareModel = (off: readonly string[]) => Model;
 
 export class Trials {
-  readonly #declare: Declare;
+  readonly #declare: DeclareModel;
   readonly #settings: TrialSettings;
   readonly #values = new PreservedValues();
 
-  constructor(declare: Declare, settings: TrialSettings) {
+  constructor(declare: DeclareModel, settings: TrialSettings) {
     this.#declare = declare;
     this.#settings = settings;
     this.#collectValues();

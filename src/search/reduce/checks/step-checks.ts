@@ -10,7 +10,7 @@ import { instanceOn } from "../../../engine/properties/check.ts";
 import { FOUND } from "../../../engine/properties/checks.ts";
 import { cached } from "../../../util/maps.ts";
 import type { BoxSpace } from "../box-space.ts";
-import type { Evaluated, Tree } from "../box-trees.ts";
+import type { LeafEvaluation, Tree } from "../box-trees.ts";
 import type { Effect } from "../calls.ts";
 import type { Closure } from "../closure.ts";
 import type { Box, View } from "../local-sets.ts";
@@ -123,7 +123,7 @@ export class StepChecks {
     return [slot, ...links.map(({ receiver }) => receiver)].map((source) => trees.view(source));
   }
 
-  #ask({ check, instance }: Question, effect: Effect, before: Int32Array): Evaluated<number> {
+  #ask({ check, instance }: Question, effect: Effect, before: Int32Array): LeafEvaluation<number> {
     const { engine, trees } = this.#space;
     const changed = this.#changedBy(effect);
     // These reads decide whether the step is possible, and whether it is a stuttering step. The budgets decide neither,

@@ -2,7 +2,7 @@
  * Decides whether a walk on a library shows a new cause. A failure without any trace always does. For a known warning,
  * the site decides. Any other alarm is shrunk until it has a name, at most one alarm in a walk.
  *
- * Without a time limit, the result depends only on the walk and the round. With one, a worker rations its shrinking,
+ * Without a time limit, the result depends only on the walk and the batch. With one, a worker rations its shrinking,
  * and reports the walks that it has skipped.
  */
 import type { LiveLibrary } from "../../../spec/model/implementation.ts";
@@ -11,19 +11,19 @@ import { DEADLOCK, isCrashName, NO_CRASH, warningsOf } from "../failure-names.ts
 import { LiveShrinker } from "../live/live-shrinker.ts";
 import type { ModelSystemOptions } from "../model-system.ts";
 import type { Random } from "../random.ts";
-import type { Examined, Examining, Shrinking } from "../subject.ts";
+import type { ExaminedWalk, Examining, Shrinking } from "../subject.ts";
 import type { Move } from "../system.ts";
 import { Alarms, type LivePath, namedStep, type SitedAlarm } from "./alarms.ts";
 import { causeOf, needsOf } from "./names.ts";
 import { PassingSystem } from "./passing-system.ts";
 import type { Ration } from "./ration.ts";
-import { type Caused, type KnownCauses, needsTrace } from "./traced.ts";
+import { type CausedFailure, type KnownCauses, needsTrace } from "./traced.ts";
 
 /** The share of walks that avoid the steps which violate a property with a trace. */
 const AVOIDING_SHARE = 0.5;
 
-const PASSED: Examined = { failure: null, isSkipped: false };
-const SKIPPED: Examined = { failure: null, isSkipped: true };
+const PASSED: ExaminedWalk = { failure: null, isSkipped: false };
+const SKIPPED: ExaminedWalk = { failure: null, isSkipped: true };
 
 export interface ExaminerSetup {
   readonly model: Model;
@@ -53,7 +53,7 @@ export class Examiner {
   readonly #checked: readonly string[];
   readonly #passed: readonly string[];
   #system!: PassingSystem;
-  /** The failure that ends the round. */
+  /** The failure that ends the batch. */
   #found: (Failing & { readonly shrinker: LiveShrinker | null }) | null = null;
 
   constructor(setup: ExaminerSetup) {
@@ -86,13 +86,13 @@ export class Examiner {
     this.#system.avoidsViolations = hasViolation && random.chance(AVOIDING_SHARE);
   }
 
-  examine(path: LivePath, examining: Examining): Examined {
+  examine(path: LivePath, examining: Examining): ExaminedWalk {
     if (path.failure !== null && !this.#setup.options.known.includes(path.failure))
-      return this.#endRound({ alarm: this.#alarms.atEnd(this.#system, path), path }, null);
+      return this.#endBatch({ alarm: this.#alarms.atEnd(this.#system, path), path }, null);
     const all = this.#failuresOn(path);
     if (all.length === 0) return PASSED;
     const fresh = all.find((one) => this.#isFresh(one));
-    if (fresh !== undefined) return this.#endRound(fresh, null);
+    if (fresh !== undefined) return this.#endBatch(fresh, null);
     const open = all.filter(({ alarm }) => !this.#isNamed(alarm));
     if (open.length === 0) return PASSED;
     const { ration } = this.#setup;
@@ -107,12 +107,12 @@ export class Examiner {
     // A warning that needs an earlier one is no finding. That one gets a trace which ends with it.
     const isConsequence = caused.isWarning && caused.cause.site !== chosen.alarm.site;
     return !isConsequence && needsTrace(caused, this.#setup.causes)
-      ? this.#endRound(chosen, shrinker)
+      ? this.#endBatch(chosen, shrinker)
       : PASSED;
   }
 
-  /** Shrinks the failure that has ended the round. Calls `onBest` with the best path even if shrinking throws. */
-  finish({ random, mustStop }: Shrinking, onBest: (path: LivePath, caused: Caused) => void): void {
+  /** Shrinks the failure that has ended the batch. Calls `onBest` with the best path even if shrinking throws. */
+  finish({ random, mustStop }: Shrinking, onBest: (path: LivePath, caused: CausedFailure) => void): void {
     const found = this.#found!;
     let best = found.path;
     let isHalfShrunk = true;
@@ -134,7 +134,7 @@ export class Examiner {
     }
   }
 
-  #endRound(failing: Failing, shrinker: LiveShrinker | null): Examined {
+  #endBatch(failing: Failing, shrinker: LiveShrinker | null): ExaminedWalk {
     this.#found = { ...failing, shrinker };
     return { failure: failing.alarm.failure, isSkipped: false };
   }
@@ -201,7 +201,7 @@ export class Examiner {
     return shrinker;
   }
 
-  #caused(path: LivePath): Caused {
+  #caused(path: LivePath): CausedFailure {
     const { causes } = this.#setup;
     const alarm = this.#alarms.atEnd(this.#system, path);
     const all = isCrashName(alarm.failure) ? [] : this.#alarms.on(this.#system, path, this.#checked);

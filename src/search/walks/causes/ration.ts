@@ -1,7 +1,7 @@
 /** With a time limit, a worker spends at most this share of its time on shrinking walks that may be known. */
 const SHRINKING_SHARE = 0.4;
 
-/** One worker's time for shrinking, over a whole round. */
+/** One worker's time for shrinking, over a whole batch. */
 export class Ration {
   readonly #startedAt = performance.now();
   #spentMs = 0;

@@ -4,7 +4,7 @@ import { shortName, withoutLineNumbers } from "./error-texts.ts";
 import { type Cause, covers, type NameOptions } from "./names.ts";
 
 /** A failure with its cause. */
-export interface Caused {
+export interface CausedFailure {
   readonly cause: Cause;
   /** See `failureName`. */
   readonly failure: string;
@@ -14,15 +14,15 @@ export interface Caused {
   readonly isHalfShrunk?: true;
 }
 
-/** The findings so far, as the main thread sends them to the workers of a round. */
+/** The findings so far, as the main thread sends them to the workers of a batch. */
 export interface KnownCauses extends NameOptions {
   /** The failures that have a confirmed trace. */
-  readonly traced: readonly Caused[];
+  readonly traced: readonly CausedFailure[];
   /** The entries of `--known`. */
   readonly listed: readonly string[];
 }
 
-export function isListed({ cause }: Pick<Caused, "cause">, { listed, traced }: KnownCauses): boolean {
+export function isListed({ cause }: Pick<CausedFailure, "cause">, { listed, traced }: KnownCauses): boolean {
   return listed.some((entry) => coversInFull(entry, cause) || coversRoughly(entry, cause, traced));
 }
 
@@ -39,7 +39,7 @@ function fitsRoughly(entry: string, { name, ownName }: Cause): boolean {
  * An entry may have only the first line of a text, or outdated line numbers. If it then fits two texts, it covers
  * neither, because one may be a new bug.
  */
-export function coversRoughly(entry: string, cause: Cause, traced: readonly Caused[]): boolean {
+export function coversRoughly(entry: string, cause: Cause, traced: readonly CausedFailure[]): boolean {
   const isRival = (other: Cause): boolean =>
     other.subject !== cause.subject &&
     shortName(other.subject) === shortName(cause.subject) &&
@@ -51,7 +51,7 @@ export function coversRoughly(entry: string, cause: Cause, traced: readonly Caus
  * Every finding has a trace. So have its first harm, every violated property, every text of an assertion or an error,
  * and the reason why the run fails.
  */
-export function needsTrace(one: Caused, known: KnownCauses): boolean {
+export function needsTrace(one: CausedFailure, known: KnownCauses): boolean {
   const { traced } = known;
   const ofFinding = traced.filter(({ cause }) => cause.finding === one.cause.finding);
   if (ofFinding.length === 0) return true;

@@ -1,14 +1,14 @@
 /** One worker's walks on a model with a real library. */
 import type { LiveLibrary } from "../../../spec/model/implementation.ts";
+import type { Route, WalkBatch } from "../batch.ts";
 import { Examiner } from "../causes/examiner.ts";
 import { Ration } from "../causes/ration.ts";
-import type { Caused, KnownCauses } from "../causes/traced.ts";
+import type { CausedFailure, KnownCauses } from "../causes/traced.ts";
 import { engineMemory } from "../model-subject.ts";
 import { keepMessages, ModelSystem, type ModelSystemOptions } from "../model-system.ts";
 import type { Random } from "../random.ts";
-import type { Route, WalkRound } from "../round.ts";
 import { MixedSchedule } from "../schedule.ts";
-import type { Examined, Examining, Shrinking, Subject, WalkerSetup } from "../subject.ts";
+import type { ExaminedWalk, Examining, Shrinking, Subject, WalkerSetup } from "../subject.ts";
 import type { Path } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 import { guideOfLivePath } from "./live-guide.ts";
@@ -32,7 +32,7 @@ export class LiveSubject implements Subject<LiveState> {
   readonly #setup: WalkerSetup;
   readonly #ration: Ration | null;
   #checked: ModelSystemOptions;
-  /** Null unless the round names causes, like the examiner. */
+  /** Null unless the batch names causes, like the examiner. */
   #causes: KnownCauses | null;
   #examiner: Examiner | null;
   readonly #library: LiveLibrary;
@@ -40,19 +40,19 @@ export class LiveSubject implements Subject<LiveState> {
   /** The system that converts paths to guides; null until it is needed. */
   #guiding: ModelSystem | null = null;
 
-  constructor(setup: WalkerSetup, round: WalkRound) {
+  constructor(setup: WalkerSetup, batch: WalkBatch) {
     const { model } = setup.given;
     keepMessages(model, setup.keepsIgnored);
     this.#setup = setup;
-    this.#checked = { ...setup.options, known: round.known };
+    this.#checked = { ...setup.options, known: batch.known };
     this.#library = model.driverHooks!.beginWalks();
-    this.#ration = round.shrinkSecondsMax === null ? null : new Ration();
-    this.#causes = round.causes ?? null;
+    this.#ration = batch.shrinkSecondsMax === null ? null : new Ration();
+    this.#causes = batch.causes ?? null;
     this.#examiner = this.#newExaminer();
     this.#system = this.#newSystem();
   }
 
-  learn(caused: Caused): void {
+  learn(caused: CausedFailure): void {
     const known = [...new Set([...this.#checked.known, caused.failure])];
     this.#checked = { ...this.#checked, known };
     this.#causes = { ...this.#causes!, traced: [...this.#causes!.traced, caused] };
@@ -75,7 +75,7 @@ export class LiveSubject implements Subject<LiveState> {
     return random.chance(MIXED_SHARE) ? new MixedSchedule(random) : new OutageSchedule(random);
   }
 
-  examine(path: Path<LiveState>, examining: Examining): Examined | null {
+  examine(path: Path<LiveState>, examining: Examining): ExaminedWalk | null {
     return this.#examiner?.examine(path, examining) ?? null;
   }
 

@@ -76,7 +76,7 @@ export class Probes {
       memoryBytesMax: options.memoryBytesMax,
       keepGoing: false,
       audit: false,
-      secondOpinion: false,
+      crossCheck: false,
     };
   }
 

@@ -7,7 +7,7 @@ import { Stepper } from "../../../step/stepper.ts";
 import type { TraceStep, Violation } from "../../../step/trace.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
-import { Follower, type Plan, planOf } from "../plan.ts";
+import { Follower, type PlannedSteps, planOf } from "../plan.ts";
 import type { Random } from "../random.ts";
 import { Shrinker } from "../shrink.ts";
 import { lastState, type Path, type Step } from "../system.ts";
@@ -70,7 +70,7 @@ export function similarPath(
 }
 
 /** Leaves out one of the steps that spend a budget, or none. Otherwise a lower budget would always refuse the last one. */
-function withoutOneSpending({ steps }: Path<Ids>, random: Random): Plan {
+function withoutOneSpending({ steps }: Path<Ids>, random: Random): PlannedSteps {
   const omitted = random.pick([null, ...steps.filter(({ spendsBudget }) => spendsBudget)]);
   return planOf(steps.filter((step) => step !== omitted));
 }

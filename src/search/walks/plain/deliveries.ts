@@ -16,7 +16,7 @@ export interface PlainOffer extends Offer {
 }
 
 /** The calls that take messages from one inbox, and are offered together. */
-interface Receiver {
+interface InboxCalls {
   readonly inbox: Inbox;
   readonly calls: readonly PlainCall[];
   readonly offers: WeakMap<PlainMessage, PlainOffer>;
@@ -24,7 +24,7 @@ interface Receiver {
 
 export class Deliveries {
   readonly #nodes: readonly string[];
-  readonly #receivers: readonly Receiver[];
+  readonly #receivers: readonly InboxCalls[];
   /** The moves of single calls, by link. */
   readonly #moves = new Map<PlainCall, PlainMove[]>();
 
@@ -68,7 +68,7 @@ export class Deliveries {
     return offerOf(this.#moveOf(call, message.from, receiverOf(call, message)), message);
   }
 
-  #newOffer({ calls, offers }: Receiver, message: PlainMessage): PlainOffer {
+  #newOffer({ calls, offers }: InboxCalls, message: PlainMessage): PlainOffer {
     const offer = offerOf({ ...this.offerTo(calls[0], message).move, calls }, message);
     offers.set(message, offer);
     return offer;

@@ -4,12 +4,12 @@
  */
 import type { PlainState, PlainSteps } from "../../../spec/front-end/plain-steps.ts";
 import { groups } from "../../../util/maps.ts";
+import type { WalkBatch, WalkScope } from "../batch.ts";
 import { guideOf } from "../guide.ts";
 import type { Ids } from "../model-steps.ts";
 import { engineMemory } from "../model-subject.ts";
 import { ModelSystem } from "../model-system.ts";
 import type { Random } from "../random.ts";
-import type { WalkRound, WalkScope } from "../round.ts";
 import { drawSchedule } from "../schedule.ts";
 import { Shrinker } from "../shrink.ts";
 import type { Shrinking, Subject, WalkerSetup } from "../subject.ts";
@@ -32,7 +32,7 @@ export class PlainSubject implements Subject<PlainState> {
   readonly #plain: PlainSteps;
   readonly #system: PlainSystem;
 
-  constructor(setup: WalkerSetup, { known }: WalkRound) {
+  constructor(setup: WalkerSetup, { known }: WalkBatch) {
     const { given, options } = setup;
     const frontEnd = given.model.frontEnd!;
     this.#setup = setup;

@@ -1,9 +1,9 @@
 /**
- * A fair run continues a path with fair actions only. It goes in rounds, and each round gives every fair move a turn,
+ * A fair run continues a path with fair actions only. It goes in sweeps, and each sweep gives every fair move a turn,
  * in random order.
  *
  * An event is a step that spends a budget or crosses a bound, such as a timeout. A run takes one event at a time, after
- * the other steps have settled. Otherwise every server would time out in every round, and no leader would last.
+ * the other steps have settled. Otherwise every server would time out in every sweep, and no leader would last.
  */
 
 import type { Ids } from "../model-steps.ts";
@@ -16,15 +16,15 @@ import { type Goals, isSameState, type Point } from "./goals.ts";
 import type { Pace } from "./pace.ts";
 import type { RunStyle } from "./run-styles.ts";
 
-/** An event follows about this many rounds even if the other steps never settle, as with heartbeats. */
+/** An event follows about this many sweeps even if the other steps never settle, as with heartbeats. */
 const EVENT_PERIOD = 8;
 
 /** A link delivers up to this many messages of one type in a turn, so that its queue does not grow. */
 const DELIVERIES_MAX = 8;
 
 export class FairRun {
-  /** The number of rounds that have begun. */
-  rounds = 0;
+  /** The number of sweeps that have begun. */
+  sweeps = 0;
   /** The number of steps since the run first crossed a bound, a budget or a constraint, including that step. */
   stepsBeyond = 0;
   /** Set if the run has ended because it cannot tell what the system would do beyond a bound. */
@@ -57,9 +57,9 @@ export class FairRun {
   *steps(): Generator<Step<Ids>> {
     const { slowsDown, isIrregular, staysWithin } = this.#style;
     let period = EVENT_PERIOD;
-    let eventRound = period;
+    let eventSweep = period;
     for (let hasMoved = true; hasMoved; ) {
-      this.rounds++;
+      this.sweeps++;
       hasMoved = false;
       for (const move of this.#random.shuffled(this.#moves.all))
         for (const step of this.#late.has(move.kind) ? [] : this.#turn(move)) {
@@ -67,10 +67,10 @@ export class FairRun {
           yield step;
         }
       if (this.isBlocked) return;
-      if (staysWithin || (hasMoved && this.rounds < eventRound)) continue;
+      if (staysWithin || (hasMoved && this.sweeps < eventSweep)) continue;
       if (hasMoved && slowsDown) period *= 2;
-      eventRound = this.rounds - (this.rounds % period) + period;
-      if (isIrregular) eventRound += this.#random.below(EVENT_PERIOD);
+      eventSweep = this.sweeps - (this.sweeps % period) + period;
+      if (isIrregular) eventSweep += this.#random.below(EVENT_PERIOD);
       const event = this.#attempted(() => this.#event());
       if (this.isBlocked) return;
       if (event === null) continue;

@@ -22,8 +22,8 @@ import { type Effort, PATIENT, type Patience, type Stall, type StalledRun, Stall
 /** The limit of a fair run that looks for a lasso. */
 export const RUN_STEPS = 400;
 
-/** A fair run has succeeded after this many rounds without an open goal. */
-const CALM_ROUNDS = 3;
+/** A fair run has succeeded after this many sweeps without an open goal. */
+const CALM_SWEEPS = 3;
 
 /** Half of the fair runs follow up to this many unfair steps, which the walk did not take. */
 const DISTURBANCES_MAX = 4;
@@ -192,7 +192,7 @@ export class ProgressTest {
     const { effort } = this.#options;
     const run = new FairRun(this.#moves, from.ids, drawStyle(this.#moves, random), effort.pace);
     const goals = new RunGoals(this.#goals.all, from);
-    let [end, point, lastOpenRound] = [from, from, 0];
+    let [end, point, lastOpenSweep] = [from, from, 0];
     const ended = (finding: ProgressFinding | null, cutBy: Answer | null = null): Screened => {
       return { finding, end, overdue: [], answers: goals.answers(cutBy) };
     };
@@ -208,8 +208,8 @@ export class ProgressTest {
       const finding = isReal ? this.#foundAt(point) : null;
       if (finding !== null || point.thrower !== null) return ended(finding, "error");
       goals.advance(point);
-      if (point.since.some((index) => index >= 0)) lastOpenRound = run.rounds;
-      if (run.rounds > lastOpenRound + CALM_ROUNDS) return ended(null);
+      if (point.since.some((index) => index >= 0)) lastOpenSweep = run.sweeps;
+      if (run.sweeps > lastOpenSweep + CALM_SWEEPS) return ended(null);
       if (point.index - from.index >= stepsMax) break;
     }
     const finding = end === point ? named(this.#lassos.stoppingAt(end)) : null;

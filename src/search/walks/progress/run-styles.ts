@@ -6,7 +6,7 @@ export interface RunStyle {
   readonly random: Random;
   /** The kinds of move whose steps are all events. A timeout need not have a budget. */
   readonly late: readonly number[];
-  /** Whether the period of events doubles each time, because each event may undo the work of the rounds before it. */
+  /** Whether the period of events doubles each time, because each event may undo the work of the sweeps before it. */
   readonly slowsDown: boolean;
   /** Whether the period varies. A fixed period could always meet the same phase of a rotation, and starve an action. */
   readonly isIrregular?: boolean;

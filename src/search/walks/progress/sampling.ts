@@ -5,11 +5,11 @@
 import type { Model } from "../../../spec/model/model.ts";
 import { isByName, selectedAmong } from "../../../spec/selection.ts";
 import type { SearchOptions } from "../../result.ts";
+import { type CutTest, holdingWith, type ParameterValues, type WalkBatch } from "../batch.ts";
 import { stallName } from "../failure-names.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import { Random } from "../random.ts";
-import { type CutTest, holdingWith, type ParameterValues, type WalkRound } from "../round.ts";
 import type { Path } from "../system.ts";
 import { isTestable } from "./goals.ts";
 import { Pace } from "./pace.ts";
@@ -22,7 +22,7 @@ const PERIOD = 4;
 export interface SampledTest extends WalkTest {
   readonly fairSteps: number;
   readonly cut: CutTest | null;
-  /** Whether later rounds need more patience, so that the long runs stay rare; see `WalkRound.patience`. */
+  /** Whether later batches need more patience, so that the long runs stay rare; see `WalkBatch.patience`. */
   readonly isImpatient: boolean;
 }
 
@@ -33,32 +33,32 @@ export function testedProperties(model: Model, { properties }: Pick<SearchOption
 }
 
 export class ProgressSampling {
-  readonly #round: WalkRound;
+  readonly #batch: WalkBatch;
   /** Whether the walks look for nothing but violations of temporal properties, apart from assertions and deadlocks. */
   readonly isExclusive: boolean;
   readonly #effort: Effort;
   readonly #tests = new WeakMap<ModelSystem, ProgressTest | null>();
 
-  constructor(model: Model, options: SearchOptions, round: WalkRound, mustStop: () => boolean) {
+  constructor(model: Model, options: SearchOptions, batch: WalkBatch, mustStop: () => boolean) {
     const tested = testedProperties(model, options);
     const sought = selectedAmong(model.checkedProperties(options.properties), options.properties).filter(
       ({ kind }) => kind !== "reachable" || isByName(options.properties),
     );
-    this.#round = round;
+    this.#batch = batch;
     this.isExclusive = sought.every(({ name }) => tested.includes(name));
     this.#effort = { steps: 0, mustStop, pace: new Pace() };
   }
 
   isTested(walk: number): boolean {
-    return this.isExclusive || walk % (PERIOD * this.#round.patience) === 0;
+    return this.isExclusive || walk % (PERIOD * this.#batch.patience) === 0;
   }
 
   /** Returns null if the walk with this number is not tested. `parameters` are those of the system. */
   test(system: ModelSystem, path: Path<Ids>, walk: number, parameters: ParameterValues): SampledTest | null {
-    const { seed, holding, patience } = this.#round;
+    const { seed, holding, patience } = this.#batch;
     if (!this.isTested(walk)) return null;
     if (!this.#tests.has(system)) {
-      const known = [...this.#round.known, ...holdingWith(holding, parameters).map(stallName)];
+      const known = [...this.#batch.known, ...holdingWith(holding, parameters).map(stallName)];
       this.#tests.set(system, ProgressTest.of(system, { known, effort: this.#effort }));
     }
     this.#effort.steps = 0;

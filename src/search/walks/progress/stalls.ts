@@ -12,21 +12,21 @@ import type { Goal, Goals, Point } from "./goals.ts";
 import type { Pace } from "./pace.ts";
 import { type RunStyle, refutingStyles, stallStyles } from "./run-styles.ts";
 
-/** The rounds of the long run from a state, and of each other run. */
+/** The sweeps of the long run from a state, and of each other run. */
 export interface Patience {
   readonly long: number;
   readonly short: number;
 }
 
-const ROUNDS = 100;
+const SWEEPS = 100;
 
 /** The patience of a report. */
-export const PATIENT: Patience = { long: 1000, short: ROUNDS };
+export const PATIENT: Patience = { long: 1000, short: SWEEPS };
 
 /** The beginnings of the same runs, for the shrinker. */
 export const BRIEF: Patience = { long: 25, short: 25 };
 
-/** A run ends early at these limits, and then counts only if it has had ROUNDS rounds. Values can grow with each step. */
+/** A run ends early at these limits, and then counts only if it has had SWEEPS sweeps. Values can grow with each step. */
 const STEPS_MAX = 20_000;
 const WRITTEN_BYTES_MAX = 2 ** 22;
 
@@ -57,9 +57,9 @@ export interface NoStall {
 export interface StalledRun {
   readonly answer: "stalled";
   readonly open: readonly Goal[];
-  readonly rounds: number;
+  readonly sweeps: number;
   readonly isBeyond: boolean;
-  /** The actions of the second half of the rounds; none if the run ended because no fair action was enabled. */
+  /** The actions of the second half of the sweeps; none if the run ended because no fair action was enabled. */
   readonly actions: readonly string[];
 }
 
@@ -101,15 +101,15 @@ export class Stalls {
     return this.#run(end, open, long, patience.long);
   }
 
-  #run(from: Point, goals: readonly Goal[], style: RunStyle, roundsMax: number): StalledRun | NoStall {
+  #run(from: Point, goals: readonly Goal[], style: RunStyle, sweepsMax: number): StalledRun | NoStall {
     const run = new FairRun(this.#moves, from.ids, style, this.#effort.pace);
-    const lastRounds = new Map<string, number>();
+    const lastSweeps = new Map<string, number>();
     let [point, open, writtenBytes] = [from, goals, 0];
-    let lastRound = roundsMax;
+    let lastSweep = sweepsMax;
     const ended = (actions: string[]): StalledRun => ({
       answer: "stalled",
       open,
-      rounds: Math.min(run.rounds, roundsMax),
+      sweeps: Math.min(run.sweeps, sweepsMax),
       isBeyond: run.stepsBeyond > 0,
       actions: actions.sort(),
     });
@@ -125,12 +125,12 @@ export class Stalls {
       open = open.filter(({ ordinal }) => point.since[ordinal] >= 0);
       if (open.length === 0) return { answer: "decided", open };
       // Budgets are finite, so a run within the bounds can wait until they are spent.
-      if (style.staysWithin && step.spendsBudget) lastRound = run.rounds + roundsMax;
-      lastRounds.set(step.offer.move.words[0], run.rounds);
+      if (style.staysWithin && step.spendsBudget) lastSweep = run.sweeps + sweepsMax;
+      lastSweeps.set(step.offer.move.words[0], run.sweeps);
       const isFull = point.index - from.index >= STEPS_MAX || writtenBytes >= WRITTEN_BYTES_MAX;
-      if (isFull && run.rounds < Math.min(ROUNDS, roundsMax)) return { answer: "large", open };
-      if (isFull || run.rounds > lastRound)
-        return ended([...lastRounds].filter(([, round]) => 2 * round > run.rounds).map(([name]) => name));
+      if (isFull && run.sweeps < Math.min(SWEEPS, sweepsMax)) return { answer: "large", open };
+      if (isFull || run.sweeps > lastSweep)
+        return ended([...lastSweeps].filter(([, sweep]) => 2 * sweep > run.sweeps).map(([name]) => name));
     }
     return run.obstacle === null ? ended([]) : { answer: run.obstacle, open };
   }

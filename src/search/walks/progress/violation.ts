@@ -91,11 +91,11 @@ function stepTo({ engine: { transitions } }: ModelSystem, { before, step, ids }:
   return { instance, outcome, to: ids };
 }
 
-function stallText({ rounds, isBeyond, actions }: StalledRun): string {
+function stallText({ sweeps, isBeyond, actions }: StalledRun): string {
   const where = isBeyond ? ", without faults and beyond the bounds," : ", without faults,";
   const end =
     actions.length === 0
       ? "One run ended with no fair action enabled"
-      : `The longest had ${rounds} sweeps, and kept taking ${actions.join(", ")}`;
+      : `The longest had ${sweeps} sweeps, and kept taking ${actions.join(", ")}`;
   return `From the last state, ${STALL_RUN_COUNT} runs of the fair actions${where} did not reach the goal. ${end}.`;
 }

@@ -78,7 +78,7 @@ function expectSameSteps(setting: Setting): void {
     JSON.stringify(setting),
   ).toEqual([]);
   // The graph above already is a second opinion, on all states.
-  const searched = explore(model, { symmetry: false, deadlock: false, audit: false, secondOpinion: false });
+  const searched = explore(model, { symmetry: false, deadlock: false, audit: false, crossCheck: false });
   expect(searched.distinct, JSON.stringify(setting)).toBe(found.count);
 }
 

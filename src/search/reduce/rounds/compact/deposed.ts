@@ -8,7 +8,7 @@ import { cached } from "../../../../util/maps.ts";
 import type { Cell } from "../../components.ts";
 import { hasField } from "../../field-mask.ts";
 import type { Box } from "../../local-sets.ts";
-import { LocalityChanged } from "../../locality.ts";
+import { AssumptionChanged } from "../../locality.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { LAGGING, OPEN } from "../renumbering/numbers.ts";
 
@@ -45,12 +45,12 @@ export class Deposed {
       .every((id, at) => at === 0 || !hasField(fields, at) || parts.namesOf(kind.members, id) === 0);
   }
 
-  /** Throws a LocalityChanged if the closing of an open box refutes the assumption. */
+  /** Throws a AssumptionChanged if the closing of an open box refutes the assumption. */
   test(box: Box): void {
     const rounds = this.#cells.flatMap((cell) => this.#deposingRoundsOf(box[cell.component], cell));
     if (rounds.length === 0 || (rounds.length === 1 && rounds[0] === OPEN)) return;
     this.#facts.hasDistinctDeposed = false;
-    throw new LocalityChanged();
+    throw new AssumptionChanged();
   }
 
   #deposingRoundsOf(set: number, cell: Cell): readonly number[] {

@@ -12,7 +12,7 @@ import type { ObjectionError } from "../../../../plan/objection-error.ts";
 import { cached } from "../../../../util/maps.ts";
 import { isAll, maskOf, overlaps } from "../../field-mask.ts";
 import type { View } from "../../local-sets.ts";
-import { LocalityChanged } from "../../locality.ts";
+import { AssumptionChanged } from "../../locality.ts";
 import { breaksRounds } from "../../reduce-off.ts";
 import type { Relaxation } from "../relaxed/relaxation.ts";
 import type { Frame } from "../renumbering/frame.ts";
@@ -58,7 +58,7 @@ export class LaggingChecks {
     if (this.facts.excused.has(check)) return true;
     // The events so far have not been tested for this invariant.
     this.facts.excused.add(check);
-    throw new LocalityChanged();
+    throw new AssumptionChanged();
   }
 
   /** Like `answer`, after a step that records events. `earlier` is the same state with the histories before that step. */

@@ -5,7 +5,7 @@
 import { isCollection, isMap } from "immutable";
 import { writesOf } from "../../../../engine/transitions/action-evaluations.ts";
 import type { StateVariable } from "../../../../spec/state/state-variable.ts";
-import { LocalityChanged } from "../../locality.ts";
+import { AssumptionChanged } from "../../locality.ts";
 import { fieldsOf } from "../fields.ts";
 import { type Frame, supposed } from "../renumbering/frame.ts";
 import { LAGGING, OPEN } from "../renumbering/numbers.ts";
@@ -24,7 +24,7 @@ export class RoundFields {
     this.#onChange = onChange;
   }
 
-  /** Throws a LocalityChanged if the outcomes of an evaluation store a round in a new field. */
+  /** Throws a AssumptionChanged if the outcomes of an evaluation store a round in a new field. */
   noteWrites(outcomes: readonly Int32Array[], state: Int32Array, message: number): void {
     const { space, clock, occurrences } = this.#frame;
     const { parts } = space.engine;
@@ -80,6 +80,6 @@ export class RoundFields {
 
   #restart(): never {
     this.#onChange();
-    throw new LocalityChanged();
+    throw new AssumptionChanged();
   }
 }

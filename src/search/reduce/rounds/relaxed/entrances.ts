@@ -5,7 +5,7 @@
 import { isCollection } from "immutable";
 import type { Renaming } from "../../../../engine/symmetry/renamings.ts";
 import { type FieldMask, inBoth, maskOf, NO_FIELDS, without } from "../../field-mask.ts";
-import { LocalityChanged } from "../../locality.ts";
+import { AssumptionChanged } from "../../locality.ts";
 import { off } from "../acts.ts";
 import { fieldsOf, withFields } from "../fields.ts";
 import type { Frame } from "../renumbering/frame.ts";
@@ -25,7 +25,7 @@ export class Entrances {
     this.#live = live;
   }
 
-  /** Notes a step into the next round, which has read these fields. Throws a LocalityChanged if it needs a new entrance. */
+  /** Notes a step into the next round, which has read these fields. Throws a AssumptionChanged if it needs a new entrance. */
   note(one: Case, read: FieldMask): void {
     const { space, clock } = this.#frame;
     const { parts } = space.engine;
@@ -48,7 +48,7 @@ export class Entrances {
         parts.renameOperation(code, swap, swap.slots),
       );
     }
-    if (openers.size + restorings.size > count) throw new LocalityChanged();
+    if (openers.size + restorings.size > count) throw new AssumptionChanged();
   }
 
   /** Any other field is better kept: it has few values, or its rounds must be renumbered. */

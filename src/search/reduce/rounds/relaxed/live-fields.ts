@@ -19,7 +19,7 @@ import {
   unionOf,
   without,
 } from "../../field-mask.ts";
-import { LocalityChanged } from "../../locality.ts";
+import { AssumptionChanged } from "../../locality.ts";
 import { fieldsOf, isControl, withFields } from "../fields.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { LAGGING } from "../renumbering/numbers.ts";
@@ -71,14 +71,14 @@ export class LiveFields {
     return all.filter(([name]) => hasField(mask, positions.get(name) ?? -1));
   }
 
-  /** Throws a LocalityChanged if closing has forgotten one of these fields so far. */
+  /** Throws a AssumptionChanged if closing has forgotten one of these fields so far. */
   keep(fields: FieldMask): void {
     if (inBoth(fields, this.forgotten) === NO_FIELDS) return;
     for (const [name, position] of this.#frame.positions)
       if (hasField(fields, position)) this.#relaxation.keptFields.add(name);
     // A restoring must not overwrite a field that is kept.
     this.#relaxation.restorings.clear();
-    throw new LocalityChanged();
+    throw new AssumptionChanged();
   }
 
   /** Returns the reads that decide an action's result. The built-in restart reads the others only to omit an idle step. */

@@ -5,7 +5,7 @@
 import type { Check } from "../../../../engine/properties/check.ts";
 import type { AddedBehaviour } from "../../../attempt/relaxed.ts";
 import type { FieldMask } from "../../field-mask.ts";
-import { LocalityChanged } from "../../locality.ts";
+import { AssumptionChanged } from "../../locality.ts";
 import type { Waypoint } from "../confirm/waypoint.ts";
 import type { InferredRounds } from "../infer/inferred-rounds.ts";
 
@@ -52,10 +52,10 @@ export class Relaxation {
     for (const facts of [this.answers, this.tried, this.openers, this.restorings]) facts.clear();
   }
 
-  /** Throws a LocalityChanged unless messages already last. */
+  /** Throws a AssumptionChanged unless messages already last. */
   needLasting(): void {
     if (this.isLasting) return;
     this.rules.add("lasting-messages");
-    throw new LocalityChanged();
+    throw new AssumptionChanged();
   }
 }

@@ -3,7 +3,7 @@ import type { Check } from "../../../../../engine/properties/check.ts";
 import type { BoxSpace } from "../../../box-space.ts";
 import { CENTRE, FIRST_NODE } from "../../../components.ts";
 import type { Box } from "../../../local-sets.ts";
-import { narrowed, type Retraced, type Retracer } from "../../../witnesses.ts";
+import { narrowed, type RetracedPath, type Retracer } from "../../../witnesses.ts";
 import type { Rounds } from "../../rounds.ts";
 import type { LastingExpansion } from "./lasting-expansion.ts";
 import type { Mail } from "./node-closures.ts";
@@ -29,7 +29,7 @@ export class LastingRetracer implements Retracer {
     return [target];
   }
 
-  back(parent: Box, target: Box, child: Box): Retraced | null {
+  back(parent: Box, target: Box, child: Box): RetracedPath | null {
     const box = this.#expansion.post.unpacked(parent);
     const source = this.#rounds.isClosed(target)
       ? this.#beforeClosing(box.records, target)

@@ -1,4 +1,4 @@
-/** The main thread's part of a continuing round of walks on a library. The searches are made by hand. */
+/** The main thread's part of a continuing batch of walks on a library. The searches are made by hand. */
 import { expect, test } from "vitest";
 import { checkOptions } from "../../src/check/options/options.ts";
 import { simulate } from "../../src/check/simulate/simulate.ts";
@@ -6,7 +6,7 @@ import type { Search } from "../../src/check/simulate/state.ts";
 import { causesInWords } from "../../src/report/text/findings.ts";
 import type { SearchKind } from "../../src/search/kind/search-kind.ts";
 import type { SearchResult } from "../../src/search/result.ts";
-import { type Candidate, emptyReport } from "../../src/search/walks/round.ts";
+import { type Candidate, emptyReport } from "../../src/search/walks/batch.ts";
 import { result, run, violation } from "../report/results.ts";
 
 const loadedInfo = run({
@@ -46,10 +46,10 @@ async function simulated(candidates: readonly Candidate[], isInterrupted = false
 
 const TWO = [candidate(0, "NoLoss"), candidate(1, "TotalOrder")];
 
-test("with a time limit, one round of walks has both of its failures confirmed", async () => {
+test("with a time limit, one batch of walks has both of its failures confirmed", async () => {
   const { kinds, found } = await simulated(TWO);
   expect(kinds.filter(({ name }) => name !== "sample")).toMatchObject([
-    { name: "walks", round: { channel: expect.any(String) } },
+    { name: "walks", batch: { channel: expect.any(String) } },
     { name: "guided", guide: "0.0" },
     { name: "guided", guide: "0.1" },
   ]);

@@ -1,8 +1,8 @@
-/** Collects the walks that have ended a round. Several workers may each have one, and the lowest number counts. */
-import type { Candidate, WalkReport } from "../../search/walks/round.ts";
+/** Collects the walks that have ended a batch. Several workers may each have one, and the lowest number counts. */
+import type { Candidate, WalkReport } from "../../search/walks/batch.ts";
 
-export class RoundEnds {
-  /** The number of the first walk that has ended the round; null if none has. */
+export class BatchEnds {
+  /** The number of the first walk that has ended the batch; null if none has. */
   walk: number | null = null;
   /** The first candidate that would fail the simulation. It may come after `walk`. */
   failing: Candidate | null = null;

@@ -185,7 +185,7 @@ describe("without the audit, it finds that m.ignore takes away a message which m
 test("it finds a violation that a search with a fault in its memory has passed over", () => {
   expect(explore(counting()).violations).toMatchObject([{ property: "Small" }]);
   vi.spyOn(KeySet.prototype, "has").mockReturnValue(true);
-  expect(explore(counting(), { secondOpinion: false }).violations).toEqual([]);
+  expect(explore(counting(), { crossCheck: false }).violations).toEqual([]);
   expect(() => explore(counting())).toThrow(
     /disagrees with the search: a state violates Small\(.*\), but the search did not report it/,
   );
@@ -205,6 +205,6 @@ test("it finds messages that a search with a fault in its memory has taken for i
   expect(explore(model).violations).toMatchObject([{ property: "NobodyIsDone" }]);
   // What is left of a link is remembered under a number that stands for an empty one as well.
   vi.spyOn(IgnoredMessages.prototype, "without").mockReturnValue(0);
-  expect(explore(model, { secondOpinion: false }).violations).toEqual([]);
+  expect(explore(model, { crossCheck: false }).violations).toEqual([]);
   expect(() => explore(model)).toThrow(/disagrees with the search: /);
 });

@@ -1,7 +1,7 @@
-/** A worker's part of one round of walks on a library that has two bugs. */
+/** A worker's part of one batch of walks on a library that has two bugs. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Caused } from "../../src/search/walks/causes/traced.ts";
-import type { WalkReport, WalkRound } from "../../src/search/walks/round.ts";
+import type { WalkBatch, WalkReport } from "../../src/search/walks/batch.ts";
+import type { CausedFailure } from "../../src/search/walks/causes/traced.ts";
 import { type BundledSpec, bundled } from "../support/engine.ts";
 
 let spec: BundledSpec;
@@ -10,9 +10,9 @@ beforeAll(async () => {
 });
 afterAll(() => spec.dispose());
 
-/** Returns the causes that the round reports. */
-async function causesOfRound(changes: Partial<WalkRound>): Promise<Caused[]> {
-  const round: WalkRound = {
+/** Returns the causes that the batch reports. */
+async function causesOfBatch(changes: Partial<WalkBatch>): Promise<CausedFailure[]> {
+  const batch: WalkBatch = {
     firstWalk: 0,
     statesMax: 800,
     endsIfStale: false,
@@ -28,11 +28,11 @@ async function causesOfRound(changes: Partial<WalkRound>): Promise<Caused[]> {
     walking: new SharedArrayBuffer(4),
     ...changes,
   };
-  const causes: Caused[] = [];
+  const causes: CausedFailure[] = [];
   const onWalks = ({ candidate }: WalkReport): void => {
     if (candidate?.route?.caused !== undefined) causes.push(candidate.route.caused);
   };
-  const kind = { name: "walks", round, keepsIgnored: false } as const;
+  const kind = { name: "walks", batch, keepsIgnored: false } as const;
   const { failure } = await spec.search(
     { kind, workers: 1, deadlock: false },
     { bugs: "trunc,snapshot", direct: "" },
@@ -42,9 +42,9 @@ async function causesOfRound(changes: Partial<WalkRound>): Promise<Caused[]> {
   return causes;
 }
 
-test("only a continuing round goes on after a finding, and it reports each bug once", async () => {
-  expect(await causesOfRound({})).toHaveLength(1);
-  const causes = await causesOfRound({ channel: "two bugs" });
+test("only a continuing batch goes on after a finding, and it reports each bug once", async () => {
+  expect(await causesOfBatch({})).toHaveLength(1);
+  const causes = await causesOfBatch({ channel: "two bugs" });
   expect(causes.map(({ cause }) => cause.name).sort()).toEqual([
     "TotalOrder at DIFF with Snapshot",
     "TotalOrder at TRUNC",
@@ -53,5 +53,5 @@ test("only a continuing round goes on after a finding, and it reports each bug o
 });
 
 test("a cause is marked if its shrinking runs out of time", async () => {
-  expect(await causesOfRound({ shrinkSecondsMax: 0 })).toMatchObject([{ isHalfShrunk: true }]);
+  expect(await causesOfBatch({ shrinkSecondsMax: 0 })).toMatchObject([{ isHalfShrunk: true }]);
 });

@@ -40,21 +40,21 @@ export async function searchWith(
       ...(search.kind.name === "walks" && state.totals.shrinking && { shrinking: state.totals.shrinking }),
     });
   const asked: CheckedOptions = state.widest === null ? options : { ...options, hasNeighbours: true };
-  const searched = await state.search(asked, { ...state.hooks, onProgress, ...hooks }, search);
+  const raw = await state.search(asked, { ...state.hooks, onProgress, ...hooks }, search);
   const isReloading = state.widest !== null && !state.neighbour && search.kind.name !== "guided";
-  const round = isReloading ? withoutSlowLoad(searched) : searched;
-  state.peakBytes = Math.max(state.peakBytes, round.found.memory.peakBytes);
-  state.latest = round;
-  state.findings.causes ??= causeBookFor(options, round);
-  return round;
+  const searched = isReloading ? withoutSlowLoad(raw) : raw;
+  state.peakBytes = Math.max(state.peakBytes, searched.found.memory.peakBytes);
+  state.latest = searched;
+  state.findings.causes ??= causeBookFor(options, searched);
+  return searched;
 }
 
 /** Each search loads the spec again. An earlier load has returned, so a limit that interrupts this one is only a limit. */
-function withoutSlowLoad(round: Searched): Searched {
-  if (round.found.stopped?.unended !== TLA_DECLARATION) return round;
-  const { unended, message, ...rest } = round.found.stopped;
+function withoutSlowLoad(searched: Searched): Searched {
+  if (searched.found.stopped?.unended !== TLA_DECLARATION) return searched;
+  const { unended, message, ...rest } = searched.found.stopped;
   const stopped = { ...rest, message: message.replace(`, because ${unended} did not return`, "") };
-  return { ...round, found: { ...round.found, stopped } };
+  return { ...searched, found: { ...searched.found, stopped } };
 }
 
 /** Returns null unless the simulation continues after a violation of a library. */
@@ -71,14 +71,14 @@ function causeBookFor({ search, known = [] }: CheckedOptions, { loadedInfo }: Se
 }
 
 /** Records the findings of the search that a key names. */
-export function record(state: SimulationState, key: Key, round: Searched): Outcome {
+export function record(state: SimulationState, key: Key, searched: Searched): Outcome {
   const { findings, totals } = state;
-  const { violations, properties, unconfirmed } = round.found;
+  const { violations, properties, unconfirmed } = searched.found;
   if (findings.add(key, violations, state.seconds)) state.settleSuspect();
   for (const { name, verdict } of properties) if (verdict === "reached") totals.sum.reached.add(name);
   const failure = findings.firstUnknown(unconfirmed);
   if (failure !== undefined) findings.suspect ??= { failure, key, parameters: {} };
-  return failure !== undefined || isFinal(state, round.found, "width" in key) ? endedBy(round) : null;
+  return failure !== undefined || isFinal(state, searched.found, "width" in key) ? endedBy(searched) : null;
 }
 
 function isFinal({ options, widest }: SimulationState, found: SearchResult, isOfLevels: boolean): boolean {

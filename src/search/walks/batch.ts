@@ -1,6 +1,6 @@
-/** The plain data that the main thread and the workers exchange for one round of walks. */
+/** The plain data that the main thread and the workers exchange for one batch of walks. */
 import type { ParameterValue } from "../../spec/parameters.ts";
-import type { Caused, KnownCauses } from "./causes/traced.ts";
+import type { CausedFailure, KnownCauses } from "./causes/traced.ts";
 import type { Dependencies, VariedFailure } from "./dependencies/dependencies.ts";
 import type { Answers } from "./progress/answers.ts";
 
@@ -29,15 +29,15 @@ export interface CutTest {
   readonly fairSteps: number;
 }
 
-export interface WalkRound {
+export interface WalkBatch {
   readonly seed: number;
-  /** The number of the round's first walk. A walk depends only on the seed and on its number. */
+  /** The number of the batch's first walk. A walk depends only on the seed and on its number. */
   readonly firstWalk: number;
-  /** The round ends with the walk that reaches this many states, at most ROUND_STATES_MAX; null for no limit. */
+  /** The batch ends with the walk that reaches this many states, at most BATCH_STATES_MAX; null for no limit. */
   readonly statesMax: number | null;
   /** The time for shrinking a failure; null if only the shrinker's limit on steps applies. */
   readonly shrinkSecondsMax: number | null;
-  /** Whether the round ends when walks seldom find a new value, which is a sign of a small model. */
+  /** Whether the batch ends when walks seldom find a new value, which is a sign of a small model. */
   readonly endsIfStale: boolean;
   /** Whether the walks vary the spec's parameters; see variants.ts. */
   readonly varies: boolean;
@@ -47,7 +47,7 @@ export interface WalkRound {
   /** Set to repeat a walk of a release in which no walk had turns; see turns/. */
   readonly omitsTurns?: boolean;
   readonly dependencies?: Dependencies;
-  /** If set, the round takes no walks, but looks for a further dependency that explains this failure. */
+  /** If set, the batch takes no walks, but looks for a further dependency that explains this failure. */
   readonly explains?: VariedFailure;
   /** The progress test takes this many times its usual steps, on as many times fewer walks. */
   readonly patience: number;
@@ -60,13 +60,13 @@ export interface WalkRound {
   /** Set if the simulation reports each cause separately; see causes/examiner.ts. */
   readonly causes?: KnownCauses;
   /**
-   * Set if the round continues after a failure: the name of its CauseChannel. Its workers and their drivers then stay
+   * Set if the batch continues after a failure: the name of its CauseChannel. Its workers and their drivers then stay
    * warm, but a walk also depends on what the other workers have traced so far.
    */
   readonly channel?: string;
-  /** A bitmap with a bit for the hash of each value that a walk of any round has seen. */
+  /** A bitmap with a bit for the hash of each value that a walk of any batch has seen. */
   readonly seen: SharedArrayBuffer;
-  /** An Int32 for each worker: 1 + the number of its running walk, or 0. It is new in each round. */
+  /** An Int32 for each worker: 1 + the number of its running walk, or 0. It is new in each batch. */
   readonly walking: SharedArrayBuffer;
 }
 
@@ -76,8 +76,8 @@ export interface WalkRound {
  */
 export type VariedChoice = "nodes" | "cluster" | readonly string[];
 
-/** The workers count a round's states in 32 bits. */
-export const ROUND_STATES_MAX = 2 ** 30;
+/** The workers count a batch's states in 32 bits. */
+export const BATCH_STATES_MAX = 2 ** 30;
 
 /** The sizes that `--vary` has left as they were given. */
 export interface FixedSizes {
@@ -87,7 +87,7 @@ export interface FixedSizes {
   readonly idSets: Readonly<Record<string, number>>;
 }
 
-/** The facts that are the same for all walks of a round. */
+/** The facts that are the same for all walks of a batch. */
 export interface WalkScope {
   /** The parameters that are varied, with their values. */
   readonly varied: Readonly<Record<string, readonly ParameterValue[]>>;
@@ -132,9 +132,9 @@ export interface WalkReport {
   scope?: WalkScope;
   /** It replaces an earlier candidate of the same walk. */
   candidate?: Candidate;
-  /** The number of a walk that has ended the round because its progress test needs more patience. */
+  /** The number of a walk that has ended the batch because its progress test needs more patience. */
   impatientWalk?: number;
-  /** The answer to `WalkRound.explains`; null if the failure stands. */
+  /** The answer to `WalkBatch.explains`; null if the failure stands. */
   explanation?: Dependencies | null;
 }
 
@@ -156,8 +156,8 @@ export interface Route {
   readonly testsProgress?: true;
   /** The parameters whose values differ from the given ones. */
   readonly parameters: ParameterValues;
-  /** Set if the round names causes. */
-  readonly caused?: Caused;
+  /** Set if the batch names causes. */
+  readonly caused?: CausedFailure;
 }
 
 export function emptyReport(): WalkReport {

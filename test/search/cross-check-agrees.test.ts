@@ -85,6 +85,6 @@ test.each([
     import { List, Record } from "immutable";
     export default defineSpec({ name: "right", parameters: {}, model(m) { ${model} } });`);
   const result = await spec.search({ deadlock: false, ...options }).finally(spec.dispose);
-  expect(result).toMatchObject({ failure: null, states: { distinct }, secondOpinion: { states: distinct } });
+  expect(result).toMatchObject({ failure: null, states: { distinct }, crossCheck: { states: distinct } });
   expect(result.violations.map(({ property }) => property)).toEqual(violated);
 });
