@@ -278,7 +278,7 @@ export class ResultData {
     const wasAllExpanded =
       violations.every(({ kind }) => kind === "temporal") &&
       levels[2 * control[CONTROL.levelCount] - 1] === 0;
-    // If a reduction relies on a violated property, it may have skipped states, so no other property is proved.
+    // If a shortcut relies on a violated property, it may have skipped states, so no other property is proved.
     const isGrounded = !model.shortcutPremises.some(({ restsOn }) =>
       restsOn.some((name) => violated.has(name)),
     );

@@ -131,7 +131,7 @@ export interface SearchFailure {
   readonly isPlainValue?: true;
   /** The network whose written `m.ignore` test is false, if that is the failure. */
   readonly falseIgnore?: string;
-  /** The reduction that this test belongs to, if the spec has named one. */
+  /** The shortcut that this test belongs to, if the spec has named one. */
   readonly falseShortcut?: string;
   /** Set if a POSTCONDITION has the value FALSE; absent if it cannot be evaluated. */
   readonly isFalsePostcondition?: true;
@@ -432,7 +432,7 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   /** Set while `--vary` searches a neighbour: the changed parameters, as in `requests=2`. */
   readonly neighbour?: string;
   readonly found?: FoundFailure;
-  /** Set in a large search if the user can switch on a reduction of the spec: how to do that. */
+  /** Set in a large search if the user can switch on a shortcut of the spec: how to do that. */
   readonly advice?: string;
   /** Names the variables that keep growing in a long search, or says why a reduced search is slow; may be empty. */
   readonly growing: string;

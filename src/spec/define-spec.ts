@@ -225,7 +225,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     for (const name of shortcutsOn) model.replayShortcuts.set(name, true);
     if (isRelease(values[MODEL_OF])) model.modelOf = values[MODEL_OF];
     const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]]));
-    // Let the spec read the budgets from --faults, so that it can switch off a reduction that those faults break.
+    // Let the spec read the budgets from --faults, so that it can switch off a shortcut that those faults break.
     // The added properties are not enumerable. Otherwise a spec that passes all its parameters to `m.faults()` would
     // declare these faults a second time.
     for (const [name, value] of Object.entries(values))

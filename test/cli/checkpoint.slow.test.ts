@@ -381,7 +381,7 @@ console.log(JSON.stringify([first.verdict, other, last.verdict, last.states.dist
   expect(existsSync(kept)).toBe(false);
 });
 
-test("a search with --disk has a second opinion while its states are in memory, and one without says so", () => {
+test("a search with --disk has a cross-check while its states are in memory, and one without says so", () => {
   const words = [join(ROOT_SPECS, "classic/two-phase-commit.ts"), "--no-symmetry", "--nodes"];
   expect(dscheck([...words, "2", "--disk", kept, "--verbose"]).stdout).toContain(
     "cross-checked all 56 states (safety only); no difference",

@@ -1,4 +1,4 @@
-/** Right specs on which the second opinion must agree with the search. They are bundled, as it loads its own copy of a module. */
+/** Right specs on which the cross-check must agree with the search. They are bundled, as it loads its own copy of a module. */
 import { expect, test } from "vitest";
 import { bundledText } from "../support/engine.ts";
 

@@ -1,4 +1,4 @@
-/** The second opinion: what it finds where the search, or the audit, would have missed it. */
+/** The cross-check: what it finds where the search, or the audit, would have missed it. */
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { IgnoredMessages } from "../../src/engine/ignore/ignored.ts";
 import { KeySet } from "../../src/engine/key-set.ts";
@@ -56,7 +56,7 @@ describe("a search that says the same as the spec's functions", () => {
   });
 });
 
-test("a search that had room for its values ends well, though the second opinion has none for more", () => {
+test("a search that had room for its values ends well, though the cross-check has none for more", () => {
   const before = explore(counting(), { keepGoing: true });
   vi.spyOn(StateValues.prototype, "bytesAt").mockImplementation(() => {
     throw new CapacityError("values");

@@ -38,7 +38,7 @@ describe("one worker", () => {
         const { oracle, depthMax } = oracleOf(model, STATES_MAX);
         const printed = new Map<string, string>();
         for (const options of VARIANTS) {
-          // The audit evaluates more than a search must, which hides what is skipped wrongly. The second opinion costs more
+          // The audit evaluates more than a search must, which hides what is skipped wrongly. The cross-check costs more
           // than the search, and finds nothing that the oracle does not: one for each spec shows that it agrees.
           const crossCheck = options.symmetry && options.keepGoing;
           const search = () =>

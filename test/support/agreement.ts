@@ -118,7 +118,7 @@ export function stateOf({ model }: Oracle, parts: Parts): ItfState {
 
 /**
  * All combinations of symmetry, going on after a violation, and looking for deadlocks. The audit evaluates more than a
- * search must, which hides what is skipped wrongly: half of them do without. The second opinion costs more than most of these
+ * search must, which hides what is skipped wrongly: half of them do without. The cross-check costs more than most of these
  * searches, and finds nothing that the oracle does not: some show that it agrees.
  */
 const COMBINATIONS = [true, false].flatMap((symmetry) =>

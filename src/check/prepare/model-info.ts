@@ -195,9 +195,9 @@ function shortcutsRestingOn({ shortcutPremises }: Model, property: string): stri
 function meaningsOf(model: Model): RunInfo["meanings"] {
   return Object.fromEntries(
     model.properties.map(({ name, meaning }) => {
-      const reductions = shortcutsRestingOn(model, name);
-      if (reductions.length === 0) return [name, meaning];
-      const rests = dependencyText(reductions);
+      const shortcuts = shortcutsRestingOn(model, name);
+      if (shortcuts.length === 0) return [name, meaning];
+      const rests = dependencyText(shortcuts);
       if (meaning === "") return [name, capital(rests)];
       return [name, /[.!?]$/.test(meaning) ? `${meaning} ${capital(rests)}.` : `${meaning}; ${rests}`];
     }),

@@ -92,16 +92,16 @@ function checkPersistent(variable: StateVariable): void {
 
 function checkShortcuts({ shortcutPremises, properties }: Declarations): void {
   const names = properties.map(({ name }) => name);
-  for (const { name: reduction, restsOn } of shortcutPremises)
+  for (const { name: shortcut, restsOn } of shortcutPremises)
     for (const name of restsOn) {
       const property = properties.find((one) => one.name === name);
       if (property === undefined)
         throw new SpecError(
-          `m.restsOn("${reduction}") names the property ${name}, which does not exist${didYouMean(name, names)}`,
+          `m.restsOn("${shortcut}") names the property ${name}, which does not exist${didYouMean(name, names)}`,
         );
       if (property.kind !== "invariant" && property.kind !== "step")
         throw new SpecError(
-          `m.restsOn("${reduction}") accepts only invariants and step properties, and ${name} is neither`,
+          `m.restsOn("${shortcut}") accepts only invariants and step properties, and ${name} is neither`,
         );
     }
 }

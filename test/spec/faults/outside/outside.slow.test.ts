@@ -77,7 +77,7 @@ function expectSameSteps(setting: Setting): void {
     [missing && `missing ${missing}`, extra && `extra ${extra}`].filter(Boolean),
     JSON.stringify(setting),
   ).toEqual([]);
-  // The graph above already is a second opinion, on all states.
+  // The graph above already is a cross-check, on all states.
   const searched = explore(model, { symmetry: false, deadlock: false, audit: false, crossCheck: false });
   expect(searched.distinct, JSON.stringify(setting)).toBe(found.count);
 }
