@@ -5,6 +5,7 @@
  * that a spec which imports this package does not load it.
  */
 import type { CheckOptions } from "./check/options/check-options.ts";
+import type { FinishedRun } from "./check/run/in-this-process.ts";
 import { withThreadPoolAwake } from "./check/system/thread-pool.ts";
 import type { CheckReport } from "./report/formats/json.ts";
 
@@ -23,21 +24,47 @@ export type { CheckOptions, CheckReport };
  * });
  */
 export async function check(specFileOrUrl: string | URL, options: CheckOptions = {}): Promise<CheckReport> {
-  return withThreadPoolAwake(() => reportOf(specFileOrUrl, options));
+  return withThreadPoolAwake(async () => (await finishedRun(specFileOrUrl, options)).report);
 }
 
-async function reportOf(specFileOrUrl: string | URL, options: CheckOptions): Promise<CheckReport> {
+/**
+ * Like `check`, but rejects unless the spec holds, at least within its bounds. The error's message has the text report,
+ * with the property, its source line and the trace. A search that stopped or was refused, a run that only counted
+ * states, and a simulation that found nothing are no pass.
+ * @example
+ * import { assertHolds } from "dscheck";
+ * import { test } from "vitest";
+ *
+ * test("the lock has at most one holder", async () => {
+ *   await assertHolds(new URL("./lock.ts", import.meta.url), { nodes: 4, strict: true });
+ * });
+ */
+export async function assertHolds(
+  specFileOrUrl: string | URL,
+  options: Omit<CheckOptions, "expect"> = {},
+): Promise<CheckReport> {
+  // Test runners show the line at the top of the stack, which must be the caller's.
+  const call = new Error();
+  Error.captureStackTrace(call, assertHolds);
+  return withThreadPoolAwake(async () => {
+    const { refuseExpect, requirePass } = await import("./check/assertion/require-pass.ts");
+    refuseExpect(options);
+    const finished = await finishedRun(specFileOrUrl, options);
+    await requirePass(finished, call);
+    return finished.report;
+  });
+}
+
+async function finishedRun(specFileOrUrl: string | URL, options: CheckOptions): Promise<FinishedRun> {
   const { runCheck } = await import("./check/run/check.ts");
   const { allowingReduce } = await import("./check/options/implied-reduce.ts");
-  const { report, result } = await runCheck(specFileOrUrl, options, "program", null, {
-    adjust: allowingReduce,
-  });
+  const finished = await runCheck(specFileOrUrl, options, "program", null, { adjust: allowingReduce });
   const directory = options.checkpoint ?? options.disk;
   if (directory !== undefined)
     (await import("./check/checkpoints/checkpoints.ts")).settleCheckpoint(
       directory,
-      result,
+      finished.result,
       options.continue === true,
     );
-  return report;
+  return finished;
 }

@@ -1,8 +1,8 @@
-/** The package's main export: the API for writing specs, and `check` and `replay` for tests. */
+/** The package's main export: the API for writing specs, and `assertHolds`, `check` and `replay` for tests. */
 import "./guard/patches/index.ts";
 import "./driver/implementation.ts";
 
-export { type CheckOptions, type CheckReport, check } from "./check.ts";
+export { assertHolds, type CheckOptions, type CheckReport, check } from "./check.ts";
 export type { Pattern } from "./cli/bugs/patterns.ts";
 export type { BugRun, PublishedBug } from "./cli/bugs/registry.ts";
 export {

@@ -97,12 +97,26 @@ const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclud
     of: ["replay"],
     help: "follow the steps of a recorded trace even if the states differ from the recorded states",
   },
+  failure: {
+    of: ["replay"],
+    value: "ID",
+    help: "replay the failure of a spec that assertHolds printed with this id (default: the spec's last failure)",
+  },
+  inspect: {
+    of: ["replay"],
+    help: "wait for a debugger on 127.0.0.1; a breakpoint then stops once for each step that reaches it",
+  },
   at: {
     of: ["explore", "repl"],
     value: "PATH",
     help: "start in the state that PATH leads to; copy PATH (such as 0.2.1) from after the # in a URL of dscheck explore",
   },
-  port: { of: ["explore"], value: "N", help: "listen on this port (default: any free port)" },
+  port: {
+    of: ["explore", "replay"],
+    value: "N",
+    help: "listen on this port (default: any free port)",
+    helpOf: { replay: "the port of --inspect, or 0 for any free port (default: 9229)" },
+  },
   host: { of: ["explore"], value: "ADDRESS", help: "listen on this address (default: 127.0.0.1)" },
   master: {
     of: ["spark"],

@@ -127,6 +127,8 @@ export interface RunInfo {
   readonly neighbours?: readonly NeighbourToSearch[];
   /** The command that reproduces the verdict and trace. */
   readonly command: string;
+  /** The command that takes the steps of the first violation under a debugger; see `withDebugCommand`. */
+  readonly debugCommand?: string;
   /** Set if an exhaustive search stopped at a limit. */
   readonly next?: NextCommands;
   /** The properties that prevent a reduction, with the command that leaves them out. */

@@ -51,12 +51,17 @@ export function ownPlaceOf(thrown: unknown): SourceLocation | null {
 export function callSite(error?: Error): SourceLocation | null {
   const known = error === undefined ? placed.value : ownPlaceOf(error);
   if (known !== null) return known;
-  for (const line of (error ?? new Error()).stack?.split("\n").slice(1) ?? []) {
+  const [innermost = null] = specFrames(error ?? new Error());
+  return innermost;
+}
+
+/** Yields the locations in a spec on the stack of `error`, the innermost first. */
+export function* specFrames(error: Error): Generator<SourceLocation> {
+  for (const line of error.stack?.split("\n").slice(1) ?? []) {
     const match = FRAME.exec(line.trim());
     if (match === null) continue;
     const file = bundlePath(match[1]);
     if (file.startsWith(OWN_DIRECTORY) || IMMUTABLE.test(file)) continue;
-    return { file, line: Number(match[2]), column: Number(match[3]) };
+    yield { file, line: Number(match[2]), column: Number(match[3]) };
   }
-  return null;
 }

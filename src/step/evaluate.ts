@@ -13,6 +13,7 @@ import { stutteringRule } from "../spec/model/stuttering.ts";
 import { HIDDEN } from "../spec/values/value.ts";
 import { explanationIn } from "./explanation.ts";
 import { withLibraryIndexes } from "./library-indexes.ts";
+import { stackOf, withLongStacks } from "./stack.ts";
 import { attemptedStep, boundText, callText } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
 import { falseConjunctIn } from "./subformulas.ts";
@@ -26,6 +27,7 @@ export interface Failure
     | "message"
     | "reads"
     | "location"
+    | "stack"
     | "failedStep"
     | "falseConjunct"
     | "explanation"
@@ -50,7 +52,7 @@ export interface Path {
  * Returns the predicates to evaluate at the end of a path. They include goals, premises and constraints. For these,
  * false is no failure, but throwing an error is.
  */
-function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
+export function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
   const { model } = stepper;
   const last = actions.at(-1);
   const [before, after] = [states.at(-2), states.at(-1)!];
@@ -81,7 +83,8 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
     const asked = bindings.map((bound) => {
       const recorder = new Recorder();
       const given = question.kind === "step" ? withStep(question.of, bound, path.label) : bound;
-      return { bound, answer: ask(question, given, before, after, recorder), reads: recorder.reads };
+      const answer = withLongStacks(() => ask(question, given, before, after, recorder));
+      return { bound, answer, reads: recorder.reads };
     });
     const wrong = [
       ...(kind === "other" ? [] : asked.filter(({ answer }) => answer === false).slice(0, 1)),
@@ -105,6 +108,7 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
         ...(question.kind === "step" && answer === false && warningAt(stepper, question.of, path)),
         reads: readValues(stepper, path.states, reads, kind === "step" ? "step" : "state"),
         location: (answer instanceof Error ? callSite(answer) : null) ?? location,
+        ...stackOf(stepper.model, answer),
       });
   }
   return found;
@@ -133,7 +137,7 @@ export function failedActions(stepper: Stepper, { states }: Path): Failure[] {
       const { name, location } = instance.action;
       if (found.some((failure) => failure.name === name)) break;
       const recorder = new Recorder();
-      const { error, argument } = evaluateAction(instance, message, partAt, recorder);
+      const { error, argument } = withLongStacks(() => evaluateAction(instance, message, partAt, recorder));
       if (error === null) continue;
       found.push({
         step: states.length - 1,
@@ -144,6 +148,7 @@ export function failedActions(stepper: Stepper, { states }: Path): Failure[] {
         reads: readValues(stepper, states, recorder.reads, "action"),
         failedStep: attemptedStep(instance, argument),
         location: callSite(error) ?? location,
+        ...stackOf(stepper.model, error),
       });
     }
   return found;

@@ -114,8 +114,11 @@ export class ScenarioError extends Error {
   }
 }
 
+/** Receives each state of a scenario with the step that led to it, which is null for the initial state. */
+export type OnState = (parts: Parts, step: Successor | null) => void;
+
 /** Takes the steps of a scenario. Throws a ScenarioError at the first step that cannot be taken. */
-export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
+export function runScenario(stepper: Stepper, scenario: Scenario, onState?: OnState): ScenarioRun {
   const recording = new Recording(stepper, scenario.stepsOnly === true);
   let parts = initialState(stepper, scenario.initial, recording);
   const states: Parts[] = [parts];
@@ -131,6 +134,7 @@ export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
       outside.push({ step: states.length - 1, constraint });
   };
   look(null);
+  onState?.(parts, null);
   const trace: TraceStep[] = [{ ...traceStep(stepper, 0, null, parts), ...givenBefore(stepper, parts) }];
   for (const [at, wanted] of scenario.steps.entries()) {
     const made = successorFor(stepper, parts, wanted, at + 1, recording);
@@ -139,6 +143,7 @@ export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
     states.push(parts);
     actions.push(made.instance.action.name);
     look(stepper.labelOf(made));
+    onState?.(parts, made);
     trace.push(traceStep(stepper, at + 1, made, parts));
   }
   return {

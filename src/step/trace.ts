@@ -11,6 +11,12 @@ export interface Place {
   readonly column: number;
 }
 
+/** A call on the stack of an error. */
+export interface StackFrame extends Place {
+  /** The text of the line. Absent while the place refers to the bundle. */
+  readonly text?: string;
+}
+
 /** A part of a TLA+ formula. */
 export interface Subformula {
   readonly text: string;
@@ -289,6 +295,8 @@ export interface Violation {
   readonly failedStep?: AttemptedStep;
   /** The line that threw, or else the declaration of the property or action. */
   readonly location: Place | null;
+  /** After a throw or a failed assertion in TypeScript: the spec's own frames, the innermost first. */
+  readonly stack?: readonly StackFrame[];
   /** The text from the option `explain` of the invariant. */
   readonly explanation?: string;
   /** In TLA+: the first false conjunct of the invariant. */

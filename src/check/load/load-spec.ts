@@ -29,10 +29,16 @@ export interface LoadedFile {
   dispose(): void;
 }
 
-export async function loadSpec(given: string | URL, files: TlaFiles = {}): Promise<LoadedFile> {
+/** `beforeImport` gets the path of the bundle, and may change that file. */
+export async function loadSpec(
+  given: string | URL,
+  files: TlaFiles = {},
+  beforeImport?: (file: string) => void,
+): Promise<LoadedFile> {
   const path = specPath(given);
   const bundled = await bundleSpec(path, files);
   try {
+    beforeImport?.(bundled.file);
     return await openSpec(displayPath(path), bundled);
   } catch (error) {
     bundled.dispose();

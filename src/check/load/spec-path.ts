@@ -9,6 +9,11 @@ import { isTla } from "./tla-files.ts";
 
 const EXTENSIONS = [".ts", ".mts", ".js", ".mjs"];
 
+/** Whether a path has an extension of TypeScript or JavaScript. */
+export function isScript(path: string): boolean {
+  return EXTENSIONS.includes(extname(path).toLowerCase());
+}
+
 /** Returns the absolute path for a path or `file:` URL. Throws a UserError unless it names a spec file. */
 export function specPath(spec: string | URL): string {
   const given = String(spec);
@@ -31,7 +36,7 @@ export function specPath(spec: string | URL): string {
       EXIT.spec,
       `${shown}: is a configuration file, not a spec; run dscheck MODULE.tla --config ${shellWord(shown)}`,
     );
-  if (!EXTENSIONS.includes(extname(path).toLowerCase()) && !isTla(path))
+  if (!isScript(path) && !isTla(path))
     throw new UserError(
       EXIT.spec,
       `${shown}: a spec must be a TypeScript, JavaScript or TLA+ file (${EXTENSIONS.join(", ")}, .tla)`,

@@ -15,7 +15,10 @@ export const USAGES = {
   ci: ["ci [name...]", "run the checks that are listed in dscheck.config.ts: all, or the named ones"],
   describe: ["describe <spec>", "list the parameters, actions, properties and faults of a spec"],
   diff: ["diff <old> <new>", "compare the verdicts, state counts and behaviours of two versions of a spec"],
-  replay: ["replay <file>", "replay a scenario (YAML) or a recorded trace (JSON)"],
+  replay: [
+    "replay <file>",
+    "replay a scenario (YAML), a recorded trace (JSON), or the last failure of a spec",
+  ],
   conform: ["conform <log> <spec>", "check a real system's logs against a spec; use - for standard input"],
   drive: ["drive <trace>", "take the steps of a counterexample on a real library"],
   bugs: ["bugs [words]", "list published bugs and fault-tolerance patterns, or search them by symptom"],
@@ -370,7 +373,7 @@ const COMMAND_OPTIONS = {
     of: ["check"],
     help: "for each property, find the smallest combinations of faults that violate it; --faults gives the maximum number of each fault",
   },
-  watch: { of: ["check"], help: "check again whenever the spec is saved, and print the differences" },
+  watch: { of: ["check"], help: "check again whenever the spec is saved" },
   dumpGraph: {
     of: ["check"],
     value: "FILE",

@@ -19,6 +19,7 @@ import {
   type Claim,
   claimedFinding,
   judge,
+  type OnState,
   runScenario,
   type Scenario,
   ScenarioError,
@@ -27,6 +28,9 @@ import {
 import { Stepper } from "../../step/stepper.ts";
 import type { Violation } from "../../step/trace.ts";
 import { withRelevance } from "../../step/trace-step.ts";
+import { inlineSourceMap } from "../debug/inline-map.ts";
+import { RealCalls } from "../debug/real-calls.ts";
+import { stackInSource } from "../debug/source-stack.ts";
 import { EXIT, UserError, wrongOption } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
 import { placeInSpec } from "../load/bundle.ts";
@@ -43,7 +47,7 @@ import { declaredBy, runInfo } from "../prepare/model-info.ts";
 import { shellCommand } from "../system/shell.ts";
 import { hasAction, parametersForSteps } from "./former-model.ts";
 import { scenarioError } from "./scenario-errors.ts";
-import { fitsExactly, modelForScenario, reductionsForScenario } from "./scenario-model.ts";
+import { fitsExactly, modelForScenario, muted, reductionsForScenario } from "./scenario-model.ts";
 
 /** The subject of an error in a scenario: a parameter, a step number (0 is the initial state), or the `expect` line. */
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
@@ -67,6 +71,8 @@ export interface ReplayRequest {
   readonly placeOf?: (part: Part) => string;
   /** Returns how many of the steps to take. By default, the replay takes all. */
   readonly lengthWith?: (stepper: Stepper) => number;
+  /** If set, the steps are repeated for a debugger that attaches to this port. */
+  readonly inspectorPort?: number;
   /** Whether the report has the full state at every step. */
   readonly fullStates: boolean;
 }
@@ -92,7 +98,9 @@ export async function runReplay(
 ): Promise<ReplayRun> {
   const options = checkOptions(overrides, caller);
   const files = filesOf(request, options);
-  const loaded = await loadSpec(request.spec, files);
+  const { inspectorPort } = request;
+  const isInspected = inspectorPort !== undefined;
+  const loaded = await loadSpec(request.spec, files, isInspected ? inlineSourceMap : undefined);
   try {
     const { spec } = loaded;
     checkParameters(spec, request);
@@ -126,13 +134,22 @@ export async function runReplay(
     noteDeclarations(model, loaded.bundle);
     const stepper = new Stepper(model);
     const steps = request.scenario.steps.slice(0, request.lengthWith?.(stepper));
-    const replayed = takeSteps(stepper, { ...followed, scenario: { ...followed.scenario, steps } });
+    const calls = new RealCalls(stepper);
+    const take = () =>
+      takeSteps(stepper, { ...followed, scenario: { ...followed.scenario, steps } }, calls.add);
+    const replayed = isInspected ? muted(take) : take();
     const applied = { ...options, files, given: { ...options.given, ...files } };
     // Omit `startAfter`, because its note in a trace is about a search.
     const { startAfter: _, ...info } = runInfo(loaded, model, parameters, applied);
     const declared = declaredInSource(info.declared, loaded.bundle);
     const run = { ...info, declared, command: commandFor(followed, options) };
-    return assembled(run, loaded, model, replayed, followed, overridden);
+    const finished = assembled(run, loaded, model, replayed, followed, overridden);
+    if (isInspected) {
+      const { inspectCalls } = await import("../debug/inspect.ts");
+      const repeated = muted(() => calls.endingIn(finished.ending));
+      await inspectCalls(repeated, stepper, inspectorPort);
+    }
+    return finished;
   } finally {
     loaded.dispose();
   }
@@ -144,9 +161,13 @@ export function filesOf({ spec, files = {} }: FileRequest, options: CheckedOptio
 }
 
 /** Takes the steps of a scenario. Throws a UserError if a step cannot be taken. */
-export function takeSteps(stepper: Stepper, { scenario, placeOf = nowhere }: FileRequest): ScenarioRun {
+export function takeSteps(
+  stepper: Stepper,
+  { scenario, placeOf = nowhere }: FileRequest,
+  onState?: OnState,
+): ScenarioRun {
   try {
-    return runScenario(stepper, scenario);
+    return runScenario(stepper, scenario, onState);
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw stepError(error);
     throw scenarioError(error, scenario, placeOf({ step: error.step }));
@@ -267,6 +288,7 @@ function assembled(
       : {
           ...failed,
           trace,
+          ...(found?.stack && { stack: stackInSource(found.stack, loaded.bundle) }),
           ...(found?.failedStep && { failedStep: found.failedStep }),
           ...(found?.explanation && { explanation: found.explanation }),
           ...(found?.falseConjunct && { falseConjunct: subformulaInSource(found.falseConjunct) }),

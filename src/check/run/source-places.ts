@@ -1,6 +1,7 @@
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
 import { isOfAction, type Violation } from "../../step/trace.ts";
+import { stackInSource } from "../debug/source-stack.ts";
 import type { Bundle } from "../load/bundle.ts";
 import { sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
 
@@ -14,6 +15,7 @@ export function withSourcePlaces(result: SearchResult, run: RunInfo, bundled: Bu
     location: sourcePlace(violation.location, bundled) ?? declarationOf(violation)?.location ?? null,
     message: bundled.rewrite(violation.message),
     ...(violation.falseConjunct && { falseConjunct: subformulaInSource(violation.falseConjunct) }),
+    ...(violation.stack && { stack: stackInSource(violation.stack, bundled) }),
     trace: stepsInSource(violation.trace, bundled),
   });
   const { failure, symmetryOff, reduce } = result;

@@ -3,12 +3,13 @@
  * errors during the exploration are shown on the page.
  */
 import { isIP } from "node:net";
-import { EXIT, wrongOption } from "../../check/errors.ts";
+import { EXIT } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { printNote } from "../../check/notes/note-log.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../../command/arguments.ts";
+import { portOf } from "../../command/port.ts";
 import { rawOptions } from "../../command/raw-options.ts";
 import { documentText, print } from "../../command/terminal.ts";
 
@@ -17,7 +18,7 @@ const STATES_MAX = 2_000_000;
 const SECONDS_MAX = 60;
 
 export async function exploreCommand(given: Arguments, json: boolean): Promise<number> {
-  const port = portOf(given);
+  const port = portOf(given, 0);
   const host = given.values.get("host")?.[0] ?? "127.0.0.1";
   const options = checkOptions(
     { maxStates: STATES_MAX, maxSeconds: SECONDS_MAX, ...rawOptions(given), continue: true },
@@ -41,15 +42,6 @@ export async function exploreCommand(given: Arguments, json: boolean): Promise<n
   });
   await thread.end();
   return EXIT.ok;
-}
-
-function portOf({ values }: Arguments): number {
-  const text = values.get("port")?.[0] ?? "0";
-  if (!/^\d{1,5}$/.test(text) || Number(text) > 65_535)
-    throw wrongOption(
-      `--port: expected a number from 1 to 65535, or 0 for any free port, got ${JSON.stringify(text)}`,
-    );
-  return Number(text);
 }
 
 function isLoopback(host: string): boolean {

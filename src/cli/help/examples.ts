@@ -5,6 +5,7 @@ import type { Command } from "../../check/options/option-table.ts";
 export const FIRST_EXAMPLES: readonly (readonly [string, string])[] = [
   ["specs/raft.ts --nodes 3", "check Raft with three servers"],
   ["specs/zab.ts --faults restart=1", "check Zab with a restart"],
+  ["my.ts --watch", "check again after each save"],
   ["my.ts --simulate --vary", "look for a bug of unknown size"],
   ["reproduce mallory-11", "show a published bug of dqlite"],
   ["ci --base main", "gate a change of the specs"],
@@ -13,6 +14,7 @@ export const FIRST_EXAMPLES: readonly (readonly [string, string])[] = [
 /** The command, the arguments and the purpose of each other example. */
 export const EXAMPLES: readonly (readonly [Command, string, string])[] = [
   ["check", "specs/raft.ts --nodes 3", "check with three servers"],
+  ["check", "my.ts --watch", "check again after each save"],
   ["check", "specs/raft.ts --faults restart=1,loss=2", "check with faults"],
   ["check", "my.ts --faults crash=2 --minimal-faults", "find the fewest faults that violate a property"],
   ["check", "specs/raft.ts --property LogMatching", "check only one property"],
@@ -35,6 +37,7 @@ export const EXAMPLES: readonly (readonly [Command, string, string])[] = [
   ["repl", "repl report.json", "start from a counterexample"],
   ["replay", "replay scenarios/split-vote.yaml", "replay a scenario"],
   ["replay", "replay report.json --report html=t.html", "draw a trace as a web page"],
+  ["replay", "replay my.ts --inspect", "debug the last failure of my.ts"],
   ["conform", "conform *.ndjson --map map.ts my.ts", "check logs against my.ts"],
   ["drive", "drive t.jsonl --driver ./d --map map.ts", "try a counterexample on real code"],
   ["ci", "ci --base main", "run all checks, and mark those changed since main"],

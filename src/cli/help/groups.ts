@@ -51,6 +51,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "max-nodes",
     "all",
     "violation",
+    "failure",
     "steps-only",
     "expect",
     "fail-fast",
@@ -74,7 +75,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
   "Limits and resources": ["max-depth", "max-states", "max-pairs", "max-seconds", "max-memory", "workers"],
   Storage: ["checkpoint", "checkpoint-minutes", "disk", "storage", "cache", "no-cache"],
   Cluster: ["master", "conf", "partitions", "node"],
-  Server: ["port", "host"],
+  Server: ["inspect", "port", "host"],
   Output: [
     "format",
     "report",

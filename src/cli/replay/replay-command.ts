@@ -1,10 +1,11 @@
 /** `dscheck replay`: replays a scenario or a recorded trace step by step against the current spec. */
 
+import { EXIT } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
 import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
-import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../../command/arguments.ts";
 import { notePolicyIn } from "../../command/raw-options.ts";
 import { expectKinds, reportTargets, writeReports } from "../../command/report-files.ts";
@@ -18,6 +19,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   const notePolicy = notePolicyIn(given);
   const log = new NoteLog(notePolicy);
   interruptible();
+  if (given.flags.has("inspect")) interrupted.addEventListener("abort", endBySignal);
   const thread = new SpecThread<typeof import("./replay-file.ts")>(
     new URL("./replay-file.js", import.meta.url),
     { onNote: log.add },
@@ -34,4 +36,10 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
       : replayText(run, report, replayed.ending, options) + notesText(report, notePolicy, options) + printed,
   );
   return report.exitCode;
+}
+
+/** An exit would wait for the thread that a debugger has paused. So this runs the exit handlers, and then kills the process. */
+function endBySignal(): void {
+  process.once("exit", () => process.removeAllListeners("SIGINT").kill(process.pid, "SIGINT"));
+  process.exit(EXIT.interrupted);
 }

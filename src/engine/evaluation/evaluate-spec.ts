@@ -139,6 +139,13 @@ export function evaluateAction(
   return { outcomes, boundsHit, bounded, isRangeBounded, error, argument, readsOrder };
 }
 
+/** Calls an action for a debugger: with one argument, without proxies, and without the tests of its result. */
+export function repeatAction(instance: Instance, argument: unknown, parts: PartAt): void {
+  const action = { ...instance.action, computed: [] };
+  const bound = action.receive === null ? (argument as Instance["bound"]) : instance.bound;
+  perform({ ...instance, action, bound }, argument, parts, null, null).source.close();
+}
+
 /** This is no error, because the action may mean the other messages, such as the next one in a queue. */
 export function noteMissedMessage({ name, receive, location }: ActionDefinition): void {
   note(

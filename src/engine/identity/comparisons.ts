@@ -142,9 +142,18 @@ export interface Evaluation<T> {
   readonly refusal: (message: string, stack: Error) => Error;
 }
 
+const isSingle = new Scoped(false);
+
+/** Calls `repeat`, in which each evaluation makes one attempt. Use it only to repeat evaluations that were accepted. */
+export function withSingleAttempts<T>(repeat: () => T): T {
+  requirePatches().watchUpdates();
+  return isSingle.during(true, repeat);
+}
+
 /** Returns the result of an evaluation. Throws if it depends on the answer to an ambiguous comparison. */
 export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evaluation<T>): T {
   const perform = (one: Attempt): T => current.during(one, () => attempt(one.copies));
+  if (isSingle.value) return perform(new Attempt(new Copies(), []));
   const first = new Attempt(null, []);
   const shared = perform(first);
   if (first.cause === null) return shared;

@@ -27,6 +27,7 @@ import type { FailedPath, Failure } from "../../step/causes.ts";
 import { type ReadBy, readValues } from "../../step/evaluate.ts";
 import { explanationIn } from "../../step/explanation.ts";
 import { givenBefore } from "../../step/given-steps.ts";
+import { stackOf, withLongStacks } from "../../step/stack.ts";
 import { attemptedStep, boundText, callText } from "../../step/step-text.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
 import { falseConjunctIn } from "../../step/subformulas.ts";
@@ -304,7 +305,9 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Pat
     steps,
     finding.kind === "action-error" ? finding.action : null,
   );
-  const { read, by, instance, error, failure } = why(finding, context, stepper, { start, steps });
+  const { read, by, instance, error, failure } = withLongStacks(() =>
+    why(finding, context, stepper, { start, steps }),
+  );
   const reads = readValues(stepper, values, read, by);
   const declared = finding.check?.question.of ?? context.model.actions[finding.action];
   const asked = finding.check?.kind;
@@ -331,6 +334,7 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Pat
     ...(failure !== null &&
       "instance" in failure && { failedStep: attemptedStep(failure.instance, failure.argument) }),
     location: (error === null ? null : callSite(error)) ?? declared?.location ?? null,
+    ...stackOf(stepper.model, error),
   };
   const taken = steps.map((step) => ({
     instance: stepper.instances[step.instance.declared],

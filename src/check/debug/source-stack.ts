@@ -1,0 +1,20 @@
+/** Maps the stack of a throw from the bundle to the spec's source files. */
+import { readFileSync } from "node:fs";
+import type { StackFrame } from "../../step/trace.ts";
+import { cached } from "../../util/maps.ts";
+import { orElse } from "../errors.ts";
+import type { Bundle } from "../load/bundle.ts";
+import { displayPath } from "../paths.ts";
+
+/** Adds the text of each line. Drops the frames that have no source, such as those of generated code. */
+export function stackInSource(stack: readonly StackFrame[], bundle: Bundle): StackFrame[] {
+  const linesByFile = new Map<string, readonly string[]>();
+  return stack.flatMap((frame) => {
+    if (frame.text !== undefined) return frame;
+    const { file, line, column } = bundle.locate(frame);
+    if (file === frame.file) return [];
+    // The user may have removed the file during the search.
+    const lines = cached(linesByFile, file, () => orElse(() => readFileSync(file, "utf8").split("\n"), []));
+    return { file: displayPath(file), line, column, text: lines[line - 1]?.trim() ?? "" };
+  });
+}
