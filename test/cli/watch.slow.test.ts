@@ -126,7 +126,7 @@ test("a file with only types is watched, and a type error is a difference", asyn
   const it = watch(files, "--types", "note");
   expect(await it.printed("(Ctrl-C to stop)")).toContain("counter.ts and 2 files");
   it.save("lib/types.ts", "export type Last = 4;");
-  expect(await it.printed("Types")).toMatch(/type errors +0 -> 1.*Types +lib\/last.ts:2: /s);
+  expect(await it.printed("Changed: ")).toMatch(/lib\/last.ts:2: .*type errors 0 -> 1/s);
 });
 
 test("a file that a spec in TLA+ reads is watched, also while it is missing", async () => {
@@ -141,7 +141,7 @@ test("a file that a spec in TLA+ reads is watched, also while it is missing", as
   expect(await it.printed("HOLDS")).toContain("data.json changed");
 });
 
-test("the report first, then after each save what is different; errors are a line; Ctrl-C ends with 0", async () => {
+test("each save gives the report and one line of differences; errors are a line; Ctrl-C ends with 0", async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(3) });
   const first = await it.printed("(Ctrl-C to stop)");
   expect(first).toContain("Verdict   HOLDS: every property holds in every reachable state");
@@ -149,26 +149,13 @@ test("the report first, then after each save what is different; errors are a lin
   expect(first).toContain("Watching counter.ts and 1 file that it imports (Ctrl-C to stop)");
 
   it.save("lib/last.ts", lastIs(9));
-  const violated = await it.printed("States ");
-  expect(violated).toMatch(/^\nTIME {2}lib\/last\.ts changed\nInvariant BelowFive is violated after 5 steps/);
-  expect(violated).toContain("\n*     5  Up\n         count  4 -> 5\n");
-  expect(violated.slice(violated.indexOf("\nverdict "))).toBe(`
-verdict                      holds -> violated
-generated                    4 -> 6
-distinct                     4 -> 6
-depth                        3 -> 5
-BelowFive                    holds -> violated
-counterexample to BelowFive  new: 5 steps
-
-Verdict   VIOLATED: invariant BelowFive after 5 steps.
-States    6 generated, 6 distinct, depth 5
-`);
+  const violated = await it.printed("Changed: ");
+  expect(violated).toMatch(/^\nTIME {2}lib\/last\.ts changed\ncounter {2}counter.ts\n/);
+  expect(violated).toContain("     5  Up\n         count  4 -> 5\n");
+  expect(violated).toMatch(/VIOLATED.*\n\nChanged: verdict holds -> violated\n$/s);
 
   it.save("lib/last.ts", `// a comment\n${lastIs(9)}`);
-  expect(await it.printed("No difference")).toBe(`
-TIME  lib/last.ts changed
-No difference: violated: BelowFive; 6 generated, 6 distinct, depth 5.
-`);
+  expect(await it.printed("the same as before")).toContain("Invariant BelowFive is violated after 5 steps");
 
   it.save("lib/last.ts", "export const last = ;\n");
   expect(await it.printed("dscheck: ")).toBe(`
@@ -177,19 +164,10 @@ dscheck: lib/last.ts:1:21: Unexpected ";"
 `);
 
   it.save("lib/last.ts", lastIs(4));
-  expect(await it.printed("States ")).toBe(`
-TIME  lib/last.ts changed
-verdict    violated -> holds
-generated  6 -> 5
-distinct   6 -> 5
-depth      5 -> 4
-BelowFive  violated -> holds
-
-Warning   Action Jump is never enabled: its guard is false in every reachable
-          state (counter.ts:10)
-Verdict   HOLDS: every property holds in every reachable state.
-States    5 generated, 5 distinct, depth 4
-`);
+  const repaired = await it.printed("Changed: ");
+  expect(repaired).toContain("Action Jump is never enabled");
+  expect(repaired).toMatch(/HOLDS.*\n\nChanged: verdict violated -> holds\n$/s);
+  expect(repaired).not.toContain("Unexpected");
 
   if (NO_SIGNALS) return;
   expect(await it.interrupt()).toBe(0);
@@ -202,27 +180,27 @@ test("files that are replaced by renaming, removed, and made again are still wat
   for (const last of [2, 1]) {
     it.save("lib/last.ts.new", lastIs(last));
     renameSync(it.path("lib/last.ts.new"), it.path("lib/last.ts"));
-    expect(await it.printed("States ")).toContain(`depth      ${last + 1} -> ${last}\n`);
+    expect(await it.printed("Changed: ")).toContain(`depth ${last + 1} -> ${last};`);
   }
   rmSync(it.path("lib"), { recursive: true });
   expect(await it.printed("dscheck: ")).toContain('counter.ts:2:22: Could not resolve "./lib/last.ts"');
   it.save("lib/last.ts", 'export { last } from "./deep/er.ts";\n');
   await it.printed('dscheck: lib/last.ts:1:22: Could not resolve "./deep/er.ts"');
   it.save("lib/deep/er.ts", lastIs(4));
-  expect(await it.printed("States ")).toContain("depth      1 -> 4\n");
+  expect(await it.printed("Changed: ")).toContain("depth 1 -> 4;");
   it.save("lib/deep/er.ts", lastIs(3));
-  expect(await it.printed("States ")).toContain("depth      4 -> 3\n");
+  expect(await it.printed("Changed: ")).toContain("depth 4 -> 3;");
 });
 
 test("reports added and removed properties and actions, and actions that are no longer enabled", async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(8) }, "--quiet", "--continue");
   await it.printed("(Ctrl-C to stop)");
-  it.save("lib/last.ts", lastIs(4));
-  expect(await it.printed("States ")).toContain("action Jump  enabled -> never enabled\n");
+  it.save("lib/last.ts", lastIs(6));
+  expect(await it.printed("Changed: ")).toContain("Jump enabled -> never enabled");
   it.save("counter.ts", spec('m.invariant("BelowTen", (s) => s.get(count) < 10);'));
-  const told = await it.printed("States ");
+  const told = await it.printed("Changed: ");
   expect(told).toContain("counter.ts changed\n");
-  expect(told).toContain("BelowTen  none -> holds\n");
+  expect(told).toContain("BelowTen none -> holds\n");
 });
 
 test("a save during a run ends that run and starts again", async () => {
@@ -250,7 +228,7 @@ test("a spec that does not load at first, or never finishes loading, is watched 
   await it.printed("dscheck: counter.ts: the file never finishes loading");
   it.save("lib/last.ts", lastIs(2));
   it.save("counter.ts", spec());
-  expect(await it.printed("Time ")).toContain("Verdict   HOLDS");
+  expect(await it.printed("Verdict ")).toContain("Verdict   HOLDS");
 });
 
 test("options that are about one run's files or exit code are refused, as are wrong ones", () => {
@@ -262,7 +240,7 @@ test("options that are about one run's files or exit code are refused, as are wr
     expect([code, words.includes("json") || stdout === ""]).toEqual([151, true]);
     return stderr;
   };
-  const why = "cannot be combined with --watch, which only prints differences as text; remove one";
+  const why = "cannot be combined with --watch, which only repeats a plain check; remove one";
   expect(refused("--format", "json")).toContain(`--format json ${why}`);
   expect(refused("--report", "json=out.json")).toBe(`dscheck: --report ${why}\n`);
   expect(refused("--expect", "holds")).toBe(`dscheck: --expect ${why}\n`);
@@ -278,5 +256,5 @@ test("a file that is half written is not the end", async () => {
   writeFileSync(it.path("lib/last.ts"), "");
   await new Promise((resolve) => setTimeout(resolve, 30));
   writeFileSync(it.path("lib/last.ts"), lastIs(2));
-  expect(await it.printed("States ")).toContain("depth      3 -> 2\n");
+  expect(await it.printed("Changed: ")).toContain("depth 3 -> 2;");
 });

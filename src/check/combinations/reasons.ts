@@ -182,7 +182,7 @@ export const tlaHasNoFaults = wrong(
 
 export const printsOnlyDifferences = wrong(
   ({ mode, other }) =>
-    `${other} cannot be combined with ${mode}, which only prints differences as text; remove one`,
+    `${other} cannot be combined with ${mode}, which only repeats a plain check; remove one`,
 );
 
 export const alwaysExitsWithZero = wrong(

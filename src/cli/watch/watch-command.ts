@@ -1,5 +1,5 @@
 /**
- * `dscheck check --watch`: checks again whenever the spec or one of its imports is saved, and prints the differences.
+ * `dscheck check --watch`: checks again whenever the spec or one of its imports is saved, and prints the new report.
  *
  * Each run has its own process. Two searches would compete for memory, so a save ends the current run, and the next run
  * starts only after that process has exited. If the spec fails to load, the error is printed and watching continues.
@@ -9,6 +9,7 @@
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { refuseConflicts, refuseInMode } from "../../check/combinations/refuse.ts";
+import { withDebugCommand } from "../../check/debug/saved-failures.ts";
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, writeInternalError } from "../../check/errors.ts";
 import { bundledFiles } from "../../check/load/bundle-spec.ts";
@@ -31,6 +32,7 @@ import { grouped, plural } from "../../report/layout.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { Progress } from "../../search/result.ts";
 import { fileWatcher } from "./watch-files.ts";
+import { differenceLine } from "./watch-text.ts";
 
 export async function watchCommand(given: Arguments): Promise<number> {
   const features = commandFeatures(given);
@@ -122,7 +124,7 @@ async function watchUntilInterrupted(
     ending = abortRun().then(async () => {
       ending = null;
       if (interrupted.aborted) return;
-      await printOn(`\n${timeOfDay()}  ${savedText([...saved])}\n`);
+      await printOn(`${separator()}${timeOfDay()}  ${savedText([...saved])}\n`);
       void start();
     });
   }
@@ -143,12 +145,12 @@ async function watchUntilInterrupted(
     const form = { fullStates: options.fullStates, compact: !flags.has("verbose") };
     const style = { paint: paint(), width: width(), ...form, quiet: flags.has("quiet") };
     await stopHandlingInterrupts();
-    const text =
-      before === null
-        ? (await import("../../report/text/text.ts")).textReport(checked.run, checked.result, null, style)
-        : (await import("./watch-text.ts")).differenceText(before.report, checked, style);
+    const { textReport } = await import("../../report/text/text.ts");
+    const text = textReport(withDebugCommand(checked).run, checked.result, null, style);
     interruptible();
     await printOn(text);
+    if (before !== null)
+      await printOn(`\n${style.paint.faint(differenceLine(before.report, checked.report, style.width))}\n`);
     await reportFiles();
   }
 
@@ -167,6 +169,14 @@ async function watchUntilInterrupted(
     const others = count <= 1 ? "" : ` and ${plural(count - 1, "file")} that it imports`;
     await printOn(`\n${paint().faint(`Watching ${displayPath(path)}${others} (Ctrl-C to stop)`)}\n`);
   }
+}
+
+/** Erases the screen, and moves the cursor to its top. The terminal's history remains. */
+const CLEAR_SCREEN = "\x1b[2J\x1b[H";
+
+/** On a terminal, a result replaces the previous one. */
+function separator(): string {
+  return process.stdout.isTTY && process.env.TERM !== "dumb" ? CLEAR_SCREEN : "\n";
 }
 
 function savedText(files: readonly string[]): string {
