@@ -32,6 +32,7 @@ import { storyOf } from "../story.ts";
 import { eventText, operationText, outcomeText, timelineOf } from "../timeline.ts";
 import { broadcasts, foldedChanges, librarySummary, namesText, stepSummary } from "./compact-step.ts";
 import { readRows } from "./read-rows.ts";
+import { stackLines } from "./stack-text.ts";
 import type { Paint } from "./style.ts";
 import { conjunctRows, narrowRow, stepDetails } from "./tla-rows.ts";
 
@@ -101,6 +102,7 @@ function linesOf(violation: Violation, run: TracedModel, options: TextOptions, o
       ...hang("  ", `False conjunct: ${text} (${location.file}:${location.line}:${location.column})`, width),
     );
   }
+  lines.push(...stackLines(violation, width));
   if (violation.trace.length === 0) return lines;
   lines.push("");
   if (run.startAfter !== undefined) {

@@ -19,6 +19,9 @@
       <error message="Action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end" type="action-error">Action Break threw after 1 step (throws.ts:10)
   bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end
 
+The stack, with the innermost call first:
+  throws.ts:10  if (s.get(on)) throw new Error("bad ]]&gt; \u0001 \u{1f600} \ud800 | &lt;b&gt; `x` &amp; é; en...
+
 A shortest trace, without faults. Steps show only changes. * marks the steps that led most directly
 to the failure.
 
