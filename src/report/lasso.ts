@@ -3,7 +3,7 @@
  * stops (stutters forever), `loopTo` is the last step itself; see `Ending`.
  */
 import type { PropertyResult } from "../search/result.ts";
-import { type Ending, type FairProcess, unfairText } from "../step/trace.ts";
+import type { Ending, FairProcess, Violation } from "../step/trace.ts";
 import { groups } from "../util/maps.ts";
 import { listed, plural } from "./layout.ts";
 
@@ -96,9 +96,16 @@ export function lassoSentences(
   ending: Ending,
   last: number,
 ): string[] {
-  return [stays(named, kind, ending, last), passedOver(ending), unfairText(ending.unfair)].filter(
-    (text) => text !== "",
-  );
+  return [stays(named, kind, ending, last), passedOver(ending)].filter((text) => text !== "");
+}
+
+/** Returns a sentence if weak fairness for some actions is known to remove the failure. */
+export function fairnessSentences({ property, missingFairness: actions }: Violation): string[] {
+  if (actions === undefined) return [];
+  const [verb, pronoun] = actions.length === 1 ? ["is", "it"] : ["are", "them"];
+  return [
+    `${listed(actions)} ${verb} not declared fair. With weak fairness for ${pronoun}, ${property} holds in this model.`,
+  ];
 }
 
 function stays(named: string, kind: PropertyResult["kind"], ending: Ending, last: number): string {
@@ -117,11 +124,11 @@ function stays(named: string, kind: PropertyResult["kind"], ending: Ending, last
   }
 }
 
-/** Names the actions that are sometimes enabled but never taken. Strong fairness for them would rule out the loop. */
+/** Names the actions that are sometimes enabled but never taken. */
 function passedOver({ fair }: Ending): string {
   const never = fair.filter((one) => !isTaken(one) && one.isNeverPossible !== true);
   const [first, ...others] = never;
   if (first === undefined) return "";
   const why = others.length === 0 ? `it is ${whyFair(never)}` : "each is disabled at some point of the loop";
-  return `${withOthers(never)} ${others.length === 0 ? "is" : "are"} never taken. Weak fairness allows that, because ${why}. Strong fairness would exclude this behaviour.`;
+  return `${withOthers(never)} ${others.length === 0 ? "is" : "are"} never taken. Weak fairness allows that, because ${why}.`;
 }

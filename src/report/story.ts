@@ -1,30 +1,38 @@
 /**
  * Summarizes a counterexample in a few sentences, for readers who do not know the spec. Each sentence states one of
  * the highest-ranked causes (step/ranking.ts): a step, what it did, and which later step depended on that. If a
- * correct version of the spec is known, the summary begins with the first step that differs from it.
+ * correct version of the spec is known, the summary begins with the first step that differs from it. Without such
+ * evidence, it says what the property read and which steps wrote that, and does not say why the property failed.
  */
+import { staleReads } from "../step/stale-reads.ts";
 import { type Cause, type Effect, OPERATIONS, type TraceMessage, type Violation } from "../step/trace.ts";
-import { changesOf, isSetChange } from "./changes.ts";
+import { type Change, changesOf, isSetChange } from "./changes.ts";
 import { comparisonSentences } from "./difference.ts";
 import { format, formatMessage, recordFields } from "./itf.ts";
-import { lassoSentences } from "./lasso.ts";
+import { fairnessSentences, lassoSentences } from "./lasso.ts";
 import { listed } from "./layout.ts";
 import { inNotation, stepName } from "./notation.ts";
 import type { RunInfo } from "./run-info.ts";
 import { eventText } from "./timeline.ts";
 
-/** The characters in a summary. This many usually wrap to five lines of 70 columns. */
-const STORY_LENGTH_MAX = 330;
+/** The characters in a summary, without and with a comparison. They usually wrap to six and five lines of 70 columns. */
+const STORY_LENGTH_MAX = { alone: 400, compared: 330 } as const;
 /** A longer value is left out of its sentence; the trace shows it. */
 const VALUE_LENGTH_MAX = 45;
+
+/** Whether the summary rests on a test of another version of the spec: a correct one, or one with more fairness. */
+export function hasEvidence({ comparison, missingFairness }: Violation): boolean {
+  return missingFairness !== undefined || (comparison !== undefined && !("failure" in comparison));
+}
 
 /** Returns the sentences of the summary; none if the causes are unknown. A lasso is described by lasso.ts. */
 export function storyOf(violation: Violation, run: Partial<RunInfo>): string[] {
   const { comparison, trace } = violation;
-  if (comparison === undefined) return causeSentences(violation, run, []);
+  const uncompared = () => [...fairnessSentences(violation), ...causeSentences(violation, run, [])];
+  if (comparison === undefined) return uncompared();
   const compared = comparisonSentences(comparison, trace);
   return "failure" in comparison
-    ? [...causeSentences(violation, run, []), ...compared]
+    ? [...uncompared(), ...compared]
     : [...compared, ...causeSentences(violation, run, compared)];
 }
 
@@ -35,7 +43,7 @@ function causeSentences(violation: Violation, run: Partial<RunInfo>, opening: re
     const kind = run.declared?.properties.find(({ name }) => name === property)?.kind;
     return kind === undefined ? [] : lassoSentences(`${property}${instance}`, kind, ending, trace.length - 1);
   }
-  if (violation.isCutShort === true) return ["The run ended before the cause was found."];
+  if (violation.isCutShort === true) return ["The run ended before the trace was analysed."];
   const summary = inNotation(run, () => summaryOf(violation, opening));
   // The reader may not know a standard fault, so describe the first one that is marked.
   const fault =
@@ -44,7 +52,7 @@ function causeSentences(violation: Violation, run: Partial<RunInfo>, opening: re
   return meaning ? [...summary, `Step ${fault!.step} is a fault: ${meaning.replace(/\.$/, "")}.`] : summary;
 }
 
-/** States as many causes as fit, chosen by rank. The first is a cause of the failure itself, and the latest. */
+/** States as many causes as fit, chosen by rank. The first is a value that the failure itself read. */
 function summaryOf(violation: Violation, opening: readonly string[]): string[] {
   const { property, trace, reads, causes = [] } = violation;
   const impossible = trace.flatMap(({ step, operations = [] }) =>
@@ -53,13 +61,17 @@ function summaryOf(violation: Violation, opening: readonly string[]): string[] {
       .map((event) => `No linearization exists after step ${step}: ${eventText(event)}.`),
   );
   // A marked step may be no cause, and only have written a value that the failure read (see ranking.ts).
-  const written = reads
-    .filter(({ writtenAt }) => trace[writtenAt].relevant && causes.every(({ step }) => step !== writtenAt))
+  const marked = reads.filter(
+    ({ writtenAt }) => trace[writtenAt].relevant && causes.every(({ step }) => step !== writtenAt),
+  );
+  const stale = staleReads(violation).filter(({ writtenAt }) => writtenAt > 0 && !trace[writtenAt].relevant);
+  const written = [...marked, ...stale]
     .slice(0, causes.length === 0 || opening.length > 0 ? 0 : 1)
     .map(({ what, writtenAt }) => `Step ${writtenAt}, ${stepName(trace[writtenAt])}, last changed ${what}.`);
   const ranked = rankedCauses(causes);
   const told = (some: readonly Cause[]) => [...impossible, ...sentencesOf(violation, some), ...written];
-  const fits = (some: readonly Cause[]) => [...opening, ...told(some)].join(" ").length <= STORY_LENGTH_MAX;
+  const lengthMax = opening.length === 0 ? STORY_LENGTH_MAX.alone : STORY_LENGTH_MAX.compared;
+  const fits = (some: readonly Cause[]) => [...opening, ...told(some)].join(" ").length <= lengthMax;
   let chosen = ranked.slice(0, 1);
   // No other part of a report names the earlier of two counted events.
   const isOptional = opening.length > 0 && chosen[0]?.countedAt === undefined;
@@ -68,10 +80,17 @@ function summaryOf(violation: Violation, opening: readonly string[]): string[] {
     // That a message was delivered says little, unless the summary already mentions its receiver.
     const isMentioned = chosen.some(({ step, by }) => step === cause.by || by === cause.by);
     if (cause.message !== undefined && !isMentioned) continue;
-    const more = [...chosen, cause].sort((a, b) => b.step - a.step);
+    const more = [...chosen, cause].sort((a, b) => placeOf(a) - placeOf(b) || b.step - a.step);
     if (fits(more)) chosen = more;
   }
   return told(chosen);
+}
+
+/** A summary has a count first, then the other values that the failure read, its guard, and the links between steps. */
+function placeOf({ by, guard, countedAt }: Cause): number {
+  if (by !== null) return 3;
+  if (countedAt !== undefined) return 0;
+  return guard ? 2 : 1;
 }
 
 /** Returns the causes to state, by rank. A count comes first, and stands for both of its steps. */
@@ -87,7 +106,7 @@ function rankedCauses(causes: readonly Cause[]): Cause[] {
 }
 
 function sentencesOf(violation: Violation, causes: readonly Cause[]): string[] {
-  const { trace, causes: all = [] } = violation;
+  const { property, trace, causes: all = [] } = violation;
   const named = new Set<number>();
   // Only the first mention of a step has its action.
   const nameOf = (step: number): string => {
@@ -98,18 +117,26 @@ function sentencesOf(violation: Violation, causes: readonly Cause[]): string[] {
   return causes.flatMap((cause, at) => {
     const { step, by, message, missing, countedAt } = cause;
     const subject = `step ${nameOf(step)}`;
+    const reader = at === 0 ? property : "It";
     if (cause.uncertain) {
       const changed = new Set(
         all.filter((one) => one.step === step && one.uncertain).map(({ what }) => what),
       );
-      return `${at === 0 ? "It failed after" : "Earlier,"} ${subject} changed ${listed([...changed].slice(0, 6))}.`;
+      return `${reader} read ${listed([...changed].slice(0, 6))}, which ${subject} changed.`;
     }
     if (at === 0 && countedAt !== undefined) {
       const [{ path }] = changesOf({ [cause.what]: cause.before }, { [cause.what]: cause.after });
-      const both = `It failed because step ${nameOf(countedAt)} and ${subject} both changed ${path}.`;
+      const both = `${reader} read ${path}, which step ${nameOf(countedAt)} and ${subject} both changed.`;
       return [both, ...commonDeed(violation, countedAt, step)];
     }
-    if (by === null) return `${at === 0 ? "It failed because" : "Earlier,"} ${subject} ${deedOf(cause)}.`;
+    if (by === null) {
+      if (message !== undefined) return `${reader} received the ${typeOf(message)} that ${subject} sent.`;
+      const change = changeOf(cause);
+      const isRemoved = !isSetChange(change) && change.after === undefined;
+      return isRemoved
+        ? `${reader} read ${cause.what} after ${subject} ${deedOf(cause)}.`
+        : `${reader} read ${change.path} after ${subject} ${deedOf(cause, "it")}.`;
+    }
     const later = `Step ${nameOf(by)}`;
     if (message !== undefined) return `${later} received the ${typeOf(message)} that ${subject} sent.`;
     const effect = missing === null ? "was enabled" : effectText(missing);
@@ -155,13 +182,17 @@ function typeOf({ message }: TraceMessage): string {
   return typeof type === "string" ? type : "message";
 }
 
-/** Says what a step did: `added b2 to partition.isr`. If only one nested value changed, names that value. */
-function deedOf({ what, before, after, message }: Cause): string {
-  if (message !== undefined) return `sent the ${typeOf(message)} to ${message.to}`;
+/** If only one nested value changed, and its path is not long, returns the change of that value. */
+function changeOf({ what, before, after }: Cause): Change {
   const changes = changesOf({ [what]: before }, { [what]: after });
-  const change = changes.length === 1 ? changes[0] : { path: what, before, after };
-  const { path } = change;
-  if (path.length > what.length + VALUE_LENGTH_MAX) return `changed ${what}`;
+  const isSingle = changes.length === 1 && changes[0].path.length <= what.length + VALUE_LENGTH_MAX;
+  return isSingle ? changes[0] : { path: what, before, after };
+}
+
+/** Says what a step did: `added b2 to partition.isr`. A `pronoun` replaces the path. */
+function deedOf(cause: Cause, pronoun?: string): string {
+  const change = changeOf(cause);
+  const path = pronoun ?? change.path;
   const orChanged = (values: readonly Cause["after"][], text: (shown: string) => string): string => {
     const shown = values.map((value) => format(value)).join(", ");
     return shown.length > VALUE_LENGTH_MAX ? `changed ${path}` : text(shown);

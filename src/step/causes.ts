@@ -6,6 +6,10 @@
  * function still has every effect that was needed later, the value did not matter. (This is a counterfactual test as in
  * Halpern, Pearl, "Causes and Explanations", 2005.) If no single value changes the failure, all values count as causes.
  *
+ * The last write of a value may be harmless, as when a set gains one more member. So for the failure itself, earlier
+ * writes are undone too, until the failure disappears. If it disappears because the function returns before it has read
+ * its other values, the value belongs to a guard.
+ *
  * The modified states need not be reachable, so the spec's functions may throw or loop forever in them. The caller must
  * be able to terminate this thread and continue without causes.
  */
@@ -46,11 +50,16 @@ interface Item {
 /** Signals that a function behaves differently in a modified state. `missing` is as in `Cause.missing`. */
 interface Difference {
   readonly missing: Effect | null;
+  readonly guard?: true;
 }
+type Fails = (parts: Parts, reader: Recorder) => boolean;
 type Differs = (parts: Parts) => Difference | null;
 
 /** Longer paths are not analysed: finding the writer of each value would scan too many states. */
 const STEPS_MAX = 1_000;
+
+/** Up to this many writes are undone for each value that the failure read. */
+const WRITES_MAX = 8;
 
 /** Returns the causes of the failure, those of later steps first. Returns none if the path exceeds STEPS_MAX. */
 export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPath): Cause[] {
@@ -66,32 +75,39 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
     const last = states.length - 1;
     const after = states[last];
     const recorder = new Recorder();
-    const examineAt = (reads: readonly Read[], state: number, fails: (parts: Parts) => boolean): void =>
-      examine(reads, state, (parts) => (fails(parts) ? null : { missing: null }), null);
+    const examineAt = (reads: readonly Read[], state: number, fails: Fails): void => {
+      const differs: Differs = (parts) => {
+        const again = new Recorder();
+        if (fails(parts, again)) return null;
+        const returnsEarly = recorder.reads.some((read) => !again.has(read));
+        return { missing: null, ...(returnsEarly && { guard: true }) };
+      };
+      examine(reads, state, differs, null);
+    };
     if ("instance" in failure) {
       const { instance, argument } = failure;
       const message = instance.action.receive === null ? null : argument;
-      const throws = (parts: Parts): boolean => {
+      const throws: Fails = (parts, reader) => {
         const offered = messagesFor(instance, readerOf(parts));
         if (message !== null && !offered.some((one) => stepper.isEqual(one, message))) return false;
-        return evaluateAction(instance, message, partsOf(readerOf(parts)), recorder).error !== null;
+        return evaluateAction(instance, message, partsOf(readerOf(parts)), reader).error !== null;
       };
-      throws(after);
+      throws(after, recorder);
       if (message !== null) needMessage({ slot: instance.slot, field: null, message }, last, null);
-      examineAt(recorder.reads.slice(), last, throws);
+      examineAt(recorder.reads, last, throws);
       return;
     }
     const { question, bound } = failure;
     const isStep = question.kind === "step" && last > 0;
     const before = isStep ? states[last - 1] : after;
-    const asked = (from: Parts, to: Parts, reader: Recorder | null = null): boolean =>
+    const asked = (from: Parts, to: Parts, reader: Recorder): boolean =>
       ask(question, bound, partsOf(readerOf(from)), partsOf(readerOf(to)), reader) !== true;
     asked(before, after, recorder);
     const readsOf = (side: 0 | 1): Read[] => recorder.reads.filter((read) => read.side === side);
     if (isStep) {
-      examineAt(readsOf(1), last, (parts) => asked(before, parts));
-      examineAt(readsOf(0), last - 1, (parts) => asked(parts, after));
-    } else examineAt(recorder.reads, last, (parts) => asked(parts, parts));
+      examineAt(readsOf(1), last, (parts, reader) => asked(before, parts, reader));
+      examineAt(readsOf(0), last - 1, (parts, reader) => asked(parts, after, reader));
+    } else examineAt(recorder.reads, last, (parts, reader) => asked(parts, parts, reader));
   }
 
   function examineStep(step: number): void {
@@ -121,7 +137,7 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
 
   /**
    * Finds which `reads` mattered to step `by`, or to the failure if `by` is null. For each value that was read, undoes
-   * the last write to it and tests whether the result differs.
+   * its last writes and tests whether the result differs.
    */
   function examine(reads: readonly Read[], state: number, differs: Differs, by: number | null): void {
     const parts = states[state];
@@ -129,22 +145,33 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
     const possible: typeof found = [];
     for (const item of reads) {
       if (item.field === SHAPE || item.slot >= stepper.model.slotCount) continue;
-      const writer = writerOf(stepper, states, state, item);
+      let writer = writerOf(stepper, states, state, item);
       if (writer === 0) continue;
       possible.push({ item, writer, missing: null });
-      // The modified state may be unreachable. If the function throws there, that counts as a difference.
-      const tried = supposing(() => ({
-        difference: differs(withItem(parts, item, states[writer - 1])),
-      }));
-      const difference = tried === null ? { missing: null } : tried.difference;
-      if (difference !== null) found.push({ item, writer, ...difference });
+      for (let left = by === null ? WRITES_MAX : 1; left > 0 && writer > 0; left--) {
+        const earlier = states[writer - 1];
+        // The modified state may be unreachable. If the function throws there, that counts as a difference.
+        const tried = supposing(() => ({ difference: differs(withItem(parts, item, earlier)) }));
+        const difference = tried === null ? { missing: null } : tried.difference;
+        if (difference !== null) {
+          found.push({ item, writer, ...difference });
+          break;
+        }
+        writer = writerOf(stepper, states, writer - 1, item);
+      }
     }
     const uncertain = found.length === 0 && by === null;
-    for (const { item, writer, missing } of uncertain ? possible : found) {
+    for (const { item, writer, ...difference } of uncertain ? possible : found) {
       neededOf[writer].push({ slot: item.slot, field: item.field });
       const isHistory = stepper.variableAt(item.slot).role === "history";
       const counted = by === null && isHistory ? previousCount(states, item.slot, writer) : {};
-      causes.push({ ...changeOf(item, writer), by, missing, ...(uncertain && { uncertain }), ...counted });
+      causes.push({
+        ...changeOf(item, writer),
+        by,
+        ...difference,
+        ...(uncertain && { uncertain }),
+        ...counted,
+      });
     }
   }
 

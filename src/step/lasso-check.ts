@@ -48,8 +48,22 @@ export function endingOf(
 }
 
 /** Whether an action could be declared fair, but is not. */
-export function lacksFairness({ fairness }: Model, { name, fault }: ActionDefinition): boolean {
-  return fault === null && !fairness.some(({ actions }) => actions.includes(name));
+export function lacksFairness(model: Model, { name, fault }: ActionDefinition): boolean {
+  return fault === null && fairnessOf(model, name) === undefined;
+}
+
+export function fairnessOf({ fairness }: Model, action: string): FairnessDefinition | undefined {
+  return fairness.findLast(({ actions }) => actions.includes(action));
+}
+
+/** Identifies the process that takes a step. An action without fairness has one for each instance, as `m.fair` would give it. */
+export function processKey(stepper: Stepper, instance: Instance, argument: unknown): string {
+  const { name, receive } = instance.action;
+  const fairness = fairnessOf(stepper.model, name);
+  if (fairness?.per === "action") return name;
+  if (fairness?.per === "group") return fairness.actions.join();
+  const given = receive !== null ? argument : boundValue(Object.values(argument as Record<string, unknown>));
+  return `${instance.ordinal} ${stepper.codec.encode(given).join()}`;
 }
 
 /** Returns the names of the actions that lack fairness, and are enabled in one of the states. */
@@ -101,23 +115,16 @@ function isViolated(
 /** Returns how the loop satisfies each fairness condition. An action blocked only by a bound counts as enabled. */
 function processesOf(stepper: Stepper, { states, steps, loopTo }: LassoTrace): FairProcess[] {
   const known = new Map<string, Pick<FairProcess, "name" | "strength">>();
-  const fairness = new Map<string, FairnessDefinition>(
-    stepper.model.fairness.flatMap((one) => one.actions.map((name) => [name, one] as const)),
-  );
   const keyOf = (instance: Instance, argument: unknown): string | null => {
-    const { name, receive } = instance.action;
-    const one = fairness.get(name);
+    const { name } = instance.action;
+    const one = fairnessOf(stepper.model, name);
     if (one === undefined) return null;
-    const isWhole = one.per !== "instance";
-    const given =
-      receive !== null ? argument : boundValue(Object.values(argument as Record<string, unknown>));
-    const key = isWhole
-      ? one.per === "action"
-        ? name
-        : one.actions.join()
-      : `${instance.ordinal} ${stepper.codec.encode(given).join()}`;
+    const key = processKey(stepper, instance, argument);
     const text = one.per === "group" ? one.actions.join(" or ") : name;
-    known.set(key, { name: isWhole ? text : actionText(instance, argument), strength: one.strength });
+    known.set(key, {
+      name: one.per === "instance" ? actionText(instance, argument) : text,
+      strength: one.strength,
+    });
     return key;
   };
   const isLoop = loopTo < states.length - 1;

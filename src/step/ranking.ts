@@ -1,5 +1,5 @@
 /**
- * Chooses the steps of a counterexample that are marked as its cause.
+ * Chooses the steps of a counterexample that are marked with `*`.
  *
  * In a shortest trace nearly every step is necessary, so the causes (causes.ts) must be ranked. Each cause links a step
  * to the later step or the failure that depended on it. A step's cost is its distance from the failure along these
@@ -16,6 +16,8 @@ const COST = {
   /** A link through a value, and a link through a message. The sender of a message decided what it says. */
   value: 1,
   message: 0.5,
+  /** Added for a value in the property's guard, if another value made the property false. */
+  guard: 2,
   /** Added each time the number of readers of a value doubles. A value that many steps use is background. */
   readers: 1,
   /** The step's action occurs again later, so the step is probably routine. Not applied to a direct cause. */
@@ -67,11 +69,13 @@ function nearestLinks(causes: readonly Cause[]): Map<number, { cause: Cause; dis
   const readers = new Map(causes.map((cause) => [keyOf(cause), new Set<number | null>()]));
   for (const cause of causes) readers.get(keyOf(cause))!.add(cause.by);
   const nearest = new Map<number, { cause: Cause; distance: number }>();
+  const hasOtherValue = causes.some(({ by, guard }) => by === null && !guard);
   // A link always leads to a later step, so one pass from the last step is enough.
   for (const cause of causes.toSorted((a, b) => b.step - a.step)) {
     const distance =
       (cause.by === null ? 0 : nearest.get(cause.by)!.distance) +
       (cause.message === undefined ? COST.value : COST.message) +
+      (cause.guard && hasOtherValue ? COST.guard : 0) +
       COST.readers * Math.log2(readers.get(keyOf(cause))!.size);
     if (distance < (nearest.get(cause.step)?.distance ?? Infinity))
       nearest.set(cause.step, { cause, distance });

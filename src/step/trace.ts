@@ -147,6 +147,8 @@ export interface Cause {
   readonly message?: TraceMessage;
   /** Set if undoing any one value that the failure read changes nothing. This value may then be irrelevant. */
   readonly uncertain?: true;
+  /** Set if the failure read this value in a guard: without the change, it returns before it reads its other values. */
+  readonly guard?: true;
   /** Set if the failure read a history, in which this step changed a count: the previous step that changed that count. */
   readonly countedAt?: number;
   /** Set for one cause of each marked step that has causes. 1 is the most important. */
@@ -201,13 +203,6 @@ export interface Ending {
   readonly fair: readonly FairProcess[];
   /** The actions that are enabled in the loop, but have no fairness. Absent if there are none, and in TLA+. */
   readonly unfair?: readonly string[];
-}
-
-export const UNFAIR = "Enabled, but not declared fair";
-
-/** Returns the sentence that names the actions whose missing fairness may explain a lack of progress; "" for none. */
-export function unfairText(actions: readonly string[] = []): string {
-  return actions.length === 0 ? "" : `${UNFAIR}: ${actions.join(", ")}.`;
 }
 
 /** An action, an action instance or a group of actions that has a fairness condition. */
@@ -299,6 +294,8 @@ export interface Violation {
   readonly isSafety?: true;
   /** For a temporal property: the loop at the end of the trace. */
   readonly ending?: Ending;
+  /** Set if the temporal property was shown to hold with weak fairness for these actions, each of which is needed. */
+  readonly missingFairness?: readonly string[];
   /** The earlier changes that led to the failure. Absent if they are unknown, as for a deadlock. */
   readonly causes?: readonly Cause[];
   /** Absent if no correct version is known, if it cannot be compared, or if it takes the same steps. */

@@ -261,7 +261,7 @@ describe("what went wrong", () => {
     await page.getByText(`${61 - shown} of 60 steps are hidden.`).waitFor();
     expect(await page.locator(".row.fault").count()).toBeGreaterThan(0);
     await page.getByRole("button", { name: "Show all steps" }).click();
-    expect(await page.getByRole("checkbox", { name: "causes only" }).isChecked()).toBe(false);
+    expect(await page.getByRole("checkbox", { name: "key steps" }).isChecked()).toBe(false);
     expect(await count()).toBe(61);
   });
 });

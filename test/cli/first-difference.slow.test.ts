@@ -34,7 +34,7 @@ const seeded = (more = "") =>
 const USUAL = {
   code: 12,
   differsAt: undefined,
-  story: expect.stringMatching(/^It failed because step 3, Crash/),
+  story: expect.stringMatching(/^Kept read memory after step 3, Crash/),
 };
 
 test("a seeded bug is compared with bug=none", () => {

@@ -67,7 +67,7 @@ describe("a failure", () => {
     m.action("Both", {}, (s) => s.set(note, 1).set(a, 1).set(b, 1));
     m.invariant("Zero", (s) => s.get(note) >= 0 && s.get(a) + s.get(b) === 0);`;
     expect(dscheck([scratch.write("both.ts", specText({ model }))]).stdout).toContain(
-      "Cause     It failed after step 1, Both, changed note, a and b.",
+      "Read      Zero read note, a and b, which step 1, Both, changed.",
     );
   });
 

@@ -38,12 +38,12 @@ const FORGOTTEN = `
   m.receive("Learn", net, "Granted", (s, { to }) => s.set(seen, to, 1));
   m.invariant("One", (s) => nodes.count((n) => s.get(seen, n) === 1) <= 1);`;
 
-test("the cause names the values that the property read, and the fault that enabled a step", () => {
+test("the summary names the values that the property read, and the fault that enabled a step", () => {
   const path = spec(FORGOTTEN);
   const { stdout } = dscheck([path]);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "It failed because step 5, Learn(n2), set seen[n2] to 1. Step 4, Take(n2), was enabled only because step 3, Crash, " +
-      "set a to 0. Earlier, step 2, Learn(n1), set seen[n1] to 1.",
+    "Read One read seen[n2] after step 5, Learn(n2), set it to 1. It read seen[n1] after step 2, Learn(n1), set it to 1. " +
+      "Step 4, Take(n2), was enabled only because step 3, Crash, set a to 0.",
   );
 });
 
@@ -79,7 +79,7 @@ test("both events of a count are named and marked, although another key was coun
     m.invariant("Once", { n: nodes }, (s, { n }) => s.get(seen, n) === 0 || s.get(wins).get(1) === 1);`),
   );
   expect(story!.slice(0, 2)).toEqual([
-    "It failed because step 1, FirstWins, and step 5, SecondWins, both changed wins[1].",
+    "Once read wins[1], which step 1, FirstWins, and step 5, SecondWins, both changed.",
     "They set seen[n1] and seen[n2] to 1.",
   ]);
   expect([trace[1].relevant, trace[5].relevant]).toEqual([true, true]);

@@ -202,7 +202,7 @@ export default defineSpec({
   expect(code).toBe(12);
   expect(violations[0]).toMatchObject({
     steps: 80,
-    story: ["The run ended before the cause was found."],
+    story: ["The run ended before the trace was analysed."],
   });
   expect(violations[0].causes).toBeUndefined();
   // Alone they would take minutes.

@@ -36,9 +36,19 @@ export default defineSpec({ name: "standby", parameters: {}, model(m) {
 test("a step that only enabled the last write is marked and named", () => {
   const { marked, story } = explained([scratch.write("standby.ts", STANDBY)]);
   expect(marked).toEqual(["Wipe", "Admit(c1)", "Promote"]);
-  expect(story).toMatch(/^It failed because step 6, Promote, set leads to true\./);
+  expect(story).toMatch(/^LeaderHasData read copied after step 4, Wipe, set it to 0\./);
   expect(story).toContain("Step 6 was enabled only because step 5, Admit(c1), set eligible to true.");
-  expect(story).toContain("step 4, Wipe, set copied to 0.");
+  expect(story).toContain("It read leads after step 6, Promote, set it to true.");
+});
+
+test("a lost write: its acknowledgement is marked, and the deliveries to the stale replica are complete", () => {
+  const { stdout } = dscheck(["test/fixtures/stale-backup.ts", "--workers", "1", "--no-audit"]);
+  expect(stdout).toContain("abbreviated");
+  expect(stdout).toMatch(/^\* +13 {2}OnAck/m);
+  for (const step of [9, 12])
+    expect(stdout).toMatch(new RegExp(` ${step} {2}OnCopy\\(n2->n1\\)\n +received`));
+  expect(stdout).toMatch(/^Read +NoLostWrite read acked after step 13/m);
+  expect(stdout).not.toMatch(/^Cause/m);
 });
 
 test.each([

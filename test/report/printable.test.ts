@@ -77,8 +77,8 @@ describe("a report for people", () => {
     ];
     const found = violation({ trace, causes });
     const text = textReport(run(), result({ verdict: "violated", violations: [found] }), null, PLAIN);
-    const reason = `It failed because step ${steps}, Go, set x to ${steps}.`;
+    const reason = `ElectionSafety read x after step ${steps}, Go, set it to ${steps}.`;
     expect(text.split(reason)).toHaveLength(2);
-    expect(text).toContain(`\nCause     ${reason}\nVerdict   `);
+    expect(text).toContain(`\nRead      ${reason}\nVerdict   `);
   });
 });

@@ -8,7 +8,7 @@ import { claimOf } from "../../report/claim.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { loweringEndInWords, spentInWords } from "../../report/text/simulation-text.ts";
-import { UNFAIR, type Violation } from "../../step/trace.ts";
+import type { Violation } from "../../step/trace.ts";
 import { type CiRow, isUnfinished, type NextStep } from "../gate-text.ts";
 import type { LoadedConfig } from "../load-config.ts";
 import { expectsNoFinding } from "../uncovered.ts";
@@ -41,10 +41,10 @@ function failsAlone({ result, report }: ReportInput): boolean {
 }
 
 /** More fairness can always remove a counterexample, even that of a real bug. */
-function fairnessCaution({ ending, message }: Violation): NextStep[] {
-  if (ending?.unfair === undefined && !message.includes(UNFAIR)) return [];
+function fairnessCaution({ missingFairness }: Violation): NextStep[] {
+  if (missingFairness === undefined) return [];
   const text =
-    "An action without fairness need not be the cause. Declare it fair only if the real system must take it: a fair client request, for example, can hide a lost reply.";
+    "Declare an action fair only if the real system must take it: a fair client request, for example, can hide a lost reply.";
   return [{ text, command: null }];
 }
 

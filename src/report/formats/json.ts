@@ -91,7 +91,7 @@ export interface ReportedViolation
   readonly unfair?: readonly string[];
   /** For `leadsTo(P, Q)`: a step at which P is true. Q is false at this step and at all later steps. */
   readonly dueAt?: number;
-  /** The steps and changes that caused the failure. */
+  /** The changes on which the failure or a later step depended. They need not include the mistake. */
   readonly causes?: Violation["causes"];
   /** The first step that differs in a correct version of the spec; absent if none is known. */
   readonly differsAt?: number;

@@ -186,7 +186,9 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
   const why = whyLines(violation, input.run, room / 4);
   const legend = [
     "Each step shows only the values that changed.",
-    ...(trace.some(({ relevant }) => relevant) ? ["**\\*** marks the steps that caused the failure."] : []),
+    ...(trace.some(({ relevant }) => relevant)
+      ? ["**\\*** marks the steps that led to the values that were read."]
+      : []),
     ...(trace.some(({ fault }) => fault) ? ["**!** marks faults."] : []),
     ...(ending !== undefined && repeats(ending, last) ? ["**↻** marks the steps that repeat forever."] : []),
   ].join(" ");

@@ -23,7 +23,7 @@ function stepReadText(before: ReadValue, after: ReadValue | undefined): string {
 }
 
 /** Returns a row for each value read. For a step property, the values before and after the step share a row. */
-export function readRows({ kind, reads, trace }: Violation, compact = false): string[][] {
+export function readRows({ kind, reads, trace, causes = [] }: Violation, compact = false): string[][] {
   const fields = reads.filter(({ what }) => isOfView(what) && what.includes("]."));
   const isInViewRow = ({ what }: ReadValue): boolean =>
     fields.some((one) => what === one.what || what === nodePath(one));
@@ -33,7 +33,10 @@ export function readRows({ kind, reads, trace }: Violation, compact = false): st
       const step = writtenAt === 0 ? undefined : trace.find((one) => one.step === writtenAt);
       const written =
         step === undefined ? "initial value" : `step ${writtenAt}${compact ? "" : `, ${stepName(step)}`}`;
-      return [what, `${shown}  (${written})`];
+      // The write that mattered need not be the last one.
+      const cause = causes.find((one) => one.by === null && one.what === what && one.step < writtenAt);
+      const earlier = cause === undefined || kind === "step" ? "" : `; earlier, step ${cause.step}`;
+      return [what, `${shown}  (${written}${earlier})`];
     },
   );
   return [...viewRows(fields), ...others];

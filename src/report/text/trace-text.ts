@@ -1,6 +1,7 @@
 /** A counterexample as text: what each step did and changed, and why the property failed at the end. */
 
 import type { SearchResult } from "../../search/result.ts";
+import { deliveriesToStale } from "../../step/stale-reads.ts";
 import {
   type Ending,
   type Itf,
@@ -23,12 +24,12 @@ import {
   setMembers,
 } from "../itf.ts";
 import { afterLast, fairRows, loopText, NO_FAIR_ACTION, repeats } from "../lasso.ts";
-import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts";
+import { capital, columns, hang, hangProse, plural } from "../layout.ts";
 import { deliveryText, isOfView } from "../library.ts";
 import { inNotation, library, namesNetworks, notation } from "../notation.ts";
 import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
-import { storyOf } from "../story.ts";
+import { hasEvidence, storyOf } from "../story.ts";
 import { eventText, operationText, outcomeText, timelineOf } from "../timeline.ts";
 import { broadcasts, foldedChanges, librarySummary, namesText, stepSummary } from "./compact-step.ts";
 import { readRows } from "./read-rows.ts";
@@ -136,8 +137,12 @@ const TRACE_LINES_MAX = 40;
 /** An abbreviated trace may use this many extra lines to print steps in full. */
 const DETAIL_LINES_MAX = 14;
 
+/** It also prints up to this many deliveries in full that left a stale value unchanged. */
+const DELIVERIES_MAX = 3;
+
 /** Chooses the steps to print in full: the most important marked step, and then the next ones while they fit. */
-function stepsInFull({ trace, causes = [] }: Violation, extraLines: (step: number) => number): Set<number> {
+function stepsInFull(violation: Violation, extraLines: (step: number) => number): Set<number> {
+  const { trace, causes = [] } = violation;
   // A marked step without a rank is the last step, or wrote a value that the failure read. It comes second.
   const rankOf = (at: number): number => causes.find(({ step, rank }) => step === at && rank)?.rank ?? 1.5;
   const marked = trace.filter(({ relevant }) => relevant).map(({ step }) => step);
@@ -151,14 +156,22 @@ function stepsInFull({ trace, causes = [] }: Violation, extraLines: (step: numbe
     full.push(step);
     left -= extraLines(step);
   }
+  // A summary omits the content of a message. With evidence, the report already names the step to look at.
+  if (!hasEvidence(violation))
+    full.push(
+      ...deliveriesToStale(violation)
+        .filter((step) => !full.includes(step))
+        .slice(0, DELIVERIES_MAX),
+    );
   // The initial state is worth its lines only if the spec has several.
   return new Set(trace[0].choice === null || library() !== undefined ? full : [0, ...full]);
 }
 
-/** Returns the lines labelled "Cause"; none if the cause is unknown. */
+/** Returns the lines of the summary, if there is one. Their label is "Cause" only with evidence, and otherwise "Read". */
 export function causeLines(violation: Violation, run: TracedModel, { width }: TextOptions): string[] {
   const story = violation.trace.length === 0 ? [] : storyOf(violation, run);
-  return story.length === 0 ? [] : hang("Cause     ", story.join(" "), width);
+  const label = hasEvidence(violation) ? "Cause     " : "Read      ";
+  return story.length === 0 ? [] : hang(label, story.join(" "), width);
 }
 
 /** Formats a note between two steps, aligned with the step numbers. */
@@ -250,7 +263,7 @@ function legend(
   const noFaults = startAfter === undefined ? ", without faults" : "";
   const withFaults = faults === 0 ? noFaults : `, with ${plural(faults, "fault")} (!)`;
   const marks =
-    causes === undefined ? `last wrote the values that ${property} read` : "led most directly to the failure";
+    causes === undefined ? `last wrote the values that ${property} read` : "led to the values that were read";
   return [
     `${what}${notation() === undefined ? withFaults : ""}.`,
     ...(isAbbreviated
@@ -427,7 +440,7 @@ export function whyLines(violation: Violation, run: TracedModel, options: TextOp
 function failureValueLines(violation: Violation, run: TracedModel, options: TextOptions): string[] {
   const { kind, property, instance, trace, reads, ending } = violation;
   const { paint, width } = options;
-  if (ending !== undefined) return whyFairLines(ending, trace, options);
+  if (ending !== undefined) return whyFairLines(ending, options);
   const isAction = kind === "assertion" || kind === "action-error";
   if (kind === "no-progress")
     return [
@@ -470,21 +483,8 @@ function timelineLines({ trace, property }: Violation, { paint, width }: TextOpt
 }
 
 /** Lists the fair actions, and why the lasso is fair to each. */
-function whyFairLines(ending: Ending, trace: readonly TraceStep[], { paint, width }: TextOptions): string[] {
+function whyFairLines(ending: Ending, { paint, width }: TextOptions): string[] {
   const rows = fairRows(ending).map(({ who, why }) => [who, why]);
   if (rows.length > 0) return [paint.strong("Why this behaviour is fair:"), ...columns(rows, "  ", width)];
-  const { enabled } = trace.at(-1)!;
-  // The cause names the actions in `ending.unfair`.
-  const could =
-    enabled.length === 0 || ending.unfair !== undefined
-      ? ""
-      : ` ${shortList(enabled)} ${enabled.length === 1 ? "is" : "are"} enabled, but not declared fair.`;
-  return hang("", `Why this behaviour is fair: ${NO_FAIR_ACTION}.${could}`, width);
-}
-
-const LISTED_MAX = 4;
-
-function shortList(texts: readonly string[]): string {
-  const more = texts.length - LISTED_MAX;
-  return listed(more <= 0 ? texts : [...texts.slice(0, LISTED_MAX), `${more} more`]);
+  return hang("", `Why this behaviour is fair: ${NO_FAIR_ACTION}.`, width);
 }

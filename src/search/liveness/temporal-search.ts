@@ -19,6 +19,7 @@ import { type Decision, FairSccCheck } from "./fair-scc-check.ts";
 import { type FairSteps, fairSteps } from "./fair-steps.ts";
 import { InDegrees } from "./in-degrees.ts";
 import { lassoOf } from "./lasso.ts";
+import { missingFairnessOf } from "./missing-fairness.ts";
 import { Nodes, type TemporalProperty } from "./nodes.ts";
 import { Obligations } from "./obligations.ts";
 import { untilStopped } from "./stopping.ts";
@@ -224,6 +225,7 @@ export class TemporalSearch {
       reads: [],
       location: declared.location,
       ending: endingOf(stepper, declared, instance.bound, lasso),
+      ...missingFairnessOf(stepper, declared),
     };
   }
 }

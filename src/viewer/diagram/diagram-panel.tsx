@@ -192,8 +192,8 @@ function Hidden({ ui }: { readonly ui: UiState }) {
 function shownText({ chain, mostRelevant }: Diagram): string {
   if (chain.size === 0) return "The diagram shows the steps that set the values used by the failed property.";
   return chain.size === mostRelevant.size
-    ? "All steps that led to the failure are shown."
-    : "The diagram shows the most direct causes of the failure, and every fault that led to the failure.";
+    ? "All steps that led to the values that were read are shown."
+    : "The diagram shows the steps that led most directly to the values that were read, and every fault that led to them.";
 }
 
 /** Estimates the width of the widest text by measuring only the longest one. Measuring all would be slow. */

@@ -12,7 +12,7 @@ export function Legend({ ui }: { readonly ui: UiState }) {
     <ul class="legend" aria-label="Legend">
       {steps.some(({ relevant }, at) => relevant && at > 0) && (
         <li>
-          <Icon name="star" /> led to the failure
+          <Icon name="star" /> led to a value read
         </li>
       )}
       {steps.some(({ fault }) => fault) && (

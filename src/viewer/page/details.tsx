@@ -39,7 +39,7 @@ function StepPanel({ ui }: { readonly ui: UiState }) {
       <p class="badges">
         {step.relevant && !isFirst && (
           <span class="badge warn">
-            <Icon name="star" /> led to the failure
+            <Icon name="star" /> led to a value read
           </span>
         )}
         {step.fault && (
@@ -77,7 +77,7 @@ function Mattered({ ui, step }: { readonly ui: UiState; readonly step: number })
   const by = [...new Set(causes.map((cause) => cause.by))].sort((a, b) => (a ?? -1) - (b ?? -1));
   if (by.length === 0) return null;
   return (
-    <ul class="mattered" aria-label="Changes in this step that led to the failure">
+    <ul class="mattered" aria-label="Changes in this step that led to the values that were read">
       {by.map((later) => (
         <li key={later}>
           <code>

@@ -219,7 +219,7 @@ export function Toolbar({ ui }: { readonly ui: UiState }) {
             checked={ui.causeOnly.value}
             onChange={(event) => ui.showCauseOnly(event.currentTarget.checked)}
           />
-          causes only
+          key steps
         </label>
       )}
       {lanes.length > 1 && (

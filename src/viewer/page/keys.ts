@@ -23,14 +23,14 @@ export const KEYS: readonly Key[] = [
   {
     keys: ["n"],
     shown: "n",
-    meaning: "next ★ step (a step that led to the failure)",
+    meaning: "next ★ step (a step that led to the values that were read)",
     act: (v) => v.moveToRelevant(1),
   },
   { keys: ["p"], shown: "p", meaning: "previous ★ step", act: (v) => v.moveToRelevant(-1) },
   {
     keys: ["r"],
     shown: "r",
-    meaning: "show only the causes of the failure, or all steps",
+    meaning: "show only the key steps, or all steps",
     act: (v) => v.showCauseOnly(!v.causeOnly.value),
   },
   {

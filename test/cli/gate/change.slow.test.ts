@@ -153,6 +153,18 @@ test("a step that differs from the base is blamed only if it is a cause, and its
   expect(logOf(OVERFLOWING.replace('"Put"', '"Add"'))).not.toContain("differs");
   const endless = 'm.eventually("Never", () => false); m.fair("weak", "Put"); m.final("Any", () => true); $&';
   const stalled = logOf(QUEUE.replace("+ 1", "+ 2").replace("m.invariant", endless));
-  expect(stalled).toContain("An action without fairness need not be the cause");
+  expect(stalled).toContain("Never never becomes true");
+  expect(stalled).not.toMatch(/declared fair|Declare an action fair/);
   expect(stalled).not.toContain("differs");
+});
+
+test("missing fairness is named with a caution", () => {
+  const repository = queueRepository([LARGE]);
+  const waiting = `const done = m.cell("done", false);
+    m.action("Finish", (s) => s.set(done, true));
+    m.eventually("Finished", (s) => s.get(done)); $&`;
+  repository.write("queue.ts", QUEUE.replace("m.invariant", waiting));
+  const log = unwrapped(repository.ci(BASE).stdout);
+  expect(log).toContain("Cause Finish is not declared fair.");
+  expect(log).toContain("Declare an action fair only if the real system must take it");
 });

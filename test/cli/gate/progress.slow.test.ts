@@ -49,7 +49,9 @@ test.each([
     `--expect ${expected} ${words}`,
   );
   expect(violations[0].kind).toBe(kind);
-  expect(JSON.stringify(violations[0])).toContain("Enabled, but not declared fair: HandlePong.");
+  expect(violations[0].story[0]).toBe(
+    "HandlePong is not declared fair. With weak fairness for it, Answered holds in this model.",
+  );
 });
 
 const VARY = "--simulate --vary --expect deadlock --max-states";

@@ -6,7 +6,8 @@ import { IMPURITY, impure } from "../../../spec/errors.ts";
 import { endingOf } from "../../../step/lasso-check.ts";
 import { boundText } from "../../../step/step-text.ts";
 import { Stepper } from "../../../step/stepper.ts";
-import { unfairText, type Violation } from "../../../step/trace.ts";
+import type { Violation } from "../../../step/trace.ts";
+import { missingFairnessOf } from "../../liveness/missing-fairness.ts";
 import { isInside, type Step, traceOf } from "../../trace/counterexample.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
@@ -15,7 +16,6 @@ import { isSameState, type Point, pointsAfter } from "./goals.ts";
 import { type ProgressFinding, ProgressTest } from "./progress-test.ts";
 import { STALL_RUN_COUNT } from "./run-styles.ts";
 import { PATIENT, type StalledRun } from "./stalls.ts";
-import { unfairActionsFrom } from "./unfair-actions.ts";
 
 export interface TestedPath {
   /** The states of the path, including those that a fair run has added. */
@@ -62,11 +62,9 @@ function violationOf(system: ModelSystem, finding: ProgressFinding): Violation |
     trace,
     reads: [],
     location: property.location,
+    ...missingFairnessOf(stepper, property),
   };
-  if (finding.kind === "stall") {
-    const message = `${stallText(finding.run)} ${unfairText(unfairActionsFrom(system, end.ids))}`.trimEnd();
-    return { kind: "no-progress", ...common, message };
-  }
+  if (finding.kind === "stall") return { kind: "no-progress", ...common, message: stallText(finding.run) };
   const taken = steps.map(({ instance, outcome }) => ({
     instance: stepper.instances[instance.declared],
     argument: outcome.argument,

@@ -1,0 +1,50 @@
+/** Builds the whole state graph of a small model with the spec's own functions, and without symmetry. */
+import type { ActionDefinition } from "../../spec/model/definitions.ts";
+import { processKey } from "../../step/lasso-check.ts";
+import type { Parts, Stepper } from "../../step/stepper.ts";
+import { cached } from "../../util/maps.ts";
+
+/** These limits keep the work to about a second. They are counts, so that the result does not depend on the machine. */
+const STATES_MAX = 2_000;
+const EVALUATIONS_MAX = 20_000;
+
+export const NO_PROCESS = -1;
+
+export interface SmallGraph {
+  readonly states: readonly Parts[];
+  readonly initial: readonly number[];
+  /** By state: the steps that change it. A fault has NO_PROCESS. */
+  readonly steps: readonly (readonly { readonly to: number; readonly process: number }[])[];
+  /** By process: its action, or one action of its group. */
+  readonly actions: readonly ActionDefinition[];
+}
+
+/** Returns null if the model is too large, or if an action throws. */
+export function smallGraphOf(stepper: Stepper): SmallGraph | null {
+  const states: Parts[] = [];
+  const actions: ActionDefinition[] = [];
+  const steps: SmallGraph["steps"][number][] = [];
+  const [numbers, processes] = [new Map<string, number>(), new Map<string, number>()];
+  const numberOf = (parts: Parts): number =>
+    cached(numbers, stepper.keyOf(parts), () => states.push(parts) - 1);
+  const statesMax = Math.min(STATES_MAX, EVALUATIONS_MAX / stepper.instances.length);
+  const starts = stepper.initialStates();
+  if (starts.length > statesMax) return null;
+  const initial = starts.filter((parts) => stepper.isInside(parts)).map(numberOf);
+  let stepCount = 0;
+  for (let from = 0; from < states.length; from++) {
+    const { successors, errors } = stepper.expand(states[from]);
+    stepCount += successors.length;
+    if (errors.length > 0 || states.length > statesMax || stepCount > EVALUATIONS_MAX) return null;
+    const own = successors
+      .filter(({ parts }) => stepper.isInside(parts))
+      .map(({ parts, instance, argument, fault }) => {
+        const to = numberOf(parts);
+        if (fault !== null) return { to, process: NO_PROCESS };
+        const key = processKey(stepper, instance, argument);
+        return { to, process: cached(processes, key, () => actions.push(instance.action) - 1) };
+      });
+    steps.push(own.filter(({ to }) => to !== from));
+  }
+  return { states, initial, steps, actions };
+}
