@@ -4,7 +4,7 @@
  * correct version of the spec is known, the summary begins with the first step that differs from it. Without such
  * evidence, it says what the property read and which steps wrote that, and does not say why the property failed.
  */
-import { staleReads } from "../step/stale-reads.ts";
+
 import { type Cause, type Effect, OPERATIONS, type TraceMessage, type Violation } from "../step/trace.ts";
 import { type Change, changesOf, isSetChange } from "./changes.ts";
 import { comparisonSentences } from "./difference.ts";
@@ -13,6 +13,7 @@ import { fairnessSentences, lassoSentences } from "./lasso.ts";
 import { listed } from "./layout.ts";
 import { inNotation, stepName } from "./notation.ts";
 import type { RunInfo } from "./run-info.ts";
+import { staleReads } from "./stale-reads.ts";
 import { eventText } from "./timeline.ts";
 
 /** The characters in a summary, without and with a comparison. They usually wrap to six and five lines of 70 columns. */

@@ -16,7 +16,10 @@ const COST = {
   /** A link through a value, and a link through a message. The sender of a message decided what it says. */
   value: 1,
   message: 0.5,
-  /** Added for a value in the property's guard, if another value made the property false. */
+  /**
+   * Added for a value in the property's guard, if another value made the property false. The latest cause is exempt,
+   * because the mistake may be that its step was possible, as when a server with a stale log is elected.
+   */
   guard: 2,
   /** Added each time the number of readers of a value doubles. A value that many steps use is background. */
   readers: 1,
@@ -40,7 +43,7 @@ export function withCauses(violation: Violation, causes: readonly Cause[]): Viol
   const count = Math.min(MARKED.max, Math.max(MARKED.min, Math.round(last * MARKED.share)));
   // The latest cause comes first, because the explanation starts from the failure.
   const own = (step: number): number => (step === latest ? -Infinity : costOf(trace, step, causes));
-  const links = nearestLinks(causes);
+  const links = nearestLinks(causes, latest);
   // A failure may have two sufficient reasons. Undoing one of them changes nothing, so its step is not a cause.
   const writers = new Set(violation.reads.map(({ writtenAt }) => writtenAt));
   const candidates = [
@@ -64,7 +67,10 @@ export function withCauses(violation: Violation, causes: readonly Cause[]): Viol
 }
 
 /** Returns each step's distance from the failure, and the first link of its shortest path there. */
-function nearestLinks(causes: readonly Cause[]): Map<number, { cause: Cause; distance: number }> {
+function nearestLinks(
+  causes: readonly Cause[],
+  latest: number,
+): Map<number, { cause: Cause; distance: number }> {
   const keyOf = ({ step, what }: Cause): string => `${step} ${what}`;
   const readers = new Map(causes.map((cause) => [keyOf(cause), new Set<number | null>()]));
   for (const cause of causes) readers.get(keyOf(cause))!.add(cause.by);
@@ -75,7 +81,7 @@ function nearestLinks(causes: readonly Cause[]): Map<number, { cause: Cause; dis
     const distance =
       (cause.by === null ? 0 : nearest.get(cause.by)!.distance) +
       (cause.message === undefined ? COST.value : COST.message) +
-      (cause.guard && hasOtherValue ? COST.guard : 0) +
+      (cause.guard && hasOtherValue && cause.step < latest ? COST.guard : 0) +
       COST.readers * Math.log2(readers.get(keyOf(cause))!.size);
     if (distance < (nearest.get(cause.step)?.distance ?? Infinity))
       nearest.set(cause.step, { cause, distance });

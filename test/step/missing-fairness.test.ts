@@ -17,6 +17,9 @@ function blamed(moves: Record<string, [number, number]>, kind: Kind = "eventuall
       m.action("Request", (s) => s.spend(requests));
       for (const [name, [from, to]] of Object.entries(moves))
         m.action(name, (s) => s.get(place) === from && s.set(place, to));
+      // A spec with a temporal property must have a fair action.
+      m.action("Idle", (s) => s);
+      m.fair("weak", "Idle");
       m[kind]("Arrives", (s) => s.get(place) === 2);
     },
   });

@@ -1,7 +1,6 @@
 /** A counterexample as text: what each step did and changed, and why the property failed at the end. */
 
 import type { SearchResult } from "../../search/result.ts";
-import { deliveriesToStale } from "../../step/stale-reads.ts";
 import {
   type Ending,
   type Itf,
@@ -29,6 +28,7 @@ import { deliveryText, isOfView } from "../library.ts";
 import { inNotation, library, namesNetworks, notation } from "../notation.ts";
 import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
+import { deliveriesToStale } from "../stale-reads.ts";
 import { hasEvidence, storyOf } from "../story.ts";
 import { eventText, operationText, outcomeText, timelineOf } from "../timeline.ts";
 import { broadcasts, foldedChanges, librarySummary, namesText, stepSummary } from "./compact-step.ts";

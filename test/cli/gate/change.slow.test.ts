@@ -162,6 +162,8 @@ test("missing fairness is named with a caution", () => {
   const repository = queueRepository([LARGE]);
   const waiting = `const done = m.cell("done", false);
     m.action("Finish", (s) => s.set(done, true));
+    m.fair("weak", "Put");
+    m.final("Any", () => true);
     m.eventually("Finished", (s) => s.get(done)); $&`;
   repository.write("queue.ts", QUEUE.replace("m.invariant", waiting));
   const log = unwrapped(repository.ci(BASE).stdout);

@@ -16,8 +16,8 @@
       <failure message="Invariant BigIsNot4 is violated after 6 steps" type="invariant">Invariant BigIsNot4 is violated after 6 steps (specs/classic/die-hard.ts:53)
   the big jug never holds 4 gallons (false on purpose: the counterexample solves the puzzle)
 
-A shortest trace, without faults. Steps show only changes. * marks the steps that led most directly
-to the failure.
+A shortest trace, without faults. Steps show only changes. * marks the steps that led to the values
+that were read.
 
       0  initial state
          small  0
@@ -40,8 +40,8 @@ to the failure.
 
 BigIsNot4 read these values:
   big  4  (step 6, BigToSmall)
-Cause     It failed because step 6, BigToSmall, set big to 4. Step 6 set big to 4 only because step
-          5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because step 3,
+Read      BigIsNot4 read big after step 6, BigToSmall, set it to 4. Step 6 set big to 4 only because
+          step 5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because step 3,
           EmptySmall, set small to 0.
 
 To run this again:
@@ -50,8 +50,8 @@ npx dscheck specs/classic/die-hard.ts</failure>
     <testcase name="deadlock" classname="dscheck.die-hard" time="0.000" file="specs/classic/die-hard.ts">
       <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
-    <system-out>Cause     It failed because step 6, BigToSmall, set big to 4. Step 6 set big to 4 only because step
-          5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because step 3,
+    <system-out>Read      BigIsNot4 read big after step 6, BigToSmall, set it to 4. Step 6 set big to 4 only because
+          step 5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because step 3,
           EmptySmall, set small to 0.
 Verdict   VIOLATED: invariant BigIsNot4 after 6 steps.
 Coverage  every action was enabled in some state

@@ -34,17 +34,15 @@ Why this behaviour is fair:
   Exit(p2)              taken at step 4
   Exit(p1) and 1 other  disabled throughout the loop
   Enter(p3)             disabled throughout the loop
-Cause     The premise of Served(p1) is true after step 1, but its goal never becomes true. Enter(p1)
-          is never taken. Weak fairness allows that, because it is disabled after step 3. Strong
-          fairness would exclude this behaviour. Enabled, but not declared fair: Want.
+Read      The premise of Served(p1) is true after step 1, but its goal never becomes true. Enter(p1)
+          is never taken. Weak fairness allows that, because it is disabled after step 3.
 
 To run this again:
 npx dscheck test/fixtures/lock.ts</failure>
     </testcase>
     <testcase name="deadlock" classname="dscheck.lock (enter=weak)" time="0.000" file="test/fixtures/lock.ts"/>
-    <system-out>Cause     The premise of Served(p1) is true after step 1, but its goal never becomes true. Enter(p1)
-          is never taken. Weak fairness allows that, because it is disabled after step 3. Strong
-          fairness would exclude this behaviour. Enabled, but not declared fair: Want.
+    <system-out>Read      The premise of Served(p1) is true after step 1, but its goal never becomes true. Enter(p1)
+          is never taken. Weak fairness allows that, because it is disabled after step 3.
 Verdict   VIOLATED: temporal property Served, because steps 2 to 4 can repeat forever.
 Coverage  every action was enabled in some state
           symmetry and purity: checked for 13 of 13 cached evaluations of actions

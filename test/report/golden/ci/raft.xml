@@ -13,8 +13,8 @@
       <failure message="Invariant ElectionSafety(n3, n3) is violated after 7 steps" type="invariant">Invariant ElectionSafety(n3, n3) is violated after 7 steps (specs/raft/properties.ts:161)
   at most one leader is elected in a term (Raft paper, 5.2)
 
-A shortest trace, with 1 fault (!). Steps show only changes. * marks the steps that led most
-directly to the failure.
+A shortest trace, with 1 fault (!). Steps show only changes. * marks the steps that led to the
+values that were read.
 
       0  initial state
          server[n1, n2, n3]  {currentTerm: 0, votedFor: null, log: [], role: follower,
@@ -88,9 +88,10 @@ ElectionSafety(n3, n3) read these values:
   wins                    {1 =&gt; 2}  (step 7, HandleRequestVoteResponse(n1-&gt;n3))
   server[n3].currentTerm  1  (step 5, Timeout(n3))
 Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
-          keeps server[n1].votedFor at n1; this one sets it to null. It failed because step 3,
-          HandleRequestVoteResponse(n2-&gt;n1), and step 7, HandleRequestVoteResponse(n1-&gt;n3), both
-          changed wins[1]. They set server[n1].role and server[n3].role to leader.
+          keeps server[n1].votedFor at n1; this one sets it to null. ElectionSafety read wins[1],
+          which step 3, HandleRequestVoteResponse(n2-&gt;n1), and step 7,
+          HandleRequestVoteResponse(n1-&gt;n3), both changed. They set server[n1].role and
+          server[n3].role to leader.
 
 To run this again:
 npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety</failure>
@@ -99,9 +100,10 @@ npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --propert
       <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
     <system-out>Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
-          keeps server[n1].votedFor at n1; this one sets it to null. It failed because step 3,
-          HandleRequestVoteResponse(n2-&gt;n1), and step 7, HandleRequestVoteResponse(n1-&gt;n3), both
-          changed wins[1]. They set server[n1].role and server[n3].role to leader.
+          keeps server[n1].votedFor at n1; this one sets it to null. ElectionSafety read wins[1],
+          which step 3, HandleRequestVoteResponse(n2-&gt;n1), and step 7,
+          HandleRequestVoteResponse(n1-&gt;n3), both changed. They set server[n1].role and
+          server[n3].role to leader.
 Verdict   VIOLATED: invariant ElectionSafety after 7 steps.
 Bounds    reached: elections=2 (budget), requests=2 (budget), restart=1 (faults)
 Coverage  every action was enabled in some state

@@ -19,8 +19,8 @@
       <error message="Action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end" type="action-error">Action Break threw after 1 step (throws.ts:10)
   bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end
 
-A shortest trace, without faults. Steps show only changes. * marks the steps that led most directly
-to the failure.
+A shortest trace, without faults. Steps show only changes. * marks the steps that led to the values
+that were read.
 
       0  initial state
          on  false
@@ -29,12 +29,12 @@ to the failure.
 
 The action failed in this state:
   on  true
-Cause     It failed because step 1, Switch, set on to true.
+Read      Break read on after step 1, Switch, set it to true.
 
 To run this again:
 npx dscheck throws.ts</error>
     </testcase>
-    <system-out>Cause     It failed because step 1, Switch, set on to true.
+    <system-out>Read      Break read on after step 1, Switch, set it to true.
 Verdict   FAILED: action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end.
 Coverage  never enabled so far: Break
           symmetry and purity: checked for 4 of 4 cached evaluations of actions
