@@ -16,7 +16,7 @@ function blamed(moves: Record<string, [number, number]>, kind: Kind = "eventuall
       const requests = m.budget("requests", requestCount);
       m.action("Request", (s) => s.spend(requests));
       for (const [name, [from, to]] of Object.entries(moves))
-        m.action(name, (s) => s.get(place) === from && s.set(place, to));
+        m.action(name, (s) => (s.get(place) === from ? s.set(place, to) : undefined));
       // A spec with a temporal property must have a fair action.
       m.action("Idle", (s) => s);
       m.fair("weak", "Idle");
