@@ -75,15 +75,8 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
     const last = states.length - 1;
     const after = states[last];
     const recorder = new Recorder();
-    const examineAt = (reads: readonly Read[], state: number, fails: Fails): void => {
-      const differs: Differs = (parts) => {
-        const again = new Recorder();
-        if (fails(parts, again)) return null;
-        const returnsEarly = recorder.reads.some((read) => !again.has(read));
-        return { missing: null, ...(returnsEarly && { guard: true }) };
-      };
-      examine(reads, state, differs, null);
-    };
+    const examineAt = (reads: readonly Read[], state: number, fails: Fails): void =>
+      examine(reads, state, (parts) => failureDifference(fails, parts, recorder.reads), null);
     if ("instance" in failure) {
       const { instance, argument } = failure;
       const message = instance.action.receive === null ? null : argument;
@@ -121,7 +114,7 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
     const differs = (parts: Parts): Difference | null => {
       const { successors } = stepper.expandBy(instance, message, parts);
       const lost = successors.map(({ parts: made }) =>
-        needed.filter((item) => !isSame(item, made, states[step])),
+        needed.filter((item) => !isSame(stepper, item, made, states[step])),
       );
       if (lost.length === 0) return { missing: null };
       if (lost.some((items) => items.length === 0)) return null;
@@ -204,22 +197,30 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
     return (
       sent.some((one) => one.slot === slot && stepper.isEqual(one.message, message)) &&
       // Sending a message that the link already has may do nothing.
-      !isSame({ slot, field: null }, states[step - 1], states[step])
+      !isSame(stepper, { slot, field: null }, states[step - 1], states[step])
     );
-  }
-
-  function isSame({ slot, field, message }: Item, a: Parts, b: Parts): boolean {
-    if (message === undefined) return isSameAt(stepper, a, b, { slot, field });
-    // The item is a message that was sent on this link in `b`. Test only whether `a` has the message too. Comparing
-    // whole links would be too strict, because other steps also change the link.
-    const link = a[slot] as Mailbox | Channel;
-    return isList(link) ? link.includes(message) : link.has(message);
   }
 
   function shown({ slot, field }: Item, step: number): ReturnType<typeof shownAt> {
     if (stepper.model.monitors.has(stepper.variableAt(slot))) return { what: OPERATIONS, value: null };
     return shownAt(stepper, states[step], slot, field);
   }
+}
+
+/** Returns null if the failure remains in a modified state. `reads` are its reads in the real state. */
+function failureDifference(fails: Fails, parts: Parts, reads: readonly Read[]): Difference | null {
+  const recorder = new Recorder();
+  if (fails(parts, recorder)) return null;
+  const returnsEarly = reads.some((read) => !recorder.has(read));
+  return { missing: null, ...(returnsEarly && { guard: true }) };
+}
+
+function isSame(stepper: Stepper, { slot, field, message }: Item, a: Parts, b: Parts): boolean {
+  if (message === undefined) return isSameAt(stepper, a, b, { slot, field });
+  // The item is a message that was sent on this link in `b`. Test only whether `a` has the message too. Comparing
+  // whole links would be too strict, because other steps also change the link.
+  const link = a[slot] as Mailbox | Channel;
+  return isList(link) ? link.includes(message) : link.has(message);
 }
 
 /**
