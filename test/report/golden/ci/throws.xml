@@ -22,8 +22,8 @@
 The stack, with the innermost call first:
   throws.ts:10  if (s.get(on)) throw new Error("bad ]]&gt; \u0001 \u{1f600} \ud800 | &lt;b&gt; `x` &amp; é; en...
 
-A shortest trace, without faults. Steps show only changes. * marks the steps that led most directly
-to the failure.
+A shortest trace, without faults. Steps show only changes. * marks the steps that led to the values
+that were read.
 
       0  initial state
          on  false
@@ -32,12 +32,12 @@ to the failure.
 
 The action failed in this state:
   on  true
-Cause     It failed because step 1, Switch, set on to true.
+Read      Break read on after step 1, Switch, set it to true.
 
 To run this again:
 npx dscheck throws.ts</error>
     </testcase>
-    <system-out>Cause     It failed because step 1, Switch, set on to true.
+    <system-out>Read      Break read on after step 1, Switch, set it to true.
 Verdict   FAILED: action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end.
 Coverage  never enabled so far: Break
           symmetry and purity: checked for 4 of 4 cached evaluations of actions
