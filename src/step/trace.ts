@@ -11,6 +11,12 @@ export interface Place {
   readonly column: number;
 }
 
+/** A call on the stack of an error. */
+export interface StackFrame extends Place {
+  /** The text of the line. Absent while the place refers to the bundle. */
+  readonly text?: string;
+}
+
 /** A part of a TLA+ formula. */
 export interface Subformula {
   readonly text: string;
@@ -147,6 +153,8 @@ export interface Cause {
   readonly message?: TraceMessage;
   /** Set if undoing any one value that the failure read changes nothing. This value may then be irrelevant. */
   readonly uncertain?: true;
+  /** Set if the failure read this value in a guard: without the change, it returns before it reads its other values. */
+  readonly guard?: true;
   /** Set if the failure read a history, in which this step changed a count: the previous step that changed that count. */
   readonly countedAt?: number;
   /** Set for one cause of each marked step that has causes. 1 is the most important. */
@@ -201,13 +209,6 @@ export interface Ending {
   readonly fair: readonly FairProcess[];
   /** The actions that are enabled in the loop, but have no fairness. Absent if there are none, and in TLA+. */
   readonly unfair?: readonly string[];
-}
-
-export const UNFAIR = "Enabled, but not declared fair";
-
-/** Returns the sentence that names the actions whose missing fairness may explain a lack of progress; "" for none. */
-export function unfairText(actions: readonly string[] = []): string {
-  return actions.length === 0 ? "" : `${UNFAIR}: ${actions.join(", ")}.`;
 }
 
 /** An action, an action instance or a group of actions that has a fairness condition. */
@@ -289,6 +290,8 @@ export interface Violation {
   readonly failedStep?: AttemptedStep;
   /** The line that threw, or else the declaration of the property or action. */
   readonly location: Place | null;
+  /** After a throw or a failed assertion in TypeScript: the spec's own frames, the innermost first. */
+  readonly stack?: readonly StackFrame[];
   /** The text from the option `explain` of the invariant. */
   readonly explanation?: string;
   /** In TLA+: the first false conjunct of the invariant. */
@@ -299,6 +302,8 @@ export interface Violation {
   readonly isSafety?: true;
   /** For a temporal property: the loop at the end of the trace. */
   readonly ending?: Ending;
+  /** Set if the temporal property was shown to hold with weak fairness for these actions, each of which is needed. */
+  readonly missingFairness?: readonly string[];
   /** The earlier changes that led to the failure. Absent if they are unknown, as for a deadlock. */
   readonly causes?: readonly Cause[];
   /** Absent if no correct version is known, if it cannot be compared, or if it takes the same steps. */

@@ -12,7 +12,7 @@ import { RoundsAdvice } from "./any-rounds.ts";
 import { NeedsAdvice } from "./needs-advice.ts";
 import { nextCommands } from "./next-commands.ts";
 import { outlookOf } from "./outlook.ts";
-import { namesShortcuts, reductionAdvice, sizeAdvice, speedAdvice } from "./speed.ts";
+import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "./speed.ts";
 import { strongestCheck } from "./strongest.ts";
 import { type Obstructed, obstacleAdvice, withoutObstacles } from "./without-obstacles.ts";
 
@@ -65,7 +65,7 @@ export function adviserFor(
   async function shortcutsThatAreOff({ run, result, options }: Obstructed): Promise<Advice[]> {
     if (!namesShortcuts(run, result)) return [];
     const causes = options.printsText ? await needs.ofShortcuts(run) : null;
-    return reductionAdvice(run, causes).map((reason) => ({ reason, commands: [] }));
+    return shortcutAdvice(run, causes).map((reason) => ({ reason, commands: [] }));
   }
 }
 

@@ -5,7 +5,7 @@ import type { Need, RunInfo } from "../../report/run-info.ts";
 import type { Progress, SearchHooks } from "../../search/result.ts";
 import type { Locator } from "../load/source-map.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { reductionAdvice } from "./speed.ts";
+import { shortcutAdvice } from "./speed.ts";
 
 /** A search is large once it reaches one of these. Either count takes about five seconds for a variant of Raft. */
 const LARGE = { states: 300_000, sets: 5000, seconds: 30 };
@@ -26,7 +26,7 @@ export function withAdvice(
   const advise = async (run: RunInfo): Promise<void> => {
     unexplained = null;
     const needs = explain ? await explain(run) : null;
-    if (last === undefined && run.reductionRemedies !== undefined) [advice] = reductionAdvice(run, needs);
+    if (last === undefined && run.shortcutRemedies !== undefined) [advice] = shortcutAdvice(run, needs);
   };
   return {
     ...hooks,

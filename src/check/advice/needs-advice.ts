@@ -30,7 +30,7 @@ export class NeedsAdvice {
   /** A large search asks while it runs, so that the answer is known after an interrupt too. */
   readonly ofShortcuts = (run: RunInfo): Promise<Need[] | null> => {
     const key = JSON.stringify(run.parameters);
-    return cached(this.#ofShortcuts, key, () => this.#find(run, "shortcuts", run.reductionsOff ?? []));
+    return cached(this.#ofShortcuts, key, () => this.#find(run, "shortcuts", run.shortcutsOff ?? []));
   };
 
   /** Ends the threads. Call it before the bundle is deleted. */

@@ -22,11 +22,11 @@ function isLarge({ states }: SearchResult): boolean {
 }
 
 /** Whether a report names the shortcuts that are off. */
-export function namesShortcuts({ reductionRemedies }: RunInfo, result: SearchResult): boolean {
+export function namesShortcuts({ shortcutRemedies }: RunInfo, result: SearchResult): boolean {
   return (
     isTooLarge(result) ||
     result.stopped?.by === "interrupt" ||
-    (isLarge(result) && reductionRemedies !== undefined)
+    (isLarge(result) && shortcutRemedies !== undefined)
   );
 }
 
@@ -39,16 +39,16 @@ function ignoreAdvice({ withoutIgnore = [] }: RunInfo, { reduce }: SearchResult)
 }
 
 /** Names the reductions that the spec has switched off, and the remedies that it offers for them. */
-export function reductionAdvice(run: RunInfo, needs: readonly Need[] | null): string[] {
-  const { reductionsOff = [], reductionRemedies = {} } = run;
-  if (reductionsOff.length === 0) return [];
-  const isOne = reductionsOff.length === 1;
-  const remedies = [...new Set(Object.values(reductionRemedies))].map((remedy) => {
-    const names = reductionsOff.filter((name) => reductionRemedies[name] === remedy);
-    const which = names.length < reductionsOff.length ? quoted(names) : isOne ? "it" : "them";
+export function shortcutAdvice(run: RunInfo, needs: readonly Need[] | null): string[] {
+  const { shortcutsOff = [], shortcutRemedies = {} } = run;
+  if (shortcutsOff.length === 0) return [];
+  const isOne = shortcutsOff.length === 1;
+  const remedies = [...new Set(Object.values(shortcutRemedies))].map((remedy) => {
+    const names = shortcutsOff.filter((name) => shortcutRemedies[name] === remedy);
+    const which = names.length < shortcutsOff.length ? quoted(names) : isOne ? "it" : "them";
     return `To switch ${which} on, ${remedy}.`;
   });
-  const off = isOne ? `shortcut ${quoted(reductionsOff)} is` : `shortcuts ${quoted(reductionsOff)} are`;
+  const off = isOne ? `shortcut ${quoted(shortcutsOff)} is` : `shortcuts ${quoted(shortcutsOff)} are`;
   return [
     [`The ${off} off, which adds states.`, ...remedies, ...(needs === null ? [] : whyOff(run, needs))].join(
       " ",
@@ -62,15 +62,15 @@ function quoted(names: readonly string[]): string {
 
 /** Names the parameters that switch shortcuts off. A remedy already names its cause. */
 function whyOff(
-  { spec, parameters, reductionsOff = [], reductionRemedies = {} }: RunInfo,
+  { spec, parameters, shortcutsOff = [], shortcutRemedies = {} }: RunInfo,
   needs: readonly Need[],
 ): string[] {
   const texts = needs.map(({ names, changes }) => {
     const causes = Object.keys(changes).map((name) => `${name}=${parameters[name]}`);
     return `${listed(causes)} ${causes.length === 1 ? "switches" : "switch"} ${quoted(names)} off.`;
   });
-  const explained = [...Object.keys(reductionRemedies), ...needs.flatMap(({ names }) => names)];
-  const others = reductionsOff.filter((name) => !explained.includes(name));
+  const explained = [...Object.keys(shortcutRemedies), ...needs.flatMap(({ names }) => names)];
+  const others = shortcutsOff.filter((name) => !explained.includes(name));
   return others.length === 0 ? texts : [...texts, `The code of ${spec} switches ${quoted(others)} off.`];
 }
 

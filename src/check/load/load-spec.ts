@@ -29,10 +29,16 @@ export interface LoadedFile {
   dispose(): void;
 }
 
-export async function loadSpec(given: string | URL, files: TlaFiles = {}): Promise<LoadedFile> {
+/** `beforeImport` gets the path of the bundle, and may change that file. */
+export async function loadSpec(
+  given: string | URL,
+  files: TlaFiles = {},
+  beforeImport?: (file: string) => void,
+): Promise<LoadedFile> {
   const path = specPath(given);
   const bundled = await bundleSpec(path, files);
   try {
+    beforeImport?.(bundled.file);
     return await openSpec(displayPath(path), bundled);
   } catch (error) {
     bundled.dispose();
@@ -56,10 +62,10 @@ export async function openSpec(file: string, bundled: Bundle): Promise<LoadedFil
         throw failure(file, bundled, error, "an assumption of the spec threw an error");
       }
     },
-    instantiate(values, reductionsOff, reductionsOn) {
+    instantiate(values, shortcutsOff, shortcutsOn) {
       try {
         return asSpecCall(declarationName(spec), () =>
-          withoutNondeterminismNow(bundled, () => spec.instantiate(values, reductionsOff, reductionsOn)),
+          withoutNondeterminismNow(bundled, () => spec.instantiate(values, shortcutsOff, shortcutsOn)),
         );
       } catch (error) {
         // The user asked for a fault that the model cannot have.

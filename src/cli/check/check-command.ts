@@ -1,6 +1,7 @@
 /** `dscheck check`: runs one check, then prints its result and writes its reports. */
 
 import { refuseConflicts } from "../../check/combinations/refuse.ts";
+import { withDebugCommand } from "../../check/debug/saved-failures.ts";
 import { writeInternalError } from "../../check/errors.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
@@ -102,11 +103,12 @@ export async function runAndReport(
   });
   await stopHandlingInterrupts();
   if (checked.internalError !== null) writeInternalError(checked.internalError);
+  const saved = json ? checked : withDebugCommand(checked);
   const hasDiagram = targets.some(({ kind }) => kind === "html");
   const advice = (checked.run.advice ?? []).filter(({ topic }) => !(hasDiagram && topic === "diagram"));
   const input = {
     ...checked,
-    run: { ...checked.run, advice },
+    run: { ...saved.run, advice },
     coverage: given.flags.has("coverage"),
     verbose: given.flags.has("verbose"),
   };

@@ -69,6 +69,7 @@ export function summaryLines(
     ...row("Time", [timeInWords(result, compact)]),
     ...row("Next", adviceInWords(run, compact)),
     ...row("Command", !isPass || expected?.met === false ? [{ code: usersCommand(run) }] : []),
+    ...row("Debug", run.debugCommand === undefined ? [] : [{ code: run.debugCommand }]),
     ...warningsOf(run, result).flatMap((one) => row("Warning", [warningText(one)]).map(paint.unsure)),
     ...noteLines(noteFields(run.notes, run.notePolicy), run.notePolicy, options),
     ...typesLines(run.types, options),

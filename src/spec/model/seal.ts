@@ -57,7 +57,7 @@ export function seal(model: Declarations): void {
     )
       model.properties[at] = { ...property, except: exemptActions(model, property) };
   applySees(model);
-  checkReductions(model);
+  checkShortcuts(model);
   checkFairness(model);
   building.isOver = true;
 }
@@ -90,18 +90,18 @@ function checkPersistent(variable: StateVariable): void {
       );
 }
 
-function checkReductions({ reductions, properties }: Declarations): void {
+function checkShortcuts({ shortcutPremises, properties }: Declarations): void {
   const names = properties.map(({ name }) => name);
-  for (const { name: reduction, restsOn } of reductions)
+  for (const { name: shortcut, restsOn } of shortcutPremises)
     for (const name of restsOn) {
       const property = properties.find((one) => one.name === name);
       if (property === undefined)
         throw new SpecError(
-          `m.restsOn("${reduction}") names the property ${name}, which does not exist${didYouMean(name, names)}`,
+          `m.restsOn("${shortcut}") names the property ${name}, which does not exist${didYouMean(name, names)}`,
         );
       if (property.kind !== "invariant" && property.kind !== "step")
         throw new SpecError(
-          `m.restsOn("${reduction}") accepts only invariants and step properties, and ${name} is neither`,
+          `m.restsOn("${shortcut}") accepts only invariants and step properties, and ${name} is neither`,
         );
     }
 }

@@ -1,4 +1,4 @@
-/** The second opinion: what it finds where the search, or the audit, would have missed it. */
+/** The cross-check: what it finds where the search, or the audit, would have missed it. */
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { IgnoredMessages } from "../../src/engine/ignore/ignored.ts";
 import { KeySet } from "../../src/engine/key-set.ts";
@@ -56,7 +56,7 @@ describe("a search that says the same as the spec's functions", () => {
   });
 });
 
-test("a search that had room for its values ends well, though the second opinion has none for more", () => {
+test("a search that had room for its values ends well, though the cross-check has none for more", () => {
   const before = explore(counting(), { keepGoing: true });
   vi.spyOn(StateValues.prototype, "bytesAt").mockImplementation(() => {
     throw new CapacityError("values");
@@ -185,7 +185,7 @@ describe("without the audit, it finds that m.ignore takes away a message which m
 test("it finds a violation that a search with a fault in its memory has passed over", () => {
   expect(explore(counting()).violations).toMatchObject([{ property: "Small" }]);
   vi.spyOn(KeySet.prototype, "has").mockReturnValue(true);
-  expect(explore(counting(), { secondOpinion: false }).violations).toEqual([]);
+  expect(explore(counting(), { crossCheck: false }).violations).toEqual([]);
   expect(() => explore(counting())).toThrow(
     /disagrees with the search: a state violates Small\(.*\), but the search did not report it/,
   );
@@ -205,6 +205,6 @@ test("it finds messages that a search with a fault in its memory has taken for i
   expect(explore(model).violations).toMatchObject([{ property: "NobodyIsDone" }]);
   // What is left of a link is remembered under a number that stands for an empty one as well.
   vi.spyOn(IgnoredMessages.prototype, "without").mockReturnValue(0);
-  expect(explore(model, { secondOpinion: false }).violations).toEqual([]);
+  expect(explore(model, { crossCheck: false }).violations).toEqual([]);
   expect(() => explore(model)).toThrow(/disagrees with the search: /);
 });
