@@ -73,7 +73,7 @@ function told(stdout: string, report: string): unknown {
   } = JSON.parse(readFileSync(report, "utf8"));
   expect(audit).toMatchObject({ runs: expect.any(Number) });
   const text = stdout
-    .replace(/^Time .*$/m, "")
+    .replaceAll(/^(Time|Wrote) .*$/gm, "")
     .replace(/checked\s+for\s+[\d,]+\s+of\s+[\d,]+\s+cached\s+evaluations\s+of\s+actions/, "checked");
   return { document, text };
 }

@@ -24,7 +24,7 @@ export default defineSpec({ name: "pings", model(m) {
 function nextCommands(...words: string[]): string[] {
   const { code, stdout, stderr } = dscheck([...words, "--workers", "1"]);
   expect(code, stderr).toBe(152);
-  return [...stdout.matchAll(/^(?:Next| {2}or) +(?:npx )?dscheck (.*)$/gm)].map(([, command]) => command);
+  return [...stdout.matchAll(/^ +(?:npx )?dscheck (.*)$/gm)].map(([, command]) => command);
 }
 
 test("the simulation after --skip-idle looks for no deadlock, and both commands stay strict", () => {

@@ -66,7 +66,7 @@ test.each(["--no-split --max-depth 1", "--checkpoint kept --max-states 1"])(
     const run = (words: string) =>
       dscheck([...words.split(" "), "--workers", "1", "--types", "off"], repository.directory);
     const { stdout } = run(`specs/counter.ts ${limit}`);
-    const commands = [...stdout.matchAll(/^(?:Next| {2}or) +(?:npx )?dscheck (.*)$/gm)];
+    const commands = [...stdout.matchAll(/^ +(?:npx )?dscheck (.*)$/gm)];
     expect(
       commands.map(([, words]) => run(words!).code),
       stdout,

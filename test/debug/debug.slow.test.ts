@@ -66,9 +66,11 @@ function failureOf(options: CheckOptions): Promise<Error> {
   );
 }
 
+const REPLAY = ["replay", "spec.ts", "--inspect"];
+
 /** Starts a replay of the last failure, and resolves when it waits for a debugger. */
 async function inspected() {
-  const words = [BINARY, "replay", "spec.ts", "--inspect", "--port", "0"];
+  const words = [BINARY, ...REPLAY, "--port", "0"];
   const child = spawn(process.execPath, words, {
     cwd: project.directory,
     env: { ...cleanEnvironment(), TMPDIR: cache.directory },
@@ -124,6 +126,12 @@ test("a violation shows its trace, and a debugger stops once in each step and in
     { line: 24, code: "return me.log.size !== p.limit;", value: ["n1", "{log: [1, 1]}", false] },
   ]);
   expect(readdirSync(project.directory)).toEqual(["spec.ts"]);
+});
+
+test("a check prints the command that replays its failure under the debugger", async () => {
+  const { stdout } = dscheck(["spec.ts", "--set", "limit=1", "--workers", "1"], project.directory);
+  expect(stdout).toContain(`\nDebug     npx dscheck ${REPLAY.join(" ")}\n`);
+  expect(await pausesOf("me.log.size")).toMatchObject([{ value: 0 }, { value: 1 }]);
 });
 
 test("a throw in a simulation shows the spec's frames, and a debugger stops in the call that throws", async () => {

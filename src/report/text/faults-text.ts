@@ -27,7 +27,8 @@ export function faultsOfRun(run: RunInfo, result: SearchResult, compact: boolean
   if (run.declared.notation !== undefined)
     return conclusionOf(run, result).isPass ? ["only those that the spec's own actions describe"] : [];
   const off = stillOff(run, result).join(", ");
-  if (lacksFaults(run, result)) return [off === "" ? "none injected" : `none (off: ${off})`];
+  if (lacksFaults(run, result))
+    return [off === "" ? "none, unless the spec's ordinary actions model them" : `none (off: ${off})`];
   const described = (run.faults ?? []).filter((one) => faultsInWords([one], compact).length > 0);
   const others = Object.entries(conclusionOf(run, result).faults)
     .filter(([name]) => !described.some((one) => one.name === name))

@@ -50,19 +50,21 @@ npx dscheck specs/classic/die-hard.ts</failure>
     <testcase name="deadlock" classname="dscheck.die-hard" time="0.000" file="specs/classic/die-hard.ts">
       <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
-    <system-out>Read      BigIsNot4 read big after step 6, BigToSmall, set it to 4. Step 6 set big to 4 only because
+    <system-out>Checked   every action was enabled in some state
+Faults    none, unless the spec's ordinary actions model them
+Search    symmetry and purity: checked for 28 of 28 cached evaluations of actions
+          cross-checked a sample of 12 states (safety only); no difference
+States    73 generated, 14 distinct, 2 queued; stored exactly, not as hashes
+          depth: 6 steps (TLC would report depth 7)
+Time      (of this run)
+Next      To see the trace as a diagram:
+            npx dscheck specs/classic/die-hard.ts --report html=trace.html
+Command   npx dscheck specs/classic/die-hard.ts
+Debug     npx dscheck replay specs/classic/die-hard.ts --inspect
+Read      BigIsNot4 read big after step 6, BigToSmall, set it to 4. Step 6 set big to 4 only because
           step 5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because step 3,
           EmptySmall, set small to 0.
 Verdict   VIOLATED: invariant BigIsNot4 after 6 steps.
-Coverage  every action was enabled in some state
-          symmetry and purity: checked for 28 of 28 cached evaluations of actions
-          cross-checked a sample of 12 states (safety only); no difference
-States    73 generated, 14 distinct, 2 queued; stored exactly, not as hashes
-Depth     6 steps (TLC would report depth 7)
-Time      (of this run)
-
-To run this again:
-npx dscheck specs/classic/die-hard.ts
 </system-out>
   </testsuite>
 </testsuites>

@@ -11,16 +11,17 @@
     </properties>
     <testcase name="AllAnswered" classname="dscheck.ping (nodes=2, loss=1)" time="0.000" file="test/fixtures/ping.ts" line="47"/>
     <testcase name="deadlock" classname="dscheck.ping (nodes=2, loss=1)" time="0.000" file="test/fixtures/ping.ts"/>
-    <system-out>Verdict   HOLDS WITHIN BOUNDS: every property holds within the bounds below.
+    <system-out>Checked   every action was enabled in some state
 Bounds    reached: asks=1 (budget); 2 states had no successor because of a bound
 Faults    loss=1: on net
-Beyond    try: npx dscheck test/fixtures/ping.ts --nodes 2 --faults loss=1 --simulate --vary
-Coverage  every action was enabled in some state
-          symmetry and purity: checked for 5 of 5 cached evaluations of actions
+Search    symmetry and purity: checked for 5 of 5 cached evaluations of actions
           cross-checked all 5 states (safety only); no difference
 States    7 generated, 5 distinct, 0 queued; stored exactly, not as hashes
-Depth     3 steps (TLC would report depth 4)
+          depth: 3 steps (TLC would report depth 4)
 Time      (of this run)
+Next      To look for bugs in random runs, where --vary tries higher bounds:
+            npx dscheck test/fixtures/ping.ts --nodes 2 --faults loss=1 --simulate --vary
+Verdict   HOLDS WITHIN BOUNDS: every property holds within the listed bounds.
 </system-out>
   </testsuite>
 </testsuites>

@@ -15,24 +15,23 @@
     <testcase name="deadlock" classname="dscheck.ping (nodes=3, loss=0)" time="0.000" file="test/fixtures/ping.ts">
       <skipped message="undecided: STOPPED at --max-depth 1: no verdict. Deeper states were not explored. Raise the limit, or bound the model instead."/>
     </testcase>
-    <system-out>Verdict   STOPPED at --max-depth 1: no verdict. Deeper states were not explored. Raise the limit, or
-          bound the model instead.
-Outlook   The levels do not shrink (1, then 1 state), so no end is in sight. Look for bugs by
-          simulation, or search for longer.
-Next      npx dscheck test/fixtures/ping.ts --simulate
-  or      npx dscheck test/fixtures/ping.ts --checkpoint saved
-Smaller   Add m.ignore(net) to drop messages that can have no effect. See "Specs that are fast" in
-          docs/guides/RECIPES.md.
+    <system-out>Checked   actions never enabled so far: Answer, Count
 Bounds    none was reached
-Coverage  never enabled so far: Answer, Count
-          symmetry and purity: checked for 1 of 1 cached evaluations of actions
+Faults    none (off: loss)
+Search    symmetry and purity: checked for 1 of 1 cached evaluations of actions
           cross-checked a sample of 1 state (safety only); no difference
 States    4 generated, 2 distinct, 1 queued; stored exactly, not as hashes
-Depth     1 step (TLC would report depth 2)
+          depth: 1 step (TLC would report depth 2)
 Time      (of this run)
-
-To run this again:
-npx dscheck test/fixtures/ping.ts --max-depth 1
+Next      The levels do not shrink (1, then 1 state), so no end is in sight. Look for bugs by
+          simulation, or search for longer.
+            npx dscheck test/fixtures/ping.ts --simulate
+            npx dscheck test/fixtures/ping.ts --checkpoint saved
+          Add m.ignore(net) to drop messages that can have no effect. To shrink the model, see
+          "Specs that are fast" in docs/guides/RECIPES.md.
+Command   npx dscheck test/fixtures/ping.ts --max-depth 1
+Verdict   STOPPED at --max-depth 1: no verdict. Deeper states were not explored. Raise the limit, or
+          bound the model instead.
 </system-out>
   </testsuite>
 </testsuites>

@@ -41,18 +41,20 @@ To run this again:
 npx dscheck test/fixtures/lock.ts</failure>
     </testcase>
     <testcase name="deadlock" classname="dscheck.lock (enter=weak)" time="0.000" file="test/fixtures/lock.ts"/>
-    <system-out>Read      The premise of Served(p1) is true after step 1, but its goal never becomes true. Enter(p1)
-          is never taken. Weak fairness allows that, because it is disabled after step 3.
-Verdict   VIOLATED: temporal property Served, because steps 2 to 4 can repeat forever.
-Coverage  every action was enabled in some state
-          symmetry and purity: checked for 13 of 13 cached evaluations of actions
+    <system-out>Checked   every action was enabled in some state
+Faults    none, unless the spec's ordinary actions model them
+Search    symmetry and purity: checked for 13 of 13 cached evaluations of actions
           cross-checked all 7 states (safety only); no difference
 States    19 generated, 7 distinct, 0 queued; stored exactly, not as hashes
-Depth     4 steps (TLC would report depth 5)
+          depth: 4 steps (TLC would report depth 5)
 Time      (of this run)
-
-To run this again:
-npx dscheck test/fixtures/lock.ts
+Next      To see the trace as a diagram:
+            npx dscheck test/fixtures/lock.ts --report html=trace.html
+Command   npx dscheck test/fixtures/lock.ts
+Debug     npx dscheck replay test/fixtures/lock.ts --inspect
+Read      The premise of Served(p1) is true after step 1, but its goal never becomes true. Enter(p1)
+          is never taken. Weak fairness allows that, because it is disabled after step 3.
+Verdict   VIOLATED: temporal property Served, because steps 2 to 4 can repeat forever.
 </system-out>
   </testsuite>
 </testsuites>

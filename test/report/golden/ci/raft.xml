@@ -99,23 +99,25 @@ npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --propert
     <testcase name="deadlock" classname="dscheck.raft (nodes=3, maxElections=2, maxTerm=20, requests=2, restart=1, powerLoss=0, stepDown=0, retry=0, loss=0, duplication=0, unreduced=nothing, lemmas=true, ghosts=true, calm=false, bug=vote-not-persisted)" time="0.000" file="specs/raft.ts">
       <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
-    <system-out>Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
+    <system-out>Checked   every action was enabled in some state
+          only 1 of 47 properties checked (--property)
+Bounds    reached: maxElections=2 (budget), requests=2 (budget), restart=1 (faults)
+Faults    restart=1 (off: powerLoss, stepDown, retry, loss, duplication)
+Search    symmetry and purity: checked for 82 of 82 cached evaluations of actions
+          cross-checked a sample of 19 states (safety only); no difference
+States    1,864 generated, 872 distinct, 488 queued; stored exactly, not as hashes
+          depth: 7 steps (TLC would report depth 8)
+Time      (of this run)
+Next      To see the trace as a diagram:
+            npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety --report html=trace.html
+Command   npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety
+Debug     npx dscheck replay specs/raft.ts --inspect
+Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
           keeps server[n1].votedFor at n1; this one sets it to null. ElectionSafety read wins[1],
           which step 3, HandleRequestVoteResponse(n2-&gt;n1), and step 7,
           HandleRequestVoteResponse(n1-&gt;n3), both changed. They set server[n1].role and
           server[n3].role to leader.
 Verdict   VIOLATED: invariant ElectionSafety after 7 steps.
-Bounds    reached: elections=2 (budget), requests=2 (budget), restart=1 (faults)
-Coverage  every action was enabled in some state
-          only 1 of 47 properties checked (--property)
-          symmetry and purity: checked for 82 of 82 cached evaluations of actions
-          cross-checked a sample of 19 states (safety only); no difference
-States    1,864 generated, 872 distinct, 488 queued; stored exactly, not as hashes
-Depth     7 steps (TLC would report depth 8)
-Time      (of this run)
-
-To run this again:
-npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety
 </system-out>
   </testsuite>
 </testsuites>

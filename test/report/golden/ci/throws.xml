@@ -37,17 +37,20 @@ Read      Break read on after step 1, Switch, set it to true.
 To run this again:
 npx dscheck throws.ts</error>
     </testcase>
-    <system-out>Read      Break read on after step 1, Switch, set it to true.
-Verdict   FAILED: action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end.
-Coverage  never enabled so far: Break
-          symmetry and purity: checked for 4 of 4 cached evaluations of actions
+    <system-out>Checked   actions never enabled so far: Break
+Faults    none, unless the spec's ordinary actions model them
+Search    symmetry and purity: checked for 4 of 4 cached evaluations of actions
           cross-checked all 2 states (safety only); no difference
 States    3 generated, 2 distinct, 0 queued; stored exactly, not as hashes
-Depth     1 step (TLC would report depth 2)
+          depth: 1 step (TLC would report depth 2)
 Time      (of this run)
-
-To run this again:
-npx dscheck throws.ts
+Next      To see the trace as a diagram:
+            npx dscheck throws.ts --report html=trace.html
+Command   npx dscheck throws.ts
+Debug     npx dscheck replay throws.ts --inspect
+Read      Break read on after step 1, Switch, set it to true.
+Verdict   FAILED: action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end.
+          This error does not say whether the properties hold.
 </system-out>
   </testsuite>
 </testsuites>
