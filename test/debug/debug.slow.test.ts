@@ -107,6 +107,7 @@ test.each<[string, CheckOptions]>([
   ["ended without a verdict", { maxDepth: 1 }],
   ["only counted states", { properties: [], deadlock: false }],
   ["A simulation cannot show", { simulate: true, set: { adds: 40 }, maxStates: 200 }],
+  ["tested no temporal property", { only: "temporal", deadlock: true }],
   ["has no option expect", { expect: "violated" }],
 ])("assertHolds rejects: %s", async (reason, options) => {
   expect((await failureOf(options)).message.split("\n")[0]).toContain(reason);

@@ -1,4 +1,5 @@
 /** An action is blamed for a lack of progress only if the property holds once the action is fair. */
+import { List } from "immutable";
 import { expect, test } from "vitest";
 import { missingFairnessOf } from "../../src/search/liveness/missing-fairness.ts";
 import { defineSpec } from "../../src/spec/index.ts";
@@ -50,4 +51,26 @@ test.each<[Kind, string[] | undefined]>([
 
 test("no action is blamed in a model that is too large to decide", () => {
   expect(blamed({ Send: [0, 2] }, "eventually", 1500)).toBeUndefined();
+});
+
+test("the test gives up early if the states keep growing", () => {
+  let longest = 0;
+  const spec = defineSpec({
+    name: "growing",
+    parameters: {},
+    model(m) {
+      const log = m.cell("log", List<string>());
+      m.action("Append", (s) => {
+        longest = s.get(log).size;
+        return s.set(log, s.get(log).push("an entry of some length"));
+      });
+      m.action("Idle", (s) => s);
+      m.fair("weak", "Idle");
+      m.eventually("Filled", (s) => s.get(log).size > 0);
+    },
+  });
+  const model = spec.instantiate(spec.resolve({}));
+  expect(missingFairnessOf(new Stepper(model), model.properties[0])).toEqual({});
+  expect(longest).toBeGreaterThan(10);
+  expect(longest).toBeLessThan(500);
 });

@@ -7,6 +7,8 @@ import { cached } from "../../util/maps.ts";
 /** These limits keep the work to about a second. They are counts, so that the result does not depend on the machine. */
 const STATES_MAX = 2_000;
 const EVALUATIONS_MAX = 20_000;
+/** The size of all successors together. A value such as a log may grow with each step. */
+const BYTES_MAX = 250_000;
 
 export const NO_PROCESS = -1;
 
@@ -25,8 +27,12 @@ export function smallGraphOf(stepper: Stepper): SmallGraph | null {
   const actions: ActionDefinition[] = [];
   const steps: SmallGraph["steps"][number][] = [];
   const [numbers, processes] = [new Map<string, number>(), new Map<string, number>()];
-  const numberOf = (parts: Parts): number =>
-    cached(numbers, stepper.keyOf(parts), () => states.push(parts) - 1);
+  let byteCount = 0;
+  const numberOf = (parts: Parts): number => {
+    const key = stepper.keyOf(parts);
+    byteCount += key.length;
+    return cached(numbers, key, () => states.push(parts) - 1);
+  };
   const statesMax = Math.min(STATES_MAX, EVALUATIONS_MAX / stepper.instances.length);
   const starts = stepper.initialStates();
   if (starts.length > statesMax) return null;
@@ -35,7 +41,8 @@ export function smallGraphOf(stepper: Stepper): SmallGraph | null {
   for (let from = 0; from < states.length; from++) {
     const { successors, errors } = stepper.expand(states[from]);
     stepCount += successors.length;
-    if (errors.length > 0 || states.length > statesMax || stepCount > EVALUATIONS_MAX) return null;
+    const isTooLarge = states.length > statesMax || stepCount > EVALUATIONS_MAX || byteCount > BYTES_MAX;
+    if (errors.length > 0 || isTooLarge) return null;
     const own = successors
       .filter(({ parts }) => stepper.isInside(parts))
       .map(({ parts, instance, argument, fault }) => {

@@ -45,7 +45,7 @@ export class Deposed {
       .every((id, at) => at === 0 || !hasField(fields, at) || parts.namesOf(kind.members, id) === 0);
   }
 
-  /** Throws a AssumptionChanged if the closing of an open box refutes the assumption. */
+  /** Throws an AssumptionChanged if the closing of an open box refutes the assumption. */
   test(box: Box): void {
     const rounds = this.#cells.flatMap((cell) => this.#deposingRoundsOf(box[cell.component], cell));
     if (rounds.length === 0 || (rounds.length === 1 && rounds[0] === OPEN)) return;

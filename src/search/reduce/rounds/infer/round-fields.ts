@@ -24,7 +24,7 @@ export class RoundFields {
     this.#onChange = onChange;
   }
 
-  /** Throws a AssumptionChanged if the outcomes of an evaluation store a round in a new field. */
+  /** Throws an AssumptionChanged if the outcomes of an evaluation store a round in a new field. */
   noteWrites(outcomes: readonly Int32Array[], state: Int32Array, message: number): void {
     const { space, clock, occurrences } = this.#frame;
     const { parts } = space.engine;

@@ -25,7 +25,7 @@ export class Entrances {
     this.#live = live;
   }
 
-  /** Notes a step into the next round, which has read these fields. Throws a AssumptionChanged if it needs a new entrance. */
+  /** Notes a step into the next round, which has read these fields. Throws an AssumptionChanged if it needs a new entrance. */
   note(one: Case, read: FieldMask): void {
     const { space, clock } = this.#frame;
     const { parts } = space.engine;

@@ -33,7 +33,7 @@ export class Learner {
     this.#entrances = new Entrances(frame, relaxation, this.live);
   }
 
-  /** Throws a AssumptionChanged if the search must keep more. For a lagging node's own steps, give only those that enter a round. */
+  /** Throws an AssumptionChanged if the search must keep more. For a lagging node's own steps, give only those that enter a round. */
   note(one: Case, allRead: FieldMask, outcomes: readonly Outcome[]): void {
     const { clock } = this.#frame;
     const { live } = this;

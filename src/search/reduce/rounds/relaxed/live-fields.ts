@@ -71,7 +71,7 @@ export class LiveFields {
     return all.filter(([name]) => hasField(mask, positions.get(name) ?? -1));
   }
 
-  /** Throws a AssumptionChanged if closing has forgotten one of these fields so far. */
+  /** Throws an AssumptionChanged if closing has forgotten one of these fields so far. */
   keep(fields: FieldMask): void {
     if (inBoth(fields, this.forgotten) === NO_FIELDS) return;
     for (const [name, position] of this.#frame.positions)

@@ -52,7 +52,7 @@ export class Relaxation {
     for (const facts of [this.answers, this.tried, this.openers, this.restorings]) facts.clear();
   }
 
-  /** Throws a AssumptionChanged unless messages already last. */
+  /** Throws an AssumptionChanged unless messages already last. */
   needLasting(): void {
     if (this.isLasting) return;
     this.rules.add("lasting-messages");
