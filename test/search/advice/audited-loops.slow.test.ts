@@ -10,7 +10,7 @@ const IN_ACTION = 'm.action("Look", (s) => isFull(s) && s.set(on, true));';
 const IN_PROPERTY = 'm.invariant("Look", (s) => isFull(s) || true);';
 const LOOP = "reduce((all, i) => s.get(count, i) === max && all, true)";
 
-/** Checks five counters. Returns the text after the label `Faster`, and the place of `isFull`. */
+/** Checks five counters. Returns the text after the label `Next`, and the place of `isFull`. */
 function advice(isFull: string, use: string, max = 7) {
   const model = `const max = ${max};
     const nodes = m.scalarset("node", 5);
