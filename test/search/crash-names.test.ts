@@ -17,7 +17,7 @@ KeyError: '${message}'
 `,
   Java: ({ message, where, line }) => `java.lang.RuntimeException: step failed
 \tat raft.Node.step(Node.java:${line})
-CausedFailure by: java.lang.NullPointerException: ${message}
+Caused by: java.lang.NullPointerException: ${message}
 \tat java.base/java.util.Objects.requireNonNull(Objects.java:233)
 \tat raft.Log.${where}(Log.java:${line})
 \t... ${line} more`,
