@@ -7,7 +7,7 @@
  */
 
 import { spawnSync } from "node:child_process";
-import { cpSync } from "node:fs";
+import { copyFileSync, mkdirSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -30,9 +30,11 @@ if (isBuilt(root)) {
   });
   if (status !== 0) process.exit(status ?? 1);
   // The command starts the Python scripts in dist/spark. Notebooks import them from the path that the manual gives.
-  for (const folder of ["dist/spark", "dist/check/spark"])
+  for (const folder of ["dist/spark", "dist/check/spark"]) {
+    mkdirSync(join(root, folder), { recursive: true });
     for (const name of ["driver.py", "expanding.py"])
-      cpSync(join(root, "src/spark", name), join(root, folder, name));
+      copyFileSync(join(root, "src/spark", name), join(root, folder, name));
+  }
   writeImmutableTypes(root);
   await import("./pack.js");
   writeNativeEntry(root);

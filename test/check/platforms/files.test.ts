@@ -47,7 +47,7 @@ test("no other code that runs on Windows calls cpSync or rmSync", () => {
   const source = fileURLToPath(new URL("../../../src", import.meta.url));
   const callers = readdirSync(source, { recursive: true, encoding: "utf8" })
     .map((name) => slashed(name))
-    .filter((name) => /\.[jt]s$/.test(name) && !name.includes("/spark/"))
+    .filter((name) => /\.[jt]s$/.test(name) && !name.startsWith("spark/"))
     .filter((name) => /\b(?:cp|rm)Sync\(/.test(readFileSync(join(source, name), "utf8")));
   expect(callers).toEqual(["search/system/files.ts"]);
 });
