@@ -56,7 +56,7 @@ export function callSite(error?: Error): SourceLocation | null {
 }
 
 /** Yields the locations in a spec on the stack of `error`, the innermost first. */
-export function* specFrames(error: Error): Generator<SourceLocation> {
+export function* specFrames(error: Pick<Error, "stack">): Generator<SourceLocation> {
   for (const line of error.stack?.split("\n").slice(1) ?? []) {
     const match = FRAME.exec(line.trim());
     if (match === null) continue;

@@ -20,7 +20,9 @@ export function withLongStacks<T>(evaluate: () => T): T {
 /** A TLA+ spec gets no stack, because its frames are in generated code. */
 export function stackOf({ frontEnd }: Model, thrown: unknown): Pick<Violation, "stack"> {
   if (frontEnd !== null || !(thrown instanceof Error)) return {};
-  const frames = [...specFrames(thrown)];
+  // The frames below this call are not part of the evaluation.
+  const [stack] = (thrown.stack ?? "").split(` at ${withLongStacks.name} `);
+  const frames = [...specFrames({ stack })];
   // A bundle is one file. Frames in other files belong to the program that called dscheck.
   return { stack: frames.filter(({ file }) => file === frames[0].file) };
 }
