@@ -11,12 +11,13 @@ import { ROOT, Scratch, usersEnvironment } from "./cli/binary.ts";
 import { COMPILER } from "./support/compiler.ts";
 
 const INSTALL_MS = 180_000;
-/** Made by src/viewer/build.js and src/build/immutable-types.js, not by the compiler. */
+/** Made by src/viewer/build.js and src/build, not by the compiler. */
 const BUNDLED = [
   "dist/native.cjs",
   "dist/native.mjs",
   ...["explore.js", "viewer.css", "viewer.js"].map((name) => `dist/viewer/${name}`),
   "dist/check/types/immutable.d.cts",
+  ...["driver.py", "expanding.py"].map((name) => `dist/check/spark/${name}`),
 ];
 
 const scratch = new Scratch();

@@ -53,7 +53,8 @@ test("a directory of --disk continues", () => {
 
 test("an unfinished search in the cache of the gate continues", () => {
   const name = ["gate.ts", "inv-term.ts", "code"].map((text) => hashOf(text).slice(0, 16)).join("-");
-  cpSync(join(STORED, "kept"), join(scratch.directory, "cache/checkpoints", name), { recursive: true });
+  // 0.6.0 wrote this checkpoint with --expect holds, as its gate does.
+  cpSync(join(STORED, "expecting"), join(scratch.directory, "cache/checkpoints", name), { recursive: true });
   scratch.write(
     "gate.ts",
     'import { defineConfig } from "dscheck"; export default defineConfig({ checks: [{ spec: "inv-term.ts" }] });',

@@ -82,7 +82,7 @@ describe("scenarios", () => {
     repository.write("queue.ts", OVERFLOWING);
     const { stdout } = repository.ci();
     expect(stdout).toMatch(
-      /Invariant Fits is violated after 3 steps \(queue\.ts:14\)\n.* 3 {2}Put\n.*\nCause /s,
+      /Invariant Fits is violated after 3 steps \(queue\.ts:14\)\n.* 3 {2}Put\n.*\nRead /s,
     );
     expect(unwrapped(stdout)).toContain("To test a repair: npx dscheck ci large");
     expect(unwrapped(stdout)).toContain('add "queue-Fits.yaml" to the list "scenarios"');
