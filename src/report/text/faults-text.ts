@@ -34,6 +34,8 @@ export function faultsOfRun(run: RunInfo, result: SearchResult, compact: boolean
     .filter(([name]) => !described.some((one) => one.name === name))
     .map(([name, limit]) => limitInWords(run, name, limit));
   if (run.hasByzantineQuorum) others.push("the faulty nodes of byzantineQuorum()");
+  // A search that never began does not know which faults were on.
+  if (result.failure !== null && described.length + others.length === 0) return [];
   const line = [others.join(", "), off && `(off: ${off})`].filter(Boolean).join(" ");
   return [...faultsInWords(described, compact), ...(line === "" ? [] : [line])];
 }

@@ -240,7 +240,7 @@ const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
   search: "A shortest trace",
   partial: "A shortest trace",
   depthFirst: "A trace from a depth-first search (shorter traces may exist)",
-  sets: "A trace from a search with --reduce, with needless steps removed (shorter traces may exist)",
+  sets: "A trace from a search of state sets, with needless steps removed (shorter traces may exist)",
   simulation: "A trace from a simulation, with needless steps removed (shorter traces may exist)",
   walk: "A random walk (shorter traces may exist)",
   replay: "The trace",

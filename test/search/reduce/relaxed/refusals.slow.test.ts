@@ -21,8 +21,8 @@ test.for<[string, RegExp]>([
 ])("%s is refused for its structure", ([words, reason]) => {
   const { code, text } = check(words);
   expect(text).toMatch(reason);
-  expect(text).toContain("--simulate Sets 0 generated");
-  expect(text).not.toMatch(/steps were taken|m\.rounds/);
+  expect(text).toMatch(/Sets 0 generated.* --simulate This error/);
+  expect(text).not.toMatch(/steps were taken|Faults \(off|m\.rounds/);
   expect(code).toBe(EXIT.rule);
 });
 
