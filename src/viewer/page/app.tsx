@@ -92,9 +92,9 @@ function Help({ ui, keys }: AppProps) {
         dotted lane shows the values of a variable that belongs to no node. A message runs down beside its
         sender's lane, then crosses to the receiver at the step that receives it. A square is a local step,
         and a circle is a step that receives a message. Faults have their own shapes and are marked ϟ. ★ marks
-        the steps that led to the values that were read. If the last steps repeat forever, an arrow leads from the end back
-        to the start of the loop. The URL records your position in the trace, so you can copy it to share this
-        step.
+        the steps that led to the values that were read. If the last steps repeat forever, an arrow leads from
+        the end back to the start of the loop. The URL records your position in the trace, so you can copy it
+        to share this step.
       </p>
       <table>
         <caption>Keyboard shortcuts</caption>
