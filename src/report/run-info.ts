@@ -137,7 +137,7 @@ export interface RunInfo {
   /** The properties that prevent a shortcut, with the command that leaves them out. */
   readonly obstacles?: Obstacles & {
     readonly command: string;
-    /** Set if a trial of the command has kept the shortcut to its end. */
+    /** Set if a trial of the command has kept the reduction to its end. */
     readonly isConfirmed?: true;
   };
   /** The most useful advice comes first. */

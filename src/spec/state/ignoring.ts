@@ -30,7 +30,8 @@ export interface IgnoreOff {
 
 /** The input of an attempt that learns a test, as plain data. It is valid only for one spec with one set of parameters. */
 export interface MessagesToKeep {
-  /** The number of attempts, including this one. Checkpoints store this field and the next under these names. */
+  // Checkpoints and JSON reports fix the names of the first two fields.
+  /** The number of attempts, including this one. */
   readonly rounds: number;
   /** How many of them were refuted before their end. */
   readonly earlyRounds?: number;
