@@ -134,7 +134,7 @@ export interface RunInfo {
   readonly debugCommand?: string;
   /** Set if an exhaustive search stopped at a limit. */
   readonly next?: NextCommands;
-  /** The properties that prevent a shortcut, with the command that leaves them out. */
+  /** The properties that prevent a reduction, with the command that leaves them out. */
   readonly obstacles?: Obstacles & {
     readonly command: string;
     /** Set if a trial of the command has kept the reduction to its end. */
