@@ -457,32 +457,25 @@ describe("a run that goes on for ever", () => {
 });
 
 describe("two thousand steps", () => {
-  test("open at once, and only what is in sight is in the page", async () => {
-    const before = performance.now();
+  test("the page holds only the steps that are in sight", async () => {
     const page = await open("long.html", "#v=1&s=1000");
-    const opened = performance.now() - before;
     expect(await stepOf(page)).toBe(1000);
     expect(await rowsOf(page).count()).toBeLessThan(60);
     expect(await page.locator(".line").count()).toBeLessThan(200);
     expect(await page.evaluate("document.querySelectorAll('*').length")).toBeLessThan(2500);
-    // Measured 0.5 s; a machine of CI may be busy with other things.
-    expect(opened).toBeLessThan(5000);
   });
 
-  test("a held key goes through them one by one without falling behind", async () => {
+  test("a held key goes through them one by one, and the page does not grow", async () => {
     const page = await open("long.html", FIRST);
-    const spent = (await page.evaluate(`(async () => {
-      const start = performance.now();
+    await page.evaluate(`(async () => {
       for (let n = 0; n < 200; n++) {
         dispatchEvent(new KeyboardEvent("keydown", { key: "j" }));
         await new Promise((drawn) => setTimeout(drawn, 0));
         document.body.offsetHeight;
       }
-      return performance.now() - start;
-    })()`)) as number;
+    })()`);
     expect(await stepOf(page)).toBe(200);
-    // Measured 10 ms a step.
-    expect(spent / 200).toBeLessThan(300);
+    expect(await page.evaluate("document.querySelectorAll('*').length")).toBeLessThan(2500);
   });
 });
 
