@@ -24,20 +24,28 @@ export function backgroundSearch(session: Session, spec: LoadedSpec, given: Sear
    */
   let ignoreOffWanted: readonly IgnoreOff[] = [];
   let abort = new AbortController();
+  let isStopWanted = false;
   let status: SearchStatus = { state: "none" };
   let running = Promise.resolve();
-  return { start, stop, status: (): SearchStatus => status, ignoreOffWanted: () => ignoreOffWanted };
+  return { start, stop, abandon, status: (): SearchStatus => status, ignoreOffWanted: () => ignoreOffWanted };
 
   /** Starts a new search, unless one is already running. */
   function start(): void {
     if (status.state === "running") return;
     abort = new AbortController();
+    isStopWanted = false;
     status = { state: "running", distinct: 0, depth: 0, seconds: 0 };
     running = run();
   }
 
-  /** Stops the search and keeps its results so far. Resolves when its threads have exited. */
+  /** Stops the search. Resolves when the violations that it has found have their traces. */
   async function stop(): Promise<void> {
+    isStopWanted = true;
+    await running;
+  }
+
+  /** Ends the search without waiting for traces. Resolves when its threads have exited. */
+  async function abandon(): Promise<void> {
     abort.abort();
     await running;
   }
@@ -45,6 +53,7 @@ export function backgroundSearch(session: Session, spec: LoadedSpec, given: Sear
   async function run(): Promise<void> {
     const hooks: SearchHooks = {
       signal: abort.signal,
+      isTimeUp: () => isStopWanted,
       startedAt: performance.now(),
       onProgress: ({ distinct, depth, seconds }) => {
         status = { state: "running", distinct, depth, seconds };
@@ -75,21 +84,24 @@ export function backgroundSearch(session: Session, spec: LoadedSpec, given: Sear
       const path = session.pathOf(trace);
       return { kind, property, instance, title: session.titleOf(path, kind, property), path };
     });
-    return { state: "done", summary: summaryOf(result), found };
+    return { state: "done", summary: summaryOf(result, isStopWanted), found };
   }
 }
 
 /** Returns a line such as `No violation in 4,321 distinct states to depth 9 in 0.31 s; a bound was reached`. */
-function summaryOf({ stopped, states, seconds, violations, bounds, properties }: SearchResult): string {
-  const found = violations.length === 0 ? "No violation" : plural(violations.length, "violation");
+function summaryOf(result: SearchResult, isStopWanted: boolean): string {
+  const { stopped, states, seconds, violations, bounds, properties, unconfirmed } = result;
+  const none = unconfirmed === undefined ? "No violation" : "No trace";
+  const found = violations.length === 0 ? none : plural(violations.length, "violation");
   const size = `${plural(states.distinct, "distinct state")} to depth ${grouped(states.depth)} in ${duration(seconds)}`;
   let reason = "";
   if (stopped !== null)
-    reason =
-      stopped.by === "interrupt" ? "; interrupted" : `; incomplete, a limit was reached (${stopped.by})`;
+    reason = isStopWanted ? "; interrupted" : `; incomplete, a limit was reached (${stopped.by})`;
   else if (violations.length === 0 && bounds.some(({ hit }) => hit)) reason = "; a bound was reached";
   const open = properties.filter(({ kind, verdict }) => kind === "temporal" && verdict === "undecided");
   if (stopped === null && open.length > 0)
     reason += `; not decided: ${open.map(({ name }) => name).join(", ")}`;
+  if (unconfirmed !== undefined)
+    reason += `; failed, but the search ended before the trace: ${unconfirmed.join(", ")}`;
   return `${found} in ${size}${reason}`;
 }

@@ -157,7 +157,7 @@ function apiOf(backend: Backend, first: LiveModel) {
       const carried = old.session.carriedOver(path, next.session);
       model = next;
       loading++;
-      await old.search.stop();
+      await old.search.abandon();
       old.dispose();
       return { status: status(), ...carried };
     } finally {

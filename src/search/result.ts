@@ -469,6 +469,8 @@ export interface SearchHooks {
   readonly onObserved?: (observation: Observation) => void;
   /** Aborting ends the search with its results so far (`stopped` by `interrupt`). */
   readonly signal?: AbortSignal;
+  /** True ends the search as its time limit does. Unlike `signal`, that leaves time to build all traces. */
+  readonly isTimeUp?: () => boolean;
   /** The `performance.now()` from which the search is timed, if that is before the call. */
   readonly startedAt?: number;
   /** Returns the resident memory of other processes that counts towards the memory limit. */

@@ -83,6 +83,8 @@ export class Watch {
   readonly #options: SearchOptions;
   readonly #hooks: SearchHooks;
   readonly #started: number;
+  /** The time limit, counted from `#started`. */
+  #limitMs: number;
   readonly #calls: CallReader;
   readonly #gauge = new MemoryGauge();
   readonly #timer: NodeJS.Timeout;
@@ -115,6 +117,7 @@ export class Watch {
     this.#options = options;
     this.#hooks = hooks;
     this.#started = hooks.startedAt ?? performance.now();
+    this.#limitMs = 1000 * (options.secondsMax ?? Number.POSITIVE_INFINITY);
     this.#calls = new CallReader(watched.calls);
     this.#timer = setInterval(() => this.look(), LOOK_MS);
     hooks.signal?.addEventListener("abort", this.#onAbort);
@@ -151,13 +154,14 @@ export class Watch {
 
   look(): void {
     const now = performance.now();
-    const { secondsMax, memoryBytesMax } = this.#options;
+    const { memoryBytesMax } = this.#options;
     const resident = this.residentBytes;
     this.#peakBytes = Math.max(this.#peakBytes, resident);
     if (this.#isAuditing) this.#auditedAt ??= now;
     this.#watched.onMemory(resident);
     if (resident > memoryBytesMax) this.#stop(STOP.memory);
-    if (secondsMax !== null && now - this.#started > secondsMax * 1000) this.#stop(STOP.seconds);
+    if (this.#hooks.isTimeUp?.() === true) this.#limitMs = Math.min(this.#limitMs, now - this.#started);
+    if (now - this.#started > this.#limitMs) this.#stop(STOP.seconds);
     if (this.#isCheckingAtLimit) this.#endCheckIfOverdue(now, resident);
     this.#calls.look(now);
     if (this.explaining !== null && this.#calls.unended(now, CALL_GRACE_MS, this.explaining) !== null)
@@ -205,12 +209,11 @@ export class Watch {
 
   /** See liveness/partial-checks.ts. */
   #endCheckIfOverdue(now: number, residentBytes: number): void {
-    const { secondsMax, memoryBytesMax } = this.#options;
+    const { memoryBytesMax } = this.#options;
     const { control } = this.#watched;
     this.#checkedAt ??= now;
-    const limitMs = 1000 * (secondsMax ?? Number.POSITIVE_INFINITY);
-    const graceMs = Math.max(CALL_GRACE_MS, AT_LIMIT_SHARE * limitMs);
-    if (now > Math.max(this.#checkedAt, this.#started + limitMs) + graceMs)
+    const graceMs = Math.max(CALL_GRACE_MS, AT_LIMIT_SHARE * this.#limitMs);
+    if (now > Math.max(this.#checkedAt, this.#started + this.#limitMs) + graceMs)
       control[CONTROL.interrupt] ||= STOP.seconds;
     if (residentBytes > (1 + AT_LIMIT_SHARE) * memoryBytesMax) control[CONTROL.interrupt] ||= STOP.memory;
   }

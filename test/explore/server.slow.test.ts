@@ -260,6 +260,38 @@ describe("a spec that changes", () => {
   });
 });
 
+/** An endless search whose trace takes longer to build than Ctrl-C would wait. */
+const SLOW_COUNTER = `import { defineSpec } from "dscheck";
+export default defineSpec({
+  name: "slow",
+  parameters: {},
+  model(m) {
+    const value = m.cell("value", 0);
+    m.action("Add", (s) => {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 8);
+      return s.set(value, s.get(value) + 1);
+    });
+    m.invariant("Small", (s) => s.get(value) !== 50);
+  },
+});
+`;
+
+test("a stopped search reports the violation that it had found, however long its trace takes", async () => {
+  const slow = await explore([scratch.write("slow.ts", SLOW_COUNTER), "--workers", "1"]);
+  await post("api/search", "", slow);
+  const depth = async () => {
+    const { search } = await get<StatusAnswer>("api/status", slow);
+    return search.state === "running" ? search.depth : 0;
+  };
+  await expect.poll(depth, { timeout: 60_000 }).toBeGreaterThan(51);
+  const { search } = await post<StatusAnswer>("api/stop", "", slow);
+  expect(await slow.end()).toBe(INTERRUPTED_OK);
+  expect(search).toMatchObject({
+    summary: expect.stringMatching(/^1 violation in .*; interrupted$/),
+    found: [{ property: "Small" }],
+  });
+});
+
 describe("the command", () => {
   test("prints the address, and Ctrl-C ends it with code 0, also during a search", async () => {
     const raft = await explore(["specs/raft.ts", "--nodes", "5", "--workers", "1"]);
