@@ -1,7 +1,7 @@
 /** The record of the sources whose shortcuts are trusted. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { specsWithShortcuts } from "../../bench/shortcuts/sources.js";
+import { specsWithShortcuts } from "../../scripts/shortcuts/sources.js";
 import { inSpecs } from "../../src/check/packaged.ts";
 import { areRecorded, readRecord, sourcesHash } from "../../src/check/shortcuts/record.ts";
 import { ROOT, Scratch } from "../cli/binary.ts";

@@ -1,8 +1,8 @@
 /** `npm run revisions`: which checks it compares, and which files it records. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { resultDifferences } from "../../bench/revisions/compare.js";
-import { checksToCompare, covering, objectionTo, withRelease } from "../../bench/revisions/decide.js";
+import { resultDifferences } from "../../scripts/revisions/compare.js";
+import { checksToCompare, covering, objectionTo, withRelease } from "../../scripts/revisions/decide.js";
 
 const hashes = (code: string) => ({ text: `text of ${code}`, code });
 const RAFT = { words: ["raft.ts"], imports: ["raft.ts", "log.ts"] };

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
-import { commandsOf } from "../recorded-reports.js";
+import { commandsOf } from "../../bench/recorded-reports.js";
 
 const RAFT_LIBRARY = [
   "specs/raft-library.ts",

@@ -4,9 +4,9 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { reportOf } from "../../bench/recorded-reports.js";
+import { differencesIn } from "../../bench/report-differences.js";
 import { install } from "../../test/support/install.mjs";
-import { reportOf } from "../recorded-reports.js";
-import { differencesIn } from "../report-differences.js";
 
 /** @typedef {{ released: string, present: string }} Trees the directories of two built trees */
 

@@ -2,7 +2,7 @@
 /** Finds the packaged specs that have shortcuts. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { recordedChecksOf } from "../recorded-reports.js";
+import { recordedChecksOf } from "../../bench/recorded-reports.js";
 import { importsOfSpecs } from "../revisions/checks.js";
 
 const DECLARES_SHORTCUTS = /\bm\.(reduces|simplifies)\(/;

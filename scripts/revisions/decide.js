@@ -77,7 +77,7 @@ export function objectionTo(specFile, { agreeing, differing }) {
   if (differing.some(importsIt)) return "a check that imports it has other results";
   // A stored search reaches a new file only through a changed one.
   if (specFile.released === undefined || !isChanged(specFile) || agreeing.some(importsIt)) return null;
-  return "no check imports it; add one to bench/revisions/checks.js";
+  return "no check imports it; add one to scripts/revisions/checks.js";
 }
 
 /** @param {SpecFile} specFile */
