@@ -2,7 +2,7 @@
  * The version numbers of the stored formats that a later release may open, and of the engine.
  *
  * Version 1 is the format that release 1ed564e wrote. For an incompatible change, increment the number, keep the reader
- * of the previous format, and add files of the new format to test/compat/stored.
+ * of the previous format, and add files of the new format to test/compat/releases.
  */
 export const FORMATS = {
   /** `checkpoint.json` of `--checkpoint` and the file that it names; src/search/checkpoint/checkpoint-file.ts. */

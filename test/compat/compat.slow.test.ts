@@ -1,20 +1,17 @@
 /**
  * Programs that were written against earlier releases: their packaged specs, and the examples of their documents. They compile
  * with today's types, and have the verdicts and counts that their release gave. Each difference is in corrections.ts, with its reason.
- *
- * The folders r1 (8f02618), r2 (990d50c), r3 (1ed564e), r4 (dd74878), r5 (fbedefea), r6 (c6424319), r7 (0b0824da) and
- * r8 (2254af55) have the files as these releases made them. A folder has only the specs whose code changed in its release, and
- * their imports. r7 also has die-hard.ts, for test/report/ci-runs.slow.test.ts.
- * `git diff 8f02618:specs HEAD:test/compat/r1/specs` shows that nothing was edited.
  */
 import { cpSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { FROZEN_VERSIONS, frozen } from "../../scripts/frozen/releases.js";
 import { dscheck, Scratch } from "../cli/binary.ts";
 import { CORRECTIONS } from "./corrections.ts";
 import { COMPILING_MS, compile, HERE, outcomeOf, recorded } from "./programs.ts";
 
 test("programs of earlier releases compile with today's types", { timeout: COMPILING_MS }, () => {
+  // tsconfig.json includes every release that is unpacked.
+  for (const version of FROZEN_VERSIONS) frozen(version);
   expect(compile(HERE)).toBe("");
 });
 
@@ -23,17 +20,17 @@ describe("programs of earlier releases have the outcome that these gave", () => 
   const programs = recorded.filter(({ program }) => !program.includes("/reports/"));
   test.each(programs)("$program", async ({ program, set = {}, ...outcome }) => {
     const expected = { ...outcome, ...CORRECTIONS.find((one) => one.program === program)?.now };
-    expect(await outcomeOf(join(HERE, program), set, outcome)).toEqual(expected);
+    expect(await outcomeOf(frozen(program), set, outcome)).toEqual(expected);
   });
 });
 
 test("the project that init of the first release wrote is checked as it was then", () => {
   const scratch = new Scratch();
   try {
-    scratch.write("dscheck.config.ts", readFileSync(join(HERE, "r1/init/dscheck.config.ts"), "utf8"));
+    scratch.write("dscheck.config.ts", readFileSync(frozen("0.1.0-pre.1/init/dscheck.config.ts"), "utf8"));
     scratch.write(
       "specs/lock-service.ts",
-      readFileSync(join(HERE, "r1/specs/first/lock-service.ts"), "utf8"),
+      readFileSync(frozen("0.1.0-pre.1/specs/first/lock-service.ts"), "utf8"),
     );
     const { code, stdout } = dscheck(["ci"], scratch.directory);
     expect(stdout).toContain("3 of 3 checks as expected");
@@ -43,10 +40,10 @@ test("the project that init of the first release wrote is checked as it was then
   }
 });
 
-test("the project that init of c6424319 wrote is checked as it was then", () => {
+test("the project that init of 0.4.0 wrote is checked as it was then", () => {
   const scratch = new Scratch();
   try {
-    cpSync(join(HERE, "r6/init"), scratch.directory, { recursive: true });
+    cpSync(frozen("0.4.0/init"), scratch.directory, { recursive: true });
     const { code, stdout } = dscheck(["ci"], scratch.directory);
     expect(stdout).toContain("3 of 3 checks as expected");
     expect(code).toBe(0);

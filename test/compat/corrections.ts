@@ -17,21 +17,21 @@ const IGNORE_IS_OFF =
 
 export const CORRECTIONS: readonly Correction[] = [
   {
-    program: "r2/reference/starts-examples.ts",
+    program: "0.1.0-pre.2/reference/starts-examples.ts",
     now: { states: 488 },
     reason:
       "The release took the steps of m.startAfter from only one of the two rings that arrange stands for.",
   },
-  { program: "r4/specs/raft.ts", now: { states: 9740, depth: 19 }, reason: IGNORE_IS_OFF },
-  { program: "r4/specs/raft-modules.ts", now: { states: 9740, depth: 19 }, reason: IGNORE_IS_OFF },
-  { program: "r4/specs/raft-leases.ts", now: { states: 10376, depth: 19 }, reason: IGNORE_IS_OFF },
+  { program: "0.2.0/specs/raft.ts", now: { states: 9740, depth: 19 }, reason: IGNORE_IS_OFF },
+  { program: "0.2.0/specs/raft-modules.ts", now: { states: 9740, depth: 19 }, reason: IGNORE_IS_OFF },
+  { program: "0.2.0/specs/raft-leases.ts", now: { states: 10376, depth: 19 }, reason: IGNORE_IS_OFF },
   {
-    program: "r4/specs/raft-clients.ts",
+    program: "0.2.0/specs/raft-clients.ts",
     now: { states: 164, depth: 15 },
     reason: "Its lemmas read the mailboxes, so m.ignore is off.",
   },
   {
-    program: "r2/specs/raft.ts",
+    program: "0.1.0-pre.2/specs/raft.ts",
     now: { states: 9740, depth: 19 },
     reason: IGNORE_IS_OFF,
   },
@@ -40,14 +40,14 @@ export const CORRECTIONS: readonly Correction[] = [
 /** The same for top-level specs of earlier releases on today's modules. */
 export const CORRECTIONS_OF_MODULES: readonly Correction[] = [
   {
-    program: "r2/specs/raft-pre-vote.ts",
+    program: "0.1.0-pre.2/specs/raft-pre-vote.ts",
     now: { states: 304 },
     reason:
       "The released pre-vote let a server ask only once, so behaviours were missing; now each timeout asks.",
   },
 ];
 
-/** Today's dqlite.ts where it differs from that of 1ed564e and dd74878. test/specs/dqlite.slow.test.ts checks each entry. */
+/** Today's dqlite.ts where it differs from that of 0.1.0 and 0.2.0. test/specs/dqlite.slow.test.ts checks each entry. */
 export const CORRECTIONS_OF_DQLITE = [
   {
     set: { requests: 1, snapshots: 0, writeError: 1, defect: "failed-write-kept" },

@@ -2,17 +2,18 @@
  * The top-level specs of earlier releases on today's modules, such as specs/raft/cluster.ts. They stand for the specs of users,
  * who import these modules and get the new ones with an upgrade.
  */
-import { cpSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { FROZEN_VERSIONS, frozen } from "../../scripts/frozen/releases.js";
 import { ROOT, Scratch } from "../cli/binary.ts";
 import { CORRECTIONS_OF_MODULES } from "./corrections.ts";
 import { COMPILING_MS, compile, HERE, outcomeOf, recorded } from "./programs.ts";
 
-const RELEASES = ["r1", "r2", "r3", "r4", "r5", "r6", "r7", "r8"];
+const RELEASES = FROZEN_VERSIONS.filter((version) => existsSync(frozen(version, "specs")));
 const MODULES = ["raft", "zab", "zookeeper", "systems", "variant", "library"];
 
-const textOf = (program: string): string => readFileSync(join(HERE, program), "utf8");
+const textOf = (program: string): string => readFileSync(frozen(program), "utf8");
 const isTopLevel = (program: string): boolean => /^export default/m.test(textOf(program));
 const isOnModules = (program: string): boolean =>
   isTopLevel(program) && /from "\.\.?\//.test(textOf(program));
@@ -26,7 +27,7 @@ beforeAll(() => {
   const files = RELEASES.flatMap((release) => {
     for (const name of MODULES)
       cpSync(join(ROOT, "specs", name), join(scratch.directory, release, "specs", name), { recursive: true });
-    return readdirSync(join(HERE, release, "specs"), { recursive: true, encoding: "utf8" })
+    return readdirSync(frozen(release, "specs"), { recursive: true, encoding: "utf8" })
       .map((name) => join(release, "specs", name))
       .filter((program) => program.endsWith(".ts") && isTopLevel(program));
   });
@@ -40,7 +41,9 @@ test("they compile", { timeout: COMPILING_MS }, () => {
   const places = compile(scratch.directory).match(/^\S+(?=: error)/gm);
   // The first release's raft.ts records a CommittedEntry without `entry`, and takes the `matchIndex` of an answer for a number,
   // which is null in a refusal. No type allows these lines and also what later releases allow. The spec runs all the same.
-  expect(places).toEqual(["322,39", "389,91", "395,80"].map((place) => `r1/specs/raft.ts(${place})`));
+  expect(places).toEqual(
+    ["322,39", "389,91", "395,80"].map((place) => `0.1.0-pre.1/specs/raft.ts(${place})`),
+  );
 });
 
 describe("they have the outcome that their release gave", () => {

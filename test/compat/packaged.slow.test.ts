@@ -1,8 +1,10 @@
 /**
- * Today's packaged Raft specs beside those of release 1ed564e, with the same parameters. Counts differ where the released model
+ * Today's packaged Raft specs beside those of release 0.1.0, with the same parameters. Counts differ where the released model
  * was corrected. A check that held still holds, and still has all its properties.
  */
+import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
+import { frozen } from "../../scripts/frozen/releases.js";
 import disruption from "../../specs/raft-disruption.ts";
 import members from "../../specs/raft-members.ts";
 import preVote from "../../specs/raft-pre-vote.ts";
@@ -20,9 +22,9 @@ const search = (spec: AnySpec, values: Values): Explored =>
 const failures = ({ violations }: Explored): string[] => violations.map(({ property }) => property);
 const names = ({ properties }: Explored): string[] => properties.map(({ name }) => name);
 
-/** These files are the same in r2 and r3. */
+/** These files are the same in 0.1.0-pre.2 and 0.1.0. */
 async function released({ name }: AnySpec): Promise<AnySpec> {
-  const url = new URL(`r2/specs/${name}.ts`, import.meta.url);
+  const url = pathToFileURL(frozen(`0.1.0-pre.2/specs/${name}.ts`));
   return ((await import(/* @vite-ignore */ url.href)) as { default: AnySpec }).default;
 }
 

@@ -5,7 +5,7 @@
  * An export has a list of paths. `.name` is a member, `(1)` the second parameter, `()` the result, and `="text"` a member of a union
  * of strings. A path that ends in `!` is a parameter, or a member of one, that the caller must give.
  *
- * To record a release: node test/compat/public-types.mjs CHECKOUT > test/compat/types/COMMIT.txt
+ * To record a release: node test/compat/public-types.mjs CHECKOUT > DIRECTORY/types.txt
  */
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,19 +1,19 @@
 /**
  * The public types of every release against today's: no name disappears, and nothing that a caller could leave out becomes
- * required. public-types.mjs explains the paths, and records a release. 990d50c has the types of 1ed564e.
+ * required. public-types.mjs explains the paths, and records a release. 0.1.0-pre.2 has the types of 0.1.0.
  */
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
+import { FROZEN_VERSIONS, frozen } from "../../scripts/frozen/releases.js";
 import { ROOT } from "../cli/binary.ts";
 import { publicTypesOf } from "./public-types.mjs";
 
 type Types = ReadonlyMap<string, ReadonlySet<string>>;
 
-const FOLDER = join(ROOT, "test/compat/types");
+const RELEASES = FROZEN_VERSIONS.filter((version) => existsSync(frozen(version, "types.txt")));
 
-function read(file: string): Types {
-  const lines = readFileSync(join(FOLDER, file), "utf8").trim().split(/\r?\n/);
+function read(release: string): Types {
+  const lines = readFileSync(frozen(release, "types.txt"), "utf8").trim().split(/\r?\n/);
   return new Map(
     lines
       .map((line) => line.split(" "))
@@ -47,8 +47,8 @@ beforeAll(() => {
   today = publicTypesOf(ROOT);
 }, 120_000);
 
-test.each(readdirSync(FOLDER))("today's types have all that %s lists", (file) => {
-  expect(breaks(read(file), today)).toEqual([]);
+test.each(RELEASES)("today's types have all that %s lists", (release) => {
+  expect(breaks(read(release), today)).toEqual([]);
 });
 
 test("a removed name and a newly required option or parameter are found", () => {

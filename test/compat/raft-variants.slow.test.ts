@@ -1,4 +1,4 @@
-/** Raft variants for which c6424319 kept the reduction `sending` on. Their traces and their gates still work. */
+/** Raft variants for which 0.4.0 kept the reduction `sending` on. Their traces and their gates still work. */
 import { cpSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, Scratch } from "../cli/binary.ts";
@@ -10,13 +10,18 @@ cpSync(new URL("programs/raft-variants/", import.meta.url), scratch.directory, {
 function replayed(file: string) {
   const { code, stdout } = dscheck(["replay", file, "--format", "json"], scratch.directory);
   const { expected, trace } = JSON.parse(stdout);
-  const sends = trace.some(({ action }: { action: string | null }) => action?.startsWith("SendAppendEntries"));
+  const sends = trace.some(({ action }: { action: string | null }) =>
+    action?.startsWith("SendAppendEntries"),
+  );
   return { code, isMet: expected.met, sends };
 }
 
-test.each(["truncating.json", "truncating.yaml"])("%s replays without a step that sends the entry", (file) => {
-  expect(replayed(file)).toEqual({ code: 0, isMet: true, sends: false });
-});
+test.each(["truncating.json", "truncating.yaml"])(
+  "%s replays without a step that sends the entry",
+  (file) => {
+    expect(replayed(file)).toEqual({ code: 0, isMet: true, sends: false });
+  },
+);
 
 test("a new trace of that variant has the step, and replays too", () => {
   expect(dscheck(["truncating.ts", "--report", "scenario=new.yaml"], scratch.directory).code).toBe(13);
@@ -27,6 +32,6 @@ test("a gate without requests passes, although SendAppendEntries is never enable
   expect(dscheck(["ci", "--config", "hearing.config.ts"], scratch.directory).code).toBe(0);
 });
 
-test("a trace of 2254af55, which had no shortcuts with an added invariant, replays with its step that sends", () => {
+test("a trace of 0.6.0, which had no shortcuts with an added invariant, replays with its step that sends", () => {
   expect(replayed("watching.yaml")).toEqual({ code: 0, isMet: true, sends: true });
 });

@@ -1,4 +1,4 @@
-/** The keys of `--repeat` from the release 2254af55, whose walks had no turns, still give their counterexamples. */
+/** The keys of `--repeat` from the release 0.6.0, whose walks had no turns, still give their counterexamples. */
 import { afterAll, expect, test } from "vitest";
 import { Scratch } from "../cli/binary.ts";
 import { checked } from "../support/check.ts";

@@ -1,6 +1,7 @@
 /** `npm run revisions`: which checks it compares, and which files it records. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { frozen } from "../../scripts/frozen/releases.js";
 import { resultDifferences } from "../../scripts/revisions/compare.js";
 import { checksToCompare, covering, objectionTo, withRelease } from "../../scripts/revisions/decide.js";
 
@@ -41,7 +42,7 @@ test("a new release keeps the earlier texts only if its code was recorded", () =
 });
 
 test("counts, traces and failures are differences, but wording is not", () => {
-  const text = readFileSync(new URL("../compat/stored/0b0824da/violated.json", import.meta.url), "utf8");
+  const text = readFileSync(frozen("0.5.0/stored/violated.json"), "utf8");
   const after = (from: string, to: string) =>
     resultDifferences(JSON.parse(text), JSON.parse(text.replaceAll(from, to)));
   expect(after("is violated", "fails")).toEqual([]);

@@ -1,5 +1,7 @@
 /** The disk of dqlite: which cause fails which assertion of a truncation. Both belong to one action, so the message is compared. */
+import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
+import { frozen } from "../../scripts/frozen/releases.js";
 import dqlite from "../../specs/dqlite.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { runScenario, type ScenarioRun, type ScenarioStep } from "../../src/step/scenario.ts";
@@ -8,7 +10,7 @@ import { CORRECTIONS_OF_DQLITE } from "../compat/corrections.ts";
 import type { Values } from "../nightly/comparison.ts";
 import { explore } from "../support/engine.ts";
 
-const RELEASED = new URL("../compat/r2/specs/dqlite.ts", import.meta.url);
+const RELEASED = pathToFileURL(frozen("0.1.0-pre.2/specs/dqlite.ts"));
 
 const NO_SEGMENT = "a log truncation must start in a closed segment (a finished log file)";
 const NOT_WRITTEN = "a log truncation must start at an entry that is on disk";

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { FROZEN_VERSIONS, frozen } from "../../../scripts/frozen/releases.js";
 import { withVariance } from "../../../src/build/immutable-types.js";
 import { checkTypes } from "../../../src/check/types/check-types.ts";
 import { type TypeCheck, typesInWords } from "../../../src/report/type-check.ts";
@@ -158,12 +159,9 @@ test("an interrupted compiler does not make a spec look clean", async () => {
 });
 
 test("the packaged specs and those of earlier releases have no mistakes", async () => {
-  const releases = readdirSync(join(ROOT, "test/compat")).filter((name) => /^r\d+$/.test(name));
-  const roots = ["specs", ...releases.map((name) => `test/compat/${name}`)]
+  const roots = [join(ROOT, "specs"), ...FROZEN_VERSIONS.map((version) => frozen(version))]
     .flatMap((folder) =>
-      readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" }).map((name) =>
-        join(ROOT, folder, name),
-      ),
+      readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name)),
     )
     .filter((file) => file.endsWith(".ts") && readFileSync(file, "utf8").includes("defineSpec("));
   expect(roots.length).toBeGreaterThan(100);

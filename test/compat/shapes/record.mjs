@@ -2,7 +2,7 @@
  * Records the structure of the public types of a built checkout, as a graph; compare.ts has its format. The compiler cannot compare
  * two releases itself, because it takes their classes and branded types for different ones.
  *
- * To record a release: node test/compat/shapes/record.mjs CHECKOUT > test/compat/shapes/RELEASE.json.gz
+ * To record a release: node test/compat/shapes/record.mjs CHECKOUT > DIRECTORY/shapes.json.gz
  */
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";

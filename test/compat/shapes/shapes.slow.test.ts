@@ -2,15 +2,16 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
+import { frozen } from "../../../scripts/frozen/releases.js";
 import { ROOT } from "../../cli/binary.ts";
 import { COMPILING_MS } from "../programs.ts";
 import { breaksBetween, type Shapes } from "./compare.ts";
 import { shapesOf } from "./record.mjs";
 
-const LAST_RELEASE = "0512539c";
+const LAST_RELEASE = "0.7.0";
 
 function recorded(release: string): Shapes {
-  return JSON.parse(gunzipSync(readFileSync(new URL(`${release}.json.gz`, import.meta.url))).toString());
+  return JSON.parse(gunzipSync(readFileSync(frozen(release, "shapes.json.gz"))).toString());
 }
 
 test("no type of the last release has changed in a way that breaks its users", {
@@ -20,7 +21,7 @@ test("no type of the last release has changed in a way that breaks its users", {
 });
 
 test("the comparison finds the breaks between 0.5.0 and 0.6.0", () => {
-  const breaks = breaksBetween(recorded("0b0824da"), recorded("2254af55")).join("\n");
+  const breaks = breaksBetween(recorded("0.5.0"), recorded("0.6.0")).join("\n");
   expect(breaks).toContain('CheckOptions.faults[] may now be "any"');
   expect(breaks).toContain("CheckConfig.vary may now be ReadonlyArray");
   expect(breaks).toContain(".fair has another last overload");
@@ -29,7 +30,7 @@ test("the comparison finds the breaks between 0.5.0 and 0.6.0", () => {
 });
 
 test("a return to the types of 0.5.0 would break the users of 0.6.0", () => {
-  const breaks = breaksBetween(recorded("2254af55"), recorded("0b0824da")).join("\n");
+  const breaks = breaksBetween(recorded("0.6.0"), recorded("0.5.0")).join("\n");
   expect(breaks).toContain('CheckOptions.faults[] no longer takes "any"');
   expect(breaks).toContain("CheckConfig.vary no longer takes ReadonlyArray");
   expect(breaks).toContain("CheckReport.notes[].id is gone");

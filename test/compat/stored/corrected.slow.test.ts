@@ -1,7 +1,7 @@
 /**
  * Stored searches whose first states are wrong, because a release misread their specs. Continuing one of them would give
- * a false HOLDS. In `corrected`, `saved` is from fbedefea, and the two limits, `mailbox` and `reconnect` from c6424319.
- * `continued` is `saved` after c6424319 has wrongly continued it. In `won-pre-vote`, 0b0824da has stored a false violation.
+ * a false HOLDS. In `corrected`, `saved` is from 0.3.0, and the two limits, `mailbox` and `reconnect` from 0.4.0.
+ * `continued` is `saved` after 0.4.0 has wrongly continued it. In `won-pre-vote`, 0.5.0 has stored a false violation.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
@@ -61,7 +61,7 @@ test("an optional parameter, which the bundle does not show, gives the model ano
   expect(resumed("optional-limit")).toMatchObject({ code: 12, property: "NoneAboveOne", steps: 2 });
 });
 
-test("a warning that c6424319 has stored becomes a note, although the remaining states do not show it", () => {
+test("a warning that 0.4.0 has stored becomes a note, although the remaining states do not show it", () => {
   const { code, stdout, stderr } = dscheck(["resume", "mailbox", "--format", "json"], scratch.directory);
   expect([code, stderr]).toEqual([0, expect.stringContaining("the search continues")]);
   expect(JSON.parse(stdout).notes).toMatchObject([{ kind: "mailbox", name: "Get" }]);
@@ -83,7 +83,7 @@ test("a search with a false violation of Availability restarts and holds, and th
   expect(readFileSync(manifest, "utf8")).toBe(before);
 });
 
-test("a search of 2254af55 with a module restarts, and checks the lemma that it lacked", () => {
+test("a search of 0.6.0 with a module restarts, and checks the lemma that it lacked", () => {
   const { stdout, stderr } = resumedInProject("lost-commands");
   expect(JSON.parse(stdout).violations).toMatchObject([{ property: "MachineIsFromLog" }]);
   expect(stderr).toContain("the properties of Raft's modules\ndscheck: the search restarts");

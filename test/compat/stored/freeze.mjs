@@ -1,9 +1,9 @@
 /**
  * Has a build of dscheck store everything that it can, for the test beside it:
  *
- *   node test/compat/stored/freeze.mjs BUILD NAME
+ *   node test/compat/stored/freeze.mjs BUILD DIRECTORY
  *
- * BUILD is a clone in which that version was built, and NAME the directory that is made here. It is never changed later.
+ * BUILD is a clone in which that version was built. The files go to DIRECTORY/stored, for `npm run frozen pack`.
  * `kept` and `disk` are searches that ended at 1,000 states, in `disk` most of them in files. `tla-kept` and `tla-disk` are
  * the same for a spec in TLA+, and `continued` is a search with --continue that was stopped after a violation. `packaged` has
  * reports of the build's own specs. `installed` has a checkpoint, a directory of --disk and the final counts of each search in
@@ -27,11 +27,11 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { install } from "../../support/install.mjs";
 import { INSTALLED_SEARCHES } from "./installed-searches.mjs";
 
-const [build, name] = process.argv.slice(2);
-if (build === undefined || name === undefined)
-  throw new Error("usage: node test/compat/stored/freeze.mjs BUILD NAME");
+const [build, directory] = process.argv.slice(2);
+if (build === undefined || directory === undefined)
+  throw new Error("usage: node test/compat/stored/freeze.mjs BUILD DIRECTORY");
 const here = fileURLToPath(new URL(".", import.meta.url));
-const target = join(here, name);
+const target = resolve(directory, "stored");
 if (existsSync(target)) throw new Error(`${target} is there already`);
 const root = resolve(build);
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), "dscheck-freeze-")));

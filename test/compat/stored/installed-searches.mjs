@@ -4,7 +4,7 @@ export const INSTALLED_SEARCHES = [
   { name: "raft", spec: "node_modules/dscheck/specs/raft.ts", set: { nodes: 3 } },
   { name: "variant", spec: "variant.ts", set: {} },
   { name: "symmetry", spec: "Gossip.tla", set: {} },
-  // Releases before c6424319 have stored none of these.
+  // Releases before 0.4.0 have stored none of these.
   { name: "zab", spec: "node_modules/dscheck/specs/zab.ts", set: {} },
   { name: "plain-raft", spec: "node_modules/dscheck/specs/plain/raft.ts", set: {} },
   { name: "plain-zab", spec: "node_modules/dscheck/specs/plain/zab.ts", set: {} },

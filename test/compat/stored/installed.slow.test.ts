@@ -6,6 +6,7 @@ import { spawnSync } from "node:child_process";
 import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { frozen } from "../../../scripts/frozen/releases.js";
 import { bundle } from "../../../src/check/load/bundle.ts";
 import { readRecord, sourcesHash } from "../../../src/check/shortcuts/record.ts";
 import { cleanEnvironment, ROOT, Scratch } from "../../cli/binary.ts";
@@ -15,7 +16,7 @@ import { INSTALLED_SEARCHES } from "./installed-searches.mjs";
 
 const HERE = join(ROOT, "test/compat/stored");
 
-const RELEASES = ["fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"];
+const RELEASES = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"];
 
 /** A search continues after an edit of a comment. But it then tests Raft's shortcuts, which takes most of its time. */
 const WITH_COMMENT = smallOrLarge(RELEASES.slice(-1), RELEASES);
@@ -29,7 +30,7 @@ async function recordWithVariant(): Promise<string> {
 }
 
 describe.each(RELEASES)("%s", (release) => {
-  const stored = join(HERE, release, "installed");
+  const stored = frozen(release, "stored/installed");
   const scratch = new Scratch();
   afterAll(() => scratch.remove());
   cpSync(join(HERE, "spec"), scratch.directory, { recursive: true });

@@ -1,6 +1,6 @@
 /**
- * What releases have stored, and what this version does with it. Each directory beside this file was made by one version, with
- * freeze.mjs, and is never changed. They are of the specs in `spec`: votes.ts has 7,449 states, or 1,102 until it fails,
+ * What releases have stored, and what this version does with it. Each version made the directory `stored` of its archive with
+ * freeze.mjs. The files are of the specs in `spec`: votes.ts has 7,449 states, or 1,102 until it fails,
  * and Tokens.tla has 10,000. The reports in `packaged` are of the specs of that version.
  */
 import { spawnSync } from "node:child_process";
@@ -9,6 +9,7 @@ import { cpSync, existsSync, readdirSync, readFileSync, rmSync, statSync, writeF
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { FROZEN_VERSIONS, frozen } from "../../../scripts/frozen/releases.js";
 import { packageVersion } from "../../../src/check/version.ts";
 import { ENGINE, FORMATS } from "../../../src/formats.ts";
 import { dscheck, type Ran, ROOT, Scratch } from "../../cli/binary.ts";
@@ -16,10 +17,10 @@ import { ofOtherBuild } from "../../support/other-build.ts";
 import { DIFFERENCES, LEFT_BEHIND } from "./differences.ts";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
-const RELEASES = ["8f02618", "990d50c", "1ed564e", "dd74878", "fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"];
+const RELEASES = ["0.1.0-pre.1", "0.1.0-pre.2", "0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"];
 /** Made between two releases, by the first build that had the format. */
-const PRESENT = "engine-4";
-const VERSIONS = [...RELEASES, "format-2", PRESENT];
+const PRESENT = "0.2.0-engine-4";
+const VERSIONS = [...RELEASES, "0.2.0-format-2", PRESENT];
 const KEPT = /^dscheck: [\d,]+ states? (is|are) saved; resume with: npx dscheck resume [\w-]+\n$/;
 const OURS = { engine: ENGINE, about: { version: packageVersion() } };
 /** The subdirectory of this version. */
@@ -43,7 +44,7 @@ const run = (...words: string[]): Ran => dscheck(words, directory);
  * engine: corrections change nothing in this spec.
  */
 function open(version: string, stored: string, as = stored): void {
-  cpSync(join(HERE, version, stored), join(directory, as), { recursive: true });
+  cpSync(frozen(version, "stored", stored), join(directory, as), { recursive: true });
   for (const name of readdirSync(directory, { recursive: true, encoding: "utf8" })) {
     if (!name.endsWith("checkpoint.json")) continue;
     const file = join(directory, name);
@@ -55,7 +56,7 @@ function open(version: string, stored: string, as = stored): void {
 }
 
 function recorded(version: string, report: "holds" | "violated" | "tla-holds"): Record<string, unknown> {
-  return JSON.parse(readFileSync(join(HERE, version, `${report}.json`), "utf8"));
+  return JSON.parse(readFileSync(frozen(version, "stored", `${report}.json`), "utf8"));
 }
 
 /** Returns the files below a directory beside the spec, with their contents. */
@@ -70,9 +71,10 @@ const differs = (version: string, stored: string): boolean =>
 
 test("every directory is tried, and every difference is of one", () => {
   const names = readdirSync(HERE, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  expect(names.map(({ name }) => name).sort()).toEqual([...VERSIONS, "added-invariant", "corrected", "spec"].sort());
+  expect(names.map(({ name }) => name).sort()).toEqual(["added-invariant", "corrected", "spec"]);
+  expect(FROZEN_VERSIONS.toSorted()).toEqual(VERSIONS.toSorted());
   for (const { releases, stored } of DIFFERENCES)
-    for (const release of releases) expect(existsSync(join(HERE, release, stored))).toBe(true);
+    for (const release of releases) expect(existsSync(frozen(release, "stored", stored))).toBe(true);
 });
 
 describe.each(VERSIONS)("%s", (version) => {
@@ -89,7 +91,7 @@ describe.each(VERSIONS)("%s", (version) => {
   });
 
   const searches = ["kept", "disk", "tla-kept", "tla-disk"];
-  const present = searches.filter((stored) => existsSync(join(HERE, version, stored)));
+  const present = searches.filter((stored) => existsSync(frozen(version, "stored", stored)));
   const isOlder = RELEASES.slice(0, -1).includes(version);
   test.each(sweepOf(isOlder ? 2 : 1, present, VERSIONS.indexOf(version)))(
     "the search in %s comes to the end that it had there, and no file of another version changes",
@@ -124,20 +126,20 @@ describe.each(VERSIONS)("%s", (version) => {
 
 describe("beside the search of a release", () => {
   test("a search that begins anew names the corrections, and is found after the release has finished its own", () => {
-    open("dd74878", "kept");
+    open("0.2.0", "kept");
     expect(run("resume", "kept", "--max-states", "1").stderr.split("\n").slice(0, 3)).toEqual([
       "dscheck: the checkpoint in kept was written by dscheck 0.2.0, and may be affected by later corrections to: comparisons by object identity and reads of the clock; the audit",
       `dscheck: the search restarts in ${join("kept", BESIDE)}, with the same options`,
       "dscheck: the old checkpoint is not removed; to finish the old search, use the build of dscheck 0.2.0 that wrote the checkpoint to run: npx dscheck resume kept",
     ]);
-    for (const name of readdirSync(join(HERE, "dd74878/kept"))) rmSync(join(directory, "kept", name));
+    for (const name of readdirSync(frozen("0.2.0/stored/kept"))) rmSync(join(directory, "kept", name));
     expect(run("votes.ts", "--checkpoint", "kept").code).toBe(151);
     expect(run("resume", "kept")).toMatchObject({ code: 0, stderr: "" });
     expect(existsSync(join(directory, "kept"))).toBe(false);
   });
 
   test("a search in TLA+ begins anew if its module was changed", () => {
-    open("dd74878", "tla-kept");
+    open("0.2.0", "tla-kept");
     writeFileSync(join(directory, "Tokens.tla"), "\n", { flag: "a" });
     const { stdout, stderr } = run("resume", "tla-kept", "--max-states", "1", "--format", "json");
     expect(stderr).toContain("was written by dscheck 0.2.0, and Tokens.tla has since changed\n");
@@ -146,7 +148,7 @@ describe("beside the search of a release", () => {
   });
 
   test("a damaged search is not continued, and gets no advice to resume", () => {
-    open("dd74878", "tla-disk");
+    open("0.2.0", "tla-disk");
     writeFileSync(join(directory, "tla-disk/sorted-24-0.bin"), "");
     expect(run("resume", "tla-disk")).toEqual({
       code: 153,
@@ -173,7 +175,7 @@ describe("what is left behind", () => {
     expect(run(...words)).toMatchObject({ code: 12, stderr: expect.stringMatching(KEPT) });
     expect(run(...words).code).toBe(151);
     const resumed = run("resume", "continued", "--format", "json");
-    open("dd74878", "continued");
+    open("0.2.0", "continued");
     const before = filesIn("continued");
     const upgraded = run("resume", "continued", "--format", "json");
     expect([resumed.code, upgraded.code]).toEqual([12, 12]);
@@ -190,10 +192,10 @@ describe("what is left behind", () => {
   });
 });
 
-describe.each(["1ed564e", "dd74878", "fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"])("a report of a packaged spec of %s", (release) => {
-  const reports = readdirSync(join(HERE, release, "packaged"));
+describe.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])("a report of a packaged spec of %s", (release) => {
+  const reports = readdirSync(frozen(release, "stored", "packaged"));
   test.each(sweepOf(3, reports, RELEASES.indexOf(release)))("%s is replayed by its steps", (name) => {
-    const file = join(HERE, release, "packaged", name);
+    const file = frozen(release, "stored", "packaged", name);
     const { code, stdout, stderr } = dscheck(["replay", file, "--format", "json"], ROOT);
     expect([code, stderr]).toEqual([0, ""]);
     const [{ property, trace }] = JSON.parse(readFileSync(file, "utf8")).violations;
@@ -201,7 +203,7 @@ describe.each(["1ed564e", "dd74878", "fbedefea", "c6424319", "0b0824da", "2254af
     expect(replayed.expected).toMatchObject({ outcome: `violated:${property}`, met: true });
     const actionsOf = (steps: { action: string }[]): string[] => steps.map(({ action }) => action);
     expect(actionsOf(replayed.trace)).toEqual(actionsOf(trace));
-    if (release === "1ed564e") expect(replayed.differences.length).toBeGreaterThan(0);
+    if (release === "0.1.0") expect(replayed.differences.length).toBeGreaterThan(0);
   });
 });
 
@@ -218,7 +220,7 @@ test("the cache of dscheck ci answers with nothing that another build has found"
     ]);
 });
 
-test.each(["1ed564e", "dd74878"])("an unfinished check of dscheck ci begins anew beside the search of %s", (release) => {
+test.each(["0.1.0", "0.2.0"])("an unfinished check of dscheck ci begins anew beside the search of %s", (release) => {
   open(release, "cache");
   const before = filesIn("cache/checkpoints");
   const { code, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts", "--workers", "1");
@@ -230,7 +232,7 @@ test.each(["1ed564e", "dd74878"])("an unfinished check of dscheck ci begins anew
   expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
 
-test.each(["fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"])("an unfinished check of dscheck ci continues the search of %s", (release) => {
+test.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])("an unfinished check of dscheck ci continues the search of %s", (release) => {
   open(release, "cache");
   const before = filesIn("cache/checkpoints");
   const manifest = Object.keys(before).find((file) => file.endsWith("checkpoint.json"))!;
@@ -241,7 +243,7 @@ test.each(["fbedefea", "c6424319", "0b0824da", "2254af55", "0512539c"])("an unfi
 });
 
 test("the present formats have files here", () => {
-  const manifest = JSON.parse(readFileSync(join(HERE, PRESENT, "disk/checkpoint.json"), "utf8"));
+  const manifest = JSON.parse(readFileSync(frozen(PRESENT, "stored", "disk/checkpoint.json"), "utf8"));
   expect([manifest.format, manifest.diskFormat]).toEqual([FORMATS.checkpoint, FORMATS.disk]);
   expect(manifest.stateFiles.length).toBeGreaterThan(0);
 });

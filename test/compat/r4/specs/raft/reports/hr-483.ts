@@ -1,9 +1,0 @@
-/** hashicorp/raft: a server without a vote stands while its latest configuration is not known to be committed. */
-import { defineRaft } from "../define.ts";
-import { type Configurations, isSettled } from "../modules/configurations.ts";
-
-export default defineRaft<Configurations>({
-  name: "hr-483",
-  defaults: { learners: true, outsiders: 1 },
-  change: { rules: ({ mayStand }) => ({ mayStand: (me, i) => mayStand(me, i) || !isSettled(me) }) },
-});
