@@ -4,7 +4,7 @@
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { deadLinksOf } from "../.vitepress/links.js";
 import { ROOT, Scratch, usersEnvironment } from "./cli/binary.ts";
@@ -169,6 +169,41 @@ test("what it holds in dist is what src compiles to; else: npm run clean && npm 
       (file) => !existsSync(join(ROOT, file.replace(/^dist/, "src").replace(/(\.d\.ts|\.js)$/, ".ts"))),
     );
   expect(strays).toEqual([]);
+});
+
+test("it omits the modules and declarations that only the tests use", () => {
+  for (const file of ["dist/search/search.js", "dist/cli/main.d.ts"]) {
+    expect(existsSync(join(ROOT, file))).toBe(true);
+    expect(packed).not.toContain(file);
+  }
+});
+
+/** Matches a path of a module or declaration file, either below dist or relative to the module that names it. */
+const FILE_BY_PATH =
+  /(?<=["/])(?<!immutable\/)dist\/[\w/-]+\.(?:js|d\.c?ts)(?=")|(?<=new URL\(\s*")\.[\w./-]+\.js(?=")/g;
+
+test("it holds every file of dist that the source or an example names by its path", () => {
+  const sources = readdirSync(join(ROOT, "src"), { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".ts"))
+    .map((name) => `src/${name.replaceAll("\\", "/")}`);
+  const examples = packed.filter((file) => /^examples\/.*\.m?[jt]s$/.test(file));
+  const named = [...sources, ...examples]
+    .flatMap((file) => {
+      const paths = readFileSync(join(ROOT, file), "utf8").match(FILE_BY_PATH) ?? [];
+      return paths.map((path) =>
+        path.startsWith(".") ? posix.join(file.replace(/^src/, "dist"), "..", path) : path,
+      );
+    })
+    .filter((file) => file.startsWith("dist/"));
+  expect(named).toEqual(
+    expect.arrayContaining(["dist/search/worker-thread.js", "dist/tla/spec.js", "dist/index.d.ts"]),
+  );
+  expect(named.filter((file) => !packed.includes(file))).toEqual([]);
+});
+
+test("the example that builds drivers finds its modules", () => {
+  const { status, stderr } = ran(process.execPath, ["node_modules/dscheck/examples/drivers/build.js"]);
+  expect([status, stderr]).toEqual([151, expect.stringMatching(/^usage: /)]);
 });
 
 test("it holds the trace viewer, which a report of the installed command embeds", () => {

@@ -10,6 +10,7 @@ import { dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { link } from "./link.js";
+import { writeNpmIgnore } from "./npm-ignore.js";
 
 const dist = fileURLToPath(new URL("../../dist/", import.meta.url));
 const root = dirname(dist);
@@ -87,6 +88,7 @@ const outputs = Object.keys(metafile.outputs).map((path) => [
   withPreamble(withConstants(readFileSync(join(root, path), "utf8"))),
 ]);
 for (const [name, text] of link(new Map(outputs))) writeFileSync(join(dist, name), text);
+writeNpmIgnore(dist, [...entries]);
 
 /**
  * Turns the constants of the engine back into `const`, which speeds up the search loop. esbuild declares all top-level
