@@ -1,0 +1,135 @@
+/** Commands whose exit code differs on purpose from the one that a release gave. CHANGELOG.md announces each difference. */
+import { afterAll, expect, test } from "vitest";
+import { dscheck, Scratch, specText } from "../cli/binary.ts";
+
+interface Difference {
+  readonly subject: string;
+  readonly files: Readonly<Record<string, string>>;
+  readonly command: string;
+  /** The exit code that the release gave. */
+  readonly before: number;
+  readonly now: number;
+  /** A part of today's output that shows the reason. */
+  readonly prints: string;
+  readonly isSkipped?: boolean;
+}
+
+const HIDDEN_BY_BOTH = specText({
+  model: `const shortcuts = ["first", "second"].filter((name) => m.reduces(name, true));
+    m.invariant("Off", (s) => shortcuts.length > 0 || !s.get(on));`,
+});
+
+const FORGETS_COMMIT = `import { defineRaft } from "dscheck/specs/raft/define.ts";
+export default defineRaft({
+  name: "forgets-commit",
+  defaults: { nodes: 1, maxElections: 1 },
+  change: {
+    declare: (m, { nodes, server }) =>
+      m.action("Corrupt", { i: nodes }, (s, { i }) => s.update(server, i, (me) => me.set("commitIndex", 0))),
+  },
+});`;
+
+/** The bug needs three nodes. With two nodes and two failures, both versions deadlock. */
+const SHARED_DEADLOCK = `import { defineSpec, flag, integer } from "dscheck";
+export default defineSpec({
+  name: "shared-deadlock",
+  parameters: {
+    nodes: integer({ default: 2, min: 2, meaning: "servers" }),
+    failures: integer({ default: 1, min: 0, meaning: "failures" }),
+    fixed: flag({ default: false, meaning: "the repair" }),
+  },
+  model(m, p) {
+    const failures = m.budget("failures", p.failures);
+    const alive = m.cell("alive", p.nodes);
+    const lost = m.cell("lost", false);
+    m.action("Fail", (s) => s.get(alive) > 0 && s.spend(failures).set(alive, s.get(alive) - 1), { fault: true });
+    m.action("Serve", (s) => s.get(alive) > 0 && s.set(lost, p.nodes > 2 && !p.fixed));
+    m.invariant("Kept", (s) => !s.get(lost));
+  },
+});`;
+
+const ONLY_ASSUMES = `---- MODULE Unit ----
+VARIABLE x
+ASSUME 1 = 1
+Init == FALSE /\\ x = 0
+Next == x' = x
+====`;
+
+const FALLBACK = `import { defineConfig } from "dscheck";
+export default defineConfig({
+  checks: [{ spec: "paxos.ts", parameters: { nodes: 2, ballots: "any" }, fallback: { ballots: 2 } }],
+});`;
+
+const SINCE_0_7_0: readonly Difference[] = [
+  {
+    subject: "a mistake that each of two shortcuts hides",
+    files: { "hidden.ts": HIDDEN_BY_BOTH },
+    command: "hidden.ts --workers 1",
+    before: 0,
+    now: 12,
+    prints: "VIOLATED: invariant Off",
+  },
+  {
+    subject: "an action named Corrupt that is no fault and lowers the commit index",
+    files: { "forgets.ts": FORGETS_COMMIT },
+    command: "forgets.ts --property CommitMonotonic --workers 1",
+    before: 0,
+    now: 13,
+    prints: "CommitMonotonic after",
+  },
+  {
+    subject: "a repair that shares a deadlock with its bug under a raised budget",
+    files: { "repair.ts": SHARED_DEADLOCK },
+    command: "diff repair.ts --set new:fixed=true --max-nodes 3 --workers 1",
+    before: 1,
+    now: 152,
+    prints: "UNDECIDED",
+  },
+  {
+    subject: "a TLA+ module that only tests assumptions",
+    files: { "Unit.tla": ONLY_ASSUMES, "Unit.cfg": "INIT Init NEXT Next" },
+    command: "tlc -workers 1 Unit",
+    before: 150,
+    now: 0,
+    prints: "No error has been found",
+  },
+  {
+    subject: "a path that leads through a file",
+    files: { file: "" },
+    command: "file/spec.ts",
+    before: 150,
+    now: 151,
+    prints: "cannot be accessed",
+    // Windows reports such a path as missing.
+    isSkipped: process.platform === "win32",
+  },
+  {
+    subject: "a fallback without reduce: true",
+    files: {
+      "paxos.ts": 'export { default } from "dscheck/specs/plain/paxos.ts";',
+      "fallback.config.ts": FALLBACK,
+    },
+    command: "ci --config fallback.config.ts --no-cache --workers 1",
+    before: 151,
+    now: 0,
+    prints: "1 of 1 check",
+  },
+  {
+    subject: "Zab with any number of epochs",
+    files: { "zab.ts": 'export { default } from "dscheck/specs/zab.ts";' },
+    command: "zab.ts --set maxEpoch=any --workers 1",
+    before: 151,
+    now: 78,
+    prints: "fifo",
+  },
+];
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+for (const { subject, files, command, before, now, prints, isSkipped } of SINCE_0_7_0)
+  test.skipIf(isSkipped)(`${subject} gives ${now}, where 0.7.0 gave ${before}`, () => {
+    for (const [name, text] of Object.entries(files)) scratch.write(name, text);
+    const { code, stdout, stderr } = dscheck(command.split(" "), scratch.directory);
+    expect([code, stdout + stderr]).toEqual([now, expect.stringContaining(prints)]);
+  });
