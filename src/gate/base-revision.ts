@@ -6,10 +6,24 @@
  * counts as changed if it may read data files. So does a spec that imports an npm package, which git does not track.
  * The exception is dscheck itself, with its packaged specs.
  */
-import { dirname, relative, resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { dirname, join, relative, resolve } from "node:path";
 import { UserError, wrongOption } from "../check/errors.ts";
 import { removeDirectory, temporaryDirectory } from "../check/system/temporary-directory.ts";
-import { fileAtRevision, git, whyNoGit } from "../command/git.ts";
+import {
+  commitNamed,
+  FULL_HISTORY,
+  fileAtRevision,
+  formerPath,
+  git,
+  NewFileError,
+  pathInRepository,
+  repositoryRoot,
+  shallowHint,
+  whyNoGit,
+} from "../command/git.ts";
+import { mergeBaseWith } from "./change/merge-base.ts";
+import { type BaseConfig, type PathInBase, withPresentNames } from "./change/moves.ts";
 import { type LoadedConfig, readConfig } from "./load-config.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import { type Key, keyOf } from "./result-cache.ts";
@@ -19,10 +33,12 @@ export interface Base {
   readonly revision: string;
   /** The abbreviated commit; null if the base cannot be read, in which case every check counts as changed. */
   readonly commit: string | null;
-  /** The checks of the base's configuration; empty if the base cannot be read. */
+  /** The checks as the base names them; empty if the base cannot be read. */
   readonly checks: readonly CiCheck[];
   /** Null if the base cannot be read. */
-  readonly config: LoadedConfig | null;
+  readonly config: BaseConfig | null;
+  /** Set if the configuration was added after the base. */
+  readonly hasNoGate?: true;
   isUnchanged(check: CiCheck, key: Key): Promise<boolean>;
   /** Whether the base checks the same spec with the same source, whatever the options are. */
   hasSameSource(check: CiCheck, key: Key): Promise<boolean>;
@@ -57,12 +73,12 @@ export async function readBase(
   };
   // For a name from the CI environment, try the remote branch first, as a local branch may be outdated or missing.
   const names = given ? [revision, `origin/${revision}`] : [`origin/${revision}`, revision];
-  const found = commitOf(names, config.directory);
-  if (found === null) {
+  const tip = commitNamed(names[0], config.directory) ?? commitNamed(names[1], config.directory);
+  if (tip === null) {
     const why = whyNoGit(config.directory);
     if (given)
       throw wrongOption(
-        `--base ${revision}: ${why ?? `there is no such revision in the git repository of ${config.directory}`}`,
+        `--base ${revision}: ${why ?? `there is no such revision in the git repository of ${config.directory}${shallowHint(config.directory)}`}`,
       );
     return unknown(
       why === null
@@ -70,18 +86,27 @@ export async function readBase(
         : `the base revision ${revision} cannot be read: ${why}`,
     );
   }
+  const common = mergeBaseWith(tip, config.directory);
+  if (common.kind === "shallow")
+    return unknown(
+      `this clone is too shallow to show the merge base with ${revision} (run git fetch --unshallow, or ${FULL_HISTORY})`,
+    );
+  if (common.kind === "unrelated")
+    warn(`HEAD shares no history with ${revision}, so dscheck compares with the last commit of ${revision}`);
+  const found = common.kind === "found" ? common.commit : tip;
   const directory = temporaryDirectory("dscheck-base");
   const dispose = (): void => removeDirectory(directory);
   try {
     const at = fileAtRevision(config.file, found, directory);
     const read = await readConfig(at.path);
-    const { checks } = read;
+    const renamed = withPresentNames(read, config, pathsIn(at.root, found, config.directory));
+    const { checks } = renamed;
     const root = resolve(dirname(at.path), relative(config.directory, process.cwd()));
     return {
       revision,
       commit: at.commit,
-      checks,
-      config: read,
+      checks: read.checks,
+      config: renamed,
       isUnchanged: async (check, key) => {
         const then = checks.find((other) => other.signature === check.signature);
         if (then === undefined || key.readsData || expectationsOf(then) !== expectationsOf(check))
@@ -98,6 +123,8 @@ export async function readBase(
     };
   } catch (error) {
     dispose();
+    if (error instanceof NewFileError && !hadConfig(found, config.directory))
+      return { ...unknown(error.message), hasNoGate: true };
     if (error instanceof UserError) return unknown(error.message);
     throw error;
   }
@@ -116,14 +143,17 @@ function expectationsOf({
   return JSON.stringify([Object.entries(counts).sort(), Object.entries(allow).sort(), limits]);
 }
 
-/**
- * Finds the first of `names` that git knows, and returns its merge base with HEAD. If there is no merge base, returns
- * the named commit itself. Returns null if git knows none of the names.
- */
-function commitOf(names: readonly string[], directory: string): string | null {
-  for (const name of names.filter((name) => !name.startsWith("-"))) {
-    const commit = git(["rev-parse", "--verify", "--quiet", `${name}^{commit}`], directory);
-    if (commit !== null) return git(["merge-base", commit, "HEAD"], directory) ?? commit;
-  }
-  return null;
+/** `checkout` has the files of `commit`, and `directory` lies in the working tree. */
+function pathsIn(checkout: string, commit: string, directory: string): PathInBase {
+  return (path) => {
+    if (!existsSync(path)) return null;
+    const top = repositoryRoot(directory)!;
+    const former = formerPath(pathInRepository(path, top), commit, top);
+    return former === null ? null : join(checkout, former);
+  };
+}
+
+/** A new `dscheck.config.ts` may replace a `dscheck.config.js`, and is then no new gate. */
+function hadConfig(commit: string, directory: string): boolean {
+  return /^dscheck\.config\./m.test(git(["ls-tree", "--name-only", commit], directory) ?? "");
 }

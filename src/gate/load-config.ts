@@ -297,7 +297,7 @@ function isName(value: unknown): boolean {
   return typeof value === "string" && value.trim() !== "" && !/^-|\p{Cc}/u.test(value);
 }
 
-function signatureOf(check: CheckConfig & { readonly expect: string }): string {
+export function signatureOf(check: CheckConfig & { readonly expect: string }): string {
   const { spec, parameters = {}, faults = {}, expect } = check;
   const { expect: _, ...options } = decisiveOptions(check);
   return [

@@ -1,6 +1,6 @@
 /** Finds the branches of the specs that have changed since the base, and that no check has run. */
-import { basename, dirname, resolve } from "node:path";
-import { git } from "../../command/git.ts";
+import { dirname, resolve } from "node:path";
+import { formerPath, git, pathInRepository, repositoryRoot } from "../../command/git.ts";
 import type { SpecBranch } from "../../report/formats/report-input.ts";
 import type { Place } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
@@ -59,14 +59,21 @@ function order(a: Place, b: Place): number {
   return a.line - b.line || a.column - b.column;
 }
 
-/** All lines of a new file count as changed. Deleted lines lie halfway between their neighbours. */
-function changedLines(file: string, commit: string): Lines[] {
-  const [directory, name] = [dirname(resolve(file)), `./${basename(file)}`];
-  const isOld = git(["cat-file", "-e", `${commit}:${name}`], directory) !== null;
+/** Returns null for a new file. */
+function patchOf(file: string, commit: string): string | null {
+  const top = repositoryRoot(dirname(file));
+  if (top === null) return null;
+  const path = pathInRepository(file, top);
+  const former = formerPath(path, commit, top);
+  if (former === null) return null;
   const options = ["--unified=0", "--inter-hunk-context=0", "--ignore-all-space", "--text"];
   const plain = ["--no-color", "--no-ext-diff", "--no-textconv"];
-  const words = ["--literal-pathspecs", "diff", ...options, ...plain, commit, "--", name];
-  const patch = isOld ? git(words, directory) : null;
+  return git(["--literal-pathspecs", "diff", ...options, ...plain, `${commit}:${former}`, "--", path], top);
+}
+
+/** All lines of a new file count as changed. Deleted lines lie halfway between their neighbours. */
+function changedLines(file: string, commit: string): Lines[] {
+  const patch = patchOf(resolve(file), commit);
   if (patch === null) return [[1, Number.POSITIVE_INFINITY]];
   return Array.from(patch.matchAll(/^@@ \S+ \+(\d+)(?:,(\d+))? @@/gm), ([, start, count = "1"]) => {
     const first = Number(start);

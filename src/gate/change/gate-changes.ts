@@ -2,18 +2,17 @@
  * Lists how a gate differs from that of the base revision. It declares the models of both revisions, but searches
  * neither. A spec is not even loaded if all its checks are unchanged.
  */
-import { readFileSync } from "node:fs";
 import { errorData } from "../../check/error-data.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { displayPath } from "../../check/paths.ts";
-import { changedPairs, changeOf } from "../../diff/paired.ts";
-import { decoded } from "../../report/decoded.ts";
 import type { Place } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
 import type { LoadedConfig } from "../load-config.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import type { Change, Difference, Outline } from "./change.ts";
+import type { BaseConfig } from "./moves.ts";
 import { optionChanges } from "./option-changes.ts";
+import { scenarioChanges } from "./scenario-changes.ts";
 import { declarationChanges, selectionChanges, settingChanges } from "./spec-changes.ts";
 
 /** A check in the base and in the working tree. At most one side is null. */
@@ -27,7 +26,7 @@ const SECONDS_MAX = 60;
 
 /** Returns the changes, with the weakening ones first. `unchanged` has the indexes of the checks with the same inputs. */
 export async function gateChanges(
-  base: LoadedConfig,
+  base: BaseConfig,
   config: LoadedConfig,
   unchanged: ReadonlySet<number>,
 ): Promise<Change[]> {
@@ -38,7 +37,9 @@ export async function gateChanges(
     const isSame = own.every(({ now }) => now !== null && unchanged.has(now.index));
     if (!isSame) changes.push(...(await modelChanges(own)));
   }
-  changes.push(...pairs.flatMap((pair) => checkChanges(pair, top)), ...scenarioChanges(base, config, top));
+  changes.push(...pairs.flatMap((pair) => checkChanges(pair, top)));
+  for (const difference of [...scenarioChanges(base, config), ...movedFiles(base)])
+    changes.push({ ...difference, within: [], location: top });
   return groups(changes, ({ within: _within, location: _location, ...same }) => JSON.stringify(same))
     .map((same) => ({ ...same[0], within: same.flatMap(({ within }) => within) }))
     .sort((a, b) => Number(b.isWeaker) - Number(a.isWeaker));
@@ -134,20 +135,12 @@ async function outlinesOf(checks: readonly CiCheck[]): Promise<Map<CiCheck, Outl
   return outlines;
 }
 
-function scenarioChanges(base: LoadedConfig, config: LoadedConfig, location: Place): Change[] {
-  const linesOf = (path: string): string[] =>
-    decoded(readFileSync(path))
-      .split(/\r?\n/)
-      .filter((line) => !/^\s*(#|$)/.test(line));
-  const byName = ({ scenarios }: LoadedConfig) =>
-    scenarios.map(({ name, path }) => [name, linesOf(path)] as const);
-  return changedPairs([base, config], byName).map((pair) => ({
-    kind: "scenario",
-    name: pair.name,
-    change: changeOf(pair, "changed"),
-    detail: "",
-    within: [],
-    isWeaker: pair.old !== null,
-    location,
+function movedFiles({ moves }: BaseConfig): Difference[] {
+  return Array.from(moves, ([former, name]) => ({
+    kind: "file",
+    name,
+    change: "changed",
+    detail: `moved from ${former}`,
+    isWeaker: false,
   }));
 }

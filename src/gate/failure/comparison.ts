@@ -10,7 +10,7 @@ import { NOTHING_FOUND } from "../simulation.ts";
 export async function comparedWithBase(row: CiRow, base: Base | null, signal: AbortSignal): Promise<CiRow> {
   const { input } = row;
   if (base === null || input === null || row.good !== false || row.changed !== true) return row;
-  const check = base.checks.find(({ signature }) => signature === row.signature);
+  const check = base.config?.checks.find(({ signature }) => signature === row.signature);
   if (check === undefined || !expectsNoViolation(check) || input.result.violations.length === 0) return row;
   const options = optionsOf(check);
   const varied = Object.keys(input.result.simulation?.varied ?? {});
