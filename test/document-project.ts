@@ -154,7 +154,7 @@ export class DocumentProject {
 
 /** Keeps the earlier times at the ends of the lines of `dscheck ci`. */
 function withPassTimes(now: string, before: string): string {
-  const time = /(?<=^ok .*, )[\d.:]+ (?:s|min)$/gm;
+  const time = /(?<=^ok .*(?:states?|sets?)) +[\d.:]+ (?:s|min)$/gm;
   const known: string[] = before.match(time) ?? [];
   return now.replace(time, (measured) => known.shift() ?? measured);
 }

@@ -83,6 +83,11 @@ const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclud
     of: ["ci"],
     help: "fail if a change since the --base revision may weaken the checks, such as a removed property or a lower bound",
   },
+  "weaker-label": {
+    of: ["ci"],
+    value: "LABEL",
+    help: "in GitHub Actions: fail a pull request that may weaken the checks, unless it has this label",
+  },
   pattern: {
     of: ["init"],
     value: "ID",

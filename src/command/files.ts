@@ -4,9 +4,9 @@ import { EXIT, orElse, UserError, wrongOption } from "../check/errors.ts";
 import { decoded } from "../report/decoded.ts";
 
 /** Runs `work`. If it throws, throws a UserError (EXIT.system) whose message starts with `failure`. */
-export function attempt(failure: string, work: () => void): void {
+export function attempt<Result>(failure: string, work: () => Result): Result {
   try {
-    work();
+    return work();
   } catch (error) {
     throw new UserError(EXIT.system, `${failure}: ${(error as Error).message}`);
   }

@@ -28,8 +28,13 @@ import { duration, grouped, plural } from "../report/layout.ts";
 import { repositoryPath } from "../report/source-root.ts";
 import { toleratedInWords } from "../report/text/simulation-text.ts";
 import { skippingInWords } from "../report/text/verdict-text.ts";
-import { addTo, firstByKey } from "../util/maps.ts";
-import { type ChangeReport, changeAnnotations, changeMarkdown } from "./change/change-text.ts";
+import { firstByKey, groups } from "../util/maps.ts";
+import {
+  branchAnnotations,
+  type ChangeReport,
+  changeMarkdown,
+  weakerAnnotations,
+} from "./change/change-text.ts";
 import { type CiRow, isUnfinished, verdictLabel } from "./gate-text.ts";
 import { strictWarning } from "./notes.ts";
 import { type Uncovered, uncoveredIn, uncoveredText } from "./uncovered.ts";
@@ -91,20 +96,27 @@ function categoryOf(config: string): string {
 const LEVELS = ["error", "warning", "notice"] as const;
 
 /**
- * Returns GitHub annotations for all checks. Errors come first; GitHub shows only ten annotations of each level. A
- * check that met its expectation contributes only warnings and assumptions, and no warning that it has stopped. Equal
- * annotations are merged.
+ * Returns GitHub annotations for all checks, and merges equal ones. GitHub shows only ten of each level. So the kinds
+ * are ranked, and the first annotation of every kind comes before the second of any.
  */
 export function ciAnnotations(rows: readonly CiRow[], change: ChangeReport | null = null): string {
-  const equal = new Map<string, Annotation[]>();
-  for (const one of [
-    ...(change === null ? [] : changeAnnotations(change)),
-    ...strictAnnotations(rows),
-    ...uncoveredIn(rows).map(uncoveredAnnotation),
-    ...rows.flatMap(annotationsOfRow),
-  ])
-    addTo(equal, annotationLine({ ...one, command: null }), one);
-  return LEVELS.flatMap((level) => [...equal.values()].filter(([first]) => first.level === level))
+  const ofChecks = rows.flatMap(annotationsOfRow);
+  const kinds = [
+    ofChecks.filter(({ level }) => level === "error"),
+    change === null ? [] : weakerAnnotations(change),
+    uncoveredIn(rows).map(uncoveredAnnotation),
+    warningsAtChecks(rows, ({ fellBack }) => (fellBack === undefined ? [] : [fellBack])),
+    warningsAtChecks(rows, ({ good, input }) => (good ? toleratedInWords(input!.result) : [])),
+    change === null ? [] : branchAnnotations(change),
+    strictAnnotations(rows),
+    ofChecks.filter(({ level }) => level !== "error"),
+    warningsAtChecks(rows, ({ unusedAllowances }) => unusedAllowances),
+  ];
+  const ranked = LEVELS.flatMap((level) => {
+    const lists = kinds.map((list) => list.filter((one) => one.level === level));
+    return [...lists.flatMap((list) => list.slice(0, 1)), ...lists.flatMap((list) => list.slice(1))];
+  });
+  return groups(ranked, (one) => annotationLine({ ...one, command: null }))
     .map(([first, ...others]) => `${annotationLine(first, others.length)}\n`)
     .join("");
 }
@@ -113,34 +125,40 @@ export function ciAnnotations(rows: readonly CiRow[], change: ChangeReport | nul
 function strictAnnotations(rows: readonly CiRow[]): Annotation[] {
   const message = strictWarning(rows);
   if (message === null) return [];
-  const { at, input } = rows.find(({ needsStrict }) => needsStrict)!;
-  const title = "Notes do not fail this job";
-  return [{ level: "warning", place: at, title, message, command: null, sourceRoot: input?.sourceRoot }];
+  const row = rows.find(({ needsStrict }) => needsStrict)!;
+  return [atCheck(row, "warning", "Notes do not fail this job", message)];
 }
 
 function uncoveredAnnotation(uncovered: Uncovered): Annotation {
-  const { at, input } = uncovered.row;
-  const title = "No check covers a property";
-  const message = uncoveredText(uncovered);
-  return { level: "warning", place: at, title, message, command: null, sourceRoot: input?.sourceRoot };
+  return atCheck(uncovered.row, "warning", "No check covers a property", uncoveredText(uncovered));
 }
 
+/** A check that met its expectation contributes only warnings and assumptions, and no warning that it has stopped. */
 function annotationsOfRow(row: CiRow): Annotation[] {
-  const { input, good, name, at, unusedAllowances, differences } = row;
+  const { input, good, name, differences } = row;
   if (input === null) return [];
-  const { sourceRoot } = input;
-  const atCheck = (level: Annotation["level"], title: string, message: string): Annotation => {
-    return { level, place: at, title, message, command: null, sourceRoot };
-  };
-  if (isUnfinished(row)) return [atCheck("error", `${name} is unfinished`, differences.join("\n"))];
+  if (isUnfinished(row)) return [atCheck(row, "error", `${name} is unfinished`, differences.join("\n"))];
   const isShown = ({ level, kind }: Remark): boolean =>
     good === false || kind === "assumed" || (level === "warning" && kind !== "stopped");
-  const tolerated = good ? toleratedInWords(input.result) : [];
-  return [
-    ...annotationsOf(input, isShown),
-    ...(row.fellBack === undefined ? [] : [atCheck("warning", name, row.fellBack)]),
-    ...[...unusedAllowances, ...tolerated].map((message) => atCheck("warning", name, message)),
-  ];
+  return annotationsOf(input, isShown);
+}
+
+function warningsAtChecks(
+  rows: readonly CiRow[],
+  messagesOf: (row: CiRow) => readonly string[],
+): Annotation[] {
+  return rows
+    .filter((row) => row.input !== null && !isUnfinished(row))
+    .flatMap((row) => messagesOf(row).map((message) => atCheck(row, "warning", row.name, message)));
+}
+
+function atCheck(
+  { at, input }: CiRow,
+  level: Annotation["level"],
+  title: string,
+  message: string,
+): Annotation {
+  return { level, place: at, title, message, command: null, sourceRoot: input?.sourceRoot };
 }
 
 /** The parts of the reports of `dscheck ci` that belong to no single check. */

@@ -16,10 +16,11 @@ import {
 } from "../report/text/simulation-text.ts";
 import type { Paint } from "../report/text/style.ts";
 import { originOf, violationLines } from "../report/text/trace-text.ts";
-import { blindSpotsInWords, skippingInWords } from "../report/text/verdict-text.ts";
+import { skippingInWords } from "../report/text/verdict-text.ts";
 import { findingsInWords } from "../report/type-check.ts";
 import { type Warning, warningsOf, warningText } from "../report/warnings.ts";
 import type { Verdict } from "../search/result.ts";
+import { MARK_COLUMNS, tableLines, WIDTH } from "./log/table.ts";
 import type { CiCheck } from "./recorded-check.ts";
 
 /** A sentence of advice after a failure, with the command that follows it. */
@@ -69,9 +70,6 @@ export function isUnfinished({ good, input, statesKept }: CiRow): boolean {
   return good === false && (input === null || statesKept > 0);
 }
 
-const MARK_COLUMNS = 8;
-const WIDTH = 80;
-
 const INDENT = "".padEnd(MARK_COLUMNS + 2);
 
 export interface RowStyle {
@@ -82,14 +80,13 @@ export interface RowStyle {
   readonly isVerbose: boolean;
 }
 
-/** A pass takes one line, which is never wrapped. Only its warnings follow. */
+/** A check that has not failed takes a row of the table. Only its warnings follow; log/footnotes.ts has its assumptions. */
 export function ciRowLines(row: CiRow, style: RowStyle): string[] {
   const { paint, nameColumns, isVerbose } = style;
   const mark = markOf(row, paint);
-  if (row.good === true && !isVerbose) {
-    const summary = [resultText(row), limitsOfPass(row).join(" ")].filter((text) => text !== "").join(". ");
-    const line = logLine(`${row.name.padEnd(nameColumns)}  ${summary}`);
-    return [mark + line, ...findingLines(row), ...warningLines(row)];
+  if (row.good !== false && !isVerbose) {
+    const [first, ...rest] = tableLines(row, nameColumns);
+    return [mark + first.slice(MARK_COLUMNS), ...rest, ...findingLines(row), ...warningLines(row)];
   }
   const [first, ...rest] = hang("".padEnd(MARK_COLUMNS), row.name, WIDTH);
   return [
@@ -112,13 +109,6 @@ function markOf(row: CiRow, paint: Paint): string {
 
 function said(texts: readonly string[]): string[] {
   return texts.flatMap((text) => hang(INDENT, text, WIDTH));
-}
-
-/** Omits the properties that the configuration leaves out, because the run warns of those that no check covers. */
-function limitsOfPass({ input, caveats = [] }: CiRow): string[] {
-  if (input === null) return [];
-  const { assumed } = conclusionOf(input.run, input.result);
-  return [...blindSpotsInWords(input), ...caveats, ...assumedInWords(assumed)];
 }
 
 function effortInWords({ input }: CiRow): string[] {

@@ -242,7 +242,7 @@ describe("the cache of results", () => {
     repository.write(file, repository.read(file).replace('"distinct":2', '"distinct":3'));
     const ran = repository.ci();
     expect(ran.stderr).toMatch(/^dscheck: .* is damaged, so it is not used and the check runs again\n$/);
-    expect(ran.stdout).toMatch(/specs\/light.ts +holds, 2 states, [\d.]+ s\n/);
+    expect(ran.stdout).toMatch(/specs\/light.ts +holds +2 states +[\d.]+ s\n/);
     expect(ran.code).toBe(0);
     expect(cached()).toEqual([true, true]);
   });
@@ -320,7 +320,7 @@ describe("with a base", () => {
   test("--changed-only leaves it out, which is said and no pass", () => {
     const ran = repository.ci(["--base", "main", "--changed-only", "--no-cache"]);
     expect(ran.code).toBe(0);
-    expect(ran.stdout).toContain("not run specs/light.ts\n          --changed-only: this check is unchanged");
+    expect(ran.stdout).toContain("not run specs/light.ts    --changed-only: this check is unchanged");
     expect(ran.stdout).toContain("1 of 2 checks as expected, 1 not run; 1 change may weaken the gate\n");
     expect(repository.read("dscheck-report/junit.xml")).toContain(
       '<skipped message="--changed-only: this check is unchanged',

@@ -19,7 +19,7 @@ describe("a run", () => {
     expect(all.stdout).toContain("counts.distinct: expected 3, got 2");
     expect(all.stdout).toContain("1 of 2 checks as expected, 1 failed");
     const fast = repository.ci(["--fail-fast", "--no-cache"]);
-    expect(fast.stdout).toContain("not run specs/counter.ts\n          --fail-fast: an earlier check failed");
+    expect(fast.stdout).toContain("not run specs/counter.ts  --fail-fast: an earlier check failed");
     expect(fast.code).toBe(1);
   });
 
@@ -96,7 +96,7 @@ describe("a run", () => {
       if (!before.includes("ok ") && printed.includes("ok ")) setTimeout(() => child.kill("SIGINT"), 1000);
     });
     const code = await new Promise((done) => child.on("close", done));
-    expect(printed).toContain("not run specs/counter.ts\n          interrupted");
+    expect(printed).toContain("not run specs/counter.ts  interrupted");
     expect(code).toBe(130);
     repository.write("specs/counter.ts", GOOD);
   });

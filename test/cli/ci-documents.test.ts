@@ -17,3 +17,20 @@ test("the reason for each failure stands under that check's heading", () => {
   const lines = ciMarkdown(rows, { end: "2 failed", change: null }).match(/^(## |- (first|second)$)/gm);
   expect(lines).toEqual(["## ", "- first", "## ", "- second"]);
 });
+
+test("many weaker changes hide neither a violation nor the one warning on branches", () => {
+  const places = Array.from({ length: 12 }, (_, at) => ({ file: "a.ts", line: at + 1, column: 1 }));
+  const removed = { kind: "check", name: "a", change: "removed", within: [], isWeaker: true } as const;
+  const change = {
+    revision: "main",
+    label: null,
+    changes: places.map((location) => ({ ...removed, detail: `${location.line}`, location })),
+    branches: { notRun: places, unmeasured: [] },
+    sourceRoot: undefined,
+  };
+  const warnings = ciAnnotations([], { ...change, isRefused: false }).match(/^::warning .*/gm)!;
+  expect(warnings).toHaveLength(13);
+  expect(warnings[1]).toMatch(/No check ran the changed code at a\.ts:1, .* and a\.ts:12\./);
+  const failed = ciRow(0, reportInput(result({ verdict: "violated", violations: [violation()] })));
+  expect(ciAnnotations([failed], { ...change, isRefused: true })).toMatch(/^::error .*is violated/);
+});

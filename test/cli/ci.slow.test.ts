@@ -116,9 +116,7 @@ describe.skipIf(NO_SHELL_SCRIPTS)("the action, on a pull request that breaks a s
   });
 
   test("what the change does not touch comes from the cache, and is said to", () => {
-    expect(bad.stdout).toMatch(
-      /ok {6}specs\/light.ts +holds, 2 states, result from the cache, key [0-9a-f]{12}\n/,
-    );
+    expect(bad.stdout).toMatch(/ok {6}specs\/light.ts +holds +2 states +cached\n/);
     expect(bad.stdout).toMatch(
       /FAILED {2}specs\/counter.ts\n {10}violated, 4 states, [\d.]+ s\n {10}changed since the base revision\n/,
     );

@@ -56,8 +56,8 @@ test("ci takes a budget of states, and fails a simulation that checks no selecte
   const config = `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`;
   scratch.write("dscheck.config.ts", config);
   const { code, stdout } = dscheck(["ci", "--workers", "1", "--no-cache"], scratch.directory);
-  expect(stdout).toMatch(/^ok .*Low.* NOTHING FOUND/m);
-  expect(stdout).toMatch(/^ok .*Finishes.* NOTHING FOUND/m);
+  expect(stdout).toMatch(/^ok .*Low.*\s+nothing found/m);
+  expect(stdout).toMatch(/^ok .*Finishes.*\s+nothing found/m);
   expect(stdout).toMatch(/^FAILED .*Overspent.*\n +NO EVIDENCE/m);
   expect(code).toBe(1);
 });

@@ -133,7 +133,7 @@ test("ci fails a stall only with requireProgress", () => {
   scratch.write("dscheck.config.ts", config);
   const { code, stdout } = dscheck(["ci", ...QUICK, "--no-cache"], scratch.directory);
   expect(stdout).toMatch(
-    /^ok .* NOTHING FOUND(.*\n)+ +Also seen, NO PROGRESS(.*\n)+FAILED .*\n +no-progress/m,
+    /^ok .*(\n {8}.*)*nothing found(.*\n)+ +Also seen, NO PROGRESS(.*\n)+FAILED .*\n +no-progress/m,
   );
   expect(code).toBe(1);
 });

@@ -308,7 +308,7 @@ test("ci fails only the check with a new finding", () => {
   const { code, stdout } = dscheck(["ci", "--workers", "1"], scratch.directory);
   expect(code).not.toBe(0);
   expect(stdout.replace(/\s+/g, " ")).toMatch(
-    /ok .* NOTHING NEW.* 1 KNOWN finding.* FAILED .* new finding: "TotalOrder at DIFF with Snapshot"/,
+    /ok .* nothing new.* 1 KNOWN finding.* FAILED .* new finding: "TotalOrder at DIFF with Snapshot"/,
   );
 });
 

@@ -1,13 +1,13 @@
 /** Every report names the assumptions of a verdict. */
 import { expect, test } from "vitest";
 import { ciAnnotations, ciMarkdown, ciSarif } from "../../src/gate/documents.ts";
-import { ciRowLines } from "../../src/gate/gate-text.ts";
+import { footnoteLines } from "../../src/gate/log/footnotes.ts";
 import { githubReport } from "../../src/report/formats/github.ts";
 import { junitReport } from "../../src/report/formats/junit.ts";
 import { markdownReport } from "../../src/report/formats/markdown.ts";
 import { sarifReport } from "../../src/report/formats/sarif.ts";
 import { sarifErrors } from "./readers.ts";
-import { ciRow, PLAIN, reportInput, result, run, violation } from "./results.ts";
+import { ciRow, reportInput, result, run, violation } from "./results.ts";
 
 const declared = run({ assumed: ["disks work"] });
 const passed = reportInput(result({ assumed: ["time stands still", "disks work"] }), declared);
@@ -18,7 +18,7 @@ test.each([
   ["junit", () => junitReport(passed)],
   ["markdown", () => markdownReport(passed)],
   ["sarif", () => sarifReport(passed)],
-  ["ci text", () => ciRowLines(row, { paint: PLAIN.paint, nameColumns: 0, isVerbose: false }).join("\n")],
+  ["ci text", () => footnoteLines([row]).join("\n")],
   ["ci github", () => ciAnnotations([row])],
   ["ci markdown", () => ciMarkdown([row], { end: "passed", change: null })],
   ["ci sarif", () => ciSarif([row], "dscheck.config.ts")],

@@ -12,14 +12,24 @@ import { givenWords, rawOptions, resources } from "../../command/raw-options.ts"
 import { documentText, paint, print, printOn, warn, width } from "../../command/terminal.ts";
 import { type Base, baseOfEnvironment, readBase } from "../../gate/base-revision.ts";
 import { cacheDirectory } from "../../gate/cache-directory.ts";
-import { branchWarnings, type ChangeReport, changeLines, weakerText } from "../../gate/change/change-text.ts";
+import {
+  branchWarnings,
+  type ChangeReport,
+  changeLines,
+  labelInWords,
+  weakerText,
+} from "../../gate/change/change-text.ts";
 import { changeReportOf, gateChangeOf, recordingBranches } from "../../gate/change/review.ts";
+import { type WeakerRule, weakerRuleOf } from "../../gate/change/weaker-rule.ts";
 import { CiCheckpoints } from "../../gate/checkpoints.ts";
 import { rowWithNextSteps } from "../../gate/failure/next-steps.ts";
 import { boundedCheck } from "../../gate/fallback/bounded-check.ts";
 import { runGate } from "../../gate/gate-run.ts";
 import { type CiRow, ciEnd, ciReport, ciRowLines } from "../../gate/gate-text.ts";
 import { configFile, type LoadedConfig, readConfig } from "../../gate/load-config.ts";
+import { footnoteLines } from "../../gate/log/footnotes.ts";
+import { progressOf } from "../../gate/log/progress.ts";
+import { nameColumnsOf } from "../../gate/log/table.ts";
 import { strictWarning, withNoteFlags } from "../../gate/notes.ts";
 import type { CiCheck } from "../../gate/recorded-check.ts";
 import { clearReports, isOnGithub, reportToGithub, writeReports } from "../../gate/reports.ts";
@@ -30,7 +40,7 @@ import { ciTypes } from "../../gate/type-checks.ts";
 import { uncoveredIn, uncoveredText } from "../../gate/uncovered.ts";
 import { annotation } from "../../report/formats/github.ts";
 import { hang, plural } from "../../report/layout.ts";
-import { type ProgressLine, progressLine } from "../../report/progress/progress.ts";
+import type { ProgressLine } from "../../report/progress/progress.ts";
 import type { SourceRoot } from "../../report/source-root.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
@@ -58,7 +68,8 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const config = await readConfig(configFile(values.get("config")?.[0] ?? null));
   const isSelected = selectionOf(given.specs, config);
   const walkFlags = walkFlagsOf(given, config.checks);
-  const base = await baseFor(given, config);
+  const weakerRule = weakerRuleOf(given, process.env);
+  const base = await baseFor(given, config, weakerRule);
   clearReports(config);
   const colours = paint();
   const sourceRoot = rootOf(config.directory);
@@ -76,13 +87,17 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     sources,
     async (check) => (isSelected(check) ? typesOf(check) : undefined),
   );
-  const gate = await gateChangeOf(base, config, checks, flags.has("fail-on-weaker"));
+  const gate = await gateChangeOf(base, config, checks, weakerRule);
   const opening = [...(gate === null ? [] : changeLines(gate, colours, width())), titleOf(config)];
   if (!json) await printOn(`${opening.join("\n")}\n`);
   await refuseWrong(checks.filter(({ check }) => isSelected(check)));
   checkpoints?.removeGone();
   const progress = new Map<number, ProgressLine>();
-  const style = { paint: colours, nameColumns: nameColumnsOf(config), isVerbose: flags.has("verbose") };
+  const isVerbose = flags.has("verbose");
+  const nameColumns = nameColumnsOf([...config.checks, ...config.scenarios]);
+  const style = { paint: colours, nameColumns, isVerbose };
+  const newProgress = (check: CiCheck): ProgressLine =>
+    progressOf(process.stderr, check, { checkCount: checks.length, isVerbose });
   const advised = (row: CiRow): CiRow => rowWithNextSteps(row, config, repeatedWords(given));
   const measured = await recordingBranches(checks, base);
   const found = await runGate(measured, config.scenarios, {
@@ -93,11 +108,12 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     resources: resources(given),
     secondsMax: search.secondsMax,
     signal: interrupted,
-    onProgress: (check, now) =>
-      cached(progress, check.index, () => progressOf(check, checks.length)).show(now),
+    onProgress: (check, now) => cached(progress, check.index, () => newProgress(check)).show(now),
     onRow: (row) => {
       for (const line of progress.values()) line.clear();
-      if (!json) void printOn(`${ciRowLines(advised(row), style).join("\n")}\n`);
+      // The terminal has echoed "^C", which would shift the row.
+      const start = interrupted.aborted && process.stdout.isTTY ? "\r" : "";
+      if (!json) void printOn(`${start}${ciRowLines(advised(row), style).join("\n")}\n`);
     },
   });
   base?.dispose();
@@ -107,7 +123,8 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     input: row.input && { ...row.input, sourceRoot, ...(row.name !== row.signature && { name: row.name }) },
   }));
   const change = gate && { ...changeReportOf(gate, base!, measured, rows), sourceRoot };
-  return conclude({ config, base, rows, change }, json);
+  const footnotes = isVerbose ? [] : footnoteLines(rows);
+  return conclude({ config, base, rows, change, footnotes }, json);
 }
 
 interface FinishedGate {
@@ -115,15 +132,20 @@ interface FinishedGate {
   readonly base: Base | null;
   readonly rows: readonly CiRow[];
   readonly change: ChangeReport | null;
+  readonly footnotes: readonly string[];
 }
 
 /** Writes the reports, prints the end of the log, and returns the exit code. */
-async function conclude({ config, base, rows, change }: FinishedGate, json: boolean): Promise<number> {
+async function conclude(
+  { config, base, rows, change, footnotes }: FinishedGate,
+  json: boolean,
+): Promise<number> {
   const colours = paint();
   const isRefused = change?.isRefused === true;
   const exitCode = exitCodeOf(rows, isRefused);
   const weaker = change === null ? "" : weakerText(change);
-  const overview = { end: ciEnd(rows, paintFor(false)) + weaker, change };
+  const totals = ciEnd(rows, paintFor(false));
+  const overview = { end: weaker === "" ? totals : `${totals}; ${weaker}`, change };
   const files = await writeReports(config, rows, overview);
   const annotations = reportToGithub(rows, files, config.reportDirectory, overview, process.env);
   for (const { place, name, input } of rows.filter(isWrongConfig))
@@ -147,8 +169,13 @@ async function conclude({ config, base, rows, change }: FinishedGate, json: bool
       ...(warning === null ? [] : [warning]),
     ];
     const warned = warnings.flatMap((text) => hang("Warning: ", text, width())).map(colours.unsure);
+    const colour = isRefused ? colours.bad : colours.unsure;
+    const separator = overview.end.length > width() ? ";\n" : "; ";
+    const label = change === null ? [] : labelInWords(change);
     const lastLines = [
-      ciEnd(rows, colours) + (isRefused ? colours.bad : colours.unsure)(weaker),
+      ...footnotes,
+      ciEnd(rows, colours) + (weaker === "" ? "" : separator + colour(weaker)),
+      ...label.flatMap((text) => hang("", text, width())).map(colour),
       ...warned,
     ].join("\n");
     await print(`${lastLines}\n${files.length === 0 ? "" : reports}${annotations}`);
@@ -170,19 +197,13 @@ function titleOf({ file, checks, scenarios }: LoadedConfig): string {
   return `${plural(checks.length, "check")}${more} in ${displayPath(file)}`;
 }
 
-/** A longer name does not widen the column. */
-const NAME_COLUMNS_MAX = 20;
-
-function nameColumnsOf({ checks }: LoadedConfig): number {
-  return Math.max(0, ...checks.map(({ name }) => name.length).filter((length) => length <= NAME_COLUMNS_MAX));
-}
-
 /** These options do not decide the result of a single check. */
 const OF_WHOLE_RUN = [
   "base",
   "changed-only",
   "fail-fast",
   "fail-on-weaker",
+  "weaker-label",
   "cache",
   "no-cache",
   "format",
@@ -195,13 +216,6 @@ const OF_WHOLE_RUN = [
 function repeatedWords(given: Arguments): string[] {
   const flags = new Set([...given.flags].filter((flag) => !OF_WHOLE_RUN.includes(flag)));
   return givenWords({ ...given, flags }, OF_WHOLE_RUN);
-}
-
-/** Returns a progress line that names the check. */
-function progressOf({ index, name, maxDepth }: CiCheck, count: number): ProgressLine {
-  // maxDepth ends the search at a known depth, so an estimate of the remaining levels would be wrong.
-  const estimate = maxDepth === undefined;
-  return progressLine(process.stderr, { name: `check ${index + 1} of ${count}, ${name}`, estimate });
 }
 
 const VALIDATION_MS_MAX = 60_000;
@@ -243,12 +257,17 @@ function isWrongConfig({ input, isScenario }: CiRow): boolean {
   return code === EXIT.option || (code === EXIT.assumption && input?.result.failure?.kind !== "condition");
 }
 
-async function baseFor({ values, flags }: Arguments, config: LoadedConfig): Promise<Base | null> {
+async function baseFor(
+  { values, flags }: Arguments,
+  config: LoadedConfig,
+  { label }: WeakerRule,
+): Promise<Base | null> {
   const given = values.get("base")?.[0];
   const revision = given ?? baseOfEnvironment(process.env);
   if (revision !== null) return readBase(config, revision, given !== undefined, warn);
   for (const flag of ["changed-only", "fail-on-weaker"])
     if (flags.has(flag)) throw wrongOption(`--${flag} requires a base revision; add --base REVISION`);
+  if (label !== null) throw wrongOption("--weaker-label requires a base revision; add --base REVISION");
   return null;
 }
 

@@ -104,7 +104,7 @@ const CODES: Readonly<Record<Command, Codes>> = {
     [`${EXIT.ok}`, "every check that ran had the expected result"],
     [
       `${EXIT.different}`,
-      "a check had an unexpected result, passed vacuously or did not finish, or --fail-on-weaker applies",
+      "a check had an unexpected result, passed vacuously or did not finish, or --fail-on-weaker or --weaker-label applies",
     ],
     [`${EXIT.spec}`, "the configuration cannot be loaded"],
     [`${EXIT.option}`, "the configuration or an option is invalid"],

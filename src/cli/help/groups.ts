@@ -56,6 +56,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "expect",
     "fail-fast",
     "fail-on-weaker",
+    "weaker-label",
     "types",
     "strict",
     "allow-note",

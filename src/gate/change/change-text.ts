@@ -13,8 +13,10 @@ import type { Change } from "./change.ts";
 export interface GateChange {
   readonly revision: string;
   readonly changes: readonly Change[];
-  /** Whether the gate is weaker, and `--fail-on-weaker` is given. */
+  /** Whether the gate is weaker, and that fails the run. */
   readonly isRefused: boolean;
+  /** The label with which this pull request may weaken the gate; null if no label decides. */
+  readonly label: string | null;
 }
 
 /** A change, with what the checks have shown about it. */
@@ -52,19 +54,32 @@ export function changeLines(gate: GateChange, paint: Paint, width: number): stri
 }
 
 /** Returns the words that a weaker gate adds to the last line of a run; "" if it is not weaker. */
-export function weakerText({ changes, isRefused }: GateChange): string {
+export function weakerText({ changes, isRefused, label }: GateChange): string {
   const count = changes.filter(({ isWeaker }) => isWeaker).length;
   if (count === 0) return "";
-  return `; ${plural(count, "change")} may weaken the gate${isRefused ? ": FAILED (--fail-on-weaker)" : ""}`;
+  const failure = label === null ? ": FAILED (--fail-on-weaker)" : ": FAILED";
+  return `${plural(count, "change")} may weaken the gate${isRefused ? failure : ""}`;
+}
+
+/** Returns the sentence that names the label, if a label decides about a weaker gate. */
+export function labelInWords({ changes, isRefused, label }: GateChange): string[] {
+  if (label === null || !changes.some(({ isWeaker }) => isWeaker)) return [];
+  return [
+    isRefused
+      ? `To accept a weaker gate, add the label "${label}" to the pull request.`
+      : `The label "${label}" accepts a weaker gate.`,
+  ];
 }
 
 const TO_RUN_BRANCH = "Raise a bound, or add a check with the fault or parameter that this code needs.";
 
-export function branchWarnings({ branches: { notRun, unmeasured } }: ChangeReport): string[] {
-  const warnings: string[] = [];
+function notRunText(notRun: BranchCoverage["notRun"]): string {
   const places = [...new Set(notRun.map(({ file, line }) => `${file}:${line}`))];
-  if (places.length > 0)
-    warnings.push(`No check ran the changed code at ${listed(places)}. ${TO_RUN_BRANCH}`);
+  return `No check ran the changed code at ${listed(places)}. ${TO_RUN_BRANCH}`;
+}
+
+export function branchWarnings({ branches: { notRun, unmeasured } }: ChangeReport): string[] {
+  const warnings = notRun.length === 0 ? [] : [notRunText(notRun)];
   if (unmeasured.length > 0)
     warnings.push(
       `The changed code that ran is unknown for ${listed(unmeasured)}, because an earlier run did some of the work. To measure it, add --no-cache.`,
@@ -80,23 +95,26 @@ export function changeMarkdown(report: ChangeReport, bytesMax: number): string[]
   const more = shown.length < items.length ? [`- Further changes are left out here, ${WHY_LEFT_OUT}.`] : [];
   const list = items.length === 0 ? [] : [...shown, ...more, ""];
   const warnings = branchWarnings(report).flatMap((text) => [`**Warning:** ${escaped(text)}`, ""]);
-  return [`${escaped(title(report))}${items.length === 0 ? "." : ":"}`, "", ...list, ...warnings];
+  const label = labelInWords(report).flatMap((text) => [escaped(text), ""]);
+  return [`${escaped(title(report))}${items.length === 0 ? "." : ":"}`, "", ...list, ...label, ...warnings];
 }
 
-export function changeAnnotations({ changes, isRefused, branches, sourceRoot }: ChangeReport): Annotation[] {
-  const common = { command: null, sourceRoot };
-  const weaker = joined(changes.filter(({ isWeaker }) => isWeaker)).map(
-    (change): Annotation => ({
-      ...common,
-      level: isRefused ? "error" : "warning",
-      place: change.location,
-      title: "This change may weaken the gate",
-      message: changeText(change),
-    }),
-  );
+export function weakerAnnotations(report: ChangeReport): Annotation[] {
+  return joined(report.changes.filter(({ isWeaker }) => isWeaker)).map((change) => ({
+    level: report.isRefused ? "error" : "warning",
+    place: change.location,
+    title: "This change may weaken the gate",
+    message: [changeText(change), ...labelInWords(report)].join("\n"),
+    command: null,
+    sourceRoot: report.sourceRoot,
+  }));
+}
+
+/** All branches share one annotation, which stands at the first of them. */
+export function branchAnnotations({ branches: { notRun }, sourceRoot }: ChangeReport): Annotation[] {
+  if (notRun.length === 0) return [];
   const title = "No check ran this changed code";
-  const notRun = branches.notRun.map(
-    (place): Annotation => ({ ...common, level: "warning", place, title, message: TO_RUN_BRANCH }),
-  );
-  return [...weaker, ...notRun];
+  return [
+    { level: "warning", place: notRun[0], title, message: notRunText(notRun), command: null, sourceRoot },
+  ];
 }

@@ -9,19 +9,24 @@ import type { LookedUp } from "../run-check.ts";
 import { branchCoverage } from "./branches.ts";
 import type { ChangeReport, GateChange } from "./change-text.ts";
 import { gateChanges } from "./gate-changes.ts";
+import type { WeakerRule } from "./weaker-rule.ts";
 
 /** Returns null if there is no base, or if it cannot be read. */
 export async function gateChangeOf(
   base: Base | null,
   config: LoadedConfig,
   checks: readonly LookedUp[],
-  failsOnWeaker: boolean,
+  { fails, label }: WeakerRule,
 ): Promise<GateChange | null> {
   if (base === null) return null;
   if (base.config === null) {
-    if (!failsOnWeaker) return null;
+    // The pull request that adds the gate needs no label.
+    if (!fails || (label !== null && base.hasNoGate)) return null;
+    const cause = `cannot read the checks of ${base.revision}`;
     throw wrongOption(
-      `--fail-on-weaker cannot read the checks of ${base.revision}; give a base that has them`,
+      label === null
+        ? `--fail-on-weaker ${cause}; correct the cause above, or give another base`
+        : `--weaker-label ${cause}; correct the cause above, or add the label "${label}" to the pull request`,
     );
   }
   const unchanged = new Set(checks.flatMap(({ check, isUnchanged }) => (isUnchanged ? check.index : [])));
@@ -29,7 +34,8 @@ export async function gateChangeOf(
   return {
     revision: base.revision,
     changes,
-    isRefused: failsOnWeaker && changes.some(({ isWeaker }) => isWeaker),
+    label,
+    isRefused: fails && changes.some(({ isWeaker }) => isWeaker),
   };
 }
 

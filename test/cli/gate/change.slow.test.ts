@@ -1,6 +1,8 @@
 /** `dscheck ci --base`: the list of changes, a weaker gate, and the changed code that no check ran. */
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Change } from "../../../src/gate/change/change.ts";
+import type { Ran } from "../binary.ts";
 import type { Repository } from "../ci-repository.ts";
 import { configOf, LARGE, OVERFLOWING, QUEUE, queueRepository, SMALL, unwrapped } from "./queue.ts";
 
@@ -169,4 +171,68 @@ test("missing fairness is named with a caution", () => {
   const log = unwrapped(repository.ci(BASE).stdout);
   expect(log).toContain("Cause Finish is not declared fair.");
   expect(log).toContain("Declare an action fair only if the real system must take it");
+});
+
+test("a moved spec and its scenario are compared with their former selves, also in a hook", () => {
+  const repository = queueRepository([{}]);
+  const old = QUEUE.replace("      if", "      if (s.get(size) === 7) return s.set(size, 0);\n$&");
+  const layOut = (spec: string, text: string, scenario: string, specFromScenario: string): void => {
+    repository.write(spec, text);
+    repository.write(scenario, `spec: ${specFromScenario}\nsteps: [Put]\nexpect: holds\n`);
+    repository.write("dscheck.config.ts", configOf([{ spec }], { scenarios: [scenario] }));
+  };
+  layOut("queue.ts", old, "a.yaml", "queue.ts");
+  repository.commit("a branch that never runs");
+  repository.git("rm", "queue.ts", "a.yaml");
+  layOut("models/line.ts", old.replace("<= 2", "<= 9"), "models/a.yaml", "line.ts");
+  const { stdout } = repository.ci(BASE, { GIT_DIR: join(repository.directory, ".git") });
+  expect(stdout.split("\n\n")[0].split("\n")).toEqual([
+    "Changes since main",
+    "WEAKER  changed property Fits in models/line.ts: through fits",
+    "        changed file models/a.yaml: moved from a.yaml",
+    "        changed file models/line.ts: moved from queue.ts",
+  ]);
+  expect(stdout).toContain("2 of 2 checks as expected");
+  expect(stdout).not.toContain("No check ran");
+});
+
+/** Runs the gate as the workflow of `init` does. */
+function onEvent(repository: Repository, event: object): Ran {
+  repository.write("event.json", JSON.stringify(event));
+  const environment = { ...GITHUB, GITHUB_BASE_REF: "main", GITHUB_EVENT_PATH: "event.json" };
+  return repository.ci(["--weaker-label", "weaker-gate"], environment);
+}
+
+const pullRequest = (...names: string[]) => ({ pull_request: { labels: names.map((name) => ({ name })) } });
+
+test("a pull request that weakens the gate fails without the label, which the failure names", () => {
+  const repository = queueRepository([LARGE, SMALL]);
+  repository.write("dscheck.config.ts", configOf([LARGE]));
+  const { code, stdout } = onEvent(repository, pullRequest("no-weaker-gate"));
+  expect(code).toBe(1);
+  expect(stdout).toContain('FAILED\nTo accept a weaker gate, add the label "weaker-gate"');
+  expect(stdout).toMatch(/^::error .*removed check small%0A.*"weaker-gate"/m);
+  expect(repository.read("dscheck-report/summary.md")).toContain("add the label");
+  expect(onEvent(repository, pullRequest("Weaker-Gate"))).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^::warning .*removed check small/m),
+  });
+  expect(onEvent(repository, { ref: "refs/heads/main" }).code).toBe(0);
+  expect(repository.ci(["--weaker-label", "a"], { GITHUB_EVENT_PATH: "" }).code).toBe(151);
+});
+
+test("a new gate needs no label, unless it takes the place of another configuration", () => {
+  const repository = queueRepository([LARGE]);
+  const afterMove = (from: string, to: string): Ran => {
+    repository.git("clean", "--force");
+    repository.git("mv", from, to);
+    repository.commit("move");
+    repository.write("dscheck.config.ts", configOf([LARGE]));
+    return onEvent(repository, pullRequest());
+  };
+  expect(afterMove("dscheck.config.ts", "dscheck.config.js")).toMatchObject({
+    code: 151,
+    stderr: expect.stringContaining('add the label "weaker-gate"'),
+  });
+  expect(afterMove("dscheck.config.js", "notes.txt").code).toBe(0);
 });

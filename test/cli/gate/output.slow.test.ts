@@ -3,14 +3,16 @@ import { describe, expect, test } from "vitest";
 import { dscheck } from "../binary.ts";
 import { configOf, LARGE, OVERFLOWING, QUEUE, queueRepository, SMALL, unwrapped } from "./queue.ts";
 
-test("a pass takes one line with its assumptions, and a name selects a check", () => {
+test("a pass takes one line above its assumptions, and a name selects a check", () => {
   const repository = queueRepository([LARGE, SMALL]);
   repository.write("queue.ts", QUEUE.replace("const size", 'm.assume("items are alike");\nconst size'));
   const { code, stdout } = repository.ci(["large"]);
-  expect(stdout.split("\n").slice(1, 3)).toEqual([
-    expect.stringMatching(
-      /^ok {6}large {2}holds-within, 5 states, .* ASSUMED, not checked: items are alike\.$/,
-    ),
+  expect(stdout.split("\n").slice(1, 7)).toEqual([
+    expect.stringMatching(/^ok {6}large {2}holds within bounds +5 states +[\d.]+ s$/),
+    "",
+    "In large:",
+    "  ASSUMED, not checked: items are alike.",
+    "",
     "1 of 2 checks as expected, 1 not run",
   ]);
   expect(code).toBe(0);
@@ -37,7 +39,7 @@ describe("an action that is never enabled, and a vacuous property", () => {
     const repository = queueRepository([SMALL, LARGE]);
     for (const word of ["small", "--fail-fast"]) {
       const { code, stdout } = repository.ci([word], { GITHUB_ACTIONS: "true" });
-      expect(stdout).toContain(
+      expect(unwrapped(stdout)).toContain(
         "TakeTwo is never enabled here, but large covers it. FullIsEven is vacuous here",
       );
       expect(stdout).not.toContain("::error");

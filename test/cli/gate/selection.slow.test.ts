@@ -81,5 +81,5 @@ test("a search that is too large gets a smaller setting, and --fail-fast still r
 
 test("simulations run first if the checks share a time limit", () => {
   configure({}, { simulate: true, maxStates: 50 });
-  expect(run(FINAL, "ci --max-seconds 600 --no-cache")[1]).toMatch(/NOTHING FOUND.* ok spec.ts holds/);
+  expect(run(FINAL, "ci --max-seconds 600 --no-cache")[1]).toMatch(/nothing found.* ok spec.ts holds/);
 });

@@ -161,8 +161,8 @@ test("dscheck ci caches a reduced search apart from an ordinary one, and refuses
     const { stdout, stderr } = dscheck(["ci"], scratch.directory);
     return inOneLine(stdout + stderr);
   };
-  expect(ci("reduce: true")).toMatch(/4 sets of states.*NOT CHECKED/);
-  expect(ci("reduce: true")).toContain("4 sets of states, result from the cache");
+  expect(ci("reduce: true")).toMatch(/4 sets .*NOT CHECKED/s);
+  expect(ci("reduce: true")).toMatch(/4 sets +cached/);
   expect(ci("")).toContain("10 states");
   expect(ci("reduce: true, counts: { distinct: 2 }")).toContain('remove "counts" or "reduce"');
 });
