@@ -17,14 +17,15 @@ test("init writes a project into a new directory, and says what comes next", () 
   const { code, stdout, stderr } = run("init", "new project");
   expect([code, stderr]).toEqual([0, ""]);
   expect(stdout).toBe(`Wrote
-  package.json                   adds dscheck 0.8.0 and a "check" script
-  vendor/dscheck-0.8.0.tgz       a copy of dscheck, which the project installs
-  specs/lock-service.ts          an example spec: a lock that expires
-  dscheck.config.ts              the checks that dscheck ci runs
-  README.md                      explains the checks, and how to extend them
-  .github/workflows/dscheck.yml  runs dscheck ci in GitHub Actions
-  tsconfig.json                  TypeScript settings for your editor
-  .gitignore                     keeps installed packages and reports out of git
+  package.json                           adds dscheck 0.8.0 and a "check" script
+  vendor/dscheck-0.8.0.tgz               the copy of dscheck to install
+  specs/lock-service.ts                  an example spec: a lock that expires
+  dscheck.config.ts                      the checks that dscheck ci runs
+  README.md                              explains how to run and extend checks
+  .github/workflows/dscheck.yml          runs dscheck ci in GitHub Actions
+  .github/workflows/nightly-dscheck.yml  takes new random walks every night
+  tsconfig.json                          TypeScript settings for your editor
+  .gitignore                             keeps packages and reports out of git
 
 Next
   cd ${shellWord("new project")}

@@ -3,7 +3,13 @@ import { dirname } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { parse } from "yaml";
 import { type Location, locationOf } from "../../src/cli/init/location.ts";
-import { workflowLacks, workflowPath, workflowText } from "../../src/cli/init/workflow.ts";
+import {
+  nightlyPath,
+  nightlyText,
+  workflowLacks,
+  workflowPath,
+  workflowText,
+} from "../../src/cli/init/workflow.ts";
 import { git } from "../../src/command/git.ts";
 import { IS_WINDOWS, NO_GIT } from "../support/platform.ts";
 import { Scratch } from "./binary.ts";
@@ -25,7 +31,7 @@ test.each([
   IS_WINDOWS ? ["!it's #1 [a]", "./!it's #1 \\[a]"] : ["!it's: #1 [a]*", "./!it's: #1 \\[a]\\*"],
 ])("the workflow installs, checks, caches and reports in the folder %s", (folder, pattern) => {
   const location = project(folder);
-  const text = workflowText(location, true);
+  const text = workflowText(location);
   const cache = { with: { path: `${pattern}/node_modules/.cache/dscheck` } };
   expect(parse(text).jobs.check.steps.slice(2)).toMatchObject([
     { run: "npm ci", "working-directory": folder },
@@ -40,7 +46,7 @@ test.each([
 test("projects with similar folders have different workflows, jobs and cache keys", () => {
   const names = [".", "a/b", "a-b", "a.b", "a b", "a,b", "仕様", "模型"].flatMap((folder) => {
     const location = project(folder);
-    const { name, steps } = parse(workflowText(location, true)).jobs.check;
+    const { name, steps } = parse(workflowText(location)).jobs.check;
     return [workflowPath(location).replaceAll("../", ""), name, steps[3].with.key];
   });
   expect([...new Set(names)]).toEqual(names);
@@ -58,9 +64,7 @@ test.each([
   scratch.write(file, text);
   const location = project("apps/spec");
   expect(location).toMatchObject({ manager: { name }, lockFolder });
-  expect(parse(workflowText(location, true)).jobs.check.steps[2]["working-directory"] ?? ".").toBe(
-    lockFolder,
-  );
+  expect(parse(workflowText(location)).jobs.check.steps[2]["working-directory"] ?? ".").toBe(lockFolder);
 });
 
 test("a folder that the repository ignores keeps its workflow", () => {
@@ -78,7 +82,7 @@ test("a user's workflow counts only for the folder that it checks", () => {
 
 test("a new workflow asks GitHub for the default branch, and an existing one for the wrong branch is reported", () => {
   const location = project(".");
-  const { on, jobs } = parse(workflowText(location, true));
+  const { on, jobs } = parse(workflowText(location));
   expect(on.push.branches).toEqual(["**"]);
   expect(jobs.check.if).toContain("github.ref_name == github.event.repository.default_branch");
   const lacksOn = (branch: string): string | null => {
@@ -89,16 +93,21 @@ test("a new workflow asks GitHub for the default branch, and an existing one for
   expect(lacksOn("trunk")).toContain("checks only pushes to main");
 });
 
-test("a project with simulations gets a scheduled job with a new seed and a larger budget", () => {
+test("a project with simulations gets a scheduled workflow with a new seed and a larger budget", () => {
   const location = project("spec");
-  const { on, jobs } = parse(workflowText(location, true));
+  const { on, jobs } = parse(nightlyText(location));
   expect(on.schedule).toHaveLength(1);
-  expect(jobs.check.if).toMatch(/^github.event_name != 'schedule' &&/);
-  expect(jobs.explore.if).toBe("github.event_name == 'schedule'");
   expect(jobs.explore.steps.at(-2)).toEqual({
     run: expect.stringMatching(/dscheck ci --seed \$\{\{ github.run_number }} --effort 5 /),
     "working-directory": "spec",
   });
-  const plain = parse(workflowText(location, false));
-  expect([plain.on.schedule, Object.keys(plain.jobs)]).toEqual([undefined, ["check"]]);
+  scratch.write(`spec/${nightlyPath(location)}`, nightlyText(location));
+  expect(workflowPath(location)).toBe("../.github/workflows/dscheck-spec.yml");
+});
+
+test("the gate's workflow has no schedule, and runs again when a label changes", () => {
+  expect(parse(workflowText(project("."))).on).toEqual({
+    push: { branches: ["**"] },
+    pull_request: { types: ["opened", "synchronize", "reopened", "labeled", "unlabeled"] },
+  });
 });

@@ -152,7 +152,7 @@ test(
     expect(ran(project, "npm", ...command.split(" ").slice(1), ...QUIET).code).toBe(0);
     expect(ran(project, "npm", "ci", ...QUIET).code).toBe(0);
     const again = ran(project, "npx", "--no-install", "dscheck", "init").stdout;
-    expect(again).toContain("package.json                   no change needed");
+    expect(again).toMatch(/package\.json +no change needed/);
     expect(again).not.toContain("npm install");
   },
   INSTALL_MS,
@@ -188,6 +188,8 @@ Next
   for (const [name, text] of Object.entries(present)) expect(read(name)).toBe(text);
   expect(read("specs/lock-service.ts")).toContain("defineSpec");
   expect(existsSync(at("README.md"))).toBe(false);
+  // This configuration has no simulation.
+  expect(readdirSync(at(".github/workflows"))).toEqual(["dscheck.yml"]);
 });
 
 test.each([[[]], [["--pattern", "raft"]], [["--pattern", "lease"]]])(
@@ -260,6 +262,12 @@ test("a second time it writes nothing", () => {
   expect(WRITTEN.map((path) => read(path))).toEqual(texts);
 });
 
+test("a workflow with a schedule is reported, and gets no second nightly job", () => {
+  scratch.write(".github/workflows/dscheck.yml", "on:\n  pull_request:\n  schedule:\nrun: npx dscheck ci\n");
+  expect(init().stdout).toContain("has a schedule");
+  expect(readdirSync(at(".github/workflows"))).toEqual(["dscheck.yml"]);
+});
+
 interface Step {
   readonly uses?: string;
   readonly run?: string;
@@ -275,12 +283,23 @@ interface Workflow {
 }
 
 test.each([
-  [null, ["npm ci", "npx --no -- dscheck ci --max-seconds 1500"]],
+  [null, ["npm ci", "npx --no -- dscheck ci --max-seconds 1500 --weaker-label weaker-gate"]],
   [
     "pnpm-lock.yaml",
-    ["corepack enable", "pnpm install --frozen-lockfile", "pnpm exec dscheck ci --max-seconds 1500"],
+    [
+      "corepack enable",
+      "pnpm install --frozen-lockfile",
+      "pnpm exec dscheck ci --max-seconds 1500 --weaker-label weaker-gate",
+    ],
   ],
-  ["yarn.lock", ["corepack enable", "yarn install --immutable", "yarn run dscheck ci --max-seconds 1500"]],
+  [
+    "yarn.lock",
+    [
+      "corepack enable",
+      "yarn install --immutable",
+      "yarn run dscheck ci --max-seconds 1500 --weaker-label weaker-gate",
+    ],
+  ],
 ])("the workflow runs the checks with the package manager of the project (%s)", (lockFile, commands) => {
   if (lockFile !== null) scratch.write(lockFile, "");
   scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.8.0" } }');

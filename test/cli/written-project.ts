@@ -7,6 +7,7 @@ export const WRITTEN = [
   "dscheck.config.ts",
   "README.md",
   ".github/workflows/dscheck.yml",
+  ".github/workflows/nightly-dscheck.yml",
   "tsconfig.json",
   ".gitignore",
 ];

@@ -17,7 +17,7 @@ import { type InitFile, initFiles, type Project } from "./init-files.ts";
 import { locationOf } from "./location.ts";
 import { startOf } from "./start.ts";
 import { tlaStart } from "./tla-start.ts";
-import { ROOT_WORKFLOW } from "./workflow.ts";
+import { ROOT_NIGHTLY, ROOT_WORKFLOW } from "./workflow.ts";
 
 const NEVER_RUN =
   "GitHub does not run workflows in a subfolder; move your changes to the workflow at the repository's root, and delete this file";
@@ -61,7 +61,8 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   steps.push([`${run} dscheck ci`, "run all checks in dscheck.config.ts"]);
   const wrote = written.map(({ path, what }) => [path, what]);
   const kept = left.map(({ path, lacks }) => [path, lacks ?? "no change needed"]);
-  if (project.folder !== "." && has(ROOT_WORKFLOW)) kept.push([ROOT_WORKFLOW, NEVER_RUN]);
+  if (project.folder !== ".")
+    for (const path of [ROOT_WORKFLOW, ROOT_NIGHTLY].filter(has)) kept.push([path, NEVER_RUN]);
   const outside = written.filter(({ path }) => path.startsWith("../"));
   const lines = [
     ...section("Wrote", wrote),

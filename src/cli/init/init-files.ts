@@ -8,7 +8,7 @@ import { configLacks } from "./existing-config.ts";
 import type { Location } from "./location.ts";
 import { readmePath, readmeText } from "./readme.ts";
 import type { Start } from "./start.ts";
-import { workflowLacks, workflowPath, workflowText } from "./workflow.ts";
+import { nightlyPath, nightlyText, workflowLacks, workflowPath, workflowText } from "./workflow.ts";
 
 export interface InitFile {
   /** Relative to the project, with slashes. */
@@ -60,7 +60,7 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
           {
             path: dscheck.file,
             content: packed,
-            what: "a copy of dscheck, which the project installs",
+            what: "the copy of dscheck to install",
             lacks: (present: Buffer) =>
               present.equals(packed())
                 ? null
@@ -75,16 +75,7 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
       lacks: (present) => configLacks(present.toString(), start.spec),
     },
     ...readmeFiles(project, start),
-    {
-      path: workflowPath(project),
-      content: () =>
-        workflowText(
-          project,
-          /\bsimulate: true/.test(textsIn(directory)("dscheck.config.ts") || start.config),
-        ),
-      what: "runs dscheck ci in GitHub Actions",
-      lacks: (present) => workflowLacks(present.toString(), project),
-    },
+    ...workflowFiles(project, start),
     {
       path: "tsconfig.json",
       content: () => jsonText(TSCONFIG),
@@ -97,7 +88,7 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
     {
       path: ".gitignore",
       content: () => IGNORED.map((line) => `${line}\n`).join(""),
-      what: "keeps installed packages and reports out of git",
+      what: "keeps packages and reports out of git",
       lacks: (present) => {
         const lines = present
           .toString()
@@ -112,10 +103,31 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
   ];
 }
 
+/** A project that already has its workflow gets no nightly one, because it may have such a job, or want none. */
+function workflowFiles(project: Project, start: Start): InitFile[] {
+  const textOf = textsIn(project.directory);
+  const lacks = (present: Buffer): string | null => workflowLacks(present.toString(), project);
+  const gate = {
+    path: workflowPath(project),
+    content: () => workflowText(project),
+    what: "runs dscheck ci in GitHub Actions",
+    lacks,
+  };
+  const nightly = {
+    path: nightlyPath(project),
+    content: () => nightlyText(project),
+    what: "takes new random walks every night",
+    lacks,
+  };
+  const exists = ({ path }: InitFile): boolean => existsSync(join(project.directory, path));
+  const hasWalks = /\bsimulate: true/.test(textOf("dscheck.config.ts") || start.config);
+  return exists(nightly) || (hasWalks && !exists(gate)) ? [gate, nightly] : [gate];
+}
+
 /** A project with its own configuration gets no README, because that would describe other checks. */
 function readmeFiles({ directory, manager }: Project, start: Start): InitFile[] {
   if (existsSync(join(directory, "dscheck.config.ts"))) return [];
-  const what = "explains the checks, and how to extend them";
+  const what = "explains how to run and extend checks";
   return [
     { path: readmePath(directory), content: () => readmeText(start, manager.run), what, lacks: () => null },
   ];

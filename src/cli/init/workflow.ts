@@ -1,4 +1,4 @@
-/** The GitHub workflow of a project. GitHub reads workflows only at the repository's root, so each project has a file there. */
+/** The GitHub workflows of a project. GitHub reads workflows only at the repository's root, so each project has its files there. */
 import { createHash } from "node:crypto";
 import { join, posix } from "node:path";
 import { namesIn } from "../../command/files.ts";
@@ -10,15 +10,29 @@ import type { Location } from "./location.ts";
 const WORKFLOWS = ".github/workflows";
 /** The workflow of a project at the repository's root. */
 export const ROOT_WORKFLOW = `${WORKFLOWS}/dscheck.yml`;
+/** A suffix could give the name of another folder's workflow. */
+const NIGHTLY_PREFIX = "nightly-";
+export const ROOT_NIGHTLY = `${WORKFLOWS}/${NIGHTLY_PREFIX}dscheck.yml`;
+
+/** A pull request with this label may weaken the gate. */
+export const WEAKER_LABEL = "weaker-gate";
 
 /** Returns the workflow's path, relative to the project. Prefers a workflow that already checks the subfolder. */
 export function workflowPath({ root, folder }: Location): string {
   if (folder === ".") return ROOT_WORKFLOW;
   const textOf = textsIn(join(root, WORKFLOWS));
   const present = namesIn(join(root, WORKFLOWS))
-    .filter((name) => /\.ya?ml$/.test(name))
+    .filter((name) => /\.ya?ml$/.test(name) && name !== `${nightlyName(folder)}.yml`)
     .find((name) => RUNS_DSCHECK.test(textOf(name)) && worksIn(textOf(name), folder));
   return posix.relative(folder, `${WORKFLOWS}/${present ?? `${workflowName(folder)}.yml`}`);
+}
+
+export function nightlyPath({ folder }: Location): string {
+  return posix.relative(folder, `${WORKFLOWS}/${nightlyName(folder)}.yml`);
+}
+
+function nightlyName(folder: string): string {
+  return NIGHTLY_PREFIX + workflowName(folder);
 }
 
 const RUNS_DSCHECK = /^[^#\n]*(?:dscheck(?:@\S+)? ci|uses: .*dscheck)/m;
@@ -30,6 +44,8 @@ export function workflowLacks(text: string, { root, folder }: Location): string 
     return `has no "working-directory: ${yamlText(folder)}"; add it, or rename the file and run dscheck init again`;
   if (text.includes("branches: [main]") && !mayDefaultToMain(root))
     return 'checks only pushes to main; name your default branch in "branches"';
+  if (/^ +schedule:/m.test(text) && /^ +pull_request:/m.test(text))
+    return "has a schedule, so GitHub may disable it in an idle repository; to get two separate workflows, delete it and run dscheck init again";
   return null;
 }
 
@@ -56,8 +72,7 @@ function workflowName(folder: string): string {
   return ["dscheck", ...words, hash].join("-");
 }
 
-/** `hasWalks`: whether the project's configuration has a simulation, for which the workflow gets a scheduled job. */
-export function workflowText(location: Location, hasWalks: boolean): string {
+export function workflowText(location: Location): string {
   const { folder, manager } = location;
   const name = workflowName(folder);
   const cache = pathInput(folder, "node_modules/.cache/dscheck");
@@ -68,14 +83,15 @@ on:
   push:
     branches: ["**"]
   pull_request:
-${hasWalks ? SCHEDULE : ""}
+    types: [opened, synchronize, reopened, labeled, unlabeled]
+
 permissions:
   contents: read
 
 jobs:
   check:
     # Check pull requests, and pushes to the default branch.
-    if: github.event_name != 'schedule' && (github.event_name != 'push' || github.ref_name == github.event.repository.default_branch)
+    if: github.event_name != 'push' || github.ref_name == github.event.repository.default_branch
     # A skipped job counts as passed. With the event in the name, a skipped push cannot satisfy a required check.
     name: ${name} on \${{ github.event_name }}
     runs-on: ubuntu-latest
@@ -92,27 +108,34 @@ ${setUpSteps(location)}
           restore-keys: ${name}-
       # Keep --max-seconds below timeout-minutes, so that dscheck has time to save an unfinished search.
       # The next run resumes that search from the cache.
-${runStep(`${manager.runInstalled ?? manager.run} dscheck ci --max-seconds 1500`, folder)}
+      # A pull request that may weaken the checks fails, unless it has the label ${WEAKER_LABEL}.
+${runStep(`${manager.runInstalled ?? manager.run} dscheck ci --max-seconds 1500 --weaker-label ${WEAKER_LABEL}`, folder)}
       - uses: actions/cache/save@v5
         if: \${{ !cancelled() }} # save the cache even if a check failed
         with:
           path: ${cache}
           key: ${key}
 ${uploadStep(folder)}
-${hasWalks ? scheduledJob(location) : ""}`;
+`;
 }
 
-const SCHEDULE = `  schedule:
-    - cron: "17 3 * * *"
-`;
-
-function scheduledJob(location: Location): string {
+export function nightlyText(location: Location): string {
   const { folder, manager } = location;
   const flags = `--seed \${{ github.run_number }} --effort 5 --max-seconds 6900`;
-  return `
-  # The job above always takes the same random walks. This one takes new walks every night, and five times as many.
+  return `# The checks of pull requests always take the same random walks. This takes new walks every night, and five times as many.
+# Keep it in its own file: in a public repository, GitHub disables a scheduled workflow after 60 days without activity.
+name: ${nightlyName(folder)}
+
+on:
+  schedule:
+    - cron: "17 3 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
   explore:
-    if: github.event_name == 'schedule'
     name: ${workflowName(folder)} with a new seed
     runs-on: ubuntu-latest
     timeout-minutes: 120
