@@ -34,6 +34,7 @@ export default defineConfig({
       { text: "Manual", link: "/docs/" },
       { text: "Reference", link: "/reference/commands" },
       { text: "Specs", link: "/specs/" },
+      { text: "Architecture", link: "/ARCHITECTURE" },
       { text: "Changelog", link: "/CHANGELOG" },
       { text: "Contributing", link: "/CONTRIBUTING" },
     ],

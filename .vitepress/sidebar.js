@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Makes the sidebar from the index of the manual: a group for each heading, and an item for each row of its table. An item shows
+ * Makes the sidebar from the indexes of the manual: a group for each heading, and an item for each row of its table. An item shows
  * the title of its page. The generated pages have no rows, because they have no files to link to.
  */
 import { readText } from "./links.js";
@@ -13,10 +13,18 @@ const GENERATED = "Generated reference";
  * @returns {{ text: string, items: { text: string, link: string }[] }[]}
  */
 export function sidebarOf(root) {
-  const [, ...sections] = readText(root, "docs/README.md").split(/^## /m);
+  return ["docs", "docs/internals"].flatMap((folder) => groupsOf(root, folder));
+}
+
+/**
+ * @param {string} root
+ * @param {string} folder The folder whose README is an index.
+ */
+function groupsOf(root, folder) {
+  const [, ...sections] = readText(root, `${folder}/README.md`).split(/^## /m);
   return sections.map((section) => {
     const heading = section.slice(0, section.indexOf("\n"));
-    const written = [...section.matchAll(/^\| \[.*?\]\((.*?)\)/gm)].map(([, to]) => `docs/${to}`);
+    const written = [...section.matchAll(/^\| \[.*?\]\((.*?)\)/gm)].map(([, to]) => `${folder}/${to}`);
     const pages =
       heading === GENERATED
         ? Object.entries(REFERENCE_TITLES)

@@ -16,7 +16,7 @@ function siteWith(files: Record<string, string>) {
 test("no document has a dead link, and the site and its sidebar have every page of the manual", () => {
   const { files, deadLinks } = siteOf(ROOT);
   expect(deadLinks).toEqual([]);
-  const pages = PAGES.filter((page) => page !== "docs/README.md");
+  const pages = PAGES.filter((page) => !page.endsWith("/README.md"));
   expect(pages.filter((page) => !files.has(page))).toEqual([]);
   const listed = sidebarOf(ROOT).flatMap(({ items }) => items.map(({ link }) => link.slice(1)));
   expect(listed.sort()).toEqual([...pages, ...Object.keys(REFERENCE_TITLES)].sort());

@@ -1,6 +1,6 @@
 name: release
 
-# A tag such as v1.2.3 publishes that version. CONTRIBUTING.md says what is needed once.
+# A tag such as v1.2.3 publishes that version. docs/internals/maintaining.md says what is needed once.
 on:
   push:
     tags: ["v*"]
