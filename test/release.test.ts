@@ -4,6 +4,7 @@ import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { parse } from "yaml";
+import { ENGINE } from "../src/formats.ts";
 import { cleanEnvironment, ROOT, Scratch } from "./cli/binary.ts";
 import { NO_SHELL_SCRIPTS } from "./support/platform.ts";
 
@@ -38,8 +39,16 @@ test("each release in the changelog opens with at most five highlights, and then
     const [, title, highlights, next] = release.split("\n\n");
     expect(title).toBe("Highlights:");
     expect(highlights.match(/^- /gm)!.length).toBeLessThanOrEqual(5);
-    expect(next).toMatch(/^To upgrade:$|no upgrade steps/);
+    expect(next).toMatch(/^To upgrade, .*UPGRADING\.md#from-|no upgrade steps/);
+    for (const heading of release.match(/^### .*/gm) ?? []) expect(heading).toBe("### Corrected verdicts");
   }
+});
+
+test("the upgrade page has steps from every earlier release, and today's engine number", () => {
+  const [, ...earlier] = readFileSync(join(ROOT, "CHANGELOG.md"), "utf8").match(/(?<=^## )[\d.]+/gm)!;
+  const page = readFileSync(join(ROOT, "docs/UPGRADING.md"), "utf8");
+  expect(page.match(/(?<=^## From )[\d.]+/gm)).toEqual(earlier);
+  expect(/^\| engine \|.* (\d+) \|$/m.exec(page)?.[1]).toBe(String(ENGINE));
 });
 
 interface Job {
