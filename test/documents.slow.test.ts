@@ -92,10 +92,16 @@ test.each(LARGE_SAMPLES)("a page has the large sample %s", (words) => {
   expect(pages.some(({ text }) => text.includes(`$ npx dscheck ${words}\n`))).toBe(true);
 });
 
-test.for(["README.md", "docs/guides/FROM-A-PAPER.md"])("the code in %s is from the paper's Raft", (name) => {
+test("the code in FROM-A-PAPER.md is from the paper's Raft", () => {
   const code = (text: string): string => text.replaceAll(/\/\/.*|\s/g, "");
-  const [, shown] = /```ts\n(.*?)```/s.exec(pageOf(name).text)!;
+  const [, shown] = /```ts\n(.*?)```/s.exec(pageOf("docs/guides/FROM-A-PAPER.md").text)!;
   expect(code(readFileSync(join(ROOT, "examples/paper/raft.ts"), "utf8"))).toContain(code(shown!));
+});
+
+test("the spec in README.md holds once its votes are persistent", ({ onTestFinished }) => {
+  const project = new DocumentProject(pages[0]!.text.replace("persistent: false", "persistent: true"));
+  onTestFinished(() => project.remove());
+  expect(project.check(["election.ts", "--faults", "restart=1"]).verdict).toBe("holds-within");
 });
 
 test("the driver in REAL-CODE.md is the one that its commands run", () => {

@@ -19,9 +19,9 @@ test("Raft holds with five nodes", () => {
   });
 });
 
-test("the paper's Raft prints the README's sample", () => {
+test("the paper's Raft prints the sample of its guide", () => {
   const words = "examples/paper/raft.ts --set maxTerm=any --faults restart=any";
-  expectReadmeOutput(words, clone.run(`${DSCHECK} ${words}`).stdout);
+  expectReadmeOutput(words, clone.run(`${DSCHECK} ${words}`).stdout, "docs/guides/FROM-A-PAPER.md");
 });
 
 test("reproduce finds the trace of the README's picture", () => {

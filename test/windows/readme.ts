@@ -12,10 +12,10 @@ export function readmeWordsFor(spec: string): string {
   return (line ?? expect.fail(`README.md has no command for ${spec}`)).replace("npx dscheck ", "");
 }
 
-/** Expects every line that the README shows for `npx dscheck WORDS`. */
-export function expectReadmeOutput(words: string, stdout: string): void {
-  const [, rest] = README.split(`\n$ npx dscheck ${words}\n`);
-  expect(rest, `the sample of ${words} in README.md`).toBeDefined();
+/** Expects every line that the README, or another page, shows for `npx dscheck WORDS`. */
+export function expectReadmeOutput(words: string, stdout: string, page = "README.md"): void {
+  const [, rest] = readFileSync(join(ROOT, page), "utf8").split(`\n$ npx dscheck ${words}\n`);
+  expect(rest, `the sample of ${words} in ${page}`).toBeDefined();
   const shown = rest.slice(0, rest.indexOf("\n```")).split("\n");
   for (const line of shown) if (line !== "[...]") expect(stdout).toContain(`${line}\n`);
 }
