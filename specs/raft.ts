@@ -1,21 +1,38 @@
 /**
  * Raft: leader election and log replication among a fixed set of servers.
  *
- * Read plain/raft.ts first: it is the same protocol in one file. This spec adds lemmas, seeded bugs and liveness.
+ * To read the protocol as its paper states it, open ../examples/paper/raft.ts. To edit a copy, take plain/raft.ts.
+ * This file assembles the full model, with lemmas, seeded bugs and liveness. raft/handlers.ts declares these actions:
+ *
+ *   action                       what happens                            transition function in raft/protocol.ts
+ *   Timeout                      a server starts an election             candidate
+ *   HandleRequestVote            a server grants or refuses its vote     onRequestVote
+ *   HandleRequestVoteResponse    a candidate counts a vote, and may win  onRequestVoteResponse
+ *   ClientRequest                a leader appends an entry               withEntry
+ *   HandleAppendEntries          a follower stores or rejects an entry   onAppendEntries
+ *   HandleAppendEntriesResponse  a leader counts a copy, and may commit  onAppendEntriesResponse
+ *   HandleHeartbeat              a follower learns the commit index      followed
+ *
+ * Some parameters add actions:
+ *
+ *   Restart                                            a fault               this file
+ *   StepDown, Retry                                    faults                raft/giving-up.ts
+ *   AdoptTerm, BecomeLeader, AdvanceCommit             if a shortcut is off  raft/cluster/later-actions.ts
+ *   SendAppendEntries, SendHeartbeat                   if a shortcut is off  raft/cluster/later-actions.ts
+ *   CalmDown, CalmTimeout, CalmRetry, RefuseHeartbeat  with calm=true        raft/liveness.ts
  *
  * Source: Ongaro, Ousterhout, "In search of an understandable consensus algorithm (extended version)", 2014, figure 2
  * and sections 5.1 to 5.5. Figure and section numbers below refer to this paper.
  *
- * raft/server.ts defines the server state and the messages, raft/protocol.ts the rules, raft/sending.ts what a leader
- * sends, raft/handlers.ts the actions, and raft/properties.ts the invariants and reachability goals. raft-modules.ts
- * adds membership changes, snapshots, sessions and reads. The model has no clocks: any server that is not a leader may
- * time out at any time.
+ * raft/server.ts defines the server state and the messages, raft/sending.ts what a leader sends, and raft/properties.ts
+ * the invariants and reachability goals. raft-modules.ts adds membership changes, snapshots, sessions and reads. The
+ * model has no clocks: any server that is not a leader may time out at any time.
  *
  * Network: a bag. Messages arrive in any order, late, or never. A message may stay in flight forever, so loss alone
  * adds no new behaviour; the `loss` budget is meant to be combined with `retry`.
  *
- * Reductions omit or merge steps without hiding a violation. raft/reductions.ts gives the argument for each, and the
- * parameter `unreduced` switches one or all off. A reduction also switches off automatically if a seeded bug
+ * Shortcuts omit or merge steps without hiding a violation. raft/reductions.ts gives the argument for each, and the
+ * parameter `unreduced` switches one or all off. A shortcut also switches off automatically if a seeded bug
  * (raft/bugs.ts) or a fault invalidates its argument.
  *
  * Abstractions that omit behaviours:

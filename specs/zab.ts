@@ -1,14 +1,38 @@
 /**
  * Zab: ZooKeeper's atomic broadcast, from the choice of a leader to the delivery of transactions.
  *
+ * To read the protocol as its paper states it, open ../examples/paper/zab.ts. To edit a copy, take plain/zab.ts.
+ * This file assembles the full model, with elections, versions of the protocol, lemmas, liveness and seeded bugs.
+ * zab/ensemble.ts declares most actions. An action in capitals receives the message of that name.
+ *
+ *   action      what happens                                            transition function
+ *   Lead        a server becomes a prospective leader                   zab/ensemble.ts
+ *   Join        a follower connects, and sends its accepted epoch       zab/ensemble.ts
+ *   CEPOCH      the leader collects epochs, and proposes a higher one   onCEPOCH in zab/protocol.ts
+ *   NEWEPOCH    a follower accepts that epoch, and sends its history    onNEWEPOCH in zab/protocol.ts
+ *   ACKEPOCH    the leader selects the most recent history of a quorum  onACKEPOCH in zab/protocol.ts
+ *   NEWLEADER   a follower stores that history                          onNEWLEADER in zab/protocol.ts
+ *   ACKLD       the leader commits the history once a quorum has it     onACKLD in zab/protocol.ts
+ *   COMMITLD    a follower delivers the history                         onCOMMITLD in zab/protocol.ts
+ *   Request     the leader appends a transaction, and proposes it       propose in zab/protocol.ts
+ *   PROPOSE     a follower stores the transaction                       onPROPOSE in zab/protocol.ts
+ *   ACK         the leader commits it once a quorum has it              onACK in zab/protocol.ts
+ *   COMMIT      a follower delivers it                                  onCOMMIT in zab/protocol.ts
+ *   Disconnect  a connection breaks                                     zab/connections.ts
+ *
+ * Other actions depend on the parameters:
+ *
+ *   Restart, GiveUp, Elect, Propose, Follow, StopFollowing  zab/ensemble.ts
+ *   FollowerNotices, LeaderNotices                          zab/connections.ts
+ *   Hear                                                    zab/votes.ts
+ *   ProceedAlone, CommitAlone                               zab/lone-leader.ts
+ *   CalmDown, StopWaiting                                   zab/liveness.ts
+ *
  * Source: Junqueira, Reed, Serafini, "Zab: high-performance broadcast for primary-backup systems", DSN 2011.
  *
- * Read plain/zab.ts first: it has the same protocol in one file. This spec adds elections, versions of the protocol,
- * lemmas, liveness and seeded bugs. To check a variant of your own, see docs/protocols/ZAB.md.
- *
- * zab/server.ts defines the server state and the messages, zab/protocol.ts the handlers, zab/ensemble.ts and
- * zab/connections.ts the actions and connections, and zab/properties.ts the invariants and reachability goals. The
- * model omits how ZooKeeper synchronizes followers (DIFF, TRUNC, SNAP).
+ * zab/server.ts defines the server state and the messages, and zab/properties.ts the invariants and reachability goals.
+ * The model omits how ZooKeeper synchronizes followers (DIFF, TRUNC, SNAP). To check a variant of your own, see
+ * docs/protocols/ZAB.md.
  *
  * The paper leaves leader election open. The parameter `election` offers four variants (zab/elections.ts):
  * - "oracle": an oracle names the leader.
@@ -19,8 +43,8 @@
  *
  * Network: connections between leaders and followers. Messages arrive in order while a connection lasts.
  *
- * zab/reductions.ts lists the reductions, each with the argument that it hides no violation, and with the rules and
- * properties that the argument depends on. A reduction is off if such a rule is changed or such a property is missing,
+ * zab/reductions.ts lists the shortcuts, each with the argument that it hides no violation, and with the rules and
+ * properties that the argument depends on. A shortcut is off if such a rule is changed or such a property is missing,
  * or if `unreduced` names it or is "all". apache/zookeeper's protocol specification, ported in classic/zab-protocol.ts,
  * reaches the same epochs, histories and deliveries.
  *

@@ -74,3 +74,16 @@ test("the header of plain/raft.ts lists the simplifications that its comments ma
   expect(names(/^ \* - \[(.+?)\]/gm)).toHaveLength(10);
   expect(names(/^ \* - \[(.+?)\]/gm)).toEqual(names(/\/\/ \[(.+?)\]/g));
 });
+
+test.each(["raft", "zab"])("the header of %s.ts names every action, and functions that exist", (name) => {
+  const textOf = (file: string): string => readFileSync(join(SPECS, file), "utf8");
+  const [header] = textOf(`${name}.ts`).split("*/");
+  const named = header.match(new RegExp(`\\b${name}/[\\w/-]+\\.ts`, "g"))!;
+  const code = [`${name}.ts`, ...new Set(named)].map(textOf).join("\n");
+  const actions = code.match(/(?<=\b(?:action|receive)\(\s*")\w+/g)!;
+  const listed = header.match(/^ \* {3}.*/gm)!.flatMap((row) => row.split(/\W+/));
+  expect(actions.length).toBeGreaterThan(15);
+  expect(actions.filter((action) => !listed.includes(action))).toEqual([]);
+  const handlers = header.match(/\bon[A-Z]\w+/g)!;
+  expect(handlers.filter((one) => !textOf(`${name}/protocol.ts`).includes(`function ${one}(`))).toEqual([]);
+});
