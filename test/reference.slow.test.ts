@@ -1,7 +1,7 @@
 /**
- * docs/language/REFERENCE.md and docs/guides/RECIPES.md are complete and true: everything that a spec can use has an entry or a doc comment, signatures are
+ * REFERENCE.md, SHORTCUTS.md and RECIPES.md are complete and true: everything that a spec can use has an entry or a doc comment, signatures are
  * those of the built package, examples compile and are checked, and what commands print and how many states something costs is what
- * comes out. `npx vitest run test/reference.slow.test.ts -u` writes both anew.
+ * comes out. `npx vitest run test/reference.slow.test.ts -u` writes them anew.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -20,7 +20,10 @@ import {
 
 const REFERENCE = join(ROOT, "docs/language/REFERENCE.md");
 const RECIPES = join(ROOT, "docs/guides/RECIPES.md");
-const [text, recipes] = [REFERENCE, RECIPES].map((file) => readFileSync(file, "utf8")) as [string, string];
+const SHORTCUTS = join(ROOT, "docs/language/SHORTCUTS.md");
+const [reference, shortcuts, recipes] = [REFERENCE, SHORTCUTS, RECIPES].map((file) => readFileSync(file, "utf8"));
+/** The text on the API. The earlier sections of SHORTCUTS.md are about the packaged specs. */
+const text = `${reference}\n${shortcuts.slice(shortcuts.indexOf("## Declare your own shortcuts"))}`;
 const project = new DocumentProject(`${text}\n${recipes}`);
 afterAll(() => project.remove());
 
@@ -89,7 +92,8 @@ for (const { file, parts } of examples)
   );
 
 test.each([
-  [REFERENCE, text],
+  [REFERENCE, reference],
+  [SHORTCUTS, shortcuts],
   [RECIPES, recipes],
 ])(
   "signatures, outputs and counts in %s are those of this version",
