@@ -132,8 +132,8 @@ test("docs/commands/CLI.md has every flag of a check, every command and every ex
   ).toEqual([]);
 });
 
-test("only docs/commands/CLI.md has tables of exit codes", () => {
-  const header = /^(?:\|.*)?\| (?:exit )?code \|.*\n\|[-:| ]+$/im;
+test("only docs/commands/CLI.md has tables of exit codes, apart from those of verdicts", () => {
+  const header = /^(?!\| verdict \|)(?:\|.*)?\| (?:exit )?code \|.*\n\|[-:| ]+$/im;
   expect(pages.filter(({ text }) => header.test(text)).map(({ name }) => name)).toEqual([
     "docs/commands/CLI.md",
   ]);

@@ -1,5 +1,5 @@
 /**
- * The table in docs/commands/CLI.md has every verdict. A verdict is a phrase in capitals at the start of a string, in a
+ * The tables of the manual have every verdict. A verdict is a phrase in capitals at the start of a string, in a
  * module that writes the text of a command.
  */
 import { readdirSync, readFileSync } from "node:fs";
@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import type { Answer } from "../src/cli/drive/cluster.ts";
+import { PAGES } from "./pages.ts";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 
@@ -41,14 +42,17 @@ function phrasesIn(folder: string): string[] {
     .filter((phrase) => !/^(?:TLA|TLC|JSON|SIG[A-Z]+)$/.test(phrase));
 }
 
+/** Reads the tables that have the columns "verdict" and "code". */
 function documentedVerdicts(): string[] {
-  const page = readFileSync(join(ROOT, "docs/commands/CLI.md"), "utf8");
-  const section = page.split(/^## /m).find((text) => text.startsWith("Verdicts\n"))!;
-  const cells = section.split("\n").map((row) => row.split("|")[2] ?? "");
-  return [...cells.join("").matchAll(/`(.*?)`/g)].map(([, verdict]) => verdict);
+  const manual = PAGES.map((page) => readFileSync(join(ROOT, page), "utf8")).join("\n");
+  return manual.match(/^.*\| verdict \| code \|.*\n(?:\|.*\n)+/gm)!.flatMap((table) => {
+    const [header, ...rows] = table.split("\n").map((row) => row.split("|"));
+    const cells = rows.map((row) => row[header.indexOf(" verdict ")] ?? "");
+    return [...cells.join("").matchAll(/`(.*?)`/g)].map(([, verdict]) => verdict);
+  });
 }
 
-test("the manual's table has exactly the verdicts that the commands print", () => {
+test("the manual's tables have exactly the verdicts that the commands print", () => {
   const printed = ["src/cli", "src/gate", "src/report"]
     .flatMap(phrasesIn)
     .filter((phrase) => !NOT_VERDICTS.includes(phrase));
