@@ -10,7 +10,18 @@ import { ROOT } from "./cli/binary.ts";
 
 /** Every path below docs/ that a release has printed, from 0.5.0 on. */
 const PATHS = [
-  "commands/REPORTS.md", "commands/SPARK.md", "guides/CI.md", "guides/RECIPES.md", "language/REFERENCE.md", "language/REFINEMENT.md", "language/TLA.md", "protocols/RAFT.md", "real-code/CONFORM.md", "real-code/DRIVERS.md", "real-code/FINDINGS.md", "real-code/REAL-CODE.md",
+  "commands/REPORTS.md",
+  "commands/SPARK.md",
+  "guides/CI.md",
+  "guides/RECIPES.md",
+  "language/REFERENCE.md",
+  "language/REFINEMENT.md",
+  "language/TLA.md",
+  "protocols/RAFT.md",
+  "real-code/CONFORM.md",
+  "real-code/DRIVERS.md",
+  "real-code/FINDINGS.md",
+  "real-code/REAL-CODE.md",
 ];
 
 const HEADINGS = [
@@ -20,7 +31,21 @@ const HEADINGS = [
 ];
 
 /** Every page that a release up to 0.4.0 has printed. The manual had no folders then. */
-const NAMES = ["CI", "CONFORM", "DIFF", "DRIVERS", "FINDINGS", "LARGE-MODELS", "REAL-CODE", "RECIPES", "REFERENCE", "REFINEMENT", "REPORTS", "SPARK", "TLA"];
+const NAMES = [
+  "CI",
+  "CONFORM",
+  "DIFF",
+  "DRIVERS",
+  "FINDINGS",
+  "LARGE-MODELS",
+  "REAL-CODE",
+  "RECIPES",
+  "REFERENCE",
+  "REFINEMENT",
+  "REPORTS",
+  "SPARK",
+  "TLA",
+];
 
 function pathsPrintedIn(folder: string): string[] {
   return readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })

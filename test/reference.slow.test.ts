@@ -21,7 +21,9 @@ import {
 const REFERENCE = join(ROOT, "docs/language/REFERENCE.md");
 const RECIPES = join(ROOT, "docs/guides/RECIPES.md");
 const SHORTCUTS = join(ROOT, "docs/language/SHORTCUTS.md");
-const [reference, shortcuts, recipes] = [REFERENCE, SHORTCUTS, RECIPES].map((file) => readFileSync(file, "utf8"));
+const [reference, shortcuts, recipes] = [REFERENCE, SHORTCUTS, RECIPES].map((file) =>
+  readFileSync(file, "utf8"),
+);
 /** The text on the API. The earlier sections of SHORTCUTS.md are about the packaged specs. */
 const text = `${reference}\n${shortcuts.slice(shortcuts.indexOf("## Declare your own shortcuts"))}`;
 const project = new DocumentProject(`${text}\n${recipes}`);
