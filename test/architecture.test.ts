@@ -474,7 +474,7 @@ test("a message or a comment names a page of the manual by its whole path", () =
     [
       ...read(file)
         .replaceAll('documentPath("', "docs/")
-        .matchAll(/(?:docs\/(?:[\w-]+\/)*)?\b[A-Z][A-Z-]+\.md/g),
+        .matchAll(/docs\/internals\/[\w-]+\.md|(?:docs\/(?:[\w-]+\/)*)?\b[A-Z][A-Z-]+\.md/g),
     ].map(([page]) => ({ file, page })),
   );
   expect(named.length).toBeGreaterThan(40);

@@ -8,7 +8,7 @@ type Setting = [name: string, value: ParameterValue];
 /** The parameters that select a seeded bug or a variant's change, each with the value that selects the correct spec. */
 const SWITCHES: Values = { bug: "none", defect: "none", version: "repaired", changed: false };
 
-/** The flag that applies a repair. A variant may have it besides `changed`, and either gives a correct version. */
+/** The flag that applies a repair. If a variant has it, both `fixed=true` and `changed=false` are correct versions. */
 const FIXED: Values = { fixed: true };
 
 /** Whether a parameter chooses between a bug and its repair. */

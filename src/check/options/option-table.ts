@@ -1,7 +1,7 @@
 /**
  * One row for each option of a check. A row gives the option's flags, the commands that accept them, the help text, and
  * the results that the option affects. The parser, the help, printed commands and the result cache's key are derived
- * from these rows. CONTRIBUTING.md lists the other places that a new option needs.
+ * from these rows. docs/internals/extending.md lists the other places that a new option needs.
  */
 import type { Caller, Mode, Option } from "../combinations/features.ts";
 import type { CheckOptions } from "./check-options.ts";

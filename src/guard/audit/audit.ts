@@ -15,7 +15,7 @@
  * renaming that reverses the order of all ids. If the evaluation traverses a Set or Map, or there is no symmetry, it is
  * also repeated on reversed collections. If a result differs, the full audit follows.
  *
- * Three rules shorten the full audit. ARCHITECTURE.md ("Renamings that the audit skips") says why.
+ * Three rules shorten the full audit. docs/internals/audit.md ("Renamings that the audit skips") says why.
  * - An evaluation passes if it is a renaming of one that has passed the same audit, and has the renamed result.
  * - Of the renamings that differ only in the order of alike ids, one is tried (renamings/alike-ids.ts).
  * - If nothing suggests that an evaluation can see the order of ids, rotations replace the swaps.

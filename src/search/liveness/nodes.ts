@@ -78,7 +78,7 @@ export class Nodes {
     return this.#control[LIVENESS.stateEnd];
   }
 
-  /** Returns whether a state has nodes. A negative id means a state that is not stored. */
+  /** Returns whether a state is part of the liveness graph. A negative id means a state that is not stored. */
   covers(state: number): boolean {
     return state >= 0 && state < this.stateEnd;
   }

@@ -210,8 +210,8 @@ export class PropertyMethods extends VariantMethods {
   }
 
   /**
-   * Says that a shortcut of `m.reduces` changes these fields of a per-node record, and all other variables. If one of the
-   * properties reads any of that, the check is repeated without the shortcut. Declare the properties first.
+   * With this shortcut of `m.reduces` on, the listed properties may read only the other fields of this record. If one reads
+   * a listed field or another variable, dscheck repeats the check without the shortcut. Declare the properties first.
    */
   hides<Owner extends Id, T>(
     reduction: string,

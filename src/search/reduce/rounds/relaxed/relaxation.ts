@@ -1,6 +1,6 @@
 /**
  * The facts that a relaxed search has learned. The search starts again whenever one of them changes a box, and it keeps them.
- * ARCHITECTURE.md ("The relaxed search") has the argument for each rule.
+ * docs/internals/relaxed-search.md has the argument for each rule.
  */
 import type { Check } from "../../../../engine/properties/check.ts";
 import type { AddedBehaviour } from "../../../attempt/relaxed.ts";
