@@ -29,7 +29,7 @@ afterEach(() => {
 const built = (): boolean => isBuilt(scratch.directory);
 const remove = (name: string): void => rmSync(join(scratch.directory, name), { recursive: true });
 
-test("what was built is not built again, also when a checkout has written the same files anew", () => {
+test("an unchanged tree is not built again, even if a checkout has rewritten its files", () => {
   expect(built()).toBe(true);
   for (const [name, text] of Object.entries(FILES)) scratch.write(name, text);
   expect(built()).toBe(true);
@@ -59,7 +59,7 @@ test("there is a build after dist was removed, and after packages were installed
   expect(built()).toBe(false);
 });
 
-test("a file that is saved while a build goes on belongs to no build", () => {
+test("a file that is saved while a build continues belongs to no build", () => {
   const before = sourcesHash(scratch.directory);
   scratch.write("src/one.ts", "saved meanwhile");
   recordBuild(scratch.directory, before);

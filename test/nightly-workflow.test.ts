@@ -63,7 +63,7 @@ test("it restores the next seed before the written specs, and saves it also afte
   });
 });
 
-test("a run of written specs goes on where the last one ended, and repeats a spec that did not pass", async () => {
+test("a run of written specs continues where the last one ended, and repeats a spec that did not pass", async () => {
   const file = join(scratch.directory, SEED_FILE);
   const night = async (goesOn: (count: number) => boolean): Promise<readonly string[]> => {
     const first = readNextSeed(file) ?? 1;

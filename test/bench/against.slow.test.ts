@@ -122,7 +122,7 @@ test("another revision is built in a tree of its own, which is gone afterwards, 
   expect(existsSync(join(repository, "built"))).toBe(false);
 });
 
-test("a side can be told what the other is not, and quick bounds have no targets", () => {
+test("each side can have its own options, and quick bounds have no targets", () => {
   const one: Case = {
     name: "one",
     command: ["one.ts"],

@@ -41,7 +41,7 @@ test("one at a time, which is named; then the directory is free, and removed if 
   expect(existsSync(kept)).toBe(false);
 });
 
-test("what a process that was killed has left is taken over at once", () => {
+test("the lock of a killed process is taken over at once", () => {
   leaveLock({ pid: ENDED });
   lockCheckpoint(kept)();
   expect(existsSync(lock)).toBe(false);
@@ -63,7 +63,7 @@ test("of another machine or container it cannot be known: the file to remove is 
   lockCheckpoint(kept)();
 });
 
-test("a lock that was cut off as it was written belongs to somebody", () => {
+test("a partly written lock counts as held", () => {
   writeFileSync(lock, "");
   expect(() => lockCheckpoint(kept)).toThrow(
     `${kept} is in use by another process; wait until that process ends. If`,

@@ -118,7 +118,7 @@ test("the counts of a small model, known by hand", () => {
   expect(reduced.reached).toContainEqual({ property: "AllDone", steps: 4 });
 });
 
-test("properties that were not decided as they should are told as such", () => {
+test("properties that were not decided as they should are reported as such", () => {
   expect(json([COUNTERS, "--set", "bug=vacuous"]).properties).toEqual([
     { name: "Small", kind: "invariant", verdict: "holds" },
     { name: "Slow", kind: "step", verdict: "holds" },

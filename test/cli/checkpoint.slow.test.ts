@@ -231,7 +231,7 @@ describe("the command", () => {
     expect(run("resume", "kept", "--quiet").code).toBe(0);
   });
 
-  test("goes on when only comments and blanks are different, and the directory", () => {
+  test("continues when only comments and blanks are different, and the directory", () => {
     const files = { "spec.ts": NAMES, "helper.ts": HELPER, "data.json": DATA };
     for (const [name, text] of Object.entries(files)) scratch.write(name, text);
     run("spec.ts", "--checkpoint", "kept", "--max-states", "10");
@@ -242,7 +242,7 @@ describe("the command", () => {
     expect(resumed.code).toBe(0);
   });
 
-  test("refuses to go on when an environment variable is different that the spec asks for", () => {
+  test("refuses to continue when an environment variable is different that the spec asks for", () => {
     scratch.write(
       "spec.ts",
       COUNTER.replace(
@@ -296,7 +296,7 @@ describe("the command", () => {
     expect(resumed.stderr).toContain("the checkpoint in kept belongs to a spec that may read files");
   });
 
-  test("refuses to go on twice at the same time, and goes on when the first was killed", async () => {
+  test("refuses to continue twice at the same time, and continues when the first was killed", async () => {
     const large = [join(ROOT_SPECS, "classic/raft-standard.ts"), "--set", "maxElections=3", "--no-symmetry"];
     expect(run(...large, "--checkpoint", "kept", "--max-states", "1000").code).toBe(152);
     const first = spawn(process.execPath, [BINARY, "resume", "kept"], {
@@ -350,7 +350,7 @@ describe("the command", () => {
     expect(existsSync(kept)).toBe(false);
   });
 
-  test("says where there is nothing to go on with", () => {
+  test("says where there is nothing to continue with", () => {
     expect(run("resume", "kept").stderr).toContain("kept: there is no checkpoint");
     expect(run("resume").stderr).toContain(
       "no directory given; run dscheck resume DIR, where DIR is the --checkpoint directory",
@@ -358,7 +358,7 @@ describe("the command", () => {
   });
 });
 
-test("a program keeps a search and goes on with it, with the same options", () => {
+test("a program keeps a search and continues with it, with the same options", () => {
   scratch.write("counter.ts", COUNTER);
   const program = scratch.write(
     "program.mjs",

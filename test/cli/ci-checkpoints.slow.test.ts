@@ -127,7 +127,7 @@ function begin(): number {
 }
 
 describe("a check that its budget ends", { timeout: 300_000 }, () => {
-  test("is no pass, and goes on in the next run until it ends as one that was let alone", () => {
+  test("is no pass, and continues in the next run until it ends as one that was let alone", () => {
     write("slow.ts", slow("true", LIMIT));
     const runs = [advance()];
     while (runs.at(-1)!.check.verdict === "stopped") runs.push(advance());
@@ -198,7 +198,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(readFileSync(manifest, "utf8")).toBe(text);
   });
 
-  test("goes on when another build without corrections, and another esbuild, has begun it", () => {
+  test("continues when another build without corrections, and another esbuild, has begun it", () => {
     const states = begin();
     const [before] = kept();
     const manifest = join(before!, "checkpoint.json");
@@ -221,7 +221,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(kept()).toEqual([]);
   });
 
-  test("of a change does not touch that of its base, and each goes on with its own", () => {
+  test("of a change does not touch that of its base, and each continues with its own", () => {
     const git = (...words: string[]): void => {
       const named = ["-c", "user.name=Test", "-c", "user.email=test@example.org", ...words];
       expect(spawnSync("git", named, { cwd: directory }).status).toBe(0);
@@ -240,7 +240,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(ci("--base", "main").check.statesBefore).toBe(states);
   });
 
-  test("begins anew and keeps nothing while another process goes on with it", async () => {
+  test("begins anew and keeps nothing while another process continues with it", async () => {
     begin();
     write("dscheck.config.ts", config("maxSeconds: 60"));
     const lock = join(kept()[0]!, "checkpoint.lock");

@@ -148,7 +148,7 @@ export default defineSpec({
     expect(functions).toEqual([told]);
   });
 
-  test("a helper in another file and a default are told, and nothing is called unchanged that was not compared", () => {
+  test("a helper in another file and a default are reported, and nothing is called unchanged that was not compared", () => {
     scratch.write("texts/new/few.ts", few.replace("< 5", "< 6"));
     scratch.write("texts/new/spec.ts", change("default: 2", "default: 3"));
     const { code, stdout } = diff(["texts/old/spec.ts", "texts/new/spec.ts"], scratch.directory);
@@ -369,7 +369,7 @@ describe("parameters", () => {
   const [ONE, TWO] = [withDefault(1), withDefault(2)];
   const MORE = withDefault(1, 'loud: integer({ default: 0, meaning: "how loud" })');
 
-  test("a default that differs is told, and both are compared with the new one", () => {
+  test("a default that differs is reported, and both are compared with the new one", () => {
     const report = json([ONE, TWO]);
     expect(report).toMatchObject({ same: true, old: { parameters: { times: 2 } } });
     expect(report.changes.parameters).toEqual([
@@ -516,7 +516,7 @@ describe("wrong observations", () => {
     expect(stderr).toContain(message);
   });
 
-  test("a spec that never finishes loading is told", () => {
+  test("a spec that never finishes loading is reported", () => {
     const endless = scratch.write("endless.ts", `await new Promise(() => {});\n${door()}`);
     const { code, stderr } = diff([DOOR, endless]);
     expect(code).toBe(150);

@@ -20,7 +20,7 @@ function shell(script: string) {
   return { code: status, stderr };
 }
 
-describe("when nobody reads standard output", () => {
+describe("when standard output has no reader", () => {
   test.each([
     ["a violation", DIE_HARD, 12],
     ["a violation as JSON", `${DIE_HARD} --format json`, 12],

@@ -25,7 +25,7 @@ test("the report names what each fault was applied to, and what it leaves alone"
   ]);
 });
 
-test("an action that is never enabled is told with the reason", () => {
+test("an action that is never enabled is reported with the reason", () => {
   const { stdout, code } = dscheck([fixture("never-enabled"), "--faults", "crash=1"]);
   expect(code).toBe(0);
   expect(words(stdout)).toContain("Action Try is never enabled: the budget that it spends is 0 (tries=0)");

@@ -78,7 +78,7 @@ test("the first interrupt prints the summary so far", async () => {
   expect(readdirSync(temporary)).toEqual([".keep"]);
 });
 
-test("a lost terminal ends the search too, which is kept, though nobody reads what is said", async () => {
+test("a closed terminal ends the search and saves it, although the output has no reader", async () => {
   const kept = join(scratch.directory, "kept");
   // 10^12 states, and no module that may read files, which --checkpoint refuses.
   const endless = text("")
@@ -106,7 +106,7 @@ test("also as JSON", async () => {
   expect(code).toBe(130);
 });
 
-test("what was expected does not matter then", async () => {
+test("an interrupt overrides --expect", async () => {
   expect((await signalled([large, "--expect", "stopped"], ["SIGINT"])).code).toBe(130);
 });
 
@@ -123,7 +123,7 @@ test("the second ends the process at once", async () => {
   expect(readdirSync(temporary)).toEqual([".keep"]);
 });
 
-test("who is asked to terminate ends as by Ctrl-C, with the summary", async () => {
+test("SIGTERM ends the search like Ctrl-C, with the summary", async () => {
   const { code, stdout } = await signalled([large], ["SIGTERM"]);
   expect(stdout).toMatch(/\nVerdict +INTERRUPTED: no verdict\.(\n| Still growing: )/);
   expect(code).toBe(130);

@@ -8,7 +8,7 @@ import { dscheck } from "./binary.ts";
 const isWithin = (few: Budgets, many: Budgets): boolean =>
   Object.entries(few).every(([name, count]) => count <= many[name]!);
 
-test("finds for every property all that is least of what breaks it, and checks nothing twice", async () => {
+test("finds all minimal combinations that violate each property, and checks nothing twice", async () => {
   const budgets = fc.record({
     loss: fc.nat({ max: 2 }),
     restart: fc.nat({ max: 2 }),

@@ -117,7 +117,7 @@ describe("a state that is thrown away is an error", () => {
   });
 });
 
-describe("what cannot be part of a state is told with the line that put it there, and what to use", () => {
+describe("an invalid state value is reported with its source line and a remedy", () => {
   test.each<[string, string, string]>([
     [
       "an array in a cell",
@@ -150,7 +150,7 @@ describe("what cannot be part of a state is told with the line that put it there
   });
 });
 
-describe("a broken rule is told with the line that broke it", () => {
+describe("a broken rule is reported with the line that broke it", () => {
   test.each<[string, string, string]>([
     [
       "order among interchangeable ids",
@@ -230,7 +230,7 @@ describe("a broken rule is told with the line that broke it", () => {
   });
 });
 
-describe("what throws is told with the line that threw", () => {
+describe("an exception is reported with the line that threw", () => {
   const TICK = 'm.action("Tick", {}, (s) => (s.get(x) < 2 ? s.set(x, s.get(x) + 1) : undefined));';
 
   test.each<[string, string, string]>([
@@ -355,7 +355,7 @@ test.each<[string, string]>([
   expect(code).toBe(14);
 });
 
-test("states that another fault alone leads out of are told, as they may be deadlocks", () => {
+test("states that only a fault can leave are reported as possible deadlocks", () => {
   const { path } = specWith(`const crashes = m.faultBudget("crashes", 1);
     m.action("Crash", {}, (s) => s.spend(crashes).set(x, s.get(x) + 1), { fault: true });
     m.action("Work", {}, (s) => (s.get(x) === 0 ? s.spend(sends) : undefined));`);
@@ -395,7 +395,7 @@ test("console.log shows ids by their names, and what is in collections and recor
   expect({ code, stdout }).toMatchObject({ code: 0, stdout: expect.stringContaining("2 distinct") });
 });
 
-test("a message that stays in its network after it was received is told so", () => {
+test("the report says if a received message stays in its network", () => {
   const { path } = specWith(`const posted = m.network("posted", nodes, { kind: "sent-set" });
     m.action("Post", { i: nodes }, (s, { i }) => s.sendOnce(posted, { type: "A", to: i }));
     m.receive("Read", posted, "A", (s) => (s.get(x) < 2 ? s.set(x, s.get(x) + 1) : undefined));
@@ -443,7 +443,7 @@ test("replay refuses a field that a record does not have, as a check does", () =
   expect(code).toBe(78);
 });
 
-test("undefined is told as what it is, not as null", () => {
+test("undefined is printed as undefined, not as null", () => {
   const { report } = check(`const owner = m.cell("owner", null);
     m.action("Take", {}, (s) => (s.get(owner) === null ? s.set(owner, undefined) : undefined));
     m.invariant("Owned", (s) => s.get(owner) !== undefined);`);
@@ -471,7 +471,7 @@ test("what may be misspelt or forgotten is a warning, with its line, in every re
   expect(place(report.warnings[0].location)).toBe(line);
 });
 
-describe("what types allow, or what nobody checked, and what makes a property hold", () => {
+describe("mistakes that escape the type check and make a property hold", () => {
   const ZXID = `const zxid = m.perNode("zxid", nodes, value({ epoch: 2 }));
     m.action("Forget", { i: nodes }, (s, { i }) => s.set(zxid, i, value({ epoch: 1 })));`;
   const LEAD =
@@ -627,7 +627,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
     );
   });
 
-  test("what is meant is not refused", () => {
+  test("intended code is not refused", () => {
     const { error, report } = check(`const counts = m.cell("counts", Map([["a", 1]]));
       const all = [];
       nodes.reduce((_, i) => { all.push(i); return _; }, 0);
@@ -642,7 +642,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
     expect({ error, verdict: report.verdict }).toEqual({ error: null, verdict: "holds" });
   });
 
-  test("nor what only looks like a mistake", () => {
+  test("code that only looks like a mistake is not refused", () => {
     const { error, report } = check(`const lists = [List([1]), List([2])];
       lists.pop();
       const names = { all: Set(), add(name) { return (this.all = this.all.add(name)); } };

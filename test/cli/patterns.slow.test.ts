@@ -50,7 +50,7 @@ test("order, case and quoting of the words do not count", () => {
   );
 });
 
-test("bugs prints the headline; what only comes near is no success", () => {
+test("bugs prints the headline, and fails if it has only near matches", () => {
   const { code, stdout } = dscheck(["bugs", "two primaries"]);
   expect(code).toBe(0);
   expect(stdout).toMatch(/^failover +There are two primaries.*Cause +The standby.*Repair +Before the new/ms);

@@ -44,7 +44,7 @@ test("checks the same spec again, with other parameters", () => {
   ).toEqual(["holds-within", "holds-within"]);
 });
 
-test("tells progress, and can be ended by a signal", () => {
+test("reports progress, and can be ended by a signal", () => {
   expect(
     evaluate(`(async () => {
       const ending = new AbortController();

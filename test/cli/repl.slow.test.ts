@@ -120,7 +120,7 @@ describe("steps", () => {
     expect(ask).toContain("  Answer(n1->n2)  ");
   });
 
-  test("tell what is violated, thrown, reached and cut off when the path gets there", () => {
+  test("report what is violated, thrown, reached and cut off when the path gets there", () => {
     const [one, two, ten] = answers(["small.ts"], ["Add", "Add", "until Ten", "Try"]) as [
       string,
       string,
@@ -187,7 +187,7 @@ describe("expressions", () => {
     expect([size, to, sent, box, name]).toEqual(["1", "1", "0", "1", '"at n1"']);
   });
 
-  test("keep values and questions while the state goes on", () => {
+  test("keep values and questions while the state continues", () => {
     const all = answers(
       [DIE_HARD],
       ["const old = big", "sum = () => small + big", "FillBig", "old", "sum()"],
@@ -261,7 +261,7 @@ describe("paths from elsewhere and for elsewhere", () => {
     expect(answers([DIE_HARD, "--at", at!], ["big"])).toEqual(["5"]);
   });
 
-  test("a spec that was changed is told once and loaded again, with the path", () => {
+  test("a spec that was changed is reported once and loaded again, with the path", () => {
     const copy = scratch.write("changing.ts", SMALL);
     const script = [
       "Try",
@@ -297,7 +297,7 @@ test("a variable hides the short form of a command, and its full name before an 
   expect([afterBack, afterShortBack]).toEqual(["true", "false"]);
 });
 
-describe("what never returns", () => {
+describe("code that never returns", () => {
   const isEnded =
     /^interrupted.*; your steps are kept, but the values that you stored with NAME = EXPRESSION are lost$/;
 
@@ -338,7 +338,7 @@ describe("what never returns", () => {
   });
 });
 
-test("what a spec does wrong has its own code", () => {
+test("an error of the spec has its own exit code", () => {
   scratch.write("rule.ts", SMALL.replace("s.spend(tries)", "{ s.set(value, 1); return s.spend(tries); }"));
   const { code, stderr } = repl(["rule.ts"], ["value"]);
   expect(stderr).toMatch(/^dscheck: rule\.ts:14: action Try: creates a new state and discards it[^\n]*\n$/);

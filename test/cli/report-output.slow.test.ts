@@ -33,7 +33,7 @@ test.each([
   expect(stderr).toContain(says);
 });
 
-test("a spec that cannot be loaded is told in the reports, and none of an earlier run stays", () => {
+test("a spec that cannot be loaded is reported in the reports, and none of an earlier run stays", () => {
   const spec = scratch.write("broken.ts", "export default 1 +;\n");
   const files = Object.fromEntries(
     ["junit", "sarif", "json", "markdown"].map((kind) => [kind, scratch.write(kind, "of an earlier run")]),
@@ -57,7 +57,7 @@ test("a spec that cannot be loaded is told in the reports, and none of an earlie
   expect(existsSync(trace)).toBe(false);
 });
 
-test("what cannot be loaded is told at its own line, also in a file that the spec imports", () => {
+test("what cannot be loaded is reported at its own line, also in a file that the spec imports", () => {
   scratch.write("thrower.ts", "export const one = 1;\n\nthrow new Error('no');\n");
   const importer = scratch.write("importer.ts", 'import "./thrower.ts";\nexport default 1;\n');
   const unresolved = scratch.write("unresolved.ts", '\nimport x from "./nowhere.ts";\nexport default x;\n');
@@ -66,7 +66,7 @@ test("what cannot be loaded is told at its own line, also in a file that the spe
   expect(said[1]).toMatch(/^::error file=[^,]+\/unresolved\.ts,line=2,col=15,title=/);
 });
 
-test("an impure action is told at its line and by its name; no property is missing from the reports", () => {
+test("an impure action is reported at its line and by its name; no property is missing from the reports", () => {
   const junit = scratch.write("impure.xml", "");
   const words = ["test/fixtures/counters.ts", "--set", "bug=impure"];
   const { stdout } = dscheck([...words, "--report", "github=-", "--report", `junit=${junit}`]);

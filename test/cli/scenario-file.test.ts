@@ -210,7 +210,7 @@ describe("initial states", () => {
     expect(await outcome(start("initial: { sum: { n1: 1 } }\n"))).toEqual([0, ""]);
   });
 
-  test("are told where several fit, or none", async () => {
+  test("are reported where several fit, or none", async () => {
     expect(await outcome(start(""))).toEqual([
       151,
       "s.yaml:2: 2 initial states match; to select one, add initial: 1 or 2 (sum[n1]: 0 -> 1). You can also select the state by its variables, with initial: { VARIABLE: VALUE }",

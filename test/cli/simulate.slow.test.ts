@@ -20,7 +20,7 @@ export default defineSpec({ name: "large", parameters: {}, model(m) {
 `,
   );
 
-test("what is found has no step that it does not need, and is found again with the same seed", () => {
+test("a counterexample has no needless step, and the same seed finds it again", () => {
   const found = (workers: string) => {
     const { code, stdout } = dscheck([large(2), "--simulate", "--seed", "3", "--workers", workers]);
     expect(code).toBe(12);

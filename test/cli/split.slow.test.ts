@@ -45,7 +45,7 @@ test("a variable stays whole if a later value does not fit", () => {
   expect(report).not.toContain("stored key by key");
 });
 
-test("a split search goes on from its checkpoint", () => {
+test("a split search continues from its checkpoint", () => {
   const file = specWith("");
   const checkpoint = ["--checkpoint", join(dirname(file), "checkpoint")];
   expect(run(file, ...checkpoint, "--max-states", "1000")).toMatch(/sent: stored key by key.*STOPPED/);

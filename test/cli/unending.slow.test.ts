@@ -119,7 +119,7 @@ describe("--max-seconds ends a run in", () => {
   });
 });
 
-test("what was counted until then is told", async () => {
+test("the counts so far are reported", async () => {
   const { stdout } = await runUntilLimit(["action.ts"]);
   expect(stdout.replaceAll(/\n? +/g, " ")).toContain(
     `\nVerdict STOPPED at --max-seconds ${limitSeconds}: no verdict, because action Loop did not return.\n`,

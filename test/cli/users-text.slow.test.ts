@@ -72,7 +72,7 @@ describe("names, values and thrown texts", () => {
   const spec = scratch.write("hostile.ts", HOSTILE);
   const run = (...words: string[]) => dscheck([spec, ...words], scratch.directory);
 
-  test("reach the terminal without what it would obey", () => {
+  test("reach the terminal without control sequences", () => {
     const { code, stdout, stderr } = run("--coverage");
     expect(code).toBe(76);
     expect(stdout + stderr).not.toMatch(OBEYED);

@@ -39,7 +39,7 @@ test("line ends, empty lines, a byte order mark, gzip and the sizes of reads cha
   );
 });
 
-test("a last line that is cut at any byte is left out, and told", () => {
+test("a last line that is cut at any byte is left out, and reported", () => {
   fc.assert(
     fc.property(lines, fc.nat(), (texts, n) => {
       const missing = 1 + (n % (Buffer.byteLength(texts.at(-1)!) - 1));

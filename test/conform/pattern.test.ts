@@ -50,7 +50,7 @@ test("a difference is the innermost value", () => {
   ]);
 });
 
-test("what would fit everything or nothing by accident is refused", () => {
+test("a pattern that would match everything or nothing by accident is refused", () => {
   expect(() => checkPattern({ a: [undefined] }, "after")).toThrow("after.a.0 is undefined");
   expect(() => checkPattern({ a: 2 ** 60 }, "after")).toThrow("log it as a string");
   expect(() => checkPattern(new Date(0), "after")).toThrow("not plain data");

@@ -111,7 +111,7 @@ describe("inclusion", () => {
     expect(found).toBeGreaterThan(300);
   });
 
-  test("tells all that the other can do instead", () => {
+  test("reports all that the other can do instead", () => {
     fc.assert(
       fc.property(pair, ({ stateCount, ...both }) => {
         const [a, b] = [system(stateCount, both.a), system(stateCount, both.b)];

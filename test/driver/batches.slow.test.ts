@@ -42,7 +42,7 @@ async function causesOfBatch(changes: Partial<WalkBatch>): Promise<CausedFailure
   return causes;
 }
 
-test("only a continuing batch goes on after a finding, and it reports each bug once", async () => {
+test("only a continuing batch continues after a finding, and it reports each bug once", async () => {
   expect(await causesOfBatch({})).toHaveLength(1);
   const causes = await causesOfBatch({ channel: "two bugs" });
   expect(causes.map(({ cause }) => cause.name).sort()).toEqual([

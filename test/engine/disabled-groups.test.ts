@@ -45,7 +45,7 @@ test("passes a group over where the very part stands that disables it, and nowhe
   );
 });
 
-test("does not note what is beyond its room: that is looked up", () => {
+test("stores nothing beyond its capacity, so those groups are looked up", () => {
   const disabled = new DisabledGroups(GROUPS, LOCATIONS);
   disabled.note(0, 2 ** 26, 1);
   disabled.note(0, 5, 2);

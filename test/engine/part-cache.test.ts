@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { PartCache } from "../../src/engine/parts/part-cache.ts";
 
-test("what was made last is found, by kind and id", () => {
+test("the latest part is found by its kind and id", () => {
   const cache = new PartCache<string>(100);
   cache.put(0, 7, "a", 1);
   cache.put(3, 7, "b", 1);

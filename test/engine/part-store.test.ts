@@ -38,7 +38,7 @@ test("states that differ in that are two", () => {
   });
 });
 
-test("what is seen of a part has a number of its own for each kind, and for each choice of fields", () => {
+test("a projection of a part has its own id for each kind and each choice of fields", () => {
   const Pair = Record({ a: 0, b: 0 }, "Pair");
   const parts = storeOf(
     modelOf((m) => {

@@ -106,7 +106,7 @@ test.each(Object.entries(USES))("%s", (_, use) => {
   );
 });
 
-describe("what changes a record without reading it", () => {
+describe("updates that do not read the record", () => {
   test.each(["set", "merge a literal", "remove"])("%s", (name) => {
     const recorder = new Recorder();
     const source = new ObservedSource(

@@ -31,7 +31,7 @@ function misuse(m: Model): () => void {
 
 const TOLD = "uses a model value of node as a number or with <";
 
-describe("a misuse that a `try` hides is told alike by a search and by what walks step by step", () => {
+describe("the search and the stepper give the same error for a misuse that a `try` hides", () => {
   const specs: Record<string, { says: string; declare: (m: Model) => void }> = {
     "in m.initial": {
       says: "initial state:",
@@ -141,7 +141,7 @@ describe("a misuse that a `try` hides is told alike by a search and by what walk
     });
 });
 
-test("what a spec throws at the start is told alike by a search and step by step", () => {
+test("what a spec throws at the start is reported alike by a search and step by step", () => {
   const declare = (m: Model): void => {
     m.perNode("x", m.scalarset("node", 2), () => {
       throw new Error("no start");
@@ -155,7 +155,7 @@ test("what a spec throws at the start is told alike by a search and step by step
     expect(thrownBy(run)).toBe("EvaluationError: initial state: no start");
 });
 
-test("a value that cannot be part of a state is told alike, with where it is from", () => {
+test("a value that cannot be part of a state is reported alike, with where it is from", () => {
   const declare = (m: Model): void => {
     const box = m.cell<unknown>("box", 0);
     m.action("Fill", {}, (s) => s.set(box, Number.NaN));
@@ -166,7 +166,7 @@ test("a value that cannot be part of a state is told alike, with where it is fro
   expect(thrownBy(() => stepper.expand(stepper.initialStates()[0]!))).toBe(told);
 });
 
-test("a watcher is told which function runs, by kind and name, and when none does", () => {
+test("a watcher gets the kind and name of the running function, and learns when none runs", () => {
   const model = modelOf((m) => {
     const x = m.cell("x", 0);
     m.action("Up", {}, (s) => s.set(x, 1));

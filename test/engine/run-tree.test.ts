@@ -100,7 +100,7 @@ describe("remembered runs", () => {
     expect(() => other.add(0, -1, at, [0, 0, 0, 0, 2, 1, 2])).not.toThrow();
   });
 
-  test("are told apart by what the audit read beyond them, until it does not ask any more", () => {
+  test("are distinguished by what the audit read beyond them, until it does not ask any more", () => {
     const [{ runs }, { runs: other }] = workersOf();
     const idOf = (at: number, ids: Int32Array): number => idAt(at % BEYOND, ids);
     const found = (...ids: number[]): number => {
@@ -122,7 +122,7 @@ describe("remembered runs", () => {
     expect(() => add([1, 5, 0, 0], [0, 1], 7)).toThrow(NotDeterministicError);
   });
 
-  test("that find no room are there for whoever asked, and are forgotten together at a barrier", () => {
+  test("that find no room stay available to their caller, and are dropped together at a barrier", () => {
     const [{ tree, runs }] = workersOf(3 * 4096, 3 * 2 ** 14);
     const long = [0, 9, 0, 0, 1, 2, ...Array.from({ length: 3000 }, () => 5)];
     const ids = (n: number): Int32Array => Int32Array.of(0, 0, n, 0);

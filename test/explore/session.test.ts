@@ -47,14 +47,14 @@ test("steps with the same successor are separate offers if a property sees their
 });
 
 describe("a path", () => {
-  test("begins at the only initial state without being told", () => {
+  test("begins at the only initial state by default", () => {
     const told = dieHardSession().describe([]);
     expect(told.path).toEqual([0]);
     expect(told.steps).toMatchObject([{ step: 0, action: null, state: { small: 0, big: 0 } }]);
     expect(told.title).toBe("An initial state");
   });
 
-  test("is told as a trace, from the step on that was asked for", () => {
+  test("is reported as a trace, from the step on that was asked for", () => {
     const session = dieHardSession();
     const path = pathBy(session, ["FillBig", "BigToSmall"]);
     const told = session.describe(path, 1);
@@ -82,7 +82,7 @@ describe("a path", () => {
   });
 });
 
-describe("what can be picked", () => {
+describe("an enabled step", () => {
   test("says what it would change, what it would violate, and which state of the path it is again", () => {
     const session = dieHardSession();
     const { offers } = session.describe(pathBy(session, SOLUTION.slice(0, -1)));
@@ -127,7 +127,7 @@ describe("what can be picked", () => {
     expect(session.describe([1, 0]).steps[1]?.state).toEqual({ value: 3 });
   });
 
-  test("tells a message by what is received and sent, not as a change of the network", () => {
+  test("reports a message by what is received and sent, not as a change of the network", () => {
     const session = new Session(ping.instantiate({ nodes: 2, loss: 0 }), OPTIONS);
     const [offer] = session.describe(pathBy(session, ["Ask(n1)"])).offers;
     expect(offer).toMatchObject({

@@ -44,7 +44,7 @@ test.each([
   expect(has(inAction(body))).toBe(false);
 });
 
-test("what packages remember is theirs", () => {
+test("the internal state of a package is not reported", () => {
   const remembers = inAction("let n = 0;\n  nodes.map(() => n++);");
   expect(has(`// node_modules/other/index.js\n${remembers}// spec.ts\n${inAction("")}`)).toBe(false);
   expect(has(`// node_modules/other/index.js\n// spec.ts\n${remembers}`)).toBe(true);

@@ -17,7 +17,7 @@ function edited(source: string, { start, end, text }: Pick<Mutant, "start" | "en
   return source.slice(0, start) + text + source.slice(end);
 }
 
-describe("what is tried", () => {
+describe("the choice of mutants", () => {
   test.each<[string, string, string[]]>([
     ["a guard is left out", "if (x(y)) return;", [""]],
     [
@@ -79,7 +79,7 @@ describe("what is tried", () => {
   });
 });
 
-test("the lines of a change are told without their common indentation", () => {
+test("the lines of a change are reported without their common indentation", () => {
   const source = "f(\n    a\n      .b(c)\n      .d(e),\n);\n";
   const start = source.indexOf("\n      .d");
   expect(changedLines(source, { start, end: source.indexOf(","), text: "" })).toEqual({
@@ -110,7 +110,7 @@ function outcome(source: string, isMutated: (mutant: number) => boolean = () => 
   return new Function(SWITCH, `return ${code}`)(isMutated);
 }
 
-test("a text with all changes does what it did, and with one switched on what that does", () => {
+test("the text with all mutants behaves like the original, or like the one mutant that is switched on", () => {
   const wrapped = `function all() {${PROGRAM}}`;
   const mutants = mutantsIn(wrapped);
   const inside = (text: string): string => text.slice("function all() {".length, -1);

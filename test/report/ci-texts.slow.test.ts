@@ -243,7 +243,7 @@ test("an expectation that was not met is a failure of its own", async () => {
   expect(githubReport(given)).toMatch(/^::error .*Expected violated, but got: HOLDS/);
 });
 
-test("what holds but says nothing is skipped in JUnit, and told elsewhere", async () => {
+test("a vacuous property is skipped in JUnit, and reported in the other formats", async () => {
   const given = input({
     properties: [
       { name: "ElectionSafety", kind: "invariant", verdict: "vacuous" },

@@ -75,7 +75,7 @@ test("documents have what is at each position, as recorded traces have", () => {
   expect(byPosition(["a", "b"], ["b"])).toEqual(["x[0] a -> (none)"]);
 });
 
-test("a list that was replaced is not told as a queue", () => {
+test("a list that was replaced is not reported as a queue", () => {
   expect(changes(["a", "b"], ["b", "a"])).toHaveLength(2);
   expect(changes(["a"], ["b", "c"])).toEqual(["x[0] a -> b", "x[1] (none) -> c"]);
 });
@@ -127,7 +127,7 @@ const message = { type: "Ping", from: "n1", to: "n2" };
 const ping: TraceMessage = { network: "net", from: "n1", to: "n2", message };
 const mailbox = (...entries: [Itf, Itf][]): Itf => map(["n1", map()], ["n2", map(...entries)]);
 
-test("messages sent and received are not told again as changes of the network", () => {
+test("messages sent and received are not reported again as changes of the network", () => {
   const [empty, full] = [{ net: mailbox() }, { net: mailbox([message, 1]) }];
   expect(
     changesBesideMessages(empty, full, ["net"], {
@@ -158,7 +158,7 @@ test("messages sent and received are not told again as changes of the network", 
   ).toEqual([]);
 });
 
-test("what messages do not account for is told: a second copy, a link that was cleared", () => {
+test("network changes that no message explains are reported: a second copy, a cleared link", () => {
   const twice = { net: mailbox([message, 2]) };
   expect(
     told(

@@ -74,7 +74,7 @@ function shown(text: string): string {
 }
 
 describe("a state graph", () => {
-  test("is told in full", async () => {
+  test("is reported in full", async () => {
     await expect(dotGraph(RUN, EVERYTHING)).toMatchFileSnapshot("golden/graph.dot");
   });
 
@@ -94,7 +94,7 @@ describe("a state graph", () => {
     ]);
   });
 
-  test("says in words and looks what is special about a state or a step", () => {
+  test("marks special states and steps by text and by style", () => {
     const { objects = [], edges = [] } = understood(dotGraph(RUN, EVERYTHING));
     expect(objects.map(({ label }) => label!.split("\\l", 1)[0])).toEqual([
       "1 initial",

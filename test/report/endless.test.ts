@@ -30,7 +30,7 @@ test.each([
   );
 });
 
-test("what only bounds keep from being broken is told with them, in three lines", async () => {
+test("a property that only bounds keep from failing is reported with these bounds, in three lines", async () => {
   const found = result({
     verdict: "stopped",
     properties: [{ name: "Sane", kind: "invariant", verdict: "holds" }, served("undecided")],
@@ -111,7 +111,7 @@ test("TLC has each state once, and a last step that leads back", async () => {
   expect([from, to]).toEqual([stopped.state[1], stopped.state[1]]);
 });
 
-test("JSON tells why the run is fair", async () => {
+test("JSON reports why the run is fair", async () => {
   const [violation] = JSON.parse(await written("json", LOOP)).violations;
   expect(violation).toMatchObject({ kind: "temporal", loopTo: 1, steps: 4, fair: LOOP.ending!.fair });
 });
@@ -154,7 +154,7 @@ test.each([
   expect(lassoSentences("Up(n1)", kind, ending, 4)).toEqual([text]);
 });
 
-test("what is never possible in the loop is told, last, and is not laid to weak fairness", () => {
+test("an action that is disabled throughout the loop is listed last, and weak fairness is not blamed", () => {
   const never = { impossibleAt: 1, isNeverPossible: true } as const;
   const ending: Ending = {
     loopTo: 1,

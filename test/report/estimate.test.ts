@@ -49,7 +49,7 @@ describe("recorded searches", () => {
     expect(factors[Math.floor(factors.length / 2)]).toBeLessThan(1.05);
   });
 
-  test("what was left is in the range, but for three estimates", () => {
+  test("the remaining work is within the estimated range, except for three estimates", () => {
     const outside = points.filter(({ said, left }) => left < said.low || left > said.high);
     expect(outside.map(({ name, depth }) => `${name}, level ${depth}`)).toEqual([
       "raft, 3 nodes, 2 requests, level 18",
@@ -59,7 +59,7 @@ describe("recorded searches", () => {
   });
 });
 
-describe("levels that tell nothing", () => {
+describe("levels that allow no estimate", () => {
   test("growing, level, and no levels at all", () => {
     expect(statesLeft([])).toBeNull();
     expect(statesLeft([1])).toBeNull();

@@ -68,7 +68,7 @@ test("there are two scripts, the data and the viewer, and neither is ended early
   expect(page).not.toContain("<!--");
 });
 
-test("a run without a counterexample has a page that says what came of it", () => {
+test("a run without a counterexample has a page with its verdict", () => {
   const made = htmlReport(syntheticInput([], 3));
   const { traces, subject } = shownBy(made);
   expect(subject.verdict).toBe("holds");

@@ -75,7 +75,7 @@ const NONE = { kind: "record", fields: { tag: "None", value: { kind: "tuple", it
 const some = (value: Read) => ({ kind: "record", fields: { tag: "Some", value } });
 
 describe("a counterexample in ITF", () => {
-  test("is told in full", async () => {
+  test("is reported in full", async () => {
     await expect(itfTrace(EXCHANGE_RUN, EXCHANGE)).toMatchFileSnapshot("golden/exchange.itf.txt");
   });
 

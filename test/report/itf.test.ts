@@ -28,7 +28,7 @@ test.each<[string, Itf, string]>([
   ],
 ])("prints %s", (_, value, text) => expect(format(value)).toBe(text));
 
-test("a message is its type and what its place does not tell", () => {
+test("a message has its type, and the fields that its position does not imply", () => {
   const message = { type: "Vote", from: "n1", to: "n2", term: 3 };
   expect(formatMessage(message, "n1", "n2")).toBe("Vote {term: 3}");
   expect(formatMessage({ type: "Ack", to: "n2" }, null, "n2")).toBe("Ack");

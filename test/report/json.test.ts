@@ -45,7 +45,7 @@ test("a run that ended well", () => {
   });
 });
 
-test("warnings tell what they are about, and where it is", () => {
+test("warnings report what they are about, and where it is", () => {
   const found = result({
     properties: [{ name: "ElectionSafety", kind: "invariant", verdict: "vacuous" }],
     coverage: { actions: { Timeout: { enabled: 0, generated: 0 }, Restart: { enabled: 1, generated: 1 } } },
@@ -118,7 +118,7 @@ test("full states at every step when they are asked for", () => {
   expect(report.violations[0]!.trace.map((one) => one.state)).toEqual(TRACE.map((one) => one.state));
 });
 
-test("sets tell what they gained and lost", () => {
+test("sets report what they gained and lost", () => {
   const trace = [step(0, null, { s: { "#set": [1, 2] } }), step(1, "Swap", { s: { "#set": [2, 3] } })];
   const report = checkReport(run(), result({ violations: [violation({ trace })] }), ending, false);
   expect(report.violations[0]!.trace[1]!.changed).toEqual({ s: { added: [3], removed: [1] } });

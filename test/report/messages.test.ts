@@ -143,7 +143,7 @@ describe("unordered networks", () => {
     expect(accounts(trace)).toEqual(["A 0>2", "A 1=0"]);
   });
 
-  test("what disappears without being received is lost", () => {
+  test("a message that disappears without a delivery counts as lost", () => {
     const trace = [step(0, null, bag("A", "A", "B")), step(1, "Restart(n2)", bag())];
     expect(accounts(trace)).toEqual(["A 0x1", "A 0x1", "B 0x1"]);
   });
@@ -156,7 +156,7 @@ describe("unordered networks", () => {
     expect(accounts(trace)).toEqual(["A 0>1", "A 1?"]);
   });
 
-  test("without networks in the states, what the steps tell is taken as it is", () => {
+  test("without networks in the states, what the steps report is taken as it is", () => {
     const trace = [
       step(0, null, {}),
       step(1, "Send(n1)", {}, { sent: [told("A"), told("B")] }),

@@ -29,7 +29,7 @@ const hostile = fc.string({
   maxLength: 30,
 });
 
-test("no line obeys what it holds, however it is laid out", () => {
+test("no text acts as a command, however its lines are wrapped", () => {
   fc.assert(
     fc.property(hostile, hostile, fc.integer({ min: 10, max: 60 }), (one, other, width) => {
       const lines = [
@@ -54,7 +54,7 @@ test("other text stays as it is", () => {
 describe("a report for people", () => {
   const list = (length: number): number[] => Array.from({ length }, (_, at) => at);
 
-  test("shortens what nobody can read, and says so", () => {
+  test("shortens a text that is too long to read, and says so", () => {
     const trace = [
       step(0, null, { x: [], y: "" }),
       step(1, "Go", { x: list(200_000), y: "a ".repeat(50_000) }),

@@ -47,7 +47,7 @@ async function ready({ line }: ReturnType<typeof stream>): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve));
 }
 
-test("the line tells all in the words of the report", () => {
+test("the progress line uses the terms of the report", () => {
   expect(progressText(progress(), 1_200_000)).toBe(
     "depth 12  1.23M generated  346k distinct  12.3k queued  1.20M/s  1.40 GiB  1:05",
   );
@@ -67,7 +67,7 @@ test("the speed is not negative after the search has restarted", () => {
   expect(written.join("")).toContain("  100/s");
 });
 
-test("what keeps growing is told where no end is in sight, once each time", async () => {
+test("what keeps growing is reported where no end is in sight, once each time", async () => {
   const growing = "still growing: x (6, 7, 8)";
   const moving = stream(true);
   await ready(moving);
@@ -86,19 +86,19 @@ test("what keeps growing is told where no end is in sight, once each time", asyn
   expect(ending.written.join("")).not.toContain("growing");
 });
 
-test("what is left is told as time and states with a range, less what is done of the level", () => {
+test("the estimate gives time and states with a range, without the finished part of the level", () => {
   expect(leftText(shrinking(), 1000)).toBe(
     "about 0:57 left (0:32 to 1:23), 57.3k states, if levels keep shrinking",
   );
 });
 
-test("nothing is told of what is left before it is known, when nothing moves, and of the last moments", () => {
+test("there is no estimate before it is known, without progress, or just before the end", () => {
   expect(leftText(progress({ depth: 2, levels: [1, 2, 4] }), 1000)).toBeNull();
   expect(leftText(shrinking(), 0)).toBeNull();
   expect(leftText(shrinking(), 1e6)).toBeNull();
 });
 
-test("nothing is told of what is left while the width of the present level is not known", () => {
+test("there is no estimate while the width of the current level is unknown", () => {
   expect(leftText(shrinking({ depth: LEVELS.length }), 1000)).toBeNull();
 });
 
@@ -129,7 +129,7 @@ test("the second line on a terminal is what is left", async () => {
   ]);
 });
 
-test("nothing is told of what is left of a search that something else ends", async () => {
+test("there is no estimate if something else will end the search", async () => {
   const on = stream(true, { estimate: false });
   await ready(on);
   on.line.show(shrinking({ seconds: 100 }));
@@ -185,7 +185,7 @@ test("without a stream, no progress is printed, however long the search takes", 
   expect(written).toEqual([]);
 });
 
-test("one search of several has its name on a terminal, and in a log, where it is told sooner", async () => {
+test("one search of several has its name on a terminal, and in a log, where it is reported sooner", async () => {
   const on = stream(true, { name: "check 2 of 3, specs/raft.ts" });
   await ready(on);
   on.line.show(progress({ seconds: 1 }));

@@ -29,7 +29,7 @@ function isBefore(a: Clock, b: Clock): boolean {
 }
 
 describe("the file", () => {
-  test("tells every step, with its host and clock", async () => {
+  test("reports every step, with its host and clock", async () => {
     await expect(shivizLog(EXCHANGE_RUN, EXCHANGE)).toMatchFileSnapshot("golden/exchange.shiviz.log");
   });
 

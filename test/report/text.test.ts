@@ -346,10 +346,10 @@ describe.each(CASES)("%s", (name, info, found) => {
   });
 });
 
-test("full states are told at every step", () =>
+test("full states are reported at every step", () =>
   golden("full-states", textReport(run(), VIOLATED, null, { ...PLAIN, fullStates: true })));
 
-test("an expectation is told with the verdict", () => {
+test("an expectation is reported with the verdict", () => {
   expect(textReport(run(), VIOLATED, { outcome: "violated", met: true }, PLAIN)).toContain(
     " Expected violated: met\n",
   );

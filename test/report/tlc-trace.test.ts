@@ -8,7 +8,7 @@ import type { Itf } from "../../src/step/trace.ts";
 import { EXCHANGE, EXCHANGE_RUN } from "./exchange.ts";
 import { step, violation } from "./results.ts";
 
-test("a counterexample is told in full, a line for each step and state", async () => {
+test("a counterexample is reported in full, a line for each step and state", async () => {
   await expect(tlcTrace(EXCHANGE_RUN, EXCHANGE)).toMatchFileSnapshot("golden/exchange.tlc.txt");
 });
 

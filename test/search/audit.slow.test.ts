@@ -390,7 +390,7 @@ describe("a function that depends on the order in which a set was filled, late",
   });
 });
 
-describe("what is told does not depend on who ran what first", () => {
+describe("the error does not depend on the order in which the workers evaluate", () => {
   const spec = (declare: string): string => `
     import { defineSpec } from "dscheck";
     export default defineSpec({ name: "late", parameters: {}, model(m) {

@@ -42,7 +42,7 @@ function counting(m: Model) {
   return { phase, counter };
 }
 
-describe("what properties were seen to read is known after a resumption", () => {
+describe("a resumed search knows the fields that its properties have read", () => {
   test("by an invariant that reads late", () => {
     const { violations } = expectResumable(
       modelOf((m) => {
@@ -130,7 +130,7 @@ describe("ignored messages", () => {
     expect(expectResumable(offers(false), { deadlock: false }).distinct).toBeGreaterThan(50);
   });
 
-  test("what happened before it is judged after it, by messages that there were not yet", () => {
+  test("the audit of m.ignore tests the steps before a checkpoint with the messages after it", () => {
     const model = offers(true);
     const said = /forever, but the m\.ignore\(\) test is true when .*, and false after /;
     expect(() => explore(model, { deadlock: false })).toThrow(said);
@@ -236,7 +236,7 @@ test("random specs give the same, wherever they are interrupted", { timeout: 300
   );
 });
 
-test("a search that is killed after its states got another layout goes on with the same states", () => {
+test("a search that is killed after its states got another layout continues with the same states", () => {
   const upTo = (length: number): number[] => Array.from({ length }, (_, n) => n + 1);
   const model = modelOf((m) => {
     const [x, y] = [m.cell("x", 0), m.cell("y", 0)];
@@ -255,7 +255,7 @@ test("a search that is killed after its states got another layout goes on with t
   expect(found).toMatchObject({ distinct: 5050, violations: [{ property: "Other" }] });
 });
 
-test("a search goes on from before a batch that was stored in part, though a time limit ended it first", () => {
+test("a search continues from before a batch that was stored in part, though a time limit ended it first", () => {
   const model = modelOf((m) => {
     const [x, y] = [m.cell("x", 0), m.cell("y", 0)];
     m.action("Right", (s) => s.update(x, (n) => (n + 1) % 10));

@@ -195,7 +195,7 @@ function violationOf(model: Model): unknown {
   return first === undefined ? null : [first.property, first.trace.length - 1];
 }
 
-test("a message is not ignored because a value of its receiver has the number of what is seen of another", () => {
+test("a message is not ignored just because its receiver's value has the id of another value's projection", () => {
   type Message = { readonly type: "Ask" | "Ping"; readonly from: Node; readonly to: Node };
   const Server = Record({ mode: 0, done: false }, "Server");
   const model = (ticks: number, bad: number): Model =>
@@ -490,7 +490,7 @@ describe("a step property that fails where nothing changes", () => {
   });
 });
 
-test("a limit ends the trial of what is ignored, too, and then there is no verdict", () => {
+test("a limit also ends the audit of m.ignore, and then there is no verdict", () => {
   let memory: SharedMemory | null = null;
   const model = modelOf((m) => {
     const nodes = m.scalarset("node", 1);
@@ -516,7 +516,7 @@ test("a limit ends the trial of what is ignored, too, and then there is no verdi
   expect(properties.map(({ verdict }) => verdict)).toEqual(["undecided"]);
 });
 
-test("what cannot be ignored is refused when it is declared", () => {
+test("an unsupported m.ignore is refused at its declaration", () => {
   const declare = (kind: NetworkKind) => () => offers({ kind });
   expect(declare("sent-bag")).toThrow(
     "m.ignore(net) is not supported on a sent-bag network, which retains every message that was sent",

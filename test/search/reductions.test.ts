@@ -51,7 +51,7 @@ describe.each(SEARCHES)("a search %s", (_, search) => {
     },
   );
 
-  test("that goes on says of no other property that it holds", async () => {
+  test("that continues says of no other property that it holds", async () => {
     expect(verdicts(await search(broken, { keepGoing: true }))).toEqual({
       OneLeader: "violated",
       Agreement: "undecided",
@@ -59,7 +59,7 @@ describe.each(SEARCHES)("a search %s", (_, search) => {
     });
   });
 
-  test("says that all holds where what the reduction rests on does", async () => {
+  test("reports a pass if the properties on which the shortcut rests hold", async () => {
     const found = await search(mergedWriters.instantiate({ leaders: 1, reduced: true }), {
       properties: ["Agreement"],
     });

@@ -17,7 +17,7 @@ function toldOf(declare: (m: Model, nodes: ReturnType<Model["scalarset"]>) => vo
   return explore(model).properties;
 }
 
-describe("a property that is asked of nothing is vacuous, and why is told", () => {
+describe("a property that applies to nothing is vacuous, and the result says why", () => {
   const NO_STEP = "the property applies only to actions that are never taken";
 
   test.each<[string, string, Parameters<typeof toldOf>[0]]>([
@@ -125,7 +125,7 @@ describe("a search whose constraints leave out every state that it could begin w
     );
   });
 
-  test("tells what an initial state violates", () => {
+  test("reports what an initial state violates", () => {
     expect(outside((m) => m.invariant("None", () => false))().violations).toMatchObject([
       { property: "None" },
     ]);

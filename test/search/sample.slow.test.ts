@@ -28,7 +28,7 @@ function oracleOf(text: string): Oracle {
   }
 }
 
-test("what is found is a run of the spec and a violation of it; where nothing is left out, all is found", {
+test("a sample finds only real violations, and a complete sample finds all of them", {
   timeout: TIMEOUT_MS,
 }, () => {
   const seen = { sampled: 0, violated: 0 };

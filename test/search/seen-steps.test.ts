@@ -36,11 +36,11 @@ describe("steps with the same successor", () => {
   });
   const traces = ["P Up(n1, 1) Up(n1, 1) Also(n1, 2)"];
 
-  test.each([true, false])("are told apart by action and argument, with symmetry %s", (symmetry) => {
+  test.each([true, false])("are distinguished by action and argument, with symmetry %s", (symmetry) => {
     expect(tracesOf(explore(model, { symmetry }))).toEqual(traces);
   });
 
-  test("are told apart on disk, after a resume and on a cluster", async () => {
+  test("are distinguished on disk, after a resume and on a cluster", async () => {
     const options = { audit: false, crossCheck: false };
     const expected = lasting(explore(model, options));
     expect(lasting(onDisk(model, options, 2))).toEqual(expected);

@@ -202,7 +202,7 @@ describe("budgets and bounds", () => {
       m.action("Stay", {}, (s) => (s.within(held.at(-1)!, s.get(count)) ? s.set(count, 0) : undefined));
     });
 
-  test("may be 31, and the last of them is told from the others", () => {
+  test("may be 31, and the last of them is distinguished from the others", () => {
     const { bounds } = explore(limited(3, 28));
     expect(bounds).toHaveLength(31);
     expect(bounds.filter(({ hit }) => hit).map(({ name }) => name)).toEqual(["budget2"]);
@@ -245,7 +245,7 @@ describe("actions", () => {
     return model.seal();
   }
 
-  test("may be 65,536, and the last of them is told from the others", () => {
+  test("may be 65,536, and the last of them is distinguished from the others", () => {
     const { actions } = explore(withActions(65_536), { audit: false, deadlock: false });
     const enabled = Object.entries(actions).filter(([, { enabled }]) => enabled > 0);
     expect(enabled).toEqual([["Last", { enabled: 1, generated: 1 }]]);
@@ -305,7 +305,7 @@ test("a property may read more fields than a part kind has bits for", () => {
   expectAgreement(model);
 });
 
-test("a property may read more variables than a key of what is known to hold has words at first", () => {
+test("a property may read more variables than its cache key initially has words", () => {
   const model = modelOf((m) => {
     const nodes = m.orderedIds("node", 1100);
     const [first, last] = [nodes.members[0]!, nodes.members[1099]!];

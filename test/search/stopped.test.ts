@@ -28,7 +28,7 @@ test.each<[Full, number, string]>([
   });
 });
 
-test("what was still growing takes the place of advice to raise a limit", () => {
+test("the names of growing variables replace the advice to raise a limit", () => {
   const told = {
     stop: STOP.depth,
     full: "states" as const,
@@ -42,7 +42,7 @@ test("what was still growing takes the place of advice to raise a limit", () => 
   );
 });
 
-test("orders of names that take most of the time are told, with the remedy", () => {
+test("orders of names that take most of the time are reported, with the remedy", () => {
   const told = {
     stop: STOP.seconds,
     full: "states" as const,

@@ -268,7 +268,7 @@ describe("effects", () => {
     });
   });
 
-  test("what was delivered is told by a network that remembers it, and by no other", () => {
+  test("only a network that keeps delivered messages returns them", () => {
     const asking = (kind: "sent-bag" | "sent-set" | "bag" | "fifo") =>
       modelOf((m) => {
         const nodes = m.orderedIds("node", 1);
@@ -335,7 +335,7 @@ describe("effects", () => {
     expect(bounds).toEqual([{ name: "budget", kind: "budget", limit: 0, hit: true }]);
   });
 
-  test("budgets and bounds are told apart, and a state that only they stop is no deadlock", () => {
+  test("budgets and bounds are distinguished, and a state that only they stop is no deadlock", () => {
     const model = modelOf((m) => {
       const b1 = m.budget("b1", 1);
       const b2 = m.faultBudget("b2", 1);
@@ -979,7 +979,7 @@ test("what an initializer returns must be states", () => {
   expect(() => explore(model)).toThrow(/^initial state: returned a number/);
 });
 
-describe("variables used for what they are not", () => {
+describe("variables that are used as another kind", () => {
   const wrong = (use: (s: State, variables: { readonly [name: string]: never }) => unknown) =>
     modelOf((m) => {
       const nodes = m.scalarset("node", 2);
@@ -1058,7 +1058,7 @@ test("a literal that is recorded to a history is a value object, as one that is 
   expect(explore(model).violations).toEqual([]);
 });
 
-describe("what throws", () => {
+describe("functions that throw", () => {
   test("an action that throws ends the paths that it is on, when its level ends", () => {
     const model = modelOf((m) => {
       const cell = m.cell("cell", 0);

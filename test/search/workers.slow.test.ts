@@ -111,7 +111,7 @@ test.each<[string, number, Partial<SearchOptions>]>([
   for (const result of joined) expect(lasting(result)).toEqual(lasting(alone!));
 });
 
-describe("what breaks a rule", () => {
+describe("a spec that breaks a rule", () => {
   test.each([
     ["math-random", "action Guess: calls Math.random()"],
     ["module-counter", "action Count gave different successors for the same state"],
@@ -144,7 +144,7 @@ describe("what breaks a rule", () => {
     },
   );
 
-  test("what is not symmetric is fine without symmetry", async () => {
+  test("an asymmetric spec is accepted without symmetry", async () => {
     const { failure, verdict } = await spec.search(
       { symmetry: false, deadlock: false },
       { case: "asymmetric", size: 3 },
@@ -204,7 +204,7 @@ describe("a thread that ends by itself", () => {
   });
 });
 
-test("a rejection that nobody handles is thrown: it says nothing of the model", async () => {
+test("an unhandled rejection is thrown, because it says nothing about the model", async () => {
   const rejects = await bundledText(`
     import { defineSpec } from "dscheck";
     export default defineSpec({ name: "rejects", parameters: {}, model(m) {

@@ -30,7 +30,7 @@ test("searches of written specs find what the oracles find", { timeout: 1_800_00
   expect([...verdicts].sort()).toEqual(["holds", "reached", "undecided", "unreached", "vacuous", "violated"]);
 });
 
-test("what differs is told with the lines that it needs, and what they use", () => {
+test("a disagreement is reported with only the lines that it needs, and their dependencies", () => {
   const text = ["const a = 1;", "const b = 2;", "run({", "  a,", "  b,", "});", "run(a);"].join("\n");
   const shows = (some: string): boolean =>
     some.includes("run({") && some.includes("  b,") && some.includes("});");

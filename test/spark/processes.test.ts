@@ -48,7 +48,7 @@ test("an executor that is killed in the middle", async () => {
   }
 });
 
-test("Spark itself is killed, and another goes on from the last complete level", async () => {
+test("Spark itself is killed, and another continues from the last complete level", async () => {
   const directory = mkdtempSync(join(tmpdir(), "dscheck-kept-"));
   const storage = pathToFileURL(directory).href;
   const first = await startSpark();
@@ -81,7 +81,7 @@ driver.serve(sys.argv[2])
 print("and then", session.range(3).count())
 `;
 
-test("a session that somebody else has", async () => {
+test("a session that another process owns", async () => {
   const directory = mkdtempSync(join(tmpdir(), "dscheck-session-"));
   const socket = join(directory, "socket");
   const starting = startSpark([], `session:${socket}`);

@@ -263,7 +263,7 @@ test("a function says what a restart makes of the value, and what a sync writes"
   }
 });
 
-test("what a function makes of a value when it is written, it does not do again when power is lost", () => {
+test("a power loss does not apply the function of persistent a second time", () => {
   const declareWith = (budgets: Budgets) => (m: Model) => {
     const nodes = m.scalarset("node", 1);
     const losesOne = ({ saved }: ReturnType<typeof Server>) => Server({ saved: Math.max(0, saved - 1) });
@@ -284,7 +284,7 @@ test("what a function makes of a value when it is written, it does not do again 
   expect(broken(declareWith({ powerLoss: 1 }))).toEqual({});
 });
 
-test("a node that lost its disk has on the new one what it starts with", () => {
+test("a node that has lost its disk gets a new disk with its initial values", () => {
   expect(
     broken((m) => {
       const nodes = m.scalarset("node", 1);

@@ -31,7 +31,7 @@ type Votes = ImmutableMap<string, number>;
 
 const isEarly = (name: string): boolean => name < "c";
 
-describe("what gives the same for every order notes nothing", () => {
+describe("an operation that is independent of the order records no read of it", () => {
   test.each<[string, (set: Names) => unknown]>([
     ["has", (set) => set.has("b")],
     ["size", (set) => set.size],
@@ -67,7 +67,7 @@ describe("what gives the same for every order notes nothing", () => {
   });
 });
 
-describe("what tells the order notes it", () => {
+describe("an operation that reveals the order records a read of it", () => {
   test.each<[string, (set: Names) => unknown]>([
     ["first", (set) => set.first()],
     ["last", (set) => set.last()],

@@ -47,7 +47,7 @@ describe("a declared change", () => {
     return { nodes, log, total };
   };
 
-  test("is made without reading, in order, and read by who asks", () => {
+  test("is applied in order without a read, and a later read sees it", () => {
     const failed = broken((m) => {
       const { nodes, log, total } = declare(m);
       m.invariant("Twice", (s) => s.get(total) === 2 * nodes.reduce((sum, i) => sum + s.get(log, i).size, 0));
@@ -56,7 +56,7 @@ describe("a declared change", () => {
     expect(failed).toEqual({ Few: 3 });
   });
 
-  test("that throws is told by the name of its variable", () => {
+  test("that throws is reported by the name of its variable", () => {
     const model = modelOf((m) => {
       const total = m.cell("total", 0);
       const fail = m.change(total, () => {
@@ -101,7 +101,7 @@ test("a message that was sent before is sent once more, not at all, or makes the
   ).toBe(3);
 });
 
-test("a trace tells a message only if it was sent", () => {
+test("a trace reports a message only if it was sent", () => {
   const { violations } = explore(
     modelOf((m) => {
       const nodes = m.scalarset("node", 1);

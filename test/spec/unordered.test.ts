@@ -29,7 +29,7 @@ describe("things without an order", () => {
     expect(digits.reduce((sum, n) => sum + n, 0)).toBe(10);
   });
 
-  test("what is made of them stays as many, also when it is equal", () => {
+  test("a derived collection keeps its size, even if its members are equal", () => {
     expect(digits.map((n) => n % 2).size).toBe(4);
     expect(digits.map((n) => n % 2).reduce((sum, n) => sum + n, 0)).toBe(2);
   });
@@ -47,7 +47,7 @@ describe("things without an order", () => {
     expect(pairs.toSet().equals(ImmutableSet(["12", "13", "14", "23", "24", "34"]))).toBe(true);
   });
 
-  test("are arrays for whoever wants them to be", () => {
+  test("can be used as arrays", () => {
     const all = digits.filter((n) => n > 1);
     expect([all[0], all.length, all.at(-1), all.includes(2), all.includes(1)]).toEqual([
       2,

@@ -37,7 +37,7 @@ test("with all switches off, servers have the values that they have in raft.ts",
 });
 
 describe("a change is found", () => {
-  test("that needs a commit to be told again after a restart", () => {
+  test("that needs a commit to be announced again after a restart", () => {
     const failure = failureOf<Sessions>(
       {
         rules: ({ restarted }) => ({

@@ -26,7 +26,7 @@ test("causes of causes belong to it, and how far they are is known", () => {
   ]);
 });
 
-test("so does who sent a message that one of them received", () => {
+test("so does the step that sent a message that one of them received", () => {
   const ping = message("Ping", "n1", "n2");
   const trace = [
     START,

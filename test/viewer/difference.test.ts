@@ -24,7 +24,7 @@ function told(one: Difference): string[] {
 
 const between = (before: Itf, after: Itf): string[] => told(difference("v", "v", before, after));
 
-test("a field of a record of one owner is told by its path, and nothing else is", () => {
+test("a field of a record of one owner is shown by its path, and nothing else is", () => {
   const state = (term: number): Itf => ({
     "#map": [
       ["n1", { term, log: [1] }],
@@ -39,7 +39,7 @@ test("owners that are pairs are written as links", () => {
   expect(between(state([]), state(["x"]))).toEqual(['v[n1->n2][0] added - "x"']);
 });
 
-test("keys that came and went are told as added and removed", () => {
+test("keys that came and went are shown as added and removed", () => {
   const map = (...keys: string[]): Itf => ({ "#map": keys.map((key) => [key, 1]) });
   expect(between(map("a", "b"), map("b", "c"))).toEqual(["v[c] added - 1", "v[a] removed 1 -"]);
 });
@@ -61,7 +61,7 @@ test("an item that became another one in its place is a change, inside it too", 
   expect(between([{ term: 1 }, { term: 1 }], [{ term: 1 }, { term: 2 }])).toEqual(["v[1].term changed 1 2"]);
 });
 
-test("a value that became one of another kind is told whole", () => {
+test("a value that became one of another kind is shown whole", () => {
   expect(between([1], { "#set": [1] })).toEqual(['v changed [1] {"#set":[1]}']);
   expect(between(null, { term: 1 })).toEqual(['v changed null {"term":1}']);
 });
@@ -82,13 +82,13 @@ test("searching finds names and values on both sides, whatever the case", () => 
   expect(matches(one, "candidate")).toBe(false);
 });
 
-test("what is empty or has no parts cannot be opened", () => {
+test("an empty value, or one without parts, cannot be expanded", () => {
   const values: Itf[] = [1, "x", null, [], {}, { "#set": [] }, { "#map": [] }, { "#bigint": "1" }];
   expect(values.map(hasParts)).toEqual(values.map(() => false));
   expect([[1], { a: 1 }, { "#set": [1] }, { "#tup": [1] }].map(hasParts)).toEqual([true, true, true, true]);
 });
 
-test("of any two lists the marks tell exactly how to make one of the other", () => {
+test("of any two lists the marks report exactly how to make one of the other", () => {
   const list = fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: 9 });
   fc.assert(
     fc.property(list, list, (before, after) => {

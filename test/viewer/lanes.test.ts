@@ -58,7 +58,7 @@ describe("lanes", () => {
     expect(marks.map(({ lane }) => lane)).toEqual([null, "holder", "stored"]);
   });
 
-  test("what acts without a node or such a variable has the last lane", () => {
+  test("a step without a node or such a variable is in the last lane", () => {
     const budget = { name: "left", role: "budget" as const, owners: [] };
     const server = { name: "server", role: "perNode" as const, owners: ["node"] };
     const quiet = trace({ left: 2 }, { left: 1 });
@@ -69,7 +69,7 @@ describe("lanes", () => {
   });
 });
 
-test("a value that changed is told briefly: a short one whole, of others what is new", () => {
+test("a short changed value is shown whole, and a long one by its new parts", () => {
   const change = (before: Itf, after: Itf): string | null => {
     const [one, other] = trace({ x: before }, { x: after });
     return valueChange("x", one!, other!);

@@ -70,7 +70,7 @@ describe("where a message goes", () => {
     expect(told(steps)).toEqual(["Ping received 0@1 -> 1@2", "Ping again 0@1 -> 1@3"]);
   });
 
-  test("one that a later one overtakes on the same way is told from one that is only slow", () => {
+  test("one that a later one overtakes on the same way is distinguished from one that is only slow", () => {
     const steps = [
       START,
       sending([ping]),

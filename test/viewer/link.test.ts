@@ -15,7 +15,7 @@ test("an address that is made leads back", () => {
     expect(targetOf(addressOf(target))).toEqual(target);
 });
 
-test("what names nothing is where the first counterexample fails", () => {
+test("a link without a position opens the failure of the first counterexample", () => {
   for (const address of ["", "#", "#v=&s=", "#v=x&s=-", "#v=0&s=1e3", "#s=99999999999999"])
     expect(targetOf(address)).toEqual({ trace: 0, step: Number.POSITIVE_INFINITY });
 });

@@ -30,7 +30,7 @@ const vote = (fields: Readonly<Record<string, Itf>>): Itf => ({
   ...fields,
 });
 
-test("equal ones, or the only one, are told by their type", () => {
+test("equal ones, or the only one, are shown by their type", () => {
   expect(labels(vote({ term: 1 }))).toEqual(["Vote"]);
   expect(labels(vote({ term: 1 }), { ...(vote({ term: 1 }) as object), to: "n3" })).toEqual(["Vote", "Vote"]);
 });
@@ -70,6 +70,6 @@ test("lists and records briefly", () => {
   ]);
 });
 
-test("a message without a type is told as it is", () => {
+test("a message without a type is shown as it is", () => {
   expect(labels("hello", { term: 1 })).toEqual(["hello", "{term: 1}"]);
 });

@@ -25,7 +25,7 @@ function snapshot(steps: number, nodes = 3): Snapshot {
 /** As it travels: through JSON. */
 const sent = (of: Snapshot): Snapshot => unpackSnapshot(JSON.parse(JSON.stringify(packSnapshot(of))));
 
-test("what is unpacked is what was packed", () => {
+test("unpacking returns the data that was packed", () => {
   const made = snapshot(60);
   expect(sent(made)).toEqual(made);
 });

@@ -27,7 +27,7 @@ const { value } = fc.letrec<{ value: Itf }>((tie) => ({
   ),
 }));
 
-test("what changed, by path, makes the state after of the state before", () => {
+test("applying a step's changes to the state before gives the state after", () => {
   const state = fc.record({ server: value, "server two": value });
   fc.assert(
     fc.property(state, state, (before, after) => {
@@ -49,13 +49,13 @@ test("a trace is the same as without the detour", () => {
   expect(traces[0]!.title).toMatch(/^Invariant ElectionSafety is violated after 200 steps/);
 });
 
-test("how a run goes on for ever is the same, too", () => {
+test("how a run continues forever is the same, too", () => {
   const input = withEnding(syntheticInput([20], 3), 12);
   const text = JSON.stringify(checkReport(input.run, input.result, ENDING, false));
   expect(snapshotOfReport(text).traces[0]!.failure!.ending).toEqual(input.result.violations[0]!.ending);
 });
 
-describe("what is no report is refused in one line", () => {
+describe("a file that is no report is refused in one line", () => {
   const message = (text: string): string => {
     try {
       snapshotOfReport(text);
@@ -85,7 +85,7 @@ describe("what is no report is refused in one line", () => {
   });
 });
 
-test("a run without a counterexample says what came of it", () => {
+test("a run without a counterexample shows its verdict", () => {
   const text = JSON.stringify(checkReport(results.run(), results.result(), ENDING, false));
   expect(snapshotOfReport(text).traces).toEqual([
     { title: "No counterexample: holds", steps: [], failure: null },

@@ -27,7 +27,7 @@ function room(memo: Memo): void {
   memo.refresh();
 }
 
-test("what is put is found, the first time it is put", () => {
+test("a key keeps the first value that was stored for it", () => {
   const { memo, control } = fresh(16, 16);
   expect(get(memo, 0, 0)).toBeNull();
   memo.put(0, 0, [5, 6]);

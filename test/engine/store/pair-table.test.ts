@@ -47,7 +47,7 @@ describe("one pair", () => {
     expect(find(table, 2, 1)).toBe(-1);
   });
 
-  test("is told from another with the same hash", () => {
+  test("is distinguished from another with the same hash", () => {
     const { table } = fresh(16);
     const first = table.insert(1, 2, 7);
     const second = table.insert(3, 4, 7);

@@ -170,7 +170,7 @@ describe("several networks", () => {
     expect(reached).toEqual([{ property: "one alone is gone", steps: 2 }]);
   });
 
-  test("faults happen to those of whom something survives, also where a function says what", () => {
+  test("faults affect the ids that have persistent data, also if a function declares that data", () => {
     const model = modelOf((m) => {
       const { servers } = declareTwo(m, ["bag", "bag"]);
       m.perNode("log", servers, 0, { persistent: (before) => before });

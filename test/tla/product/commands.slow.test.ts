@@ -81,7 +81,7 @@ test("a formula that cannot be decided is refused, and the others can be selecte
   expect(run("specs/MC.tla --library lib --property Finishes").code).toBe(0);
 });
 
-test("a checkpoint goes on from another directory, but not after a module has changed", () => {
+test("a checkpoint continues from another directory, but not after a module has changed", () => {
   const stopped = run(`${MODEL} --set Fencing=TRUE --max-states 20 --checkpoint kept`);
   expect(stopped).toMatchObject({ code: 152, stdout: expect.stringContaining("add a CONSTRAINT") });
   const text = read("lib/Lock.tla");

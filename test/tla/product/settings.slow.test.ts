@@ -39,7 +39,7 @@ test("a SYMMETRY of rotations is not applied, and cannot be trusted", async () =
   expect((await reportOf(ring, { symmetry: false })).states.distinct).toBe(4);
 });
 
-test("a spec that is told that the search is breadth-first is not simulated", () => {
+test("a spec that has read that the search is breadth-first is not simulated", () => {
   const asking = counters(raw`ASSUME TLCGet("config").mode = "bfs" Next == Up /\ y' = y`);
   expect(run(asking, ["--simulate"])).toMatchObject(
     refused(/M.tla:6:.*mode is not supported with --simulate/),
