@@ -26,7 +26,7 @@ function pageOf(name: string): { name: string; file: string; text: string } {
 const pages = ["README.md", ...PAGES].map(pageOf);
 
 /** These have a test of their own. */
-const OTHERS = ["docs/language/REFERENCE.md", "docs/guides/RECIPES.md"];
+const OTHERS = ["docs/language/REFERENCE.md", "docs/language/SHORTCUTS.md", "docs/guides/RECIPES.md"];
 
 const SEARCHES_MS = 400_000;
 

@@ -33,7 +33,7 @@ test.each([
   expect(stderr).toContain(says);
 });
 
-test("a spec that cannot be loaded is reported in the reports, and none of an earlier run stays", () => {
+test("a spec that cannot be loaded appears in the reports, and none of an earlier run stays", () => {
   const spec = scratch.write("broken.ts", "export default 1 +;\n");
   const files = Object.fromEntries(
     ["junit", "sarif", "json", "markdown"].map((kind) => [kind, scratch.write(kind, "of an earlier run")]),
