@@ -266,6 +266,10 @@ describe("wrong inputs", () => {
   test("no spec, one that is not there, and an option that would have no effect", () => {
     fails([], 151, "no spec file given; run dscheck mutate FILE, or see dscheck --help");
     fails(["none.ts"], 150, "none.ts: there is no such file");
-    fails(["lock.ts", "--simulate"], 151, "--simulate has no effect on mutate; it is an option of check");
+    fails(
+      ["lock.ts", "--simulate"],
+      151,
+      "--simulate has no effect on mutate; it is an option of check, diff and reproduce",
+    );
   });
 });

@@ -58,7 +58,9 @@ test("a second file that repairs only the smallest model is refuted", () => {
   const repair = scratch.write("partial.ts", SURVIVOR.replace("!p.fixed", "p.nodes > 2"));
   const { code, stdout } = dscheck(["diff", BUG, repair, "--max-nodes", "4"]);
   expect(code).toBe(1);
-  expect(stdout).toMatch(/^3 +failures=2 +Kept fails in 3 steps +Kept fails in 3 steps$/m);
+  expect(stdout).toMatch(
+    /^nodes=3, raised to failures=2\n +bug +(Kept fails in 3 steps \(ordinary search\))\n +repair +\1$/m,
+  );
   expect(stdout).toContain("NOT REPAIRED: the repair fails too, with nodes=3.");
 });
 
@@ -143,6 +145,8 @@ test.each([
   ["needs nodes=2 in both versions", ["diff", BUG, "--set", "new:nodes=3", "--max-nodes", "3"]],
   ["--observe has no effect", ["diff", BUG, "--observe", "ends", "--max-nodes", "3"]],
   ["without --max-nodes", ["diff", BUG, BUG, "--property", "Kept"]],
+  ["--reduce has no effect on diff without", ["diff", BUG, BUG, "--reduce"]],
+  ["--simulate has no effect on reproduce without", ["reproduce", "hr-697", "--simulate"]],
   ["has no recorded switch", ["reproduce", "mallory-11", "--max-nodes", "4"]],
 ])("a wrong command gets the message: %s", (message, words) => {
   expect(dscheck(words)).toMatchObject({ code: 151, stderr: expect.stringContaining(message) });

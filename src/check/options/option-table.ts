@@ -97,6 +97,10 @@ export const SPEC_COMMANDS: readonly Command[] = [
 
 const TLA_COMMANDS: readonly Command[] = ["check", "describe", "replay", "explore", "repl", "spark"];
 
+function withMaxNodes(help: string): Record<"diff" | "reproduce", string> {
+  return { diff: `with --max-nodes: ${help}`, reproduce: `with --max-nodes: ${help}` };
+}
+
 /** The help and printed commands list the options in this order. */
 export const OPTION_TABLE = {
   nodes: {
@@ -206,12 +210,14 @@ export const OPTION_TABLE = {
     help: "skip losses, and deliveries that change nothing, if no property can depend on them; implies --no-deadlock",
   },
   reduce: {
-    of: ["check"],
+    of: ["check", "diff", "reproduce"],
     help: "store sets of states, which is faster with many nodes; checks no deadlock and no temporal property, and a trace need not be shortest",
+    helpOf: withMaxNodes("search sets of states; checks no deadlock and no temporal property"),
   },
   simulate: {
-    of: ["check"],
+    of: ["check", "diff", "reproduce"],
     help: "look for violations with random walks, in a model that is too large to search; limited by --max-seconds (default: 60) and --max-depth (default: 200)",
+    helpOf: withMaxNodes("look for the bug with random walks; the repair still gets a full search"),
   },
   seed: {
     of: ["check", "ci"],
@@ -266,7 +272,7 @@ export const OPTION_TABLE = {
     help: "stop at N distinct states, without a verdict",
     helpOf: {
       conform: "stop checking a log after N states (default: 200,000, plus 100 per line)",
-      diff: "stop at N states of each version (default: 200,000)",
+      diff: "stop at N states of each version (default: 200,000; none with --max-nodes)",
       explore: "stop the search for violations at N states (default: 2,000,000)",
       repl: "stop the command until at N states (default: 10,000)",
     },
@@ -279,8 +285,7 @@ export const OPTION_TABLE = {
     helpOf: {
       ci: "stop after S seconds in total for all checks",
       conform: "stop checking a log after S seconds",
-      diff: "with --max-nodes: stop each search after S seconds (default: 120)",
-      reproduce: "with --max-nodes: stop each search after S seconds (default: 120)",
+      ...withMaxNodes("stop each search after S seconds (default: 120)"),
     },
     decides: "stopped",
   },

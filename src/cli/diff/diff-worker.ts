@@ -2,7 +2,7 @@
  * The thread program for one version of a spec. The command calls `load`, `declare`, `explore` and `trace`, in this
  * order. Each version needs its own thread, because Record types are registered by name and the names would clash.
  * With `--reductions`, the calls after `declare` are `reductions`, `prepareTrials` and `trial`.
- * With `--max-nodes`, they are `dimensions`, and then `fit` for each model, and `sameFailure` if a repair fails.
+ * With `--max-nodes`, they are `dimensions`, and then the functions from `fit` on, which take their own parameters.
  */
 
 import type { Values } from "../../check/compare/repair.ts";
@@ -12,6 +12,7 @@ import { codeHash } from "../../check/load/content-hash.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
+import { keysText } from "../../check/options/repeat-keys.ts";
 import { behavioursOf, ENDED, replay, type TransitionSystem } from "../../diff/behaviours.ts";
 import { declaredTexts, type SpecCode } from "../../diff/declared-texts.ts";
 import { modelObserver, type Observation } from "../../diff/observation.ts";
@@ -20,13 +21,14 @@ import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import { firstPlan } from "../../plan/plan.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../search/attempt/in-thread.ts";
-import { suitsReduce } from "../../search/reduce/reduce-off.ts";
+import { suitsReduce, whyNotReduced } from "../../search/reduce/reduce-off.ts";
 import { canStart, type Variant } from "../../search/walks/variants.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
+import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
 import { Stepper } from "../../step/stepper.ts";
-import type { TraceStep } from "../../step/trace.ts";
+import type { TraceStep, Violation } from "../../step/trace.ts";
 import { traceStep } from "../../step/trace-step.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import type { TrialSettings, Trials } from "./reductions/trials.ts";
@@ -122,14 +124,42 @@ export function dimensions(asked: readonly string[]): Dimensions {
   return dimensionsOf(version.loaded!.spec, { parameters: version.values!, model: version.model! }, asked);
 }
 
-/** Says whether the spec accepts these parameters, and if so, which search suits the model. */
+/**
+ * Says whether the spec accepts these parameters, and if so, which search suits the model. A "reducible" model allows
+ * `--reduce`, but may gain nothing. An "unlimited" one has any number of rounds.
+ */
 export function fit(
   given: GivenParameters,
   properties: PropertySelection,
-): "refused" | "ordinary" | "reduced" {
+): "refused" | "ordinary" | "reducible" | "reduced" | "unlimited" {
   const variant = variantOf(given);
   if (variant === null || !canStart(variant)) return "refused";
-  return suitsReduce(variant.model, { properties }) ? "reduced" : "ordinary";
+  if (unlimitedRoundsOf(variant.model) !== null) return "unlimited";
+  if (suitsReduce(variant.model, { properties })) return "reduced";
+  return whyNotReduced(variant.model, { properties }) === null ? "reducible" : "ordinary";
+}
+
+/** Returns the values that a search gives to the parameters which have another default in a simulation. */
+export function valuesOfSearch(given: GivenParameters): Values {
+  const { spec, resolve } = version.loaded!;
+  const values = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
+  return Object.fromEntries(
+    Object.entries(spec.parameters).flatMap(([name, one]) =>
+      one.type === "integer" && one.simulate !== undefined ? [[name, values[name]]] : [],
+    ),
+  );
+}
+
+/** Returns the key of `--repeat` for the steps of another model's failure; null if they do not fail with these parameters. */
+export async function repeatKey(
+  given: GivenParameters,
+  failure: Violation,
+  hadIgnored: boolean,
+): Promise<string | null> {
+  const { guideAlong } = await import("./repair/trace-guide.ts");
+  // Without a key a search follows, which reports any error of the spec.
+  const key = orElse(() => guideAlong(variantOf(given)!.model, failure, hadIgnored), null);
+  return key && keysText([key]);
 }
 
 export function sameFailure(switches: Values, model: FailingModel, failure: Counterexample): Values | null {

@@ -62,6 +62,8 @@ function uncheckedProperty(bug: Checked, repair: Checked): string | null {
   const [failure] = bug.result.violations;
   const { property } = failure;
   if (failure.kind === "deadlock") return repair.run.deadlockChecked ? null : "deadlocks are not checked";
+  if (failure.kind === "property-error" && repair.result.reduce?.applied === true)
+    return `--reduce may miss an error in ${property}`;
   if (!isOfProperty(failure, property)) return null;
   const verdict = repair.result.properties.find(({ name }) => name === property)?.verdict;
   if (verdict === "holds" || verdict === "reached") return null;
@@ -75,6 +77,7 @@ function lowerBound(bug: Checked, repair: Checked): string | null {
     const other = repair.result.bounds.find((one) => one.name === name)?.limit ?? (isOff ? 0 : null);
     if (limit !== null && other !== null && other < limit) return `${name} is ${other} instead of ${limit}`;
   }
+  if (bug.run.unlimitedRounds && !repair.run.unlimitedRounds) return "only the repair limits the rounds";
   const limited = bug.run.unlimitedFaults?.find((name) => !repair.run.unlimitedFaults?.includes(name));
   if (limited !== undefined) return `only the repair limits ${limited}`;
   const added = repair.result.bounds.find(

@@ -5,6 +5,12 @@ import type { ReportedError } from "../../report/formats/json.ts";
 import type { NoteFields } from "../../report/notes.ts";
 import type { Verdict } from "../../search/result.ts";
 
+/**
+ * A kind of search: the ordinary one, `--reduce`, that of any number of rounds, `--simulate`, or the steps of a smaller model's
+ * trace. The last two never check a repair.
+ */
+export type RepairSearch = "ordinary" | "reduced" | "any-rounds" | "walks" | "trace";
+
 /** One check of the bug or the repair. */
 export interface RepairCheck {
   /** The verdict of the check. */
@@ -13,9 +19,13 @@ export interface RepairCheck {
   readonly failure: {
     /** The property, the action of an assertion or error, or "deadlock". */
     readonly name: string;
-    /** The length of the trace. With `--reduce`, a shorter one may exist. */
+    /** The length of the trace. Only the ordinary search finds a shortest one. */
     readonly steps: number;
   } | null;
+  /** The search that gave the verdict; absent in the reports of 0.7.0. */
+  readonly search?: RepairSearch;
+  /** A search that ran first, but stopped or refused the model; absent if there was none. */
+  readonly earlierSearch?: RepairSearch;
   /** Whether `--reduce` applied, which checks no deadlock and no temporal property. */
   readonly isReduced: boolean;
   /** The number of states in which only a fault is possible, and which may be deadlocks; absent if 0. */
@@ -51,6 +61,8 @@ export interface RepairTable {
   readonly rows: readonly RepairRow[];
   /** The sizes that one of the specs does not accept. */
   readonly refusedSizes: readonly number[];
+  /** The size at which an interrupt ended the check; absent if there was none. */
+  readonly interruptedSize?: number;
 }
 
 export interface RepairOutcome {
@@ -70,7 +82,7 @@ export interface RepairReport extends RepairTable, RepairOutcome, NoteFields {
   readonly schemaVersion: number;
   /** Identifies this kind of report. */
   readonly kind: "diff-repair";
-  /** The failure under `--strict`, or null. */
+  /** An interrupt, the failure under `--strict`, or null. */
   readonly error: ReportedError | null;
   /** The exit code; see docs/commands/CLI.md. */
   readonly exitCode: number;
@@ -86,11 +98,11 @@ export function refutesRepair({ repair, unrelated }: RepairRow): boolean {
   );
 }
 
-export function repairOutcome({ rows }: RepairTable): RepairOutcome {
+export function repairOutcome({ rows, interruptedSize }: RepairTable): RepairOutcome {
   const countedSizes = rows.filter(isCounted).map(({ size }) => size);
   const uncountedSizes = [...new Set(rows.map(({ size }) => size))].filter(
     (size) => !countedSizes.includes(size),
   );
-  const isShown = countedSizes.length > 0 && uncountedSizes.length === 0;
+  const isShown = countedSizes.length > 0 && uncountedSizes.length === 0 && interruptedSize === undefined;
   return { repaired: rows.some(refutesRepair) ? false : isShown || null, countedSizes, uncountedSizes };
 }

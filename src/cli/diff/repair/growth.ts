@@ -3,6 +3,7 @@
  * repair. The next size starts with the budgets of the last failure, unless that was unrelated to the bug.
  */
 import { isDeepStrictEqual } from "node:util";
+import { EXIT, UserError } from "../../../check/errors.ts";
 import { withoutShortcut } from "../../../check/shortcuts/switch-off.ts";
 import { disabledActions, doubtAbout } from "../../../diff/repair/doubt.ts";
 import { type RepairRow, type RepairTable, refutesRepair } from "../../../diff/repair/repair-report.ts";
@@ -11,21 +12,14 @@ import type { Note } from "../../../report/notes.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import type { Violation } from "../../../step/trace.ts";
 import type { Budget, Size } from "./dimensions.ts";
+import { checkBug, checkRepair, hasStopped, isOfSafety } from "./searches.ts";
 import { isSameFailure, whyGoalsUnrelated, whyUnrelated } from "./shared-failure.ts";
-import {
-  bothAccept,
-  type Changes,
-  type CheckedSubject,
-  checkSubject,
-  type Pair,
-  type Subject,
-} from "./subject.ts";
+import { bothAccept, type Changes, type CheckedSubject, type Pair, type Subject } from "./subject.ts";
 
 /** At one size, a budget rises by at most this much. */
 const RAISE_MAX = 3;
 
-/** The failures that `--reduce` finds. */
-const SAFETY: readonly string[] = ["invariant", "step", "assertion"];
+export type RowListener = (row: RepairRow, sizeParameter: string) => Promise<void>;
 
 export class Growth {
   /** The notes of the repair's checks. */
@@ -34,33 +28,42 @@ export class Growth {
   readonly #size: Size;
   readonly #budgets: readonly Budget[];
   readonly #rows: RepairRow[] = [];
+  readonly #refusedSizes: number[] = [];
   /** The raised budgets of the last failure. */
   #raised: Changes = {};
-  /** The failures of the bug in the models in which the repair did not fail. */
-  readonly #bugFailures: Violation[] = [];
-  /** False until a failure has shown that `--reduce` can find the bug. */
-  #mayReduce = false;
+  /** The failing checks of the bug, without those whose row has an unrelated failure. */
+  readonly #failedBugs: CheckedSubject[] = [];
+  readonly #onRow: RowListener;
 
-  constructor(pair: Pair, size: Size, budgets: readonly Budget[]) {
+  constructor(pair: Pair, size: Size, budgets: readonly Budget[], onRow: RowListener) {
+    this.#onRow = onRow;
     this.#pair = pair;
     this.#size = size;
     this.#budgets = budgets;
   }
 
-  /** Ends early if the repair fails. */
+  /** Ends early if the repair fails, or at an interrupt. */
   async table(sizeMax: number): Promise<RepairTable> {
-    const { value: sizeMin, isFixed } = this.#size;
-    const refusedSizes: number[] = [];
-    for (let size = sizeMin; size <= sizeMax && !this.#rows.some(refutesRepair); size++) {
-      // The first model is the user's, so its check reports why a spec cannot start.
-      if (size > sizeMin && (isFixed || !(await bothAccept(this.#pair, this.#changes(size, this.#raised))))) {
-        refusedSizes.push(size);
-        continue;
+    const table = { sizeParameter: this.#size.name, rows: this.#rows, refusedSizes: this.#refusedSizes };
+    for (let size = this.#size.value; size <= sizeMax && !this.#rows.some(refutesRepair); size++)
+      try {
+        await this.#checkSize(size);
+      } catch (error) {
+        if (!(error instanceof UserError) || error.code !== EXIT.interrupted) throw error;
+        return { ...table, interruptedSize: size };
       }
-      const result = await this.#addRow(size, this.#raised);
-      if (result.violations.length === 0) await this.#raiseUntilFailure(size, result);
+    return table;
+  }
+
+  async #checkSize(size: number): Promise<void> {
+    const { value: sizeMin, isFixed } = this.#size;
+    // The first model is the user's, so its check reports why a spec cannot start.
+    if (size > sizeMin && (isFixed || !(await bothAccept(this.#pair, this.#changes(size, this.#raised))))) {
+      this.#refusedSizes.push(size);
+      return;
     }
-    return { sizeParameter: this.#size.name, rows: this.#rows, refusedSizes };
+    const bug = await this.#addRow(size, this.#raised);
+    if (needsHigherBudgets(bug)) await this.#raiseUntilFailure(size, bug.result);
   }
 
   #changes(size: number, raised: Changes): Changes {
@@ -77,10 +80,9 @@ export class Growth {
       for (const group of groups) {
         const raised = await this.#raisedBy(amount, group, size);
         if (this.#rows.some((row) => row.size === size && isDeepStrictEqual(row.raised, raised))) continue;
-        const result = await this.#addRow(size, raised);
-        if (result.violations.length > 0) return;
-        const isTooLarge = result.stopped !== null && result.stopped.by !== "bounds";
-        if (isTooLarge || !group.some((one) => isReached(one, result))) groups.delete(group);
+        const bug = await this.#addRow(size, raised);
+        if (!needsHigherBudgets(bug)) return;
+        if (!group.some((one) => isReached(one, bug.result))) groups.delete(group);
       }
   }
 
@@ -95,48 +97,49 @@ export class Growth {
     return raised;
   }
 
-  /** Checks the bug, and the repair if the bug fails. Returns the bug's result. */
-  async #addRow(size: number, raised: Changes): Promise<SearchResult> {
-    const changes = this.#changes(size, raised);
-    const bug = await checkSubject(this.#pair.bug, changes, this.#mayReduce);
-    const row = { size, raised, bug: bug.summary };
-    const [failure] = bug.result.violations;
-    if (failure === undefined) {
-      this.#rows.push({ ...row, repair: null, doubt: null });
-      return bug.result;
-    }
-    const mayReduce = SAFETY.includes(failure.kind) && !bug.result.isAllToAll;
-    const repair = await checkSubject(await withShortcutsOf(bug, this.#pair.repair), changes, mayReduce);
+  /** Checks the bug, and the repair if the bug fails. Returns the bug's check. */
+  async #addRow(size: number, raised: Changes): Promise<CheckedSubject> {
+    const bug = await checkBug(this.#pair.bug, this.#changes(size, raised), this.#failedBugs.at(-1));
+    const ofRepair =
+      bug.failure === null ? { repair: null, doubt: null } : await this.#judgeRepair(size, raised, bug);
+    const row = { size, raised, bug: bug.summary, ...ofRepair };
+    this.#rows.push(row);
+    await this.#onRow(row, this.#size.name);
+    return bug;
+  }
+
+  async #judgeRepair(
+    size: number,
+    raised: Changes,
+    bug: CheckedSubject,
+  ): Promise<Omit<RepairRow, "size" | "raised" | "bug">> {
+    const subject = await withShortcutsOf(bug, this.#pair.repair);
+    const repair = await checkRepair(subject, this.#changes(size, raised), bug);
     this.notes.push(...(repair.run.notes ?? []));
     const [remaining] = repair.result.violations;
     const unrelated = remaining
       ? await whyUnrelated(this.#pair, { bug, repair }, this.#mayBeOfBudgets(remaining, raised))
       : Object.keys(raised).length > 0 && (await whyGoalsUnrelated(this.#pair, { bug, repair }));
-    if (unrelated) {
-      this.#rows.push({ ...row, repair: repair.summary, doubt: null, unrelated });
-      return bug.result;
-    }
+    if (unrelated) return { repair: repair.summary, doubt: null, unrelated };
     this.#raised = raised;
-    this.#mayReduce = mayReduce;
-    this.#bugFailures.push(failure);
+    this.#failedBugs.push(bug);
     const { isPass } = judgementOf(repair.result);
     const doubt = isPass ? doubtAbout(bug, repair) : null;
     const disabled = isPass ? disabledActions(bug, repair) : [];
-    this.#rows.push({
-      ...row,
-      repair: repair.summary,
-      doubt,
-      ...(disabled.length > 0 && { disabledActions: disabled }),
-    });
-    return bug.result;
+    return { repair: repair.summary, doubt, ...(disabled.length > 0 && { disabledActions: disabled }) };
   }
 
   /** A failure that a smaller model has shown to be the bug counts. But further faults may stop any protocol's progress. */
   #mayBeOfBudgets(failure: Violation, raised: Changes): boolean {
     if (Object.keys(raised).length === 0) return false;
-    if (!this.#bugFailures.some((one) => isSameFailure(one, failure))) return true;
-    return !SAFETY.includes(failure.kind) && !isDeepStrictEqual(raised, this.#raised);
+    if (!this.#failedBugs.some((one) => isSameFailure(one.failure!, failure))) return true;
+    return !isOfSafety(failure) && !isDeepStrictEqual(raised, this.#raised);
   }
+}
+
+/** A stopped search does not show that the budgets are too low, and a larger model would stop too. */
+function needsHigherBudgets(bug: CheckedSubject): boolean {
+  return bug.failure === null && !hasStopped(bug) && bug.summary.earlierSearch === undefined;
 }
 
 function isReached({ limits }: Budget, { bounds }: SearchResult): boolean {

@@ -14,8 +14,8 @@ import { type RepairReport, type RepairTable, repairOutcome } from "../../../dif
 import { paintFor } from "../../../report/text/style.ts";
 import { wholeNumber } from "../../../spec/numbers.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../diff-version.ts";
-import { Growth } from "./growth.ts";
-import { repairText } from "./repair-text.ts";
+import { Growth, type RowListener } from "./growth.ts";
+import { repairText, rowText, verdictText } from "./repair-text.ts";
 import type { Pair } from "./subject.ts";
 
 /** The limit of each search, unless the user gives one. */
@@ -39,7 +39,7 @@ export function checksRepair({ command, values, flags }: Arguments): boolean {
     if (unfit !== undefined) throw wrongOption(`--${unfit} has no effect with --max-nodes; remove one`);
     return true;
   }
-  const idle = ["max-seconds", "property", "only"].find(isGiven);
+  const idle = ["max-seconds", "property", "only", "reduce", "simulate"].find(isGiven);
   if (idle !== undefined)
     throw wrongOption(`--${idle} has no effect on ${command} without --max-nodes; remove it`);
   return false;
@@ -55,10 +55,15 @@ export async function repairCommand(
   const sizeMax = sizeMaxIn(given);
   const options = searchOptionsIn(given);
   const notePolicy = notePolicyIn(given);
+  const style = { paint: paint(), width: width(), notePolicy };
+  const printRow: RowListener = async (row, sizeParameter) => {
+    if (!json) await print(rowText(row, sizeParameter, style));
+  };
+  const simulates = given.flags.has("simulate");
   interruptible();
   const threads = sources.map((source) => versionThread(source, notePolicy));
   const { table, notes } = await load(threads, options)
-    .then((pair) => grow(pair, sizeMax))
+    .then(({ bug, repair }) => grow({ bug: { ...bug, simulates }, repair }, sizeMax, printRow))
     .finally(() => Promise.all(threads.map((thread) => thread.end())));
   await stopHandlingInterrupts();
   const report = withNotes(reportOf(table), notes, notePolicy);
@@ -67,8 +72,7 @@ export async function repairCommand(
     const text = repairText(report, { paint: paintFor(false), width: 80, notePolicy });
     return kind === "text" ? text : `\`\`\`text\n${text}\`\`\`\n`;
   });
-  const style = { paint: paint(), width: width(), notePolicy };
-  await print((json ? jsonText(report) : repairText(report, style)) + printed);
+  await print((json ? jsonText(report) : verdictText(report, style)) + printed);
   return report.exitCode;
 }
 
@@ -83,19 +87,19 @@ function sizeMaxIn({ values }: Arguments): number {
 }
 
 function searchOptionsIn(given: Arguments): RawOptions {
-  const { nodes, set, faults, strict, allowNotes, ...options } = rawOptions(given);
+  const { nodes, set, faults, strict, allowNotes, simulate, ...options } = rawOptions(given);
   // The checks would name a wrong option as a program does, not by its flag.
   checkOptions(options, "command");
   return options.maxStates === undefined ? { maxSeconds: SECONDS_MAX, ...options } : options;
 }
 
-async function grow(pair: Pair, sizeMax: number) {
+async function grow(pair: Pair, sizeMax: number, onRow: RowListener) {
   const { size, budgets } = await commonDimensions(pair);
   if (size.value > sizeMax)
     throw wrongOption(
       `--max-nodes ${sizeMax} is below the first model, which has ${size.name}=${size.value}; raise it`,
     );
-  const growth = new Growth(pair, size, budgets);
+  const growth = new Growth(pair, size, budgets, onRow);
   return { table: await growth.table(sizeMax), notes: growth.notes };
 }
 
@@ -124,13 +128,16 @@ async function commonDimensions({ bug, repair }: Pair) {
 function reportOf(table: RepairTable): RepairReport {
   const outcome = repairOutcome(table);
   const exitCode = outcome.repaired === null ? EXIT.stopped : outcome.repaired ? EXIT.ok : EXIT.different;
+  const { sizeParameter, interruptedSize } = table;
+  const message = `interrupted with ${sizeParameter}=${interruptedSize}; no verdict`;
+  const error = interruptedSize === undefined ? null : { code: EXIT.interrupted, message, action: null };
   return {
     dscheck: packageVersion(),
     schemaVersion: 1,
     kind: "diff-repair",
     ...outcome,
     ...table,
-    error: null,
-    exitCode,
+    error,
+    exitCode: error?.code ?? exitCode,
   };
 }

@@ -4,9 +4,10 @@ import {
   type RepairCheck,
   type RepairReport,
   type RepairRow,
+  type RepairSearch,
 } from "../../../diff/repair/repair-report.ts";
 import { assumedInWords } from "../../../report/assumptions.ts";
-import { columns, hang, listed, plural } from "../../../report/layout.ts";
+import { hang, listed, plural } from "../../../report/layout.ts";
 import type { NotePolicy } from "../../../report/notes.ts";
 import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
@@ -18,38 +19,60 @@ interface Style {
   readonly notePolicy: NotePolicy | undefined;
 }
 
+const SEARCHES: Readonly<Record<RepairSearch, string>> = {
+  ordinary: "ordinary search",
+  reduced: "search with --reduce",
+  "any-rounds": "search of any number of rounds",
+  walks: "simulation",
+  trace: "trace of a smaller model",
+};
+
 export function repairText(report: RepairReport, style: Style): string {
+  return (
+    report.rows.map((row) => rowText(row, report.sizeParameter, style)).join("") + verdictText(report, style)
+  );
+}
+
+export function verdictText(report: RepairReport, style: Style): string {
   const { paint, width, notePolicy } = style;
   const colour = report.repaired === null ? paint.unsure : report.repaired ? paint.good : paint.bad;
   const verdict = [verdictOf(report), ...caveatsOf(report)].join(" ");
-  const lines = [
-    ...tableLines(report, paint),
-    "",
-    ...hang("Verdict   ", verdict, width).map(colour),
-    ...noteLines(report, notePolicy, style),
-  ];
+  const lines = [...hang("Verdict   ", verdict, width).map(colour), ...noteLines(report, notePolicy, style)];
   return `${lines.join("\n")}\n`;
 }
 
 /** The command of a row's last check has its own line, which is not wrapped, so that it can be copied. */
-function tableLines({ sizeParameter, rows }: RepairReport, paint: Paint): string[] {
-  const cells = [[sizeParameter, "raised", "bug", "repair"], ...rows.map(cellsOf)];
-  const [heading, ...lines] = columns(cells, "", Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
-  return [
-    paint.strong(heading),
-    ...rows.flatMap(({ bug, repair }, at) => {
-      const { command } = repair ?? bug;
-      return command === null ? [lines[at]] : [lines[at], paint.faint(`  ${command}`)];
-    }),
+export function rowText(row: RepairRow, sizeParameter: string, { paint, width }: Style): string {
+  const { size, raised, bug, repair } = row;
+  const budgets = Object.entries(raised).map(([name, value]) => `${name}=${value}`);
+  const heading = `${sizeParameter}=${size}${budgets.length === 0 ? "" : `, raised to ${listed(budgets)}`}`;
+  const { command } = repair ?? bug;
+  const lines = [
+    ...hang("", heading, width).map(paint.strong),
+    ...hang("  bug     ", `${bugInWords(bug)} (${searchInWords(bug)})`, width),
+    ...hang("  repair  ", repairInWords(row), width),
+    ...(command === null ? [] : [paint.faint(`  ${command}`)]),
   ];
+  return `${lines.join("\n")}\n\n`;
 }
 
-function cellsOf({ size, raised, bug, repair, doubt, unrelated }: RepairRow): string[] {
-  const budgets = Object.entries(raised).map(([name, value]) => `${name}=${value}`);
-  const ofBug = failureOf(bug) ?? (bug.verdict === "stopped" ? "stopped" : "does not fail");
-  const ofRepair = repair === null ? "not checked" : (failureOf(repair) ?? VERDICTS[repair.verdict]);
-  const why = unrelated === undefined ? doubt : `${ofRepair}; ${unrelated}`;
-  return [String(size), budgets.join(" ") || "-", ofBug, why === null ? ofRepair : `not counted: ${why}`];
+function bugInWords(bug: RepairCheck): string {
+  if (bug.verdict === "no-progress") return "makes no progress, which is no proof";
+  if (bug.verdict === "stopped") return bug.search === "walks" ? "nothing found" : "stopped";
+  return failureOf(bug) ?? "does not fail";
+}
+
+function repairInWords({ repair, doubt, unrelated }: RepairRow): string {
+  if (repair === null) return "not checked";
+  const result = failureOf(repair) ?? VERDICTS[repair.verdict];
+  const why = unrelated === undefined ? doubt : `${result}; ${unrelated}`;
+  return `${why === null ? result : `not counted: ${why}`} (${searchInWords(repair)})`;
+}
+
+function searchInWords({ search, earlierSearch }: RepairCheck): string {
+  const last = SEARCHES[search!];
+  const isOnly = earlierSearch === undefined || earlierSearch === search;
+  return isOnly ? last : `${last}; the ${SEARCHES[earlierSearch]} gave no verdict`;
 }
 
 function failureOf({ verdict, failure }: RepairCheck): string | null {
@@ -62,12 +85,15 @@ function sizesInWords({ sizeParameter }: RepairReport, sizes: readonly number[])
 }
 
 function verdictOf(report: RepairReport): string {
-  const { repaired, rows, countedSizes, uncountedSizes } = report;
+  const { repaired, rows, countedSizes, uncountedSizes, interruptedSize } = report;
   if (repaired === false)
     return `NOT REPAIRED: the repair fails too, with ${sizesInWords(report, [rows.at(-1)!.size])}.`;
   const shown = `${sizesInWords(report, countedSizes)}, the repair holds in a model in which the bug fails.`;
   if (repaired) return `REPAIRED: with ${shown}`;
-  const open = `UNDECIDED: there is no evidence for the repair with ${sizesInWords(report, uncountedSizes)}.`;
+  const open =
+    interruptedSize !== undefined
+      ? `INTERRUPTED: the check with ${sizesInWords(report, [interruptedSize])} did not finish.`
+      : `UNDECIDED: there is no evidence for the repair with ${sizesInWords(report, uncountedSizes)}.`;
   return countedSizes.length === 0 ? open : `${open} With ${shown}`;
 }
 
@@ -88,11 +114,15 @@ function caveatsOf(report: RepairReport): string[] {
     );
   if (passes.some(({ waitingForFaults }) => waitingForFaults !== undefined))
     texts.push("In some states of the repair, only a fault is possible. These states may be deadlocks.");
-  if (repaired === null && rows.some(({ bug, repair }) => (repair ?? bug).verdict === "stopped"))
+  if (repaired === null && rows.some(({ repair }) => repair?.verdict === "stopped"))
     texts.push("To finish a stopped search, run its command, which has no limit on time or states.");
+  if (repaired === null && rows.some(({ bug }) => bug.verdict === "stopped"))
+    texts.push("To look further for the bug, raise the limit on time or states, or give higher budgets.");
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);
   if (passes.some(({ isReduced }) => isReduced))
-    texts.push("The checks with --reduce cover no deadlock and no temporal property.");
+    texts.push(
+      "The checks with --reduce or any number of rounds cover no deadlock and no temporal property.",
+    );
   texts.push(...assumedInWords(assumed));
   return texts;
 }

@@ -8,7 +8,7 @@ import { isPackaged } from "../../../check/packaged.ts";
 import { withValues } from "../../../check/shortcuts/switch-off.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import { isOfAction, isOfProperty, type Violation } from "../../../step/trace.ts";
-import type { CheckedSubject, Pair, Subject } from "./subject.ts";
+import { type CheckedSubject, HOOKS, type Pair, type Subject } from "./subject.ts";
 
 /** The checks of one model, in which both versions fail. */
 export interface BothFailed {
@@ -45,9 +45,7 @@ export async function whyGoalsUnrelated(
   const goals = unreachedIn(repair.result);
   if (goals.length === 0 || !(await thread.call("declares", bug.parameters, goals))) return null;
   const only = { ...withSelection(options, goals), deadlock: false };
-  const { result } = await thread.check(bug.parameters, only, {
-    adjust: (all) => ({ ...all, holding: null }),
-  });
+  const { result } = await thread.check(bug.parameters, only, HOOKS);
   return goals.every((goal) => unreachedIn(result).includes(goal)) ? OF_BUDGETS : null;
 }
 
@@ -85,6 +83,6 @@ async function hasFailure(
     // No option switches an assertion off.
     continue: result.violations.some(isOfAction),
   };
-  const found = await thread.check(given, only, { adjust: (all) => ({ ...all, holding: null }) });
+  const found = await thread.check(given, only, HOOKS);
   return found.result.violations.some((one) => isSameFailure(one, failure));
 }

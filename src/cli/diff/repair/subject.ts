@@ -1,11 +1,16 @@
 /** Checks one of the two versions, the bug or the repair, in one model. */
+import { allowingReduce } from "../../../check/options/implied-reduce.ts";
 import { optionWords, parameterWords } from "../../../check/options/option-table.ts";
 import { checkOptions, type RawOptions } from "../../../check/options/options.ts";
+import type { CommandHooks } from "../../../check/run/check.ts";
 import { withValues } from "../../../check/shortcuts/switch-off.ts";
 import { shellCommand } from "../../../check/system/shell.ts";
-import type { RepairCheck } from "../../../diff/repair/repair-report.ts";
+import { width } from "../../../command/terminal.ts";
+import type { RepairCheck, RepairSearch } from "../../../diff/repair/repair-report.ts";
 import { assumptionsOf } from "../../../report/assumptions.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
+import { truncated } from "../../../report/layout.ts";
+import type { Violation } from "../../../step/trace.ts";
 import type { CheckedVersion, VersionThread } from "../diff-version.ts";
 import type { GivenParameters } from "../diff-worker.ts";
 
@@ -13,7 +18,10 @@ export interface Subject {
   /** The spec is already loaded. */
   readonly thread: VersionThread;
   readonly parameters: GivenParameters;
+  /** The options of an exhaustive search. */
   readonly options: RawOptions;
+  /** Whether walks replace that search. Only the bug has this field. */
+  readonly simulates?: boolean;
 }
 
 export interface Pair {
@@ -26,10 +34,15 @@ export type Changes = Readonly<Record<string, number>>;
 
 export interface CheckedSubject extends CheckedVersion {
   readonly parameters: GivenParameters;
-  readonly summary: RepairCheck;
+  /** The first violation. A stall is none, because it is no proof, and may need steps beyond the bounds. */
+  readonly failure: Violation | null;
+  readonly summary: RepairCheck & { readonly search: RepairSearch };
 }
 
-function fitOf({ thread, parameters, options }: Subject, changes: Changes) {
+/** The report shows no trace, so a check need not compare one with a repair. */
+export const HOOKS: CommandHooks = { adjust: (all) => allowingReduce({ ...all, holding: null }) };
+
+export function fitOf({ thread, parameters, options }: Subject, changes: Changes) {
   return thread.call(
     "fit",
     withValues(parameters, changes),
@@ -41,40 +54,70 @@ export async function bothAccept({ bug, repair }: Pair, changes: Changes): Promi
   return (await fitOf(bug, changes)) !== "refused" && (await fitOf(repair, changes)) !== "refused";
 }
 
-export async function checkSubject(
-  subject: Subject,
-  changes: Changes,
-  mayReduce: boolean,
-): Promise<CheckedSubject> {
-  const { source, check } = subject.thread;
-  const parameters = withValues(subject.parameters, changes);
-  const reduces = mayReduce && (await fitOf(subject, changes)) === "reduced";
-  // The reduced search has one worker, and checks no deadlock.
-  const { workers, deadlock, ...common } = subject.options;
+/** Runs an exhaustive search. `reduces` adds `--reduce` to the options. */
+export function searchSubject(subject: Subject, changes: Changes, reduces: boolean): Promise<CheckedSubject> {
+  // The reduced search has one worker, checks no deadlock, and replaces --skip-idle.
+  const { workers, deadlock, skipIdle, ...common } = subject.options;
   const options = reduces ? { ...common, reduce: true } : subject.options;
-  const words = [
-    ...parameterWords(parameters),
-    ...optionWords(options, ({ decides }) => decides === "search"),
-  ];
-  const command = shellCommand([source.name, ...words]);
-  if (process.stderr.isTTY) process.stderr.write(`Checking  ${command}\n`);
-  // The table shows no trace, so the check need not compare one with a repair.
-  const checked = await check(
-    parameters,
-    { ...options, continue: false },
-    { adjust: (all) => ({ ...all, holding: null }) },
-  );
-  return { ...checked, parameters, summary: summaryOf(checked, source.root === null ? command : null) };
+  return check({ ...subject, parameters: withValues(subject.parameters, changes), options });
 }
 
-function summaryOf({ run, result }: CheckedVersion, command: string | null): RepairCheck {
-  const [first] = result.violations;
-  return {
+/** Simulates the same model. `added` has further options of the simulation. */
+export async function walkSubject(
+  subject: Subject,
+  changes: Changes,
+  added: RawOptions = {},
+): Promise<CheckedSubject> {
+  const { thread } = subject;
+  const { reduce, skipIdle, ...common } = subject.options;
+  const given = withValues(subject.parameters, changes);
+  const skipsDeadlocks = reduce || skipIdle || (await fitOf(subject, changes)) === "unlimited";
+  return check({
+    thread,
+    parameters: withValues(given, await thread.call("valuesOfSearch", given)),
+    options: { ...common, ...(skipsDeadlocks ? { deadlock: false } : {}), simulate: true, ...added },
+  });
+}
+
+async function check(subject: Subject): Promise<CheckedSubject> {
+  const { thread, parameters, options } = subject;
+  const checked = await whileShowing(
+    `Checking  ${commandOf(subject)}`,
+    thread.check(parameters, { ...options, continue: false }, HOOKS),
+  );
+  const { run, result } = checked;
+  const [first = null] = result.violations;
+  const failure = first?.kind === "no-progress" ? null : first;
+  const repeat = failure === null ? undefined : result.simulation?.repeat;
+  const summary = {
     verdict: judgementOf(result).verdict,
-    failure: first === undefined ? null : { name: first.property, steps: first.trace.length - 1 },
+    failure: failure && { name: failure.property, steps: failure.trace.length - 1 },
+    search: searchOf(checked, options),
     isReduced: result.reduce?.applied === true,
     ...(result.waitingForFaults && { waitingForFaults: result.waitingForFaults }),
     assumed: assumptionsOf(run, result),
-    command,
+    command: thread.source.root === null ? commandOf({ ...subject, options: { ...options, repeat } }) : null,
   };
+  return { ...checked, parameters, failure, summary };
+}
+
+function commandOf({ thread, parameters, options }: Subject): string {
+  const words = optionWords(options, ({ decides }) => decides === "search");
+  return shellCommand([thread.source.name, ...parameterWords(parameters), ...words]);
+}
+
+/** A simulation starts with an ordinary search, which decides a small model alone. */
+function searchOf({ run, result }: CheckedVersion, { repeat }: RawOptions): RepairSearch {
+  if (repeat !== undefined) return "trace";
+  if (result.simulation !== undefined) return "walks";
+  if (result.reduce?.applied !== true) return "ordinary";
+  return run.unlimitedRounds === undefined ? "reduced" : "any-rounds";
+}
+
+/** Shows a line in a terminal until the work ends. */
+function whileShowing<Result>(text: string, work: Promise<Result>): Promise<Result> {
+  if (!process.stderr.isTTY || !process.stdout.isTTY) return work;
+  const line = truncated(text, width() - 1);
+  process.stderr.write(`${line}\r`);
+  return work.finally(() => process.stderr.write(`\r${" ".repeat(line.length)}\r`));
 }

@@ -1,0 +1,94 @@
+/**
+ * Chooses the searches for the two versions in one model. Any real trace shows a bug, so its check may use walks. The
+ * check of a repair never does.
+ */
+import { EXIT, UserError } from "../../../check/errors.ts";
+import { withValues } from "../../../check/shortcuts/switch-off.ts";
+import type { RepairSearch } from "../../../diff/repair/repair-report.ts";
+import type { Violation } from "../../../step/trace.ts";
+import {
+  type Changes,
+  type CheckedSubject,
+  fitOf,
+  type Subject,
+  searchSubject,
+  walkSubject,
+} from "./subject.ts";
+
+/** Whether `--reduce` finds failures of this kind. */
+export function isOfSafety({ kind }: Violation): boolean {
+  return kind === "invariant" || kind === "step" || kind === "assertion";
+}
+
+/** Whether a check has ended without a failure, and before it had seen all states. */
+export function hasStopped({ failure, result: { stopped, simulation } }: CheckedSubject): boolean {
+  return failure === null && (stopped === null ? simulation !== undefined : stopped.by !== "bounds");
+}
+
+/** `earlier` is the check of a smaller model in which the bug has failed. */
+export async function checkBug(
+  bug: Subject,
+  changes: Changes,
+  earlier: CheckedSubject | undefined,
+): Promise<CheckedSubject> {
+  const repeated = earlier && (await repeatTrace(bug, changes, earlier));
+  if (repeated) return repeated;
+  if (bug.simulates) return walkSubject(bug, changes);
+  const fit = await fitOf(bug, changes);
+  const reduces = fit === "reduced" && earlier !== undefined && allowsReduce(earlier);
+  let searched: CheckedSubject;
+  try {
+    searched = await searchSubject(bug, changes, reduces);
+  } catch (error) {
+    // A bug often breaks a condition of the rounds, such as that a stale message has no effect.
+    if (fit !== "unlimited" || !(error instanceof UserError) || error.code !== EXIT.rule) throw error;
+    const walked = await walkSubject(bug, changes);
+    if (walked.failure === null) throw error;
+    return after("any-rounds", walked);
+  }
+  return hasStopped(searched) ? after(searched.summary.search, await walkSubject(bug, changes)) : searched;
+}
+
+/** `bug` has failed in the same model. */
+export async function checkRepair(
+  repair: Subject,
+  changes: Changes,
+  bug: CheckedSubject,
+): Promise<CheckedSubject> {
+  const fit = allowsReduce(bug) ? await fitOf(repair, changes) : "ordinary";
+  // The ordinary search also checks deadlocks and temporal properties, so it runs first unless the model is known to be large.
+  const reduces = fit === "reduced" || (fit === "reducible" && bug.summary.search === "walks");
+  const searched = await searchSubject(repair, changes, reduces);
+  if (reduces || repair.options.reduce || fit !== "reducible" || !hasStopped(searched)) return searched;
+  return after("ordinary", await searchSubject(repair, changes, true));
+}
+
+function allowsReduce({ failure, result }: CheckedSubject): boolean {
+  return isOfSafety(failure!) && !result.isAllToAll;
+}
+
+function after(earlierSearch: RepairSearch, checked: CheckedSubject): CheckedSubject {
+  return { ...checked, summary: { ...checked.summary, earlierSearch } };
+}
+
+/** Returns null unless the steps of the earlier trace lead to a failure in this model too. */
+async function repeatTrace(
+  bug: Subject,
+  changes: Changes,
+  earlier: CheckedSubject,
+): Promise<CheckedSubject | null> {
+  const { simulation, isAllToAll } = earlier.result;
+  const parameters = withValues(bug.parameters, changes);
+  const repeat = await bug.thread.call(
+    "repeatKey",
+    parameters,
+    earlier.failure!,
+    simulation?.keepsIgnored === true,
+  );
+  if (repeat === null) return null;
+  // If the key shows nothing, the simulation continues as usual. The limit ends it at once.
+  const checked = await walkSubject(bug, changes, { repeat, maxStates: 1 });
+  // A simulation also tries a key on the models of earlier releases, in which the repair is not checked.
+  if (checked.failure === null || checked.run.modelOf !== earlier.run.modelOf) return null;
+  return { ...checked, result: { ...checked.result, ...(isAllToAll && { isAllToAll }) } };
+}

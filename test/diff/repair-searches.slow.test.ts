@@ -1,0 +1,178 @@
+/** The searches that `--max-nodes` chooses, and its output while it runs. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import type { RepairReport } from "../../src/diff/repair/repair-report.ts";
+import { BINARY, cleanEnvironment, dscheck, Scratch } from "../cli/binary.ts";
+import { IS_FULL } from "../support/full.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+/** Each node counts its steps. `declarations` has the properties. */
+function counters(declarations: string): string {
+  return scratch.write(
+    "counters.ts",
+    `import { assert, defineSpec, flag, integer } from "dscheck";
+export default defineSpec({
+  name: "counters",
+  parameters: {
+    nodes: integer({ default: 2, max: 9, meaning: "nodes" }),
+    top: integer({ default: 3, simulate: 50, max: 99, meaning: "the highest count" }),
+    fixed: flag({ default: false, meaning: "repair" }),
+  },
+  model(m, p) {
+    const nodes = m.orderedIds("node", p.nodes);
+    const count = m.perNode("count", nodes, 0);
+    const top = m.bound("top", p.top);
+    m.action("Count", { i: nodes }, (s, { i }) => s.within(top, s.get(count, i) + 1) && s.set(count, i, s.get(count, i) + 1));
+    ${declarations}
+  },
+});`,
+  );
+}
+
+const below = (limit: number) =>
+  `m.invariant("Low", { i: nodes }, (s, { i }) => p.fixed || s.get(count, i) < ${limit});`;
+const FIXED = "--set new:fixed=true";
+const LARGE = "--nodes 6 --max-nodes 6 --max-states 2000";
+
+function reportOf(spec: string, words: string): RepairReport {
+  return JSON.parse(
+    dscheck(["diff", spec, ...words.split(" "), "--workers", "1", "--format", "json"]).stdout,
+  );
+}
+
+const searchesOf = ({ rows }: RepairReport) => rows.map(({ bug, repair }) => [bug.search, repair?.search]);
+
+test.each([
+  ["an invariant", below(2)],
+  [
+    "an assertion",
+    'm.action("Look", { i: nodes }, (s, { i }) => { assert(p.fixed || s.get(count, i) < 2, "low"); return s; });',
+  ],
+  [
+    "a temporal property",
+    `const done = m.cell("done", false); m.action("End", (s) => p.fixed && s.set(done, true));
+    m.fair("weak", "End"); m.eventually("Done", (s) => s.get(done));`,
+  ],
+])("the trace of %s is tried first at the next size", (_, declarations) => {
+  const report = reportOf(counters(declarations), `${FIXED} --max-nodes 3`);
+  expect([report.repaired, ...searchesOf(report)]).toEqual([
+    true,
+    ["ordinary", "ordinary"],
+    ["trace", "ordinary"],
+  ]);
+  // The default of a simulation would be another model.
+  expect(report.rows[1].bug.command).toMatch(/top=3 --simulate --repeat/);
+});
+
+test("walks find a bug that the search does not reach, and sets of states check its repair", () => {
+  expect(reportOf(counters(below(12)), `${FIXED} --set top=12 ${LARGE}`)).toMatchObject({
+    repaired: true,
+    rows: [{ bug: { search: "walks", earlierSearch: "ordinary" }, repair: { search: "reduced" } }],
+  });
+});
+
+test("a repair whose ordinary search stops is checked with sets of states", () => {
+  expect(reportOf(counters(below(1)), `${FIXED} ${LARGE}`)).toMatchObject({
+    repaired: true,
+    rows: [{ repair: { search: "reduced", earlierSearch: "ordinary" } }],
+  });
+});
+
+test("a failure in a walk is no evidence for a repair with a lower bound", () => {
+  expect(reportOf(counters(below(12)), `--set old:top=12 --simulate ${LARGE}`)).toMatchObject({
+    repaired: null,
+    rows: [{ bug: { search: "walks" }, doubt: "top is 3 instead of 12" }],
+  });
+});
+
+const ENDLESS = 'const n = m.cell("n", 0); m.action("Tick", (s) => s.set(n, s.get(n) + 1));';
+
+test("walks are no evidence for a repair", () => {
+  const report = reportOf(
+    counters(below(1) + ENDLESS),
+    `${FIXED} --simulate --reduce --max-nodes 2 --max-states 50`,
+  );
+  expect(report).toMatchObject({
+    exitCode: 152,
+    rows: [{ repair: { verdict: "stopped", search: "reduced" } }],
+  });
+});
+
+test.each([
+  [5, [{}]],
+  [20, [{}, { top: 4 }]],
+])("no budget rises after a search that stopped at %i states", (states, raised) => {
+  const { rows } = reportOf(counters(below(6)), `${FIXED} --max-nodes 2 --max-states ${states}`);
+  expect(rows.map((row) => row.raised)).toEqual(raised);
+});
+
+test.skipIf(!IS_FULL)("the paper's Raft is repaired for any number of terms", { timeout: 900_000 }, () => {
+  const report = reportOf(
+    "examples/paper/raft.ts",
+    "--set old:bug=true --set maxTerm=any --max-nodes 3 --max-states 1000000",
+  );
+  expect([report.repaired, ...searchesOf(report)]).toEqual([true, ["any-rounds", "any-rounds"]]);
+});
+
+/** A node hears of terms. The bug lets a stale message change it, which the search of any number of rounds refuses. */
+const TERMS = `import { defineSpec, flag, integer } from "dscheck";
+import { Record } from "immutable";
+const Server = Record({ term: 0, stale: 0 }, "Server");
+export default defineSpec({
+  name: "terms",
+  parameters: {
+    maxTerm: integer({ default: 2, max: 9, meaning: "the highest term" }),
+    fixed: flag({ default: false, meaning: "repair" }),
+  },
+  model(m, p) {
+    const nodes = m.scalarset("node", 2);
+    const server = m.perNode("server", nodes, Server());
+    const net = m.network("net", nodes, { kind: "bag" });
+    const maxTerm = m.bound("maxTerm", p.maxTerm);
+    m.action("Timeout", { i: nodes }, (s, { i }) => {
+      const term = s.get(server, i).term + 1;
+      const news = nodes.others(i).map((to) => ({ type: "Term", from: i, to, term }));
+      return s.within(maxTerm, term) && s.set(server, i, s.get(server, i).set("term", term)).send(net, news);
+    });
+    m.receive("Hear", net, "Term", (s, { to, term }) => {
+      const me = s.get(server, to);
+      if (term >= me.term) return s.set(server, to, me.set("term", term));
+      return p.fixed ? s : s.set(server, to, me.set("stale", 1));
+    });
+    m.invariant("Fresh", { i: nodes }, (s, { i }) => s.get(server, i).stale === 0);
+  },
+});`;
+
+test.each([
+  [`${FIXED} --set maxTerm=any`, true, { repair: { search: "any-rounds" } }],
+  ["--set old:maxTerm=any --set new:maxTerm=0", null, { doubt: "only the repair limits the rounds" }],
+])("any number of rounds: %s", (words, repaired, row) => {
+  expect(reportOf(scratch.write("terms.ts", TERMS), `${words} --max-nodes 2`)).toMatchObject({
+    repaired,
+    rows: [row],
+  });
+});
+
+test.skipIf(process.platform === "win32")(
+  "a pipe gets each row at once, and an interrupt keeps it",
+  async () => {
+    const spec = counters(`${below(1)} if (p.nodes > 2) { ${ENDLESS} }`);
+    const file = join(scratch.directory, "interrupted.json");
+    const words = ["diff", spec, ...`${FIXED} --max-nodes 3 --workers 1 --report`.split(" "), `json=${file}`];
+    const child = spawn(process.execPath, [BINARY, ...words], { env: cleanEnvironment() });
+    const chunks: string[] = [];
+    child.stdout.on("data", (chunk) => chunks.push(String(chunk))).once("data", () => child.kill("SIGINT"));
+    expect(await once(child, "close")).toEqual([130, null]);
+    expect(chunks.join("")).toMatch(/^nodes=2\n.*\nVerdict +INTERRUPTED: the check with nodes=3 /s);
+    expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({
+      repaired: null,
+      countedSizes: [2],
+      interruptedSize: 3,
+    });
+  },
+);
