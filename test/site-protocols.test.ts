@@ -11,8 +11,9 @@ import { followerWrites } from "../specs/raft/modules/follower-writes.ts";
 import { SWITCHES } from "../specs/raft/modules/index.ts";
 import { defineZab } from "../specs/zab/define.ts";
 import { Server as ZabServer } from "../specs/zab/server.ts";
+import type { Description } from "../src/cli/describe/describe.ts";
 import { IdSet } from "../src/spec/values/ids.ts";
-import { ROOT } from "./cli/binary.ts";
+import { dscheck, ROOT } from "./cli/binary.ts";
 
 /** Each page's introduction explains these arguments. */
 const COMMON_ARGUMENTS = ["me", "s", "m"];
@@ -41,6 +42,14 @@ test.each(["raft", "zab"] as const)("each entry of %s has a doc comment that nam
       .map((one) => `${file}: the doc comment of ${name} does not name the argument ${one}`);
   });
   expect(lacking).toEqual([]);
+});
+
+test.each(["raft", "zab"] as const)("describe --rules lists the same rules of %s, with comments", (name) => {
+  const { stdout } = dscheck(["describe", `specs/${name}.ts`, "--rules", "--format", "json"]);
+  const rules = (JSON.parse(stdout) as Description).rules!.filter(
+    ({ kind, meaning }) => kind === "rule" && meaning !== "",
+  );
+  expect(rules.map((rule) => rule.name).sort()).toEqual(namesUnder(protocols[name], "Rules"));
 });
 
 test("the type of each module says how to switch it on", () => {

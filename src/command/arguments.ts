@@ -38,6 +38,10 @@ const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclud
     value: "N",
     help: "check a bug and its repair with up to N nodes; at each size, raise budgets until the bug fails",
   },
+  rules: {
+    of: ["describe"],
+    help: "list the rules that a variant of Raft or Zab can replace, and the keys of its change, with their arguments",
+  },
   "max-pairs": {
     of: ["diff"],
     value: "N",

@@ -128,3 +128,15 @@ test("a line of another file than the spec's is told with the file", () => {
   expect(stdout).toMatch(/\n {2}Restart\(i\) +fault, line \d+\n/);
   expect(stdout).toMatch(/\n {2}ElectionSafety\(i, j\) +invariant, specs\/raft\/properties\.ts:\d+: /);
 });
+
+test("--rules prints the arguments of rules and hooks, and needs a spec that has rules", () => {
+  const { stdout } = dscheck(["describe", "specs/zab.ts", "--rules"]);
+  expect(stdout).toMatch(/^ {2}newEpoch: \(heard: number\) => number\n {6}\w/m);
+  expect(stdout).toContain("  afterMessage: (");
+  expect(dscheck(["describe", PING, "--rules"]).code).toBe(151);
+});
+
+test("Zab's parameter split says that it fails by design", () => {
+  const split = described(["specs/zab.ts"]).parameters.find(({ name }) => name === "split");
+  expect(split?.meaning).toContain("violates NoSurprise by design");
+});

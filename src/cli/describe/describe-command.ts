@@ -12,7 +12,7 @@ export async function describeCommand(given: Arguments, json: boolean): Promise<
   const options = commandOptions(given);
   interruptible();
   const thread = new SpecThread<typeof import("./describe.ts")>(new URL("./describe.js", import.meta.url));
-  const described = await thread.callOnce("describe", given.spec!, options);
+  const described = await thread.callOnce("describe", given.spec!, options, given.flags.has("rules"));
   await stopHandlingInterrupts();
   await print(json ? jsonText(described) : describeText(described, paint(), width()));
   return EXIT.ok;

@@ -3,13 +3,16 @@ import { columns, hang, hangProse, unbroken } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { GuessedNetwork } from "../../spec/front-end/guesses.ts";
+import { groups } from "../../util/maps.ts";
 import type { Description } from "./describe.ts";
+import type { VariantRule } from "./variant-rules.ts";
 
 type Action = Description["actions"][number];
 type Property = Description["properties"][number];
 type Variable = Description["variables"][number];
 
 export function describeText(described: Description, paint: Paint, width: number): string {
+  if (described.rules !== undefined) return rulesText(described.rules, paint, width);
   const lines: string[] = [];
   const section = (title: string, rows: readonly (readonly string[])[]): void => {
     if (rows.length > 0) lines.push("", paint.strong(title), ...columns(rows, "  ", width));
@@ -62,6 +65,19 @@ export function describeText(described: Description, paint: Paint, width: number
   if (described.guesses !== undefined)
     section("Guesses, for simulations and traces (--message-fields FROM,TO)", guessRows(described.guesses));
   return `${lines.join("\n")}\n`;
+}
+
+function rulesText(rules: readonly VariantRule[], paint: Paint, width: number): string {
+  const titleOf = ({ kind, file }: VariantRule): string =>
+    `${kind === "rule" ? "Rules" : "Keys of a change"} (specs/${file})`;
+  const sections = groups(rules, titleOf).map((members) => [
+    paint.strong(titleOf(members[0])),
+    ...members.flatMap(({ name, type, meaning }) => [
+      ...hang(`  ${name}: `, type, width),
+      ...hang("      ", meaning, width),
+    ]),
+  ]);
+  return `${sections.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
 
 function guessRows({ nodes, networks, faults, budgeted }: NonNullable<Description["guesses"]>): string[][] {

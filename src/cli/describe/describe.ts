@@ -12,15 +12,25 @@ import type { Guesses } from "../../spec/front-end/guesses.ts";
 import type { Binding } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { caveatsOf, packagedInputs, rulesOf } from "./packaged-protocols.ts";
+import type { VariantRule } from "./variant-rules.ts";
 
 /** The JSON document of `dscheck describe`. */
-export type Description = ReturnType<typeof description> & { readonly guesses?: Guesses };
+export type Description = ReturnType<typeof description> & {
+  readonly guesses?: Guesses;
+  readonly rules?: readonly VariantRule[];
+};
 
-export async function describe(spec: string, options: CheckedOptions): Promise<Description> {
+export async function describe(
+  spec: string,
+  options: CheckedOptions,
+  listsRules: boolean,
+): Promise<Description> {
   const loaded = await loadSpec(spec, options.files);
   const values = loaded.resolve(givenParameters(loaded.spec, options));
   const model = loaded.instantiate(values);
   const described = description(loaded, values, model);
+  if (listsRules) return { ...described, rules: await rulesOf(loaded) };
   return model.frontEnd === null ? described : inOwnTerms(described, model);
 }
 
@@ -52,7 +62,9 @@ function inOwnTerms(described: Description, model: Model): Description {
   };
 }
 
-function description({ spec, bundle }: LoadedFile, values: Record<string, ParameterValue>, model: Model) {
+function description(loaded: LoadedFile, values: Record<string, ParameterValue>, model: Model) {
+  const { spec, bundle } = loaded;
+  const inputs = packagedInputs(loaded);
   const { idSets } = declaredBy(model);
   const ranges = (bindings: readonly Binding[]): { name: string; values: number | null }[] =>
     bindings.map((binding) => ({ name: binding.name, values: binding.values.length }));
@@ -68,7 +80,7 @@ function description({ spec, bundle }: LoadedFile, values: Record<string, Parame
       type: parameter.type,
       value: values[name],
       default: asAmount(parameter.default),
-      meaning: parameter.meaning,
+      meaning: [parameter.meaning, ...caveatsOf(name, inputs)].join("; "),
       fault: parameter.type === "integer" && parameter.fault,
       ...(parameter.type === "integer" ? { min: parameter.min, max: parameter.max } : {}),
       ...(parameter.type === "choice" ? { choices: parameter.choices } : {}),

@@ -83,6 +83,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "quiet",
     "full-states",
     "coverage",
+    "rules",
     "dump-graph",
     "watch",
     "help",
