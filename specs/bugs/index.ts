@@ -28,6 +28,7 @@ import hashicorp661 from "./hashicorp-661.ts";
 import hr308 from "./hr-308.ts";
 import hr398 from "./hr-398.ts";
 import hr483 from "./hr-483.ts";
+import hr697 from "./hr-697.ts";
 import kafka14617 from "./kafka-14617.ts";
 import mallory11 from "./mallory-11.ts";
 import microraft1 from "./microraft-1.ts";
@@ -37,6 +38,7 @@ import microraft4 from "./microraft-4.ts";
 import microraft5 from "./microraft-5.ts";
 import microraft6 from "./microraft-6.ts";
 import nats5689 from "./nats-5689.ts";
+import nats6951 from "./nats-6951.ts";
 import nats7600 from "./nats-7600.ts";
 import nats7698 from "./nats-7698.ts";
 import nuraft668 from "./nuraft-668.ts";
@@ -66,6 +68,7 @@ import zabEqualEpoch from "./zab-equal-epoch.ts";
 import zabHistory from "./zab-history.ts";
 import zabPromises from "./zab-promises.ts";
 import zabWedge from "./zab-wedge.ts";
+import zk1277 from "./zk-1277.ts";
 import zk1419 from "./zk-1419.ts";
 import zk1675 from "./zk-1675.ts";
 import zk2162 from "./zk-2162.ts";
@@ -121,11 +124,13 @@ const bugs: readonly PublishedBug[] = [
   tikv9239,
   raftRs128,
   nats5689,
+  nats6951,
   nats7600,
   nats7698,
   hr308,
   hr398,
   hr483,
+  hr697,
   hashicorp661,
   redislabs49,
   camunda10180,
@@ -161,6 +166,7 @@ const bugs: readonly PublishedBug[] = [
   zk5094,
   zk2354,
   zkRepairs,
+  zk1277,
   zk1419,
   zk1675,
   zk2162,
