@@ -9,11 +9,13 @@ import type { CheckedOptions } from "../options/options.ts";
 import { withAdvice, withPlacesInProgress } from "./advising.ts";
 import { diagramAdvice, searchForRepair } from "./after-failure.ts";
 import { RoundsAdvice } from "./any-rounds.ts";
+import { networksToIgnore } from "./ignore.ts";
 import { NeedsAdvice } from "./needs-advice.ts";
 import { nextCommands } from "./next-commands.ts";
 import { outlookOf } from "./outlook.ts";
 import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "./speed.ts";
 import { strongestCheck } from "./strongest.ts";
+import { withWalksAdvice } from "./walks.ts";
 import { type Obstructed, obstacleAdvice, withoutObstacles } from "./without-obstacles.ts";
 
 export function adviserFor(
@@ -29,7 +31,9 @@ export function adviserFor(
   /** Adds advice to the progress of an exhaustive search. */
   function advising(hooks: SearchHooks, options: CheckedOptions): SearchHooks {
     const explain = options.printsText ? needs.ofShortcuts : undefined;
-    return withAdvice(withPlacesInProgress(rounds.watching(hooks), bundling), options, explain);
+    // The advice of an outer hook takes precedence.
+    const withCommands = rounds.watching(withWalksAdvice(hooks, options));
+    return withAdvice(withPlacesInProgress(withCommands, bundling), options, explain);
   }
 
   async function advised(check: Obstructed): Promise<RunInfo> {
@@ -38,6 +42,8 @@ export function adviserFor(
     const tried = await withoutObstacles(check);
     const { verdict, kind } = conclusionOf(run, result);
     const looksFurther = verdict === "holds-within" && options.printsText === true;
+    const byRounds = await rounds.after(result);
+    const toIgnore = await networksToIgnore({ ...check, bundle: bundleData(await bundling) }, signal);
     // The default report prints only the first two: the next step, and then the most specific remedy.
     const advice = [
       ...hiddenFailures(check),
@@ -46,12 +52,15 @@ export function adviserFor(
       ...(next === null ? [] : [outlookOf(next, result)]),
       ...(looksFurther && kind !== "counted" ? await beyond(check) : []),
       ...(await needs.ofGoals(run, result, options)),
-      ...(await rounds.after(result)),
+      ...byRounds,
       ...obstacleAdvice(tried, result),
       ...(looksFurther ? strongestCheck(path, run, options) : []),
       ...(await shortcutsThatAreOff(check)),
       ...speedAdvice(result, run.declared.variables),
-      ...sizeAdvice(run, result, options),
+      ...sizeAdvice(run, result, options, {
+        toIgnore,
+        advised: byRounds.flatMap(({ commands }) => commands),
+      }),
     ];
     const { obstacles } = tried;
     return { ...run, ...(next && { next }), ...(obstacles && { obstacles }), advice };

@@ -30,11 +30,13 @@ export function namesShortcuts({ shortcutRemedies }: RunInfo, result: SearchResu
   );
 }
 
-/** Returns a sentence that suggests `m.ignore` for the networks that lack it, or nothing. */
-function ignoreAdvice({ withoutIgnore = [] }: RunInfo, { reduce }: SearchResult): string[] {
-  // --reduce does not use an m.ignore without a test.
-  if (reduce?.applied) return [];
-  const calls = withoutIgnore.map((network) => `m.ignore(${network})`);
+export function needsShrinking(result: SearchResult): boolean {
+  return isTooLarge(result) || isLarge(result);
+}
+
+/** Returns a sentence that suggests `m.ignore` for the networks, or nothing. */
+function ignoreAdvice(networks: readonly string[]): string[] {
+  const calls = networks.map((network) => `m.ignore(${network})`);
   return calls.length === 0 ? [] : [`Add ${listed(calls)} to drop messages that can have no effect.`];
 }
 
@@ -74,10 +76,22 @@ function whyOff(
   return others.length === 0 ? texts : [...texts, `The code of ${spec} switches ${quoted(others)} off.`];
 }
 
+interface Remedies {
+  /** The networks on which `m.ignore` would help. */
+  readonly toIgnore: readonly string[];
+  /** The commands that other advice has already given. */
+  readonly advised: readonly string[];
+}
+
 /** Says how to shrink a model that is large, or too large for its limits. */
-export function sizeAdvice(run: RunInfo, result: SearchResult, options: CheckedOptions): Advice[] {
-  const ignore = ignoreAdvice(run, result);
-  if (!isTooLarge(result)) return isLarge(result) ? ignore.map((reason) => ({ reason, commands: [] })) : [];
+export function sizeAdvice(
+  run: RunInfo,
+  result: SearchResult,
+  options: CheckedOptions,
+  { toIgnore, advised }: Remedies,
+): Advice[] {
+  const ignore = ignoreAdvice(toIgnore);
+  if (!isTooLarge(result)) return ignore.map((reason) => ({ reason, commands: [] }));
   if (run.declared.notation !== undefined)
     return [
       {
@@ -87,7 +101,8 @@ export function sizeAdvice(run: RunInfo, result: SearchResult, options: CheckedO
     ];
   const path = documentPath("guides/RECIPES.md");
   const suits = run.suitsReduce && result.reduce === undefined && !result.isAllToAll;
-  const commands = suits ? orElse(() => [reducedCommand(run, options)], []) : [];
+  const reduced = suits ? orElse(() => [reducedCommand(run, options)], []) : [];
+  const commands = reduced.filter((command) => !advised.includes(command));
   const sentences = [...ignore, `To shrink the model, see "Specs that are fast" in ${path}.`];
   if (commands.length > 0)
     sentences.push(
@@ -97,7 +112,7 @@ export function sizeAdvice(run: RunInfo, result: SearchResult, options: CheckedO
 }
 
 /** Throws if another option rules `--reduce` out. */
-function reducedCommand({ file }: RunInfo, options: CheckedOptions): string {
+export function reducedCommand({ file }: RunInfo, options: CheckedOptions): string {
   const { skipIdle, maxDepth, deadlock, ...kept } = decisive(options.given);
   const { given } = checkOptions({ ...kept, reduce: true }, options.caller);
   return commandFor(file, { ...options, given }, false);
