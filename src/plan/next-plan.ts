@@ -5,6 +5,8 @@
  *   -----------------------  -----------------------------  ------------------------------------------------------
  *   levels                   unlimited-rounds               starts over with --reduce
  *   any                      hiding-shortcuts               starts over without these shortcuts
+ *   infers rounds            no-real-trace                  the same without early sends, if it has sent early
+ *   infers rounds            any other                      sets, and never infers rounds
  *   skips idle steps         needs-idle-steps               starts over with idle steps
  *   splits, or may split     large-collection               splits the collection, or splits it more finely
  *   splits                   any other                      never splits, because the split may be the cause
@@ -15,6 +17,7 @@
  *   levels, simulation       false-ignore                   keeps all messages; fails unless it finds a violation
  *   any                      broken-rule, error             REFUSED
  *
+ *   sets                     undeclared-rounds              rounds, which it infers
  *   rounds                   breaks-rounds, stale-effect    sets
  *   rounds, sets             any other                      starts over with levels
  *
@@ -68,6 +71,7 @@ function changeFor(plan: Plan, objection: Objection): Change {
       ? startingOver({ ...plan, asked: { ...plan.asked, method: "reduce" } })
       : REFUSED;
   if (reason === "hiding-shortcuts") return withoutShortcuts(plan, objection.shortcuts);
+  if (plan.infersRounds === "now") return afterInferredRounds(plan, objection);
   if (reason === "needs-idle-steps") return withIdleSteps(plan, because);
   if (reason === "large-collection")
     return plan.splits === "never" ? REFUSED : { splits: mayRefine ? objection.splits : "never" };
@@ -87,7 +91,18 @@ function changeFor(plan: Plan, objection: Objection): Change {
   return withMessages({ ...plan, ...(plan.method === "levels" && { statesMax }) }, [objection.network]);
 }
 
+/** That search adds behaviours, so not even an error proves anything about the spec. */
+function afterInferredRounds(plan: Plan, objection: Objection): Change {
+  if (objection.reason === "no-real-trace" && objection.hasSentEarly && plan.sendsEarly)
+    return { sendsEarly: false };
+  const because = `dscheck gave up the rounds that it had inferred: ${objection.because}`;
+  const rounds = { reason: "breaks-rounds", because } as const;
+  return { method: "sets", infersRounds: "never", givenUp: { ...plan.givenUp, rounds } };
+}
+
 function afterSets(plan: Plan, objection: Objection): Change {
+  if (objection.reason === "undeclared-rounds" && plan.infersRounds === "when-large")
+    return { method: "rounds", infersRounds: "now" };
   if (
     plan.method === "rounds" &&
     (objection.reason === "breaks-rounds" || objection.reason === "stale-effect")

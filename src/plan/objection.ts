@@ -42,6 +42,8 @@ export interface AboutSets {
     | "unfit-steps"
     /** The local steps of one node may never end. */
     | "large-closure"
+    /** A bounded model without `m.rounds` has many sets of states, and walks show that it has rounds. */
+    | "undeclared-rounds"
     /** An action or a property breaks a condition of `m.rounds`. For example, no method for any rounds accepts `term + 2`. */
     | "breaks-rounds"
     /** A message of an old round has an effect. */

@@ -43,6 +43,8 @@ export interface Plan extends Asked {
   readonly learned: MessagesToKeep | undefined;
   /** How Sets and Maps are stored by key. With "when-large" and "never", they are stored whole. */
   readonly splits: Splits | "when-large" | "never";
+  /** Whether `--reduce` infers the rounds of a bounded model that declares none. Its messages then last. */
+  readonly infersRounds: "when-large" | "now" | "never";
   /** Whether the compact search may leave tests to a tester. */
   readonly usesTester: boolean;
   /** Whether the relaxed search may take a step that only sends, such as a heartbeat, before the steps that lead to it. */
@@ -80,6 +82,7 @@ export function firstPlan(asked: Asked): Plan {
     ignoreOff: [],
     learned: undefined,
     splits: "when-large",
+    infersRounds: "when-large",
     usesTester: true,
     sendsEarly: true,
     pileUp: "unseen",
@@ -96,7 +99,7 @@ export type RoundsOfModel = "none" | "bounded" | "any-declared" | "any-other";
 export function reducedMethod(planned: Method, rounds: RoundsOfModel): Method {
   switch (rounds) {
     case "none":
-      return "sets";
+      return planned === "rounds" ? "rounds" : "sets";
     case "bounded":
       return planned === "sets" ? "sets" : "rounds";
     case "any-declared":

@@ -32,6 +32,7 @@ const DETAILS: Record<Reason, object> = {
   "unfit-model": {},
   "unfit-steps": {},
   "large-closure": {},
+  "undeclared-rounds": {},
   "breaks-rounds": {},
   "stale-effect": {},
   "too-many-rounds": {},
