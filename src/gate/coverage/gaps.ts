@@ -12,10 +12,10 @@ import { expectsNoFinding } from "../uncovered.ts";
 type Gap = Pick<Warning, "kind" | "name">;
 
 /** Whether a result shows that the action is enabled somewhere, or that the property applies. */
-export function closes({ result }: ReportInput, { kind, name }: Gap): boolean {
+export function closes({ result, run }: ReportInput, { kind, name }: Gap): boolean {
   if (result.failure !== null) return false;
-  // An added behaviour may take an action that the spec never enables. A premise always has a real trace.
-  const isExact = (result.reduce?.rounds?.added ?? []).length === 0;
+  // With any number of rounds, an added behaviour may take an action that the spec never enables. A premise has a real trace.
+  const isExact = run.unlimitedRounds === undefined || (result.reduce?.rounds?.added ?? []).length === 0;
   if (kind === "never-enabled") return isExact && (result.coverage.actions[name]?.enabled ?? 0) > 0;
   const verdict = result.properties.find((property) => property.name === name)?.verdict;
   return verdict === "violated" || (verdict === "holds" && judgementOf(result).sawAll);
