@@ -12,7 +12,8 @@ export function methodOn(model: Model, options: SearchOptions): Method {
 
 function roundsOf(model: Model): RoundsOfModel {
   const definition = model.roundsDefinition;
-  if (unlimitedRoundsOf(model) === null) return definition === null ? "none" : "bounded";
+  if (unlimitedRoundsOf(model) === null)
+    return definition === null || definition.isInferred ? "none" : "bounded";
   return hasWrittenRenumbering(model) && definition!.network.network === "bag" ? "any-declared" : "any-other";
 }
 

@@ -1,6 +1,6 @@
 /** The data of a relaxed search (reduce/rounds/relaxed) that the main thread needs. It must not load the engine. */
 
-/** A rule by which a search for any number of rounds adds behaviours to those of the spec. */
+/** A rule by which a search in the order of rounds adds behaviours to those of the spec. */
 export type AddedBehaviour =
   | "lasting-messages"
   | "early-sends"

@@ -35,11 +35,17 @@ export function evaluatedRow(
     const read = rows[at] & (BEYOND - 1);
     reads.push(trees.view(read % model.slotCount, Math.max(-1, Math.floor(read / model.slotCount) - 2)));
   }
+  return { reads, writes: writesInRow(rows, start), threw: rows[start + ROW.error] !== 0, boundsHit };
+}
+
+/** Returns the writes of each outcome of the row at `start`. */
+export function writesInRow(rows: Int32Array, start: number): Int32Array[] {
   const writes: Int32Array[] = [];
+  let at = start + ROW.reads + rows[start + ROW.readCount];
   for (let left = rows[start + ROW.outcomes]; left > 0; left--) {
     const end = at + 2 + 2 * rows[at + 1];
     writes.push(rows.slice(at + 2, end));
     at = end;
   }
-  return { reads, writes, threw: rows[start + ROW.error] !== 0, boundsHit };
+  return writes;
 }

@@ -26,14 +26,20 @@ export interface Reduced extends Explored {
 }
 
 export interface ReducedOptions extends Partial<SearchOptions> {
-  /** Changes the first plan. */
+  /** Changes the first plan, which infers no rounds of a bounded model. */
   readonly first?: Partial<Plan>;
   /** Whether a relaxed search may follow an exact one. */
   readonly mayRelax?: true;
 }
 
 const OF_SETS: readonly Reason[] = ["unfit-model", "unfit-steps", "large-closure"];
-const FOLLOWED: readonly Reason[] = [...FOR_MESSAGES, ...OF_ROUNDS, ...OF_SETS, "tester-disagrees"];
+const FOLLOWED: readonly Reason[] = [
+  ...FOR_MESSAGES,
+  ...OF_ROUNDS,
+  ...OF_SETS,
+  "tester-disagrees",
+  "undeclared-rounds",
+];
 
 /** Follows the plan of a check. Returns the search, or the reason why the plan gives up sets of states or exact rounds. */
 export function reduced(
@@ -42,7 +48,7 @@ export function reduced(
   memory = reusedMemory(model, 1),
 ): Reduced | string {
   const given: SearchOptions = { ...DEFAULTS, kind: { name: "reduced" }, deadlock: false, ...options };
-  const asked = { ...planOf(given), ...first };
+  const asked: Plan = { ...planOf(given), infersRounds: "never", ...first };
   const method = methodOn(model, withPlan(given, asked));
   try {
     return followPlanHere({ ...asked, method }, FOLLOWED, (plan) => {

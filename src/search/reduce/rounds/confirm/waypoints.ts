@@ -66,6 +66,6 @@ function wishesOf(
   return wishes;
 }
 
-function leavesOfFields(fields: readonly [string, unknown][]): Leaves {
+export function leavesOfFields(fields: readonly [string, unknown][]): Leaves {
   return new Map(fields.flatMap(([name, member]) => [...leavesOf(member, `.${name}`)]));
 }

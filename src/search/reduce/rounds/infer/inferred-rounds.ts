@@ -70,11 +70,13 @@ export class InferredRounds {
       of: (me) => read(me, roundField),
       ofMessage: (message) => stamps.map((name) => fieldOf(message, name)).find((one) => one !== undefined),
       forget: null,
-      renumber: {
-        fields: this.fields,
-        byRound: this.byRound,
-        keepsRound: leading && ((me) => read(me, leading[0]) === leading[1]),
-      },
+      renumber: guess.isBounded
+        ? null
+        : {
+            fields: this.fields,
+            byRound: this.byRound,
+            keepsRound: leading && ((me) => read(me, leading[0]) === leading[1]),
+          },
       isInferred: true,
     };
   }
@@ -83,7 +85,6 @@ export class InferredRounds {
   text(keptFields: ReadonlySet<string>): string {
     const { variable, network } = this.definition;
     const { kind } = variable;
-    const leading = this.#leading;
     const forgotten = fieldsOf(this.#initial)
       .filter(([name]) => !keptFields.has(name))
       .map(([name]) => `${name}: ${kind.name}.initialOf(i).${name}`);
@@ -95,6 +96,14 @@ export class InferredRounds {
       `  of: (me) => me.${this.#roundField},`,
       `  ofMessage: (x) => ${stamp},`,
       ...(forgotten.length === 0 ? [] : this.#forgetLines(forgotten)),
+      ...(this.definition.renumber === null ? [] : this.#renumberLines()),
+      "});",
+    ].join("\n");
+  }
+
+  #renumberLines(): string[] {
+    const leading = this.#leading;
+    return [
       "  renumber: {",
       `    fields: [${[...this.fields].map((name) => JSON.stringify(name)).join(", ")}],`,
       ...(this.byRound.length === 0
@@ -104,8 +113,7 @@ export class InferredRounds {
         ? []
         : [`    keepsRound: (me) => me.${leading[0]} === ${JSON.stringify(leading[1])},`]),
       "  },",
-      "});",
-    ].join("\n");
+    ];
   }
 
   #forgetLines(resets: readonly string[]): string[] {

@@ -13,6 +13,8 @@ import type { StateVariable } from "../../../../spec/state/state-variable.ts";
 type Amounts = Map<StateVariable, number>;
 
 export class AnyAmounts {
+  /** The budgets of which an outcome has spent more than it had read. The engine never sees such an outcome. */
+  readonly overspent = new Set<StateVariable>();
   readonly #onRead: () => void;
   readonly #isOn = new Scoped(false);
 
@@ -30,14 +32,19 @@ export class AnyAmounts {
     return this.#isOn.during(true, search);
   }
 
+  /** Lets the actions behave as declared, even inside `during`. */
+  without<Result>(run: () => Result): Result {
+    return this.#isOn.during(false, run);
+  }
+
   #run(action: ActionDefinition, s: State, argument: unknown): Outcome {
     const amounts: Amounts = new Map();
     const run = (): Outcome => supposedAmounts.during(amounts, () => allOf(action.run(s, argument)));
     const first = run();
     if (amounts.size === 0) return first;
     this.#onRead();
-    const all = claiming(first, amounts);
-    while (advance(amounts)) all.push(...claiming(run(), amounts));
+    const all = claiming(first, amounts, this.overspent);
+    while (advance(amounts)) all.push(...claiming(run(), amounts, this.overspent));
     return all as Outcome;
   }
 }
@@ -55,13 +62,16 @@ function advance(amounts: Amounts): boolean {
 }
 
 /** Drops the states that spend more than they have read. Keeps any other result, so that the engine can refuse it. */
-function claiming(outcome: Outcome, amounts: Amounts): Outcome[] {
-  if (Array.isArray(outcome)) return outcome.flatMap((one) => claiming(one, amounts));
+function claiming(outcome: Outcome, amounts: Amounts, overspent: Set<StateVariable>): Outcome[] {
+  if (Array.isArray(outcome)) return outcome.flatMap((one) => claiming(one, amounts, overspent));
   if (!(outcome instanceof State)) return [outcome];
   let state = outcome;
   for (const [budget, amount] of amounts) {
     const spent = spentOf(budget, State.operationsOf(outcome));
-    if (spent > amount) return [];
+    if (spent > amount) {
+      overspent.add(budget);
+      return [];
+    }
     if (spent > 0 && budget.limit <= CLAIMS_MAX) state = State.claiming(state, budget, amount);
   }
   return [state];

@@ -13,7 +13,7 @@ import { expectNoIgnore } from "../../checks/kept-messages.ts";
 import { breaksRounds } from "../../reduce-off.ts";
 import { systemFor } from "../../traces.ts";
 import { RealSearch } from "../confirm/real-search.ts";
-import { inferRounds } from "../infer/inferred-rounds.ts";
+import { type InferredRounds, inferRounds } from "../infer/inferred-rounds.ts";
 import { wholeRefusal } from "../infer/refusal.ts";
 import { AnyAmounts } from "./any-amounts.ts";
 import { learnedForget } from "./live-fields.ts";
@@ -23,7 +23,7 @@ import { Relaxation } from "./relaxation.ts";
 export function relaxedRunOf(model: Model, options: SearchOptions): RelaxedRun {
   expectNoIgnore(model, "the search keeps the messages of one round");
   try {
-    return new RelaxedRun(model, options);
+    return new RelaxedRun(model, options, hasWrittenRenumbering(model) ? null : inferRounds(model));
   } catch (error) {
     throw error instanceof ObjectionError ? wholeRefusal(error, model, options.properties, false) : error;
   }
@@ -32,17 +32,16 @@ export function relaxedRunOf(model: Model, options: SearchOptions): RelaxedRun {
 export class RelaxedRun {
   readonly relaxation: Relaxation;
   readonly definition: RoundsDefinition;
-  readonly #amounts: AnyAmounts;
+  readonly amounts: AnyAmounts;
 
-  constructor(model: Model, options: SearchOptions) {
-    const inferred = hasWrittenRenumbering(model) ? null : inferRounds(model);
+  constructor(model: Model, options: SearchOptions, inferred: InferredRounds | null) {
     const declared = model.roundsDefinition!;
     const { name, network, role, place } = declared.network;
     if (role === "channel") throw breaksRounds(`${name} is a ${network} network`, null, place);
     this.relaxation = new Relaxation(planOf(options).sendsEarly, inferred);
     if (network !== "bag") this.relaxation.rules.add("lasting-messages");
     this.definition = { ...declared, forget: learnedForget(declared, this.relaxation) };
-    this.#amounts = new AnyAmounts(model, () => this.relaxation.rules.add("any-amounts"));
+    this.amounts = new AnyAmounts(model, () => this.relaxation.rules.add("any-amounts"));
   }
 
   get outcome(): RelaxedRounds {
@@ -51,7 +50,7 @@ export class RelaxedRun {
   }
 
   during<Result>(search: () => Result): Result {
-    return this.#amounts.during(search);
+    return this.amounts.during(search);
   }
 
   /** An action that throws for one amount of a budget loses its steps for all others. */

@@ -7,8 +7,9 @@ import { StateChecks } from "../../../checks/state-checks.ts";
 import { StepChecks } from "../../../checks/step-checks.ts";
 import { CENTRE, FIRST_NODE } from "../../../components.ts";
 import { canPay, type Expanding, type Steps } from "../../../expansion.ts";
+import { ALL_FIELDS } from "../../../field-mask.ts";
 import type { Box } from "../../../local-sets.ts";
-import { LAGGING, OPEN } from "../../renumbering/numbers.ts";
+import { LAGGING } from "../../renumbering/numbers.ts";
 import type { Rounds } from "../../rounds.ts";
 import { type Move, Moves } from "./moves.ts";
 import { type NodeClosure, NodeClosures, type Offer } from "./node-closures.ts";
@@ -37,8 +38,8 @@ export class LastingExpansion implements Expanding {
     const onFinding = (finding: string | Check): void => this.#note(finding);
     this.#space = space;
     this.#rounds = rounds;
-    this.post = new Post(space, rounds.renumbering!.frame.clock.network, start);
-    const moves = new Moves(rounds, this.post, start);
+    this.post = new Post(space, rounds.clock.network, start);
+    const moves = new Moves(space, rounds, this.post, start);
     this.closures = new NodeClosures(space.sets, moves, this.post, rounds.relaxation!);
     this.states = new StateChecks(space, rounds.readers, onFinding);
     this.#steps = new StepChecks(space, this.states, onFinding);
@@ -88,22 +89,33 @@ export class LastingExpansion implements Expanding {
   closureOf({ records, held }: Unpacked, component: number): NodeClosure {
     const { post } = this;
     const round = this.#rounds.roundOf(records);
-    if (round === LAGGING) return this.closures.ofClosed(records[component]);
+    const { isBounded } = this.#rounds.relaxation!;
+    if (round === LAGGING && !isBounded) return this.closures.ofClosed(records[component]);
     const inbox = post.inboxOf([this.#answersIn(round), ...held], component);
-    return this.closures.of(records[component], { inbox, sent: post.sentBy(held, component) });
+    const sent = post.sentBy(held, component);
+    return this.closures.of(records[component], isBounded ? { inbox, sent, round } : { inbox, sent });
   }
 
   /** Returns the box after an offer, before it is closed; null if a budget is too small. */
   after({ moves: [move], targets }: Offer, { records, held }: Unpacked): Unpacked | null {
     const { sets } = this.#space;
     if (!canPay(this.#space, move.effect!, records)) return null;
-    const next = records.with(sets.componentOf(move.source), targets);
+    const opens = this.opensRound(move, records);
+    const actor = sets.componentOf(move.source);
+    const next = records.map((set, component) =>
+      opens && component !== actor ? this.#rounds.forgottenIn(set, component) : set,
+    );
+    next[actor] = targets;
     if (move.ofCentre !== null) {
-      const round = this.#rounds.roundOf(records);
-      this.#rounds.noteEvents(move.effect!, round === LAGGING ? OPEN : round, records);
+      this.#rounds.noteEvents(move.effect!, move.round, records);
       next[CENTRE] = sets.image(records[CENTRE], move.ofCentre);
     }
-    return { records: next, held: this.post.withSent(held, move.sent) };
+    return { records: next, held: this.post.withSent(opens ? held.map(() => NO_MAIL) : held, move.sent) };
+  }
+
+  /** Whether a move drops all messages, and lets the other nodes forget. With any number of rounds, closing does that. */
+  opensRound(move: Move, records: Box): boolean {
+    return this.#rounds.relaxation!.isBounded && move.round > this.#rounds.roundOf(records);
   }
 
   #take(offer: Offer, box: Unpacked): Box[] {
@@ -142,6 +154,8 @@ export class LastingExpansion implements Expanding {
 
   #noteThrown({ call, source }: Move, records: Box): void {
     const { model, findings } = this.#space.engine;
+    // The action may have failed for lack of a field.
+    this.#rounds.guessedForget?.keep(ALL_FIELDS);
     findings.noteActionError(call.instance.action.ordinal);
     this.#current = this.#narrowed(records, source);
     this.#note(failureOfAction(model, call.instance.action.name));
@@ -159,9 +173,9 @@ export class LastingExpansion implements Expanding {
 
   #answersIn(round: number): number {
     return cached(this.#answers, round, () => {
-      const { relaxation, renumbering } = this.#rounds;
+      const { relaxation, clock } = this.#rounds;
       const answers = [...relaxation!.answers];
-      return this.post.listOf(answers.filter((one) => renumbering!.frame.clock.ofMessage(one) === round));
+      return this.post.listOf(answers.filter((one) => clock.ofMessage(one) === round));
     });
   }
 }

@@ -8,7 +8,6 @@ import { CENTRE, type Cell } from "../../../components.ts";
 import type { Box, Mapping } from "../../../local-sets.ts";
 import { ABSENT, PairMap } from "../../../tables.ts";
 import { ANY_ROUND } from "../../acts.ts";
-import type { Frame } from "../../renumbering/frame.ts";
 import { LAGGING, OPEN } from "../../renumbering/numbers.ts";
 import type { Rounds } from "../../rounds.ts";
 import type { Relaxation } from "../relaxation.ts";
@@ -28,6 +27,8 @@ export interface Move {
   readonly ofCentre: Mapping | null;
   /** Whether a lagging node enters the open round without a message of that round. */
   readonly isEntering: boolean;
+  /** See `Acts.roundOf`. A call that has thrown has ANY_ROUND. */
+  readonly round: number;
 }
 
 const NO_MOVES: readonly Move[] = [];
@@ -35,7 +36,6 @@ const NO_MOVES: readonly Move[] = [];
 export class Moves {
   readonly calls: Calls;
   readonly #space: BoxSpace;
-  readonly #frame: Frame;
   readonly #rounds: Rounds;
   readonly #relaxation: Relaxation;
   readonly #post: Post;
@@ -49,14 +49,13 @@ export class Moves {
   readonly #deliveries: (readonly Move[])[] = [NO_MOVES];
   readonly #effects = new Map<Effect, Effect>();
 
-  constructor(rounds: Rounds, post: Post, start: Int32Array) {
-    this.#frame = rounds.renumbering!.frame;
-    this.#space = this.#frame.space;
+  constructor(space: BoxSpace, rounds: Rounds, post: Post, start: Int32Array) {
+    this.#space = space;
     this.#rounds = rounds;
     this.#relaxation = rounds.relaxation!;
     this.#post = post;
     this.#start = this.#space.outboxes.boxOf(start);
-    const cells = this.#frame.clock.variable.slots.map((slot) => this.#space.sets.components.cellAt[slot]);
+    const cells = rounds.clock.variable.slots.map((slot) => this.#space.sets.components.cellAt[slot]);
     this.#cells = new Map(cells.map((cell) => [cell.component, cell]));
     this.calls = new Calls(this.#space, rounds);
   }
@@ -78,7 +77,7 @@ export class Moves {
     const { spontaneous } = this.calls;
     // The end of another network, such as a client, has no record. acts.ts refuses any step that involves it.
     if (!this.#cells.has(this.#space.sets.componentOf(local))) return [];
-    if (this.#roundOf(local) !== LAGGING)
+    if (this.#relaxation.isBounded || this.#roundOf(local) !== LAGGING)
       return spontaneous.flatMap((call) => this.#movesOf(call, local, local, false));
     const { engine, changes } = this.#space;
     const { openers, restorings } = this.#relaxation;
@@ -117,6 +116,7 @@ export class Moves {
       sent: NO_MAIL,
       ofCentre: null,
       isEntering,
+      round: ANY_ROUND,
     };
     if (evaluation?.threw) return [idle];
     return evaluation?.outcomes.flatMap(({ effect }) => this.#moveWith(effect, idle) ?? []) ?? [];
@@ -129,19 +129,22 @@ export class Moves {
     const { given, isEntering, call } = idle;
     const { actor, codes, sent: messages } = acts.all[effect.id];
     const cell = this.#cellOf(given);
+    // An action may overwrite the record of another node without reading it.
+    if (actor !== null && actor !== cell) return null;
     const record = sets.partIn(given, cell);
     const after = codes.reduce((part, code) => changes.operate(code, cell.slot, part), record);
-    if (isEntering && this.#frame.clock.ofRecord(after) !== OPEN) return null;
+    if (isEntering && this.#rounds.clock.ofRecord(after) !== OPEN) return null;
     const round = acts.roundOf(effect, actor === null ? 0 : record);
     const open = this.#roundOf(given) === LAGGING ? OPEN : this.#roundOf(given);
-    if (round !== open && round !== ANY_ROUND) return null;
+    // With real numbers, only the box knows the open round; see `delayOf`.
+    if (!this.#relaxation.isBounded && round !== open && round !== ANY_ROUND) return null;
     const writes = codes.map((code) => ({ cell, code }));
     const target = after === record ? given : changes.of(writes, call.instance.action.name).apply(given);
     const sent = this.#post.listOf(messages.filter((message) => !this.#relaxation.answers.has(message)));
     const ofCentre = effect.changes.find(({ component }) => component === CENTRE) ?? null;
     if (ofCentre === null) this.#space.noteStep(effect.action);
     if (target === given && sent === NO_MAIL && ofCentre === null) return null;
-    return { ...idle, effect: this.#withoutNetwork(effect), target, sent, ofCentre };
+    return { ...idle, effect: this.#withoutNetwork(effect), target, sent, ofCentre, round };
   }
 
   /** A step property gets states with an empty network, in which no message could be removed. */
@@ -158,6 +161,6 @@ export class Moves {
   }
 
   #roundOf(local: number): number {
-    return this.#frame.clock.ofRecord(this.#space.sets.partIn(local, this.#cellOf(local)));
+    return this.#rounds.clock.ofRecord(this.#space.sets.partIn(local, this.#cellOf(local)));
   }
 }
