@@ -8,7 +8,7 @@ import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 
 /** The walks take about two CPU seconds. A running search starts them at this size, and a stopped one at a tenth of it. */
-const LARGE = { states: 1_000_000, sets: 100_000 };
+const LARGE = { states: 1_000_000, sets: 10_000 };
 const STOPPED_FACTOR = 10;
 
 /** The walks compete with the workers for the cores, so they get more time than other advice. */
