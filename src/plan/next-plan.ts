@@ -6,6 +6,7 @@
  *   levels                   unlimited-rounds               starts over with --reduce
  *   any                      hiding-shortcuts               starts over without these shortcuts
  *   infers rounds            no-real-trace                  the same without early sends, if it has sent early
+ *   infers rounds            many-sets, in the first turn   sets, in the second turn
  *   infers rounds            any other                      sets, and never infers rounds
  *   skips idle steps         needs-idle-steps               starts over with idle steps
  *   splits, or may split     large-collection               splits the collection, or splits it more finely
@@ -97,12 +98,17 @@ function afterInferredRounds(plan: Plan, objection: Objection): Change {
     return { sendsEarly: false };
   const because = `dscheck gave up the rounds that it had inferred: ${objection.because}`;
   const rounds = { reason: "breaks-rounds", because } as const;
-  return { method: "sets", infersRounds: "never", givenUp: { ...plan.givenUp, rounds } };
+  const exact = { method: "sets", givenUp: { ...plan.givenUp, rounds } } as const;
+  return objection.reason === "many-sets" && plan.turn === "first"
+    ? { ...exact, infersRounds: "when-large", turn: "second" }
+    : { ...exact, infersRounds: "never" };
 }
 
 function afterSets(plan: Plan, objection: Objection): Change {
-  if (objection.reason === "undeclared-rounds" && plan.infersRounds === "when-large")
-    return { method: "rounds", infersRounds: "now" };
+  if (objection.reason === "undeclared-rounds" && plan.infersRounds === "when-large") {
+    const { rounds: _, ...givenUp } = plan.givenUp;
+    return { method: "rounds", infersRounds: "now", givenUp };
+  }
   if (
     plan.method === "rounds" &&
     (objection.reason === "breaks-rounds" || objection.reason === "stale-effect")

@@ -45,6 +45,8 @@ export interface Plan extends Asked {
   readonly splits: Splits | "when-large" | "never";
   /** Whether `--reduce` infers the rounds of a bounded model that declares none. Its messages then last. */
   readonly infersRounds: "when-large" | "now" | "never";
+  /** The searches without and with inferred rounds take turns. In the second turn, both may grow larger. */
+  readonly turn: "first" | "second";
   /** Whether the compact search may leave tests to a tester. */
   readonly usesTester: boolean;
   /** Whether the relaxed search may take a step that only sends, such as a heartbeat, before the steps that lead to it. */
@@ -83,6 +85,7 @@ export function firstPlan(asked: Asked): Plan {
     learned: undefined,
     splits: "when-large",
     infersRounds: "when-large",
+    turn: "first",
     usesTester: true,
     sendsEarly: true,
     pileUp: "unseen",

@@ -33,6 +33,7 @@ const DETAILS: Record<Reason, object> = {
   "unfit-steps": {},
   "large-closure": {},
   "undeclared-rounds": {},
+  "many-sets": {},
   "breaks-rounds": {},
   "stale-effect": {},
   "too-many-rounds": {},
@@ -88,6 +89,17 @@ test("no bounded search follows one for any number of rounds, and no shortcut co
     new Set(["reduce", "compact", "basic", "relaxed"]),
   );
   expect(steps.find(([plan, next]) => next.shortcutsOff.length < plan.shortcutsOff.length)).toBeUndefined();
+});
+
+test("inferred rounds get two turns, and refuse no spec", () => {
+  const plans = [firstPlan({ method: "sets", skipsIdle: false, symmetry: true })];
+  for (const reason of ["undeclared-rounds", "many-sets", "undeclared-rounds", "many-sets"] as const)
+    plans.push(nextPlan(plans.at(-1)!, { reason, because: "x" }) as Plan);
+  expect(plans.map(({ infersRounds }) => infersRounds).join()).toBe("when-large,now,when-large,now,never");
+  expect(plans[3].givenUp).toEqual({});
+  const refused = OBJECTIONS.filter((one) => nextPlan(plans[1], one) === REFUSED);
+  // A bounded model never has this objection.
+  expect(refused.map(({ reason }) => reason)).toEqual(["unlimited-rounds"]);
 });
 
 test("a checkpoint restores the reductions of its plan", () => {
