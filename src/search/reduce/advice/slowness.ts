@@ -92,6 +92,8 @@ export class Slowness {
     const { memory, model } = this.#engine;
     const relay = memory.control[REDUCE.relay];
     if (relay === 0 || this.#boxCount < ALL_TO_ALL_BOXES_MIN) return [];
+    // Inferred rounds gain far more than such a protocol loses.
+    if (model.roundsDefinition?.isInferred) return [];
     return [
       `Action ${model.actions[relay - 1].name} answers a broadcast with a broadcast. Sets of states gain little in such an all-to-all protocol, so the search may be faster without --reduce.`,
     ];

@@ -5,8 +5,10 @@
 import { CapacityError } from "../../../../engine/parts/capacity-error.ts";
 import { STOP } from "../../../../engine/stop.ts";
 import { CONTROL } from "../../../../engine/store/memory.ts";
+import { ObjectionError } from "../../../../plan/objection-error.ts";
 import type { Model } from "../../../../spec/model/model.ts";
 import { holdingObservations, type Observation, observe } from "../../../../spec/notes.ts";
+import { planOf } from "../../../attempt/options.ts";
 import { BFS } from "../../../bfs/control.ts";
 import type { WorkerContext } from "../../../context.ts";
 import type { SearchOptions } from "../../../result.ts";
@@ -19,7 +21,7 @@ import { guessBoundedRounds } from "./guess.ts";
 import { unrepeatedIn } from "./real-coverage.ts";
 
 /** Lasting messages can make a finite model infinite. These limits end such a search, whether it is broad or deep. */
-const BOXES_MAX = 1_000_000;
+const BOXES_MAX = { first: 200_000, second: 4_000_000 };
 const LEVELS_MAX = 500;
 
 /** The rest of a time limit is left for the search without rounds. */
@@ -44,11 +46,14 @@ export class BoundedRun {
 
   /** Returns a function for `Watchers.onSize`. */
   limits({ control, options }: WorkerContext): (boxCount: number) => void {
-    const boxesMax = Math.min(BOXES_MAX, options.statesMax ?? Infinity);
+    const boxesMax = Math.min(BOXES_MAX[planOf(options).turn], options.statesMax ?? Infinity);
     const endsAt = performance.now() + 1000 * TIME_SHARE * (options.secondsMax ?? Infinity);
     return (boxCount) => {
       if (boxCount >= boxesMax)
-        throw breaksRounds(`the search reached ${boxesMax.toLocaleString("en-US")} sets`);
+        throw new ObjectionError({
+          reason: "many-sets",
+          because: `the search reached ${boxesMax.toLocaleString("en-US")} sets`,
+        });
       if (control[CONTROL.depth] >= LEVELS_MAX)
         throw breaksRounds("a value may grow forever if messages arrive repeatedly");
       if (performance.now() > endsAt) throw breaksRounds("the search used half of the time limit");
@@ -73,10 +78,7 @@ export class BoundedRun {
   confirmCoverage(context: WorkerContext, { space, paths }: BoxSearch, remarks: Remarks): boolean {
     const { control, engine } = context;
     const { amounts } = this.relaxed;
-    for (const { ordinal } of amounts.overspent) {
-      control[BFS.boundsHit] |= engine.transitions.bitOfBudget[ordinal];
-      remarks.confirm(engine.transitions.bitOfBudget[ordinal]);
-    }
+    this.#correctBudgets(context, remarks);
     const coverage = {
       actions: new Set([...engine.model.actions.keys()].filter((action) => space.hasStep(action))),
       limits: control[BFS.boundsHit],
@@ -86,6 +88,18 @@ export class BoundedRun {
     const fact = amounts.without(() => unrepeatedIn(coverage, newSystem, () => context.mustStop));
     if (fact === null || context.mustStop) return fact === null;
     throw breaksRounds(`the search ${fact}, but dscheck found no real trace for that`);
+  }
+
+  /** If a step reads a budget, the amount that it has read decides whether the budget refuses it. A failed claim does not. */
+  #correctBudgets({ control, engine }: WorkerContext, remarks: Remarks): void {
+    const { overspent, spentUnread } = this.relaxed.amounts;
+    for (const budget of engine.model.variables.filter(({ role }) => role === "budget")) {
+      const bit = engine.transitions.bitOfBudget[budget.ordinal];
+      if (overspent.has(budget)) {
+        control[BFS.boundsHit] |= bit;
+        remarks.confirm(bit);
+      } else if (!spentUnread.has(budget)) control[BFS.boundsHit] &= ~bit;
+    }
   }
 
   /** Throws an objection if the search without rounds could decide more. `traced`: the failures that have a trace. */

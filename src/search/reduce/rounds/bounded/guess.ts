@@ -19,7 +19,7 @@ const WALKS = { count: 20, tries: 120 };
 /** The costlier tests take so many steps of each action. */
 const STEPS_PER_ACTION = 10;
 
-/** A handler counts its messages if so many deliveries of one message each change the record. */
+/** A handler counts its messages if so many deliveries of one message each change a record or a history. */
 const COUNTING_DELIVERIES = 8;
 
 export interface BoundedGuess {
@@ -90,9 +90,9 @@ class Sample {
     const stepper = this.#stepper;
     const reset = withFields(step.from[slot], [[name, fieldOf(start[slot], name)]]);
     if (stepper.isEqual(reset, step.from[slot])) return false;
-    const isSame = ({ parts }: Successor): boolean =>
-      parts.every((part, at) => stepper.isEqual(part, step.parts[at]));
-    return !this.#repeated(step, reset).some(isSame);
+    return !this.#repeated(step, step.from.with(slot, reset)).some(({ parts }) =>
+      this.#isSame(parts, step.parts),
+    );
   }
 
   #isInOrder(step: Successor): boolean {
@@ -110,20 +110,24 @@ class Sample {
   /** With lasting messages, such a handler would make the model infinite. */
   #counts(step: Successor): boolean {
     if (step.instance.slot < 0 || step.operations.some(({ code }) => code === "spend")) return false;
-    const slot = this.#slotOf(step);
-    const records = [step.parts[slot]];
-    while (records.length < COUNTING_DELIVERIES) {
-      const next = this.#repeated(step, records.at(-1)).at(0)?.parts[slot];
-      if (next === undefined || records.some((record) => this.#stepper.isEqual(record, next))) return false;
-      records.push(next);
+    const withMessage = (state: Parts): Parts =>
+      state.map((part, slot) => (this.#stepper.variableAt(slot).network === null ? part : step.from[slot]));
+    const states = [withMessage(step.parts)];
+    while (states.length < COUNTING_DELIVERIES) {
+      const again = this.#repeated(step, states.at(-1)!).at(0);
+      const next = again && withMessage(again.parts);
+      if (next === undefined || states.some((state) => this.#isSame(state, next))) return false;
+      states.push(next);
     }
     return true;
   }
 
-  /** Returns the steps that the same call has on another record. */
-  #repeated(step: Successor, record: unknown): readonly Successor[] {
-    const { instance, argument, from } = step;
-    const state = from.with(this.#slotOf(step), record);
+  #isSame(one: Parts, other: Parts): boolean {
+    return one.every((part, slot) => this.#stepper.isEqual(part, other[slot]));
+  }
+
+  /** Returns the steps that the same call has in another state. */
+  #repeated({ instance, argument }: Successor, state: Parts): readonly Successor[] {
     return (
       attempted(
         () => this.#stepper.expandBy(instance, instance.slot < 0 ? null : argument, state).successors,

@@ -15,6 +15,8 @@ type Amounts = Map<StateVariable, number>;
 export class AnyAmounts {
   /** The budgets of which an outcome has spent more than it had read. The engine never sees such an outcome. */
   readonly overspent = new Set<StateVariable>();
+  /** The budgets that an outcome has spent without reading them. */
+  readonly spentUnread = new Set<StateVariable>();
   readonly #onRead: () => void;
   readonly #isOn = new Scoped(false);
 
@@ -37,14 +39,29 @@ export class AnyAmounts {
     return this.#isOn.during(false, run);
   }
 
+  #noteSpends(outcome: Outcome, amounts: Amounts): void {
+    if (Array.isArray(outcome)) for (const one of outcome) this.#noteSpends(one, amounts);
+    if (!(outcome instanceof State)) return;
+    const operations = State.operationsOf(outcome);
+    for (const { kind: budget } of operations.filter(({ code }) => code === "spend")) {
+      const amount = amounts.get(budget);
+      if (amount === undefined) this.spentUnread.add(budget);
+      else if (spentOf(budget, operations) > amount) this.overspent.add(budget);
+    }
+  }
+
   #run(action: ActionDefinition, s: State, argument: unknown): Outcome {
     const amounts: Amounts = new Map();
-    const run = (): Outcome => supposedAmounts.during(amounts, () => allOf(action.run(s, argument)));
+    const run = (): Outcome => {
+      const outcome = supposedAmounts.during(amounts, () => allOf(action.run(s, argument)));
+      this.#noteSpends(outcome, amounts);
+      return outcome;
+    };
     const first = run();
     if (amounts.size === 0) return first;
     this.#onRead();
-    const all = claiming(first, amounts, this.overspent);
-    while (advance(amounts)) all.push(...claiming(run(), amounts, this.overspent));
+    const all = claiming(first, amounts);
+    while (advance(amounts)) all.push(...claiming(run(), amounts));
     return all as Outcome;
   }
 }
@@ -62,16 +79,13 @@ function advance(amounts: Amounts): boolean {
 }
 
 /** Drops the states that spend more than they have read. Keeps any other result, so that the engine can refuse it. */
-function claiming(outcome: Outcome, amounts: Amounts, overspent: Set<StateVariable>): Outcome[] {
-  if (Array.isArray(outcome)) return outcome.flatMap((one) => claiming(one, amounts, overspent));
+function claiming(outcome: Outcome, amounts: Amounts): Outcome[] {
+  if (Array.isArray(outcome)) return outcome.flatMap((one) => claiming(one, amounts));
   if (!(outcome instanceof State)) return [outcome];
   let state = outcome;
   for (const [budget, amount] of amounts) {
     const spent = spentOf(budget, State.operationsOf(outcome));
-    if (spent > amount) {
-      overspent.add(budget);
-      return [];
-    }
+    if (spent > amount) return [];
     if (spent > 0 && budget.limit <= CLAIMS_MAX) state = State.claiming(state, budget, amount);
   }
   return [state];
