@@ -3,6 +3,7 @@
 
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
+import { expectInferredAgreement } from "../search/reduce/bounded/compare.ts";
 import { compareCombinations } from "../search/reduce/combinations/compare.ts";
 import { withOutages, withUnlimitedFaults } from "../search/reduce/combinations/unlimited.ts";
 import { withActions } from "../search/reduce/combinations/with-actions.ts";
@@ -71,6 +72,10 @@ test.for([
 test("local actions and subsumed budgets keep all combinations of values", { timeout: TIMEOUT_MS }, () => {
   const compared = SEEDS.filter((seed) => compareCombinations(withActions, seed).endsWith("rounds"));
   expect(compared.length).toBeGreaterThan(SEEDS.length / 2);
+});
+
+test("inferred rounds agree on protocols that compute with their rounds", { timeout: TIMEOUT_MS }, () => {
+  expectInferredAgreement(SEEDS);
 });
 
 test("wherever rounds apply to a random spec, they hide nothing", { timeout: TIMEOUT_MS }, () => {

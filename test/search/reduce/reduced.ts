@@ -39,6 +39,7 @@ const FOLLOWED: readonly Reason[] = [
   ...OF_SETS,
   "tester-disagrees",
   "undeclared-rounds",
+  "many-sets",
 ];
 
 /** Follows the plan of a check. Returns the search, or the reason why the plan gives up sets of states or exact rounds. */

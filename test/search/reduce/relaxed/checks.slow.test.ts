@@ -73,6 +73,11 @@ test("a refusal names each obstacle with its line, and its command finds the bug
   expect(command(edits, `${words} --seed 1`).code).toBe(EXIT.invariant);
 });
 
+test("a bounded --reduce prints the command for any number of terms early", () => {
+  const { text } = command([], "--reduce --max-states 1200");
+  expect(text).toMatch(/npx dscheck raft\.ts --set maxTerm=any /);
+});
+
 test("a large bounded search prints the command for any number of terms", () => {
   const { text } = command([], "--max-states 120000");
   expect(text).toMatch(/often far smaller: npx dscheck raft\.ts --set maxTerm=any /);
