@@ -43,6 +43,10 @@ export interface Plan extends Asked {
   readonly learned: MessagesToKeep | undefined;
   /** How Sets and Maps are stored by key. With "when-large" and "never", they are stored whole. */
   readonly splits: Splits | "when-large" | "never";
+  /** Whether `--reduce` infers the rounds of a bounded model that declares none. Its messages then last. */
+  readonly infersRounds: "when-large" | "now" | "never";
+  /** The searches without and with inferred rounds take turns. In the second turn, both may grow larger. */
+  readonly turn: "first" | "second";
   /** Whether the compact search may leave tests to a tester. */
   readonly usesTester: boolean;
   /** Whether the relaxed search may take a step that only sends, such as a heartbeat, before the steps that lead to it. */
@@ -80,6 +84,8 @@ export function firstPlan(asked: Asked): Plan {
     ignoreOff: [],
     learned: undefined,
     splits: "when-large",
+    infersRounds: "when-large",
+    turn: "first",
     usesTester: true,
     sendsEarly: true,
     pileUp: "unseen",
@@ -96,7 +102,7 @@ export type RoundsOfModel = "none" | "bounded" | "any-declared" | "any-other";
 export function reducedMethod(planned: Method, rounds: RoundsOfModel): Method {
   switch (rounds) {
     case "none":
-      return "sets";
+      return planned === "rounds" ? "rounds" : "sets";
     case "bounded":
       return planned === "sets" ? "sets" : "rounds";
     case "any-declared":

@@ -13,6 +13,10 @@ import type { StateVariable } from "../../../../spec/state/state-variable.ts";
 type Amounts = Map<StateVariable, number>;
 
 export class AnyAmounts {
+  /** The budgets of which an outcome has spent more than it had read. The engine never sees such an outcome. */
+  readonly overspent = new Set<StateVariable>();
+  /** The budgets that an outcome has spent without reading them. */
+  readonly spentUnread = new Set<StateVariable>();
   readonly #onRead: () => void;
   readonly #isOn = new Scoped(false);
 
@@ -30,9 +34,29 @@ export class AnyAmounts {
     return this.#isOn.during(true, search);
   }
 
+  /** Lets the actions behave as declared, even inside `during`. */
+  without<Result>(run: () => Result): Result {
+    return this.#isOn.during(false, run);
+  }
+
+  #noteSpends(outcome: Outcome, amounts: Amounts): void {
+    if (Array.isArray(outcome)) for (const one of outcome) this.#noteSpends(one, amounts);
+    if (!(outcome instanceof State)) return;
+    const operations = State.operationsOf(outcome);
+    for (const { kind: budget } of operations.filter(({ code }) => code === "spend")) {
+      const amount = amounts.get(budget);
+      if (amount === undefined) this.spentUnread.add(budget);
+      else if (spentOf(budget, operations) > amount) this.overspent.add(budget);
+    }
+  }
+
   #run(action: ActionDefinition, s: State, argument: unknown): Outcome {
     const amounts: Amounts = new Map();
-    const run = (): Outcome => supposedAmounts.during(amounts, () => allOf(action.run(s, argument)));
+    const run = (): Outcome => {
+      const outcome = supposedAmounts.during(amounts, () => allOf(action.run(s, argument)));
+      this.#noteSpends(outcome, amounts);
+      return outcome;
+    };
     const first = run();
     if (amounts.size === 0) return first;
     this.#onRead();
