@@ -149,6 +149,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/report/",
     "src/search/result.ts",
     "src/plan/objection.ts",
+    "src/plan/plan.ts",
     "src/step/trace.ts",
     // What the trace viewer shows, as data.
     "src/viewer/source.ts",

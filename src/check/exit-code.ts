@@ -64,6 +64,7 @@ export function errorOf(result: SearchResult): ReportedError | null {
       code: CODE_OF_FAILURE[result.failure.kind],
       message: result.failure.message,
       action: result.failure.action,
+      ...(result.failure.suspicion && { suspicion: result.failure.suspicion }),
     };
   const shallowest = result.violations[0];
   if (shallowest?.kind !== "action-error" && shallowest?.kind !== "property-error") return null;

@@ -18,6 +18,10 @@
  *   rounds                   breaks-rounds, stale-effect    sets
  *   rounds, sets             any other                      starts over with levels
  *
+ *   compact, basic, relaxed  a sign of a mistake            few-rounds; the objection is postponed
+ *   few-rounds               any other                      walks
+ *   walks                    any other                      the row below that fits the postponed objection
+ *
  *   compact, basic, relaxed  unfit-model, false-ignore      REFUSED
  *   compact, with a tester   tester-disagrees               compact, without a tester
  *   compact, basic           endless-growth                 REFUSED
@@ -25,9 +29,12 @@
  *   compact                  stale-effect                   relaxed
  *   compact                  any other                      basic
  *   basic                    any other                      relaxed
+ *   relaxed                  long-search                    relaxed, which now runs to its end
  *   relaxed, has sent early  no-real-trace                  relaxed, without early sends
  *   relaxed, after pile-up   any other                      starts over with compact, which may still find a violation
  *   relaxed                  any other                      REFUSED
+ *
+ * The signs of a mistake are long-search, and the first objection that is no-real-trace or that refuses the spec's rounds.
  *
  * A plan that starts over gets back the reductions that earlier attempts have given up, except for shortcuts. Any other new
  * plan tries splitting again. An objection is also refused if its row has nothing left to give up. A refused check fails with
@@ -35,7 +42,7 @@
  */
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import type { Objection, SwitchedOffShortcut } from "./objection.ts";
-import { firstPlan, isForAnyRounds, type Plan, splitsOf } from "./plan.ts";
+import { firstPlan, isForAnyRounds, isRefuting, type Plan, type Postponed, splitsOf } from "./plan.ts";
 
 export const REFUSED = "refused";
 
@@ -52,6 +59,12 @@ export function nextPlan(plan: Plan, objection: Objection): Plan | typeof REFUSE
   const change = changeFor(plan, objection);
   if (change === REFUSED) return REFUSED;
   return { ...plan, splits: "when-large", ...change, history: attemptsOf(plan, objection) };
+}
+
+/** Whether the check is refused after this objection, unless "few-rounds" or "walks" find a violation. */
+export function leadsToRefusal(plan: Plan, objection: Objection): boolean {
+  const next = nextPlan(plan, objection);
+  return next === REFUSED || (isRefuting(next.method) && afterWalks(next) === REFUSED);
 }
 
 /** Returns all attempts, up to the one that had this plan. */
@@ -81,7 +94,12 @@ function changeFor(plan: Plan, objection: Objection): Change {
     return withIdleSteps(plan, "the spec broke a rule of dscheck while steps were skipped");
   if (reason === "error") return REFUSED;
   if (plan.method === "sets" || plan.method === "rounds") return afterSets(plan, objection);
-  if (isForAnyRounds(plan.method)) return afterAnyRounds(plan, objection);
+  if (plan.method === "few-rounds") return { method: "walks" };
+  if (plan.method === "walks") return afterWalks(plan);
+  if (isForAnyRounds(plan.method))
+    return isSignOfMistake(plan, objection)
+      ? { method: "few-rounds", postponed: { method: plan.method, objection } }
+      : afterAnyRounds(plan, objection);
   if (reason !== "false-ignore") return REFUSED;
   const statesMax = Math.max(STATES_MIN, STATES_FACTOR * objection.statesSearched);
   return withMessages({ ...plan, ...(plan.method === "levels" && { statesMax }) }, [objection.network]);
@@ -94,6 +112,21 @@ function afterSets(plan: Plan, objection: Objection): Change {
   )
     return { method: "sets", givenUp: { ...plan.givenUp, rounds: objection } };
   return { ...startingOver(plan), method: "levels", givenUp: { reduce: objection.because } };
+}
+
+function isSignOfMistake(plan: Plan, objection: Objection): objection is Postponed["objection"] {
+  if (objection.reason === "long-search") return plan.postponed === null;
+  // The walks after a long search had no aim, so a later objection gets its own.
+  if (plan.postponed !== null && plan.postponed.objection.reason !== "long-search") return false;
+  if (objection.reason === "no-real-trace") return true;
+  return "bounded" in objection && afterAnyRounds(plan, objection) === REFUSED;
+}
+
+function afterWalks(plan: Plan): Change {
+  const { method, objection } = plan.postponed!;
+  if (objection.reason === "long-search") return { method };
+  const change = afterAnyRounds({ ...plan, method }, objection);
+  return change === REFUSED ? REFUSED : { method, ...change };
 }
 
 /** The model is infinite, so no other exhaustive search can take over. */

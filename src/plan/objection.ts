@@ -54,6 +54,10 @@ export interface AboutSets {
     | "pile-up"
     /** A test that ran apart from the compact search has failed, or has read more than the search assumed. */
     | "tester-disagrees"
+    /** The relaxed search has done much work. A mistake can make a model far larger, or infinite. */
+    | "long-search"
+    /** A search that can only find a violation has found none. */
+    | "nothing-found"
     /** A failure or a goal of the relaxed search has no real trace. */
     | "no-real-trace";
   /** Set if a property is the cause. */
@@ -64,6 +68,27 @@ export interface AboutSets {
   readonly bounded?: BoundedCheck;
   /** With "no-real-trace": whether the search has let heartbeats leave early. */
   readonly hasSentEarly?: boolean;
+  /** With "no-real-trace": the path of the relaxed search. */
+  readonly suspicion?: Suspicion;
+  /** The names of the actions that are the cause. Walks aim at them. */
+  readonly actions?: readonly string[];
+}
+
+export const NOTHING_FOUND: Objection = { reason: "nothing-found", because: "it found no violation" };
+
+/** A path to a failure that may need added behaviours. It is no counterexample. */
+export interface Suspicion {
+  /** The property or action that fails at the end of the path, or in one more step. */
+  readonly property: string;
+  readonly steps: readonly SuspectedStep[];
+}
+
+export interface SuspectedStep {
+  readonly round: number;
+  /** The action with its arguments and its message. */
+  readonly text: string;
+  /** Set if the search has added this step: how it differs from a real one. */
+  readonly added?: string;
 }
 
 /** Describes the bounded check that should replace a refused one. */

@@ -14,7 +14,7 @@ export type Method =
   | "ordered"
   /** `--simulate`: samples of levels, and random walks. */
   | "simulation"
-  /** `--reduce`, until the spec is loaded. `reducedMethod` then chooses one of the five methods below. */
+  /** `--reduce`, until the spec is loaded. `reducedMethod` then chooses one of the next five methods. */
   | "reduce"
   /** A search of sets of states. */
   | "sets"
@@ -25,7 +25,11 @@ export type Method =
   /** A search for any number of rounds that accepts more specs, but applies no `m.ignore`. */
   | "basic"
   /** A search for any number of rounds that adds behaviours, so each of its findings needs a real trace. */
-  | "relaxed";
+  | "relaxed"
+  /** A search of some real states of the first rounds. It can only find a violation. */
+  | "few-rounds"
+  /** Random walks through more and more rounds. They can only find a violation. */
+  | "walks";
 
 /** The choices of the user. */
 export interface Asked {
@@ -49,11 +53,18 @@ export interface Plan extends Asked {
   readonly sendsEarly: boolean;
   /** "found": the relaxed search runs only because messages pile up. "tolerated": it had no verdict, so they now may. */
   readonly pileUp: "unseen" | "found" | "tolerated";
+  /** An objection that waits while "few-rounds" and "walks" look for a violation. It stays set afterwards. */
+  readonly postponed: Postponed | null;
   /** Applies if the user has given no limit on states. */
   readonly statesMax: number | null;
   readonly givenUp: GivenUp;
   /** The earlier attempts. */
   readonly history: readonly Attempt[];
+}
+
+export interface Postponed {
+  readonly method: Method;
+  readonly objection: AboutSets & { readonly because: string };
 }
 
 /** Why the plan lacks a reduction that the user or the spec has asked for. */
@@ -83,6 +94,7 @@ export function firstPlan(asked: Asked): Plan {
     usesTester: true,
     sendsEarly: true,
     pileUp: "unseen",
+    postponed: null,
     statesMax: null,
     givenUp: {},
     history: [],
@@ -94,6 +106,7 @@ export type RoundsOfModel = "none" | "bounded" | "any-declared" | "any-other";
 
 /** Returns the method that `--reduce` uses on a model. */
 export function reducedMethod(planned: Method, rounds: RoundsOfModel): Method {
+  if (isRefuting(planned)) return planned;
   switch (rounds) {
     case "none":
       return "sets";
@@ -108,6 +121,10 @@ export function reducedMethod(planned: Method, rounds: RoundsOfModel): Method {
 
 export function isForAnyRounds(method: Method): boolean {
   return method === "compact" || method === "basic" || method === "relaxed";
+}
+
+export function isRefuting(method: Method | undefined): method is "few-rounds" | "walks" {
+  return method === "few-rounds" || method === "walks";
 }
 
 /** Returns undefined if the plan stores all Sets and Maps whole. */

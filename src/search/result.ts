@@ -1,6 +1,7 @@
 /** The options and the result of a search, as plain data that can cross threads and be printed. */
 
 import type { WholeReader } from "../engine/split/whole-reads.ts";
+import type { Suspicion } from "../plan/objection.ts";
 import type { Attempt, Method, Plan } from "../plan/plan.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
@@ -127,6 +128,7 @@ export interface SearchFailure {
   readonly message: string;
   readonly action: string | null;
   readonly location: Place | null;
+  readonly suspicion?: Suspicion;
   /** Set if the checkpoint is damaged or incompatible, so that another attempt to resume it would fail too. */
   readonly isCheckpointUnusable?: true;
   /** Set if the spec stored a plain object or an array in a state. */

@@ -26,6 +26,18 @@ const MISTAKES: [name: string, size: typeof FIVE, edit: Edit][] = [
   ["log-not-persistent", FIVE, ['"votedFor", "log"]', '"votedFor"]']],
   ["any-log-wins", FIVE, [" && isUpToDate", ""]],
   ["small-quorum", FIVE, ["1 + me.matchIndex.count", "2 + me.matchIndex.count"]],
+  ["term-not-persistent", THREE, ['["currentTerm", "votedFor"', '["votedFor"']],
+  [
+    "current-as-last-term",
+    THREE,
+    ["lastLogTerm: termAt(me.log, me.log.size)", "lastLogTerm: me.currentTerm"],
+  ],
+  ["stale-append", THREE, ["if (term < me.currentTerm) return reply(me, false, 0);", ""]],
+  [
+    "replies-add-up",
+    THREE,
+    ["Math.max(match, me.matchIndex.get(from, 0))", "match + me.matchIndex.get(from, 0)"],
+  ],
   ["figure-8", THREE, ["p.bug ||", "true ||"]],
   ["longest-log-wins", THREE, ["lastLogTerm > lastTerm || (lastLogTerm === lastTerm &&", "("]],
   [
@@ -42,6 +54,20 @@ test.for(MISTAKES)("the mistake %s has a real trace", async ([name, size, edit])
     audit: false,
   });
   expect(report.error).toBeNull();
+  expect(report.verdict).toBe("violated");
+});
+
+test("a mistake that needs the answer to a stale request has a real trace", async () => {
+  const text = paperRaft(
+    ["reply(me, false, 0)", "reply(me, false, me.log.size)"],
+    ["reply(follower, false, 0)", "reply(follower, false, Math.min(me.log.size, prevLogIndex - 1))"],
+    ["Math.max(1, me.nextIndex.get(from, 1) - 1)", "Math.min(match, me.log.size) + 1"],
+    [
+      'me.set("nextIndex", me.nextIndex.set(from, earlier))',
+      "me.merge({ nextIndex: me.nextIndex.set(from, earlier), matchIndex: me.matchIndex.set(from, earlier - 1) })",
+    ],
+  );
+  const report = await checked(written("hint-as-match", text), { set: { maxTerm: "any" } });
   expect(report.verdict).toBe("violated");
 });
 

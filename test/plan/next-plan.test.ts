@@ -33,11 +33,13 @@ const DETAILS: Record<Reason, object> = {
   "unfit-steps": {},
   "large-closure": {},
   "breaks-rounds": {},
-  "stale-effect": {},
+  "stale-effect": { bounded: { hasRounds: false } },
   "too-many-rounds": {},
   "endless-growth": {},
   "pile-up": {},
   "tester-disagrees": {},
+  "long-search": {},
+  "nothing-found": {},
   "no-real-trace": { hasSentEarly: true },
 };
 
@@ -80,11 +82,11 @@ test.each(ROUNDS)("no sequence of objections is endless, with the rounds %s", (r
   expect(reachable(rounds).find((plan) => !ends(plan))).toBeUndefined();
 });
 
-test("no bounded search follows one for any number of rounds, and no shortcut comes back", () => {
+test("no search that could pass within a bound follows one for any number of rounds, and no shortcut comes back", () => {
   const plans = reachable("any-declared").filter(({ method }) => isForAnyRounds(method));
   const steps = plans.flatMap((plan) => successors(plan, "any-declared", 0).map((next) => [plan, next]));
   expect(new Set(steps.map(([, next]) => next.method))).toEqual(
-    new Set(["reduce", "compact", "basic", "relaxed"]),
+    new Set(["reduce", "compact", "basic", "relaxed", "few-rounds"]),
   );
   expect(steps.find(([plan, next]) => next.shortcutsOff.length < plan.shortcutsOff.length)).toBeUndefined();
 });
@@ -98,4 +100,17 @@ test("a checkpoint restores the reductions of its plan", () => {
     const expected = { ...plan, shortcutsOff: [], statesMax: null, history: [] };
     expect(storedPlan(firstPlan(plan.asked), manifest as unknown as Manifest)).toEqual(expected);
   }
+});
+
+test.for<[Reason, unknown]>([
+  ["stale-effect", REFUSED],
+  ["long-search", expect.objectContaining({ method: "relaxed", sendsEarly: true })],
+  ["no-real-trace", expect.objectContaining({ method: "relaxed", sendsEarly: false })],
+])("the objection %s waits for a bounded search and for walks", ([reason, expected]) => {
+  const after = (plan: Plan, given: Reason) =>
+    nextPlan(plan, OBJECTIONS.find((one) => one.reason === given)!) as Plan;
+  const bounded = after({ ...FIRST_PLANS[0], method: "relaxed" }, reason);
+  const walks = after(bounded, "nothing-found");
+  expect([bounded.method, walks.method]).toEqual(["few-rounds", "walks"]);
+  expect(after(walks, "nothing-found")).toEqual(expected);
 });

@@ -129,3 +129,20 @@ test("the first of several false m.ignore tests is the error, also if the last s
     message: "a is false. A search without m.ignore(a) failed too: throws",
   });
 });
+
+test.for([
+  ["seconds", "failed"],
+  ["interrupt", "stopped"],
+] as const)("if the searches before a refusal stop by %s, the check has %s", async ([by, verdict]) => {
+  const halt = failureOf(
+    new ObjectionError({ reason: "stale-effect", because: "", bounded: { hasRounds: false } }),
+    null,
+  );
+  const reduce = { applied: true, deadlockChecked: false } as const;
+  const refused = outcomeOf(result({ verdict: "failed", method: "relaxed", failure: halt, reduce }), halt);
+  const stopped = result({ verdict: "stopped", stopped: { by, message: "", growing: "" } });
+  const last = await searchByPlan(DEFAULTS, {}, async ({ plan }) =>
+    plan!.postponed === null ? refused : stopped,
+  );
+  expect(last.result.verdict).toBe(verdict);
+});

@@ -1,12 +1,13 @@
 /** Searches one model in worker threads, with one plan after another. */
 import { type Attempted, followPlan } from "../../plan/follow-plan.ts";
-import type { Plan } from "../../plan/plan.ts";
+import { isRefuting, type Plan } from "../../plan/plan.ts";
 import { planOf, withPlan } from "../../search/attempt/options.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../../search/attempt/outcome.ts";
 import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
 import { resumedPlan, withNewCheckpoint } from "../checkpoints/stored-plan.ts";
 import { writeInternalError } from "../errors.ts";
 import { withRefusal } from "./false-ignore.ts";
+import { afterRefuting } from "./refuting.ts";
 
 export async function searchByPlan(
   given: SearchOptions,
@@ -14,6 +15,7 @@ export async function searchByPlan(
   search: (options: SearchOptions) => Promise<SearchOutcome>,
 ): Promise<Attempted<SearchResult>> {
   let options = given;
+  let exhaustive: SearchResult | null = null;
   const first = await resumedPlan(planOf(given), given);
   const last = await followPlan<SearchResult>(first, async (plan, before) => {
     const whyWhole = plan.splits === "never" ? before?.result.failure : null;
@@ -25,11 +27,14 @@ export async function searchByPlan(
     const objection = objectionOfAttempt(outcome);
     // The whole simulation must start again, because its walks must keep the messages too.
     const isForCaller = plan.method === "simulation" && objection?.reason === "false-ignore";
-    return {
+    const attempt = {
       plan: { ...plan, method: result.method ?? plan.method },
       result,
       objection: isForCaller ? null : objection,
     };
+    if (isRefuting(plan.method)) return afterRefuting(attempt, exhaustive!);
+    exhaustive = result;
+    return attempt;
   });
   return { ...last, result: withRefusal(withGivenUp(last.result, last.plan)) };
 }

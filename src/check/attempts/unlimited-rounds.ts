@@ -16,14 +16,15 @@ const LEGEND = " (1000 stands for the latest round, and 999 for an earlier one)"
 
 /** Returns the result of the last attempt. If that has refused the rounds, its failure gets the command for a bounded model. */
 export function withBoundedCheck(
-  { result, objection }: Attempted<SearchResult>,
+  { plan, result, objection: last }: Attempted<SearchResult>,
   run: RunInfo | null,
   options: CheckedOptions,
 ): SearchResult {
+  const objection = last?.reason === "nothing-found" ? plan.postponed!.objection : last;
   if (run?.unlimitedRounds === undefined || objection === null) return result;
   if (!("bounded" in objection || objection.reason === "unfit-model")) return result;
   const { budget, parameters: names, roundsMax } = run.unlimitedRounds;
-  const { because, property, bounded } = objection;
+  const { because, property, bounded, suspicion } = objection;
   const value = Math.min(roundsMax, Math.max(BOUNDED_ROUNDS, bounded?.rounds ?? 0));
   const parameters = [
     ...options.parameters.filter(({ name }) => !names.includes(name)),
@@ -38,7 +39,10 @@ export function withBoundedCheck(
     property === undefined ? "Check" : `Leave out ${property} with --skip-property or --only, or check`;
   const legend = /\b(999|1000)\b/.test(because) ? LEGEND : "";
   const message = `cannot check any number of ${budget}, because ${because}${legend}. ${remedy} a bounded model: ${command}`;
-  const failed = { ...result, failure: { ...result.failure!, message, location: null } };
+  const failed = {
+    ...result,
+    failure: { ...result.failure!, message, location: null, ...(suspicion && { suspicion }) },
+  };
   if (failed.reduce === undefined) return failed;
   // The advice on a growing log would repeat the refusal, and speed does not matter to a refused check.
   const { whySlow, ...reduce } = failed.reduce;

@@ -6,6 +6,7 @@
  */
 
 import { FORMATS } from "../../formats.ts";
+import type { Suspicion } from "../../plan/objection.ts";
 import type {
   BoundResult,
   Finding,
@@ -111,6 +112,8 @@ export interface ReportedError {
   readonly message: string;
   /** The action that failed, if any. */
   readonly action: string | null;
+  /** Set if a check for any number of rounds has neither proved nor refuted a property. */
+  readonly suspicion?: Suspicion;
 }
 
 /** The JSON report of a check. */

@@ -21,7 +21,7 @@ import { noteLines } from "./notes-text.ts";
 import { neighboursInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 import { typesLines } from "./types-text.ts";
-import { roundsInWords } from "./unlimited-text.ts";
+import { refutingInWords, roundsInWords } from "./unlimited-text.ts";
 import { isError, verdictParagraphs } from "./verdict-text.ts";
 
 /** Only `--verbose` prints more advice. */
@@ -97,6 +97,7 @@ function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Pa
     ...resizedInWords(run, result),
     ...neighboursInWords(result),
     ...roundsInWords(result, compact),
+    ...refutingInWords(result),
   ];
   if (inOrder !== undefined && !sampled?.walks)
     texts.push(

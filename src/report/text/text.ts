@@ -2,6 +2,7 @@
  * The text report: a title, the counterexamples, and the summary with the verdict. The compact form is the default of
  * the command. The verbose form adds every parameter, every change in a trace, and a table of the properties.
  */
+
 import type { PropertyResult, SearchResult, ToleratedStall } from "../../search/result.ts";
 import { judgementOf } from "../conclusion.ts";
 import { columns, hang, keepingWhole, plural } from "../layout.ts";
@@ -12,6 +13,7 @@ import { tracesOf } from "./findings.ts";
 import { findingBlocks, findingTableLines } from "./findings-text.ts";
 import { summaryLines } from "./summary-text.ts";
 import { causeLines, originOf, type TextOptions, violationLines } from "./trace-text.ts";
+import { suspicionBlocks } from "./unlimited-text.ts";
 import { isError } from "./verdict-text.ts";
 
 export type { TextOptions } from "./trace-text.ts";
@@ -55,6 +57,7 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
       options.paint.unsure(`Warning, which does not fail the check: ${failure}. To repeat it as a failure:`),
       command,
     ]),
+    ...suspicionBlocks(result, options.width),
     ...findingBlocks(run, result, options),
     ...(hasTable ? [propertyLines(run, result, options)] : []),
     ...(options.coverage === true ? [actionLines(result, options)] : []),

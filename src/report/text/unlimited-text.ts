@@ -1,9 +1,10 @@
 /** The sentences that faults and rounds without a limit add to a report. */
 
+import { isRefuting } from "../../plan/plan.ts";
 import { addedInWords, type SearchResult, UNDECLARED_ROUNDS } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { judgementOf } from "../conclusion.ts";
-import { listed } from "../layout.ts";
+import { hang, listed } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 import type { Paragraph } from "./labels.ts";
 
@@ -45,7 +46,37 @@ export function unlimitedInWords(
   return [];
 }
 
-export function roundsInWords({ reduce, violations }: SearchResult, compact: boolean): Paragraph[] {
+/** Says which search has found a violation, or that dscheck has looked for one before a refusal. */
+export function refutingInWords({ method, attempts = [], violations, failure }: SearchResult): string[] {
+  if (isRefuting(method) && violations.length > 0) {
+    const finder = method === "walks" ? "Random walks" : "A bounded search of the first rounds";
+    return [
+      `the search of sets for any number of rounds gave no verdict. ${finder} then found this violation`,
+    ];
+  }
+  const hasLooked = attempts.some(
+    (one) => one.method === "walks" && one.objection?.reason === "nothing-found",
+  );
+  return hasLooked && failure !== null
+    ? ["a bounded search and random walks found no violation within their limits"]
+    : [];
+}
+
+/** Returns the block of lines for the path of a suspicion, or no block. */
+export function suspicionBlocks({ failure }: SearchResult, width: number): string[][] {
+  if (failure?.suspicion === undefined) return [];
+  const { property, steps } = failure.suspicion;
+  const title = `${property} fails at the end of this path, or in one more step. The path is NOT a counterexample: the search has added the steps with a +.`;
+  const lines = steps.flatMap(({ round, text, added }, at) => [
+    ...(round === steps[at - 1]?.round ? [] : [`round ${round}`]),
+    ...hang(`${added === undefined ? " " : "+"}${`${at + 1}`.padStart(3)}  `, text, width),
+    ...(added === undefined ? [] : hang("      added: ", added, width)),
+  ]);
+  return [[...hang("", title, width), "", ...lines]];
+}
+
+export function roundsInWords({ method, reduce, violations }: SearchResult, compact: boolean): Paragraph[] {
+  if (isRefuting(method) && violations.length > 0) return [];
   if (reduce?.rounds === undefined || reduce.sets?.generated === 0) return [];
   const { applied, because, location, added = [], inferred } = reduce.rounds;
   const at = location === undefined ? "" : ` (${location.file}:${location.line})`;

@@ -7,7 +7,7 @@ import { equalWords } from "../../engine/parts/words.ts";
 import { hashOfState } from "../bfs/breadth-first.ts";
 import type { Reporter, WorkerContext } from "../context.ts";
 import type { GuidedKind } from "../kind/search-kind.ts";
-import { failureOfAction } from "../walks/failure-names.ts";
+import { failureName, failureOfAction } from "../walks/failure-names.ts";
 import type { Ids } from "../walks/model-steps.ts";
 import { engineMemory } from "../walks/model-subject.ts";
 import { ModelSystem } from "../walks/model-system.ts";
@@ -16,7 +16,6 @@ import { Shrinker } from "../walks/shrink.ts";
 import type { Path, Step } from "../walks/system.ts";
 import { WorkerProgram } from "../worker.ts";
 import type { BoxSearch } from "./box-search.ts";
-import { deepFailure } from "./rounds/confirm/deep-failure.ts";
 import { RealSearch } from "./rounds/confirm/real-search.ts";
 import { ABSENT, PairMap } from "./tables.ts";
 import type { StatePath } from "./witnesses.ts";
@@ -51,20 +50,28 @@ export function tracingProgram(
   return guidedProgram(context, guided, reporter);
 }
 
-/** Like `tracingProgram`, for a failure that walks find beyond the stored boxes. Returns null if they find none. */
-export function deepTracingProgram(context: WorkerContext, reporter: Reporter): WorkerProgram | null {
-  const goals = goalsOf(context.engine);
-  const system = systemFor(context, (name) => !goals.includes(name));
-  const path = deepFailure(system, () => context.mustStop);
-  return path && guidedProgram(context, new Set(hashesAlong(path, system, context)), reporter);
+/** Returns the reporter of a guided search. It passes on only the violations, and adds their names to `traced`. */
+export function traceReporter(reporter: Reporter, traced: Set<string>): Reporter {
+  return {
+    growing: () => {},
+    outcomes: () => {},
+    causes: reporter.causes,
+    violation: (place, violation) => {
+      traced.add(failureName(violation));
+      reporter.violation(place, violation);
+    },
+    refusal: ({ error }) => {
+      throw error;
+    },
+  };
 }
 
-function goalsOf({ model }: Engine): string[] {
+export function goalsOf({ model }: Engine): string[] {
   return model.properties.flatMap(({ kind, name }) => (kind === "reachable" ? name : []));
 }
 
 /** Shrinks a path, and returns the hashes of its states. */
-function hashesAlong(path: Path<Ids>, system: ModelSystem, context: WorkerContext): number[] {
+export function hashesAlong(path: Path<Ids>, system: ModelSystem, context: WorkerContext): number[] {
   const shrinker = new Shrinker(system, new Random(SEED, 0), () => context.mustStop);
   // With rounds, the real states may lack the failure.
   const { start, steps } = path.failure === null ? path : shrinker.shrunk(path);
@@ -72,7 +79,7 @@ function hashesAlong(path: Path<Ids>, system: ModelSystem, context: WorkerContex
   return states.map((state) => hashOfState(system.engine.parts, state, SEED));
 }
 
-function guidedProgram(
+export function guidedProgram(
   { engine, options }: WorkerContext,
   guided: Set<number>,
   reporter: Reporter,

@@ -39,6 +39,8 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
   /** The share of the table of parts that the initial states fill. */
   readonly fillAtStart: number;
   checkPath: ((path: Path<Ids>) => string | null) | null = null;
+  /** Gets the state after each step that is checked. */
+  onStep: ((to: Ids) => void) | null = null;
   /** The number of steps that were checked so far. */
   stepCount = 0;
   readonly #options: ModelSystemOptions;
@@ -76,6 +78,7 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
     const { model, checks, findings } = this.engine;
     const action = offer.move.kind;
     this.stepCount++;
+    this.onStep?.(to);
     if (threw) {
       const name = failureOfAction(model, model.actions[action].name);
       return this.#options.known.includes(name) ? "outside" : { failure: name };

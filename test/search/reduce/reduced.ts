@@ -1,8 +1,8 @@
 /** The reduced search in this thread, and the states that its sets contain. */
 import type { SharedMemory } from "../../../src/engine/store/memory.ts";
-import type { Reason } from "../../../src/plan/objection.ts";
-import { objectionIn } from "../../../src/plan/objection-error.ts";
-import type { Plan } from "../../../src/plan/plan.ts";
+import { NOTHING_FOUND, type Reason } from "../../../src/plan/objection.ts";
+import { ObjectionError, objectionIn } from "../../../src/plan/objection-error.ts";
+import { isRefuting, type Plan } from "../../../src/plan/plan.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../../src/search/attempt/in-thread.ts";
 import { methodOn } from "../../../src/search/attempt/method.ts";
 import { planOf, withPlan } from "../../../src/search/attempt/options.ts";
@@ -10,6 +10,7 @@ import type { BoxSearch } from "../../../src/search/reduce/box-search.ts";
 import type { Box } from "../../../src/search/reduce/local-sets.ts";
 import { ReducedProgram } from "../../../src/search/reduce/program.ts";
 import { OF_ROUNDS } from "../../../src/search/reduce/reduce-off.ts";
+import { RefutingProgram } from "../../../src/search/reduce/refute/program.ts";
 import type { SearchOptions } from "../../../src/search/result.ts";
 import { type Outcomes, wipeMemory } from "../../../src/search/worker.ts";
 import { takeSpecError } from "../../../src/spec/errors.ts";
@@ -30,22 +31,37 @@ export interface ReducedOptions extends Partial<SearchOptions> {
   readonly first?: Partial<Plan>;
   /** Whether a relaxed search may follow an exact one. */
   readonly mayRelax?: true;
+  /** Whether to look for a counterexample before a refusal, as a check does. After endless growth, that always happens. */
+  readonly mayRefute?: true;
+  readonly onPlan?: (plan: Plan) => void;
 }
 
 const OF_SETS: readonly Reason[] = ["unfit-model", "unfit-steps", "large-closure"];
-const FOLLOWED: readonly Reason[] = [...FOR_MESSAGES, ...OF_ROUNDS, ...OF_SETS, "tester-disagrees"];
+const FOLLOWED: readonly Reason[] = [
+  ...FOR_MESSAGES,
+  ...OF_ROUNDS,
+  ...OF_SETS,
+  "tester-disagrees",
+  "long-search",
+  "nothing-found",
+];
 
 /** Follows the plan of a check. Returns the search, or the reason why the plan gives up sets of states or exact rounds. */
 export function reduced(
   model: Model,
-  { first, mayRelax, ...options }: ReducedOptions = {},
+  { first, mayRelax, mayRefute, onPlan, ...options }: ReducedOptions = {},
   memory = reusedMemory(model, 1),
 ): Reduced | string {
   const given: SearchOptions = { ...DEFAULTS, kind: { name: "reduced" }, deadlock: false, ...options };
   const asked = { ...planOf(given), ...first };
   const method = methodOn(model, withPlan(given, asked));
+  let last = asked;
   try {
     return followPlanHere({ ...asked, method }, FOLLOWED, (plan) => {
+      last = plan;
+      onPlan?.(plan);
+      if (isRefuting(plan.method) && !mayRefute && plan.postponed!.objection.reason !== "endless-growth")
+        throw new ObjectionError(NOTHING_FOUND);
       const isRelaxed = plan.method === "relaxed" && method !== "relaxed";
       if (plan.method === "levels" || (isRelaxed && !mayRelax)) return reasonOf(plan);
       if (plan.history.length > 0) wipeMemory(memory);
@@ -56,6 +72,7 @@ export function reduced(
       };
     });
   } catch (error) {
+    if (objectionIn(error, ["nothing-found"])) return last.postponed!.objection.because;
     if (objectionIn(error, [...OF_ROUNDS, ...OF_SETS])) return (error as Error).message;
     throw error;
   }
@@ -80,7 +97,8 @@ function reducedOnce(model: Model, options: SearchOptions, memory: SharedMemory)
   const violations: Violation[] = [];
   const explanations: string[] = [];
   takeSpecError();
-  const program = new ReducedProgram(
+  const Program = isRefuting(planOf(options).method) ? RefutingProgram : ReducedProgram;
+  const program = new Program(
     model,
     { memory, worker: 0, options },
     {
@@ -96,7 +114,8 @@ function reducedOnce(model: Model, options: SearchOptions, memory: SharedMemory)
     },
   );
   program.run();
-  return { ...reported[0], violations, search: program.search!, whySlow: explanations.at(-1) ?? "" };
+  const search = program instanceof ReducedProgram ? program.search : null;
+  return { ...reported[0], violations, search: search!, whySlow: explanations.at(-1) ?? "" };
 }
 
 /** Calls `visit` for each state of each stored box. A state may occur in several boxes. */

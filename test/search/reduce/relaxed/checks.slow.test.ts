@@ -4,7 +4,7 @@ import { afterAll, expect, test } from "vitest";
 import { EXIT } from "../../../../src/check/errors.ts";
 import { dscheck, Scratch } from "../../../cli/binary.ts";
 import { checked } from "../../../support/check.ts";
-import { declaring, type Edit, paperRaft } from "./paper.ts";
+import { declaring, type Edit, editedText, paperRaft } from "./paper.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -65,12 +65,31 @@ test("a refusal names each obstacle with its line, and its command finds the bug
     ['"candidate" || term !== me.currentTerm ||', '"candidate" ||'],
     declaring('m.invariant("Quiet", { i: nodes }, (s, { i }) => s.mailbox(net, i).size < 99);'),
   ];
-  const { code, text } = command(edits, "--set requests=0 --set maxTerm=any");
+  // The limit ends the check's own search for the bug.
+  const { code, text } = command(edits, "--set requests=0 --set maxTerm=any --max-states 30");
   expect(code).toBe(EXIT.rule);
   expect(text).toMatch(/OnVoteReply at raft\.ts:\d+:\d+ has an effect/);
   expect(text).toMatch(/Quiet at raft\.ts:\d+:\d+ reads the network/);
   const [, words] = /bounded model: npx dscheck raft\.ts (.*? --simulate)/.exec(text)!;
   expect(command(edits, `${words} --seed 1`).code).toBe(EXIT.invariant);
+});
+
+test("a stale vote gets a trace that can be replayed, and the report names its search", () => {
+  const edit: Edit = ['"candidate" || term !== me.currentTerm ||', '"candidate" ||'];
+  const { code, text } = command([edit], "--nodes 2 --set requests=0 --set maxTerm=any");
+  expect(code).toBe(EXIT.invariant);
+  expect(text).toMatch(
+    /shorter traces may exist.* A bounded search of the first rounds then found this violation/,
+  );
+  expect(dscheck(["replay", "raft.ts"], scratch.directory).stdout).toMatch(/ElectionSafety.* is violated/);
+});
+
+test("a leader that counts a stale reply loses an entry with four requests", () => {
+  scratch.write("raft.ts", paperRaft(['"leader" || term !== me.currentTerm', '"leader"']));
+  scratch.write("stale.yaml", editedText("test/fixtures/rounds/stale-reply.yaml", []));
+  expect(dscheck(["replay", "stale.yaml"], scratch.directory).stdout).toContain(
+    "violated:LeaderCompleteness: met",
+  );
 });
 
 test("a large bounded search prints the command for any number of terms", () => {

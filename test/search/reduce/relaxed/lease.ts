@@ -1,13 +1,12 @@
 /** A lease with epochs, without `m.rounds`. A node asks for an epoch, and holds the lease once a majority has granted it. */
 import { Record, Set } from "immutable";
-import type { SearchOptions } from "../../../../src/search/result.ts";
 import { defineSpec } from "../../../../src/spec/define-spec.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import type { NetworkKind } from "../../../../src/spec/networks/index.ts";
 import { integer } from "../../../../src/spec/parameters.ts";
 import type { Outcome, State } from "../../../../src/spec/state/state.ts";
 import type { ModelValue } from "../../../../src/spec/values/ids.ts";
-import { type Reduced, reduced } from "../reduced.ts";
+import { type Reduced, type ReducedOptions, reduced } from "../reduced.ts";
 
 type Node = ModelValue<"node">;
 export type Message = { type: string; from: Node; to: Node; epoch: number; other?: number };
@@ -105,6 +104,6 @@ export function holding(test: (me: Server) => boolean): More {
 }
 
 /** Returns the search, or the reason why it has no verdict. Like a check, it searches again if it is asked to. */
-export function outcomeOf(model: Model, options: Partial<SearchOptions> = {}): Reduced | string {
+export function outcomeOf(model: Model, options: ReducedOptions = {}): Reduced | string {
   return reduced(model, { audit: false, mayRelax: true, ...options });
 }

@@ -3,10 +3,10 @@
  * real numbers and all old messages. It may miss a path, but never invents one. Its limits count states, so every run agrees.
  */
 import { CapacityError } from "../../../../engine/parts/capacity-error.ts";
-import { cached } from "../../../../util/maps.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { ModelSystem } from "../../../walks/model-system.ts";
 import type { Path, Step } from "../../../walks/system.ts";
+import { RealRounds } from "./real-rounds.ts";
 import { type Reached, Stage } from "./stage.ts";
 import type { Waypoint } from "./waypoint.ts";
 
@@ -15,6 +15,8 @@ const EXPANSIONS = [600, 6000];
 
 /** The searches without waypoints get this many more rounds, because a stale message or an entrance must come from somewhere. */
 const EXTRA_ROUNDS = [1, 2];
+
+const FEW_ROUNDS = { counts: [1, 2, 3], expansions: 300 };
 
 export interface Quest {
   readonly system: ModelSystem;
@@ -25,14 +27,15 @@ export interface Quest {
 
 export class RealSearch {
   readonly #quest: Quest;
-  readonly #roundsOfRecords = new Map<number, number>();
+  readonly #rounds: RealRounds;
   readonly #starts: readonly Reached[];
 
   constructor(quest: Quest) {
     this.#quest = quest;
+    this.#rounds = new RealRounds(quest.system);
     this.#starts = quest.system.starts.map((state, start) => ({
       state,
-      round: this.#roundOf(state),
+      round: this.#rounds.latestIn(state),
       start,
       last: null,
     }));
@@ -40,15 +43,26 @@ export class RealSearch {
 
   /** Returns a path that ends with a failure of the system, or in a goal; null if it finds none. */
   along(waypoints: readonly Waypoint[]): Path<Ids> | null {
+    const { round } = waypoints.at(-1) ?? this.#starts[0];
+    const ways = [waypoints, ...EXTRA_ROUNDS.map((extra) => [{ round: round + extra, wishes: new Map() }])];
+    return this.#search(ways, EXPANSIONS);
+  }
+
+  /** Like `along`, for a search without waypoints that stays in the first rounds. */
+  inFewRounds(): Path<Ids> | null {
+    const [{ round }] = this.#starts;
+    const ways = FEW_ROUNDS.counts.map((count) => [{ round: round + count, wishes: new Map() }]);
+    return this.#search(ways, [FEW_ROUNDS.expansions]);
+  }
+
+  #search(ways: readonly (readonly Waypoint[])[], limits: readonly number[]): Path<Ids> | null {
     const { system, isGoal } = this.#quest;
     const first = this.#starts.find(
       ({ state, start }) => system.startFailures[start] !== null || isGoal(state),
     );
     if (first !== undefined) return pathTo(first, system.startFailures[first.start]);
-    const { round } = waypoints.at(-1) ?? this.#starts[0];
-    const ways = [waypoints, ...EXTRA_ROUNDS.map((extra) => [{ round: round + extra, wishes: new Map() }])];
     try {
-      for (const expansions of EXPANSIONS)
+      for (const expansions of limits)
         for (const way of ways) {
           const path = this.#attempt(way, expansions);
           if (path !== null) return path;
@@ -81,7 +95,7 @@ export class RealSearch {
     for (const step of this.#stepsFrom(from.state)) {
       const reached = {
         state: step.to,
-        round: this.#roundOf(step.to),
+        round: this.#rounds.latestIn(step.to),
         start: from.start,
         last: { from, step },
       };
@@ -104,19 +118,6 @@ export class RealSearch {
       system.makeRoom();
       return outages.includes(offer.move.kind) ? [] : system.steps(state, offer);
     });
-  }
-
-  #roundOf(state: Ids): number {
-    const { model, parts } = this.#quest.system.engine;
-    const { variable, of } = model.roundsDefinition!;
-    const { ordinal, firstSlot, slotCount } = variable.kind;
-    let round = 0;
-    for (const record of state.subarray(firstSlot, firstSlot + slotCount))
-      round = Math.max(
-        round,
-        cached(this.#roundsOfRecords, record, () => Number(of(parts.value(ordinal, record)))),
-      );
-    return round;
   }
 }
 

@@ -25,7 +25,7 @@ export function waypointsOf(
 }
 
 /** Closing keeps the order of the rounds that are still stored. */
-function afterClosing(
+export function afterClosing(
   numbering: Numbering,
   open: Int32Array,
   closed: Int32Array,

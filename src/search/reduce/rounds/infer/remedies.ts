@@ -14,6 +14,8 @@ export const REMEDIES = {
   falling: "Unless that is a mistake, such as a round that is not persistent, the protocol needs a bound",
   owned:
     "dscheck keeps only the order of rounds, and so cannot tell which node owns one. Ballots with an owner need a bound",
+  adopting:
+    "Handle that message only in its own round: if its round is later than the node's, only adopt the round, and send the same message again",
   remainder:
     "dscheck keeps only the order of rounds, and so loses their remainders. A leader that rotates with the round needs a bound",
   unstamped:

@@ -79,6 +79,12 @@ export class StepObstacles {
     if (given < from && hasChanged) return obstacleIn(step, "stale", `has an effect ${receiving}`);
     if (given > to && (hasChanged || sent.length > 0))
       return obstacleIn(step, "early", `has an effect ${receiving}`);
+    if (given > from && to === given + 1)
+      return obstacleIn(
+        step,
+        "adopting",
+        `adopts the round of ${show(message)} and starts the next round in the same step`,
+      );
     if (to > Math.max(from + 1, given)) return obstacleIn(step, "owned", `skips from round ${from} to ${to}`);
     const odd = sent.find((one) => ofMessage(one) !== to && !(given < from && ofMessage(one) === given));
     if (odd === undefined) return null;

@@ -27,6 +27,8 @@ export class Relaxation {
   readonly groups = new Map<string, RecordGroup>();
   /** The answers to stale messages, as messages of the open or the initial round. */
   readonly answers = new Set<number>();
+  /** By the name of an action: the types of the answers that it has given to stale messages. */
+  readonly answerTypes = new Map<string, Set<unknown>>();
   /** The patterns of the stale trials that have passed. */
   readonly tried = new Set<string>();
   /** The actions that have a step in a stale trial. */
@@ -37,6 +39,10 @@ export class Relaxation {
   readonly restorings = new Set<number>();
   /** By the name of a failure, or by a goal or premise: the way to it. */
   readonly waypoints = new Map<string | Check, readonly Waypoint[]>();
+  /** The pairs of a record and a message that all closures have tried. */
+  deliveryCount = 0;
+  /** Called for each record of a closure, because closing a single box may never end. It may throw an objection. */
+  onClosing: (closureSize: number) => void = () => {};
 
   constructor(allowsEarlySends: boolean, inferred: InferredRounds | null) {
     this.inferred = inferred;

@@ -9,6 +9,7 @@ import { addedInWords, type RelaxedRounds } from "../../../attempt/relaxed.ts";
 import type { WorkerContext } from "../../../context.ts";
 import type { SearchOptions } from "../../../result.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
+import type { BoxSearch } from "../../box-search.ts";
 import { expectNoIgnore } from "../../checks/kept-messages.ts";
 import { breaksRounds } from "../../reduce-off.ts";
 import { systemFor } from "../../traces.ts";
@@ -18,6 +19,7 @@ import { wholeRefusal } from "../infer/refusal.ts";
 import { AnyAmounts } from "./any-amounts.ts";
 import { learnedForget } from "./live-fields.ts";
 import { Relaxation } from "./relaxation.ts";
+import { suspicionOf } from "./suspicion/suspicion.ts";
 
 /** Changes the model, so call it before the engine exists. */
 export function relaxedRunOf(model: Model, options: SearchOptions): RelaxedRun {
@@ -76,7 +78,7 @@ export class RelaxedRun {
   }
 
   /** Returns the error that ends the search if a failure, goal or premise has no real path. */
-  unconfirmed(finding: string | Check): ObjectionError {
+  unconfirmed(finding: string | Check, search: BoxSearch): ObjectionError {
     const { rules, waypoints } = this.relaxation;
     const subject =
       typeof finding === "string"
@@ -88,7 +90,9 @@ export class RelaxedRun {
       reason: "no-real-trace",
       because,
       hasSentEarly: rules.has("early-sends"),
-      ...(typeof finding !== "string" && { property: finding.name }),
+      ...(typeof finding === "string"
+        ? this.during(() => suspicionOf(finding, search))
+        : { property: finding.name }),
       bounded: { hasRounds: false, rounds: waypoints.get(finding)?.length ?? 0 },
     });
   }

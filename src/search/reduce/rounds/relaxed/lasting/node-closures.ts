@@ -107,6 +107,8 @@ export class NodeClosures {
           else if (move.target !== local) targets.push(move.target);
         }
       successors.set(local, targets);
+      this.#relaxation.deliveryCount += inbox.length;
+      this.#relaxation.onClosing(members.size);
       for (const target of targets) members.add(target);
       if (members.size > CLOSURE_MAX) throw tooManyRecords(this.localMovesOf(local, mail));
     }

@@ -1,14 +1,11 @@
-/**
- * Looks for a failure that needs many rounds, before a growing value ends a check. The search of boxes is broad, and so gets
- * through only the first rounds. These are the walks of a simulation, with fixed seeds and limits, so every run agrees.
- */
-import type { Ids } from "../../../walks/model-steps.ts";
-import type { ModelSystem } from "../../../walks/model-system.ts";
-import { Random } from "../../../walks/random.ts";
-import { drawSchedule } from "../../../walks/schedule.ts";
-import { lastState, type Path } from "../../../walks/system.ts";
-import { walk } from "../../../walks/walk.ts";
-import { WorkLimit } from "../infer/work-limit.ts";
+/** Looks for a failure that needs many rounds, such as a limit on a growing log. These are the walks of a simulation, with fixed seeds. */
+import type { Ids } from "../../walks/model-steps.ts";
+import type { ModelSystem } from "../../walks/model-system.ts";
+import { Random } from "../../walks/random.ts";
+import { drawSchedule } from "../../walks/schedule.ts";
+import { lastState, type Path } from "../../walks/system.ts";
+import { walk } from "../../walks/walk.ts";
+import { WorkLimit } from "../rounds/infer/work-limit.ts";
 
 const WALK_COUNT = 20;
 
@@ -17,21 +14,21 @@ const STEPS_MAX = 400;
 const VALUES_MAX = 100_000;
 
 /** Returns a real path that ends with a failure of the system; null if the walks meet none. */
-export function deepFailure(system: ModelSystem, mustStop: () => boolean): Path<Ids> | null {
+export function failureOfLongWalks(system: ModelSystem, mustStop: () => boolean): Path<Ids> | null {
   for (let seed = 1; seed <= WALK_COUNT && !mustStop(); seed++) {
-    const path = limitedWalk(system, new Random(seed, 0));
+    const path = limitedWalk(system, new Random(seed, 0), mustStop);
     if (path.failure !== null) return path;
   }
   return null;
 }
 
-function limitedWalk(system: ModelSystem, random: Random): Path<Ids> {
+function limitedWalk(system: ModelSystem, random: Random, mustStop: () => boolean): Path<Ids> {
   const { parts } = system.engine;
   const valueAt = (part: number, slot: number): unknown => parts.value(parts.kindAt[slot], part);
   const schedule = drawSchedule(random);
   let path: Path<Ids> = { start: random.below(system.starts.length), steps: [], failure: null };
   const work = new WorkLimit(Array.from(lastState(system, path), valueAt), VALUES_MAX);
-  for (let depth = 1; depth <= STEPS_MAX && !work.isReached; depth++) {
+  for (let depth = 1; depth <= STEPS_MAX && !work.isReached && !mustStop(); depth++) {
     const from = lastState(system, path);
     path = walk(system, schedule, path, depth);
     if (path.failure !== null || path.steps.length < depth) break;

@@ -1,0 +1,29 @@
+/** Combines an attempt of "few-rounds" or "walks" with the attempt whose objection it has postponed. */
+import type { Attempted } from "../../plan/follow-plan.ts";
+import { leadsToRefusal } from "../../plan/next-plan.ts";
+import { NOTHING_FOUND, type Objection } from "../../plan/objection.ts";
+import type { SearchResult } from "../../search/result.ts";
+
+/** Only a trace, an interrupt or a failure of dscheck replaces a refusal. These methods store no sets, so the earlier counts stay. */
+export function afterRefuting(
+  attempt: Attempted<SearchResult>,
+  postponed: SearchResult,
+): Attempted<SearchResult> {
+  const { plan, result } = attempt;
+  const objection = attempt.objection ?? objectionAtLimit(attempt);
+  if (objection?.reason === "nothing-found")
+    return { plan, objection, result: { ...postponed, seconds: result.seconds, method: plan.method } };
+  const { whySlow, ...reduce } = postponed.reduce!;
+  return { plan, objection, result: { ...result, reduce } };
+}
+
+/** A higher limit would not let a refused check pass. So it reports its refusal, and not the limit. */
+function objectionAtLimit({
+  plan,
+  result: { stopped, violations },
+}: Attempted<SearchResult>): Objection | null {
+  if (stopped === null || stopped.by === "interrupt" || violations.length > 0) return null;
+  return leadsToRefusal(plan, NOTHING_FOUND)
+    ? { ...NOTHING_FOUND, because: `it reached the limit on ${stopped.by}` }
+    : null;
+}
