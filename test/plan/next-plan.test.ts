@@ -6,6 +6,7 @@ import type { Objection, Reason } from "../../src/plan/objection.ts";
 import {
   firstPlan,
   isForAnyRounds,
+  isRefuting,
   type Plan,
   type RoundsOfModel,
   reducedMethod,
@@ -53,7 +54,11 @@ const FIRST_PLANS = (["levels", "ordered", "simulation", "reduce"] as const).fla
 
 const ROUNDS: readonly RoundsOfModel[] = ["none", "bounded", "any-declared", "any-other"];
 
-const keyOf = ({ history: _, ...plan }: Plan): string => JSON.stringify(plan);
+/** Once the walks are over, the table only asks whether the postponed objection was a long search. */
+function keyOf({ history: _, postponed, ...plan }: Plan): string {
+  const wasLong = postponed && postponed.objection.reason === "long-search";
+  return JSON.stringify([plan, isRefuting(plan.method) ? postponed : wasLong]);
+}
 
 /** Returns the plans that can follow, after so many attempts. */
 function successors(plan: Plan, rounds: RoundsOfModel, attemptCount: number): Plan[] {

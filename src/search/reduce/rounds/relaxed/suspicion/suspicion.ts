@@ -25,7 +25,10 @@ export function suspicionOf(
   if (path == null || path.length === 0 || rounds?.renumbering == null) return {};
   const described = new DescribedPath(rounds);
   try {
-    withoutOutages(space.engine.model, () => described.follow(path));
+    withoutOutages(space.engine.model, () => {
+      described.follow(path);
+      return { space };
+    });
   } catch (error) {
     // A step beside the path has broken a condition that the search had yet to test.
     if (![SpecError, AssumptionChanged, CapacityError].some((kind) => error instanceof kind)) throw error;
