@@ -33,9 +33,14 @@ import { failureOfLongWalks } from "./long-walks.ts";
 /** The units of work of each search; see effort.ts. */
 const WORK = { fewRounds: 10_000, aimedWalks: 120_000, longWalks: 2000 };
 
+/** Without rounds, the walks have no aim. And a declaration, such as a fifo network, is no sign of a mistake. */
+const LITTLE_WORK = { fewRounds: 2000, aimedWalks: 5000, longWalks: 1000 };
+
+/** The aimed walks on a spec with fewer action instances get less work, by the square of the ratio. Raft on three nodes has more. */
+const FULL_INSTANCES = 40;
+
 const WORK_AFTER: Partial<Record<Reason, Partial<typeof WORK>>> = {
-  // A declaration, such as a fifo network, is no sign of a mistake.
-  "unfit-model": { fewRounds: 2000, aimedWalks: 6000 },
+  "unfit-model": LITTLE_WORK,
   "no-real-trace": { aimedWalks: 400_000 },
   "endless-growth": { longWalks: 200_000 },
 };
@@ -98,11 +103,13 @@ export class RefutingProgram {
 
   #searches(): Search[] {
     const { reason, actions = [] } = this.#plan.postponed!.objection;
-    const work = { ...WORK, ...WORK_AFTER[reason] };
+    const { model, transitions } = this.#context.engine;
+    const work = model.roundsDefinition === null ? LITTLE_WORK : { ...WORK, ...WORK_AFTER[reason] };
+    const share = Math.min(1, transitions.instances.length / FULL_INSTANCES) ** 2;
     if (this.#plan.method === "few-rounds") return [{ work: work.fewRounds, failureIn: failureInFewRounds }];
     return [
       {
-        work: work.aimedWalks,
+        work: share * work.aimedWalks,
         failureIn: (system, mustStop) => new AimedWalks(system, actions).failure(mustStop),
       },
       { work: work.longWalks, failureIn: failureOfLongWalks },
