@@ -83,6 +83,18 @@ test("a repair whose ordinary search stops is checked with sets of states", () =
   });
 });
 
+test("a limit that leads to sets of states does not hide the deadlock of a repair", () => {
+  const spec = counters(below(1));
+  scratch.write(
+    "counters.ts",
+    readFileSync(spec, "utf8").replace("=> s.within", "=> !(p.fixed && s.get(count, i) === 2) && s.within"),
+  );
+  expect(reportOf(spec, `${FIXED} --nodes 6 --max-nodes 6 --max-states 300`)).toMatchObject({
+    repaired: false,
+    rows: [{ repair: { verdict: "deadlock" } }],
+  });
+});
+
 test("a failure in a walk is no evidence for a repair with a lower bound", () => {
   expect(reportOf(counters(below(12)), `--set old:top=12 --simulate ${LARGE}`)).toMatchObject({
     repaired: null,
@@ -155,6 +167,15 @@ test.each([
   expect(reportOf(scratch.write("terms.ts", TERMS), `${words} --max-nodes 2`)).toMatchObject({
     repaired,
     rows: [row],
+  });
+});
+
+test("a pass for any number of rounds does not count if the bug's trace fails in the repair too", () => {
+  const late = TERMS.replace("p.fixed ? s", "term !== 10 ? s");
+  const words = `${FIXED} --set maxTerm=any --simulate --max-nodes 2`;
+  expect(reportOf(scratch.write("late.ts", late), words)).toMatchObject({
+    repaired: false,
+    rows: [{ repair: { search: "trace", failure: { name: "Fresh" } } }],
   });
 });
 

@@ -6,8 +6,8 @@ import type { NoteFields } from "../../report/notes.ts";
 import type { Verdict } from "../../search/result.ts";
 
 /**
- * A kind of search: the ordinary one, `--reduce`, that of any number of rounds, `--simulate`, or the steps of a smaller model's
- * trace. The last two never check a repair.
+ * A kind of search: the ordinary one, `--reduce`, that of any number of rounds, `--simulate`, or the steps of an earlier
+ * trace. The last two can refute a repair, but never confirm one.
  */
 export type RepairSearch = "ordinary" | "reduced" | "any-rounds" | "walks" | "trace";
 

@@ -66,7 +66,8 @@ function repairInWords({ repair, doubt, unrelated }: RepairRow): string {
   if (repair === null) return "not checked";
   const result = failureOf(repair) ?? VERDICTS[repair.verdict];
   const why = unrelated === undefined ? doubt : `${result}; ${unrelated}`;
-  return `${why === null ? result : `not counted: ${why}`} (${searchInWords(repair)})`;
+  const search = repair.search === "trace" ? "trace of the bug" : searchInWords(repair);
+  return `${why === null ? result : `not counted: ${why}`} (${search})`;
 }
 
 function searchInWords({ search, earlierSearch }: RepairCheck): string {

@@ -1,10 +1,11 @@
 /**
- * Chooses the searches for the two versions in one model. Any real trace shows a bug, so its check may use walks. The
- * check of a repair never does.
+ * Chooses the searches for the two versions in one model. Any real trace shows a bug, so its check may use walks. For a
+ * repair, walks can only refute the pass of a full search.
  */
 import { EXIT, UserError } from "../../../check/errors.ts";
 import { withValues } from "../../../check/shortcuts/switch-off.ts";
 import type { RepairSearch } from "../../../diff/repair/repair-report.ts";
+import { judgementOf } from "../../../report/conclusion.ts";
 import type { Violation } from "../../../step/trace.ts";
 import {
   type Changes,
@@ -14,6 +15,9 @@ import {
   searchSubject,
   walkSubject,
 } from "./subject.ts";
+
+/** The budget of the walks that look for a deadlock of a repair. */
+const DEADLOCK_STATES = 30_000;
 
 /** Whether `--reduce` finds failures of this kind. */
 export function isOfSafety({ kind }: Violation): boolean {
@@ -56,6 +60,24 @@ export async function checkRepair(
   bug: CheckedSubject,
 ): Promise<CheckedSubject> {
   const fit = allowsReduce(bug) ? await fitOf(repair, changes) : "ordinary";
+  const searched = await searchRepair(repair, changes, bug, fit);
+  if (!judgementOf(searched.result).isPass) return searched;
+  // That search assumes that late rounds behave like early ones, and the bug may be that they do not.
+  if (searched.summary.search === "any-rounds") return (await repeatTrace(repair, changes, bug)) ?? searched;
+  const { reduce, skipIdle, deadlock } = repair.options;
+  const wantsDeadlocks = !reduce && !skipIdle && deadlock !== false;
+  if (fit !== "reducible" || !searched.summary.isReduced || !wantsDeadlocks) return searched;
+  // With more time, the ordinary search would have checked this model, and so its deadlocks.
+  const walked = await walkSubject(repair, changes, { maxStates: DEADLOCK_STATES });
+  return walked.failure === null ? searched : walked;
+}
+
+async function searchRepair(
+  repair: Subject,
+  changes: Changes,
+  bug: CheckedSubject,
+  fit: Awaited<ReturnType<typeof fitOf>>,
+): Promise<CheckedSubject> {
   // The ordinary search also checks deadlocks and temporal properties, so it runs first unless the model is known to be large.
   const reduces = fit === "reduced" || (fit === "reducible" && bug.summary.search === "walks");
   const searched = await searchSubject(repair, changes, reduces);
@@ -73,13 +95,13 @@ function after(earlierSearch: RepairSearch, checked: CheckedSubject): CheckedSub
 
 /** Returns null unless the steps of the earlier trace lead to a failure in this model too. */
 async function repeatTrace(
-  bug: Subject,
+  subject: Subject,
   changes: Changes,
   earlier: CheckedSubject,
 ): Promise<CheckedSubject | null> {
   const { simulation, isAllToAll } = earlier.result;
-  const parameters = withValues(bug.parameters, changes);
-  const repeat = await bug.thread.call(
+  const parameters = withValues(subject.parameters, changes);
+  const repeat = await subject.thread.call(
     "repeatKey",
     parameters,
     earlier.failure!,
@@ -87,7 +109,7 @@ async function repeatTrace(
   );
   if (repeat === null) return null;
   // If the key shows nothing, the simulation continues as usual. The limit ends it at once.
-  const checked = await walkSubject(bug, changes, { repeat, maxStates: 1 });
+  const checked = await walkSubject(subject, changes, { repeat, maxStates: 1 });
   // A simulation also tries a key on the models of earlier releases, in which the repair is not checked.
   if (checked.failure === null || checked.run.modelOf !== earlier.run.modelOf) return null;
   return { ...checked, result: { ...checked.result, ...(isAllToAll && { isAllToAll }) } };
