@@ -102,6 +102,15 @@ export function onlyAssumes({ declared }: RunInfo): boolean {
   return declared.notation !== undefined && declared.variables.length === 0;
 }
 
+/** Whether a run was asked to test temporal properties, but had none to test. */
+export function lacksTemporal(
+  { selected, requiresProgress }: RunInfo,
+  { properties, violations }: SearchResult,
+): boolean {
+  if (!requiresProgress && selected?.filter?.only !== "temporal") return false;
+  return violations.length === 0 && !properties.some(({ kind }) => isTemporal(kind));
+}
+
 export function conclusionOf(run: RunInfo, result: SearchResult): Conclusion {
   const { bounds, properties, stopped, violations } = result;
   const judgement = judgementOf(result);

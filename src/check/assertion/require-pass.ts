@@ -1,7 +1,6 @@
 /** Decides whether a check satisfies `assertHolds`, and writes the error if it does not. */
-import { conclusionOf } from "../../report/conclusion.ts";
+import { conclusionOf, lacksTemporal } from "../../report/conclusion.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
-import { isTemporal } from "../../report/lasso.ts";
 import { logLine } from "../../report/printable.ts";
 import { withDebugCommand } from "../debug/saved-failures.ts";
 import { EXIT, writeInternalError, wrongOption } from "../errors.ts";
@@ -35,8 +34,6 @@ function whyNoPass({ run, result, report }: FinishedRun): string | null {
     return `A simulation cannot show that ${run.file} holds`;
   if (verdict === "stopped") return `The check of ${run.file} ended without a verdict`;
   if (verdict === "unreached") return `A goal of ${run.file} is never reached`;
-  const wantsTemporal = run.requiresProgress || run.selected?.filter?.only === "temporal";
-  if (wantsTemporal && !result.properties.some((one) => isTemporal(one.kind)))
-    return `The check of ${run.file} tested no temporal property`;
+  if (lacksTemporal(run, result)) return `The check of ${run.file} tested no temporal property`;
   return isPass && report.exitCode === EXIT.ok ? null : `The check of ${run.file} failed`;
 }

@@ -3,7 +3,7 @@
 import type { Finding, PropertyResult, SearchResult } from "../../search/result.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
 import { assumedInWords, switchedOffInWords } from "../assumptions.ts";
-import { type ConclusionKind, conclusionOf, onlyAssumes } from "../conclusion.ts";
+import { type ConclusionKind, conclusionOf, lacksTemporal, onlyAssumes } from "../conclusion.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
 import { inLine } from "../printable.ts";
@@ -82,12 +82,9 @@ function leftOutInWords({ selected }: RunInfo): string[] {
 }
 
 /** Such a run is no error, so that a gate can have a check that waits for the spec's first temporal property. */
-function noTemporalInWords(
-  { selected, requiresProgress, declared }: RunInfo,
-  { properties, violations }: SearchResult,
-): string[] {
-  if (!requiresProgress && selected?.filter?.only !== "temporal") return [];
-  if (violations.length > 0 || properties.some(({ kind }) => isTemporal(kind))) return [];
+function noTemporalInWords(run: RunInfo, result: SearchResult): string[] {
+  if (!lacksTemporal(run, result)) return [];
+  const { requiresProgress, declared } = run;
   const hasTemporal = declared.properties.some(({ kind }) => isTemporal(kind));
   const because = hasTemporal ? "no temporal property is selected" : "the spec has no temporal property";
   return [
