@@ -2,7 +2,11 @@
 import { expect, test } from "vitest";
 import type { Plan } from "../../../../src/plan/plan.ts";
 import { suspicionBlocks } from "../../../../src/report/text/unlimited-text.ts";
-import { expectShortSearch, LONG_SEARCH } from "../../../../src/search/reduce/rounds/relaxed/long-search.ts";
+import {
+  expectShortSearch,
+  LONG_SEARCH,
+  mayGiveWay,
+} from "../../../../src/search/reduce/rounds/relaxed/long-search.ts";
 import { result } from "../../../report/results.ts";
 import { tracedIn } from "../agreement.ts";
 import type { Reduced, ReducedOptions } from "../reduced.ts";
@@ -62,6 +66,12 @@ test("only the first large search gives way to walks", () => {
   for (const [name, limit] of Object.entries(LONG_SEARCH))
     expect(() => expectShortSearch(first, { ...none, [name]: limit })).toThrow("the search is large");
   expect(() => expectShortSearch(last, LONG_SEARCH)).not.toThrow();
+});
+
+test("a search that has to decide further properties never gives way to walks", () => {
+  expect(mayGiveWay({ keepGoing: false })).toBe(true);
+  expect(mayGiveWay({ keepGoing: true })).toBe(false);
+  expect(mayGiveWay({ keepGoing: false, expectedFailure: "Safe" })).toBe(false);
 });
 
 test("a suspicion shows its path, and marks the added step", () => {
