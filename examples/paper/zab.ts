@@ -3,6 +3,10 @@
  * no shortcut: any server may try to lead, may follow any other, and may give up at any time.
  *
  *   npx dscheck examples/paper/zab.ts
+ *   npx dscheck examples/paper/zab.ts --set maxEpoch=3 --set requests=1
+ *   npx dscheck examples/paper/zab.ts --set bug=equal-epoch
+ *   npx dscheck examples/paper/zab.ts --set bug=own-history
+ *   npx dscheck examples/paper/zab.ts --set bug=epoch-first --set maxEpoch=3 --set requests=1
  *
  * Messages arrive in order until one end closes the connection. The other end does not notice that, and may continue to send.
  * A leader is its own first follower. An acknowledgement or a commit names a transaction by its position in the history.

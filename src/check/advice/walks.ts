@@ -8,7 +8,7 @@ import { simulateCommand } from "../options/simulate-command.ts";
 const HUGE = { states: 5_000_000, seconds: 60 };
 
 const REASON =
-  "The levels still grow, so no end is in sight. Lower the bounds, or look for bugs by simulation:";
+  "The levels still grow, so the search may take long. Lower the bounds, or look for bugs by simulation:";
 
 export function withWalksAdvice(hooks: SearchHooks, options: CheckedOptions): SearchHooks {
   const { printsText, seed, search } = options;

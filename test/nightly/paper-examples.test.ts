@@ -1,0 +1,50 @@
+/** The commands in the headers of examples/paper, and the advice of their searches without options. */
+// Resumes at any test.
+import { spawn } from "node:child_process";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { BINARY, cleanEnvironment, inNewProcess, ROOT } from "../cli/binary.ts";
+
+const FOLDER = "examples/paper";
+
+function commandsOf(name: string): string[] {
+  const text = readFileSync(join(ROOT, FOLDER, name), "utf8");
+  const commands = [...text.matchAll(/^ \* +npx dscheck (.+)$/gm)].map(([, words]) => words);
+  if (commands.length === 0) throw new Error(`the header of ${name} has no command`);
+  return commands;
+}
+
+function verdictOf(command: string): string {
+  return command.includes("bug=") ? "VIOLATED" : "HOLDS WITHIN BOUNDS";
+}
+
+test.for(readdirSync(join(ROOT, FOLDER)).flatMap(commandsOf))("dscheck %s", (command) => {
+  expect(inNewProcess(command.split(" ")).stdout).toContain(`Verdict   ${verdictOf(command)}`);
+});
+
+test("Zab holds without options, and gets no advice to add m.ignore, which would slow it down", () => {
+  const { code, stdout } = inNewProcess([`${FOLDER}/zab.ts`, "--verbose"]);
+  expect(code).toBe(0);
+  expect(stdout).toContain("2,561,961 distinct");
+  expect(stdout).not.toContain("m.ignore");
+});
+
+test.for([
+  ["raft.ts", "--set maxTerm=any"],
+  ["vr.ts", "--reduce"],
+  ["paxos.ts", "--reduce"],
+])("the running search of %s advises %s", async ([name, options], { onTestFinished }) => {
+  const file = `${FOLDER}/${name}`;
+  const child = spawn(process.execPath, [BINARY, file, "--workers", "1"], {
+    cwd: ROOT,
+    env: cleanEnvironment(),
+  });
+  onTestFinished(() => void child.kill());
+  let printed = "";
+  for await (const chunk of child.stderr) {
+    printed += chunk;
+    if (/npx dscheck .*\n/.test(printed)) break;
+  }
+  expect(printed).toContain(`npx dscheck ${file} ${options}\n`);
+});

@@ -1,0 +1,31 @@
+# The primary of epoch 2 broadcasts without the transaction of epoch 1, so epoch 3 must not deliver that transaction.
+spec: ../../../examples/paper/zab.ts
+parameters: { maxEpoch: 3 }
+steps:
+  - Lead(n1)
+  - Follow(n3, n1)
+  - OnCEpoch(n3->n1)
+  - OnNewEpoch(n1->n3)
+  - OnAckE(n3->n1)
+  - OnNewLeader(n1->n3)
+  - OnAckLd(n3->n1)
+  - ClientRequest(n1)
+  - Timeout(n3)
+  - Lead(n2)
+  - Follow(n3, n2)
+  - OnCEpoch(n3->n2)
+  - OnNewEpoch(n2->n3)
+  - OnAckE(n3->n2)
+  - OnNewLeader(n2->n3)
+  - OnAckLd(n3->n2)
+  - ClientRequest(n2)
+  - Timeout(n3)
+  - Timeout(n1)
+  - Lead(n1)
+  - Follow(n3, n1)
+  - OnCEpoch(n3->n1)
+  - OnNewEpoch(n1->n3)
+  - OnAckE(n3->n1)
+  - OnNewLeader(n1->n3)
+  - OnAckLd(n3->n1)
+expect: holds
