@@ -70,6 +70,8 @@ export interface AboutSets {
   readonly hasSentEarly?: boolean;
   /** With "no-real-trace": the path of the relaxed search. */
   readonly suspicion?: Suspicion;
+  /** Set if dscheck could not infer the rounds. A later attempt need not try again. */
+  readonly hasNoClock?: true;
   /** The names of the actions that are the cause. Walks aim at them. */
   readonly actions?: readonly string[];
 }

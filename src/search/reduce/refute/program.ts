@@ -67,7 +67,7 @@ export class RefutingProgram {
     this.#plan = planOf(options);
     this.#statesLeft = options.statesMax ?? Number.POSITIVE_INFINITY;
     keepMessages(model, false);
-    if (model.roundsDefinition === null && this.#plan.postponed!.objection.reason !== "unfit-model")
+    if (model.roundsDefinition === null && !this.#plan.postponed!.objection.hasNoClock)
       unnoticed(model, () => inferRounds(model));
     this.#selected = model.checkedProperties(options.properties);
     const properties = this.#selected.filter(({ kind }) => !isTemporal(kind)).map(({ name }) => name);

@@ -26,7 +26,7 @@ test.for<[string, RegExp]>([
   expect(code).toBe(EXIT.rule);
 });
 
-test("a constraint is refused before any action runs", () => {
+test("the search of sets refuses a constraint before any action runs", () => {
   let callCount = 0;
   const counting = acting("Count", (me) => ++callCount < 0 && me);
   const model = endless([counting, (m) => m.constraint("Small", () => true)]);

@@ -17,7 +17,12 @@ import { declaredObstacles, hasUnfitStructure } from "./structure.ts";
 export function expectFitStructure(model: Model): void {
   if (!hasUnfitStructure(model)) return;
   const because = numbered(obstaclesInWords(declaredObstacles(model)));
-  throw new ObjectionError({ reason: "unfit-model", because, bounded: { hasRounds: false } });
+  throw new ObjectionError({
+    reason: "unfit-model",
+    because,
+    bounded: { hasRounds: false },
+    hasNoClock: true,
+  });
 }
 
 export function obstaclesOf(model: Model, selection: PropertySelection): Obstacle[] {
@@ -61,6 +66,7 @@ export function wholeRefusal(
     because,
     ...(property !== null && { property }),
     bounded: { hasRounds },
+    ...(model.roundsDefinition === null && { hasNoClock: true }),
     actions: model.actions.filter(isCause).map(({ name }) => name),
   });
 }
