@@ -6,7 +6,6 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { RepairReport } from "../../src/diff/repair/repair-report.ts";
 import { BINARY, cleanEnvironment, dscheck, Scratch } from "../cli/binary.ts";
-import { IS_FULL } from "../support/full.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -123,14 +122,6 @@ test.each([
   expect(rows.map((row) => row.raised)).toEqual(raised);
 });
 
-test.skipIf(!IS_FULL)("the paper's Raft is repaired for any number of terms", { timeout: 900_000 }, () => {
-  const report = reportOf(
-    "examples/paper/raft.ts",
-    "--set old:bug=true --set maxTerm=any --max-nodes 3 --max-states 1000000",
-  );
-  expect([report.repaired, ...searchesOf(report)]).toEqual([true, ["any-rounds", "any-rounds"]]);
-});
-
 /** A node hears of terms. The bug lets a stale message change it, which the search of any number of rounds refuses. */
 const TERMS = `import { defineSpec, flag, integer } from "dscheck";
 import { Record } from "immutable";
@@ -162,6 +153,7 @@ export default defineSpec({
 
 test.each([
   [`${FIXED} --set maxTerm=any`, true, { repair: { search: "any-rounds" } }],
+  [`${FIXED} --reduce`, true, { bug: { search: "reduced" }, repair: { search: "any-rounds" } }],
   ["--set old:maxTerm=any --set new:maxTerm=0", null, { doubt: "only the repair limits the rounds" }],
 ])("any number of rounds: %s", (words, repaired, row) => {
   expect(reportOf(scratch.write("terms.ts", TERMS), `${words} --max-nodes 2`)).toMatchObject({
@@ -176,6 +168,17 @@ test("a pass for any number of rounds does not count if the bug's trace fails in
   expect(reportOf(scratch.write("late.ts", late), words)).toMatchObject({
     repaired: false,
     rows: [{ repair: { search: "trace", failure: { name: "Fresh" } } }],
+  });
+});
+
+test.each([
+  ["a failure beyond the bound", "p.fixed && term < 3 ? s", true],
+  ["a pass that needs the missing bound", "p.fixed && me.term !== p.maxTerm ? s", false],
+])("the bounded search decides despite %s", (_, guard, repaired) => {
+  const spec = scratch.write("bounded.ts", TERMS.replace("p.fixed ? s", guard));
+  expect(reportOf(spec, `${FIXED} --reduce --max-nodes 2`)).toMatchObject({
+    repaired,
+    rows: [{ repair: { search: "reduced" } }],
   });
 });
 

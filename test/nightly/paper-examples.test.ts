@@ -48,3 +48,8 @@ test.for([
   }
   expect(printed).toContain(`npx dscheck ${file} ${options}\n`);
 });
+
+test("the seeded bug of Raft is repaired for any number of terms", () => {
+  const words = `diff ${FOLDER}/raft.ts --set old:bug=true --set maxTerm=any --max-nodes 3 --max-states 1000000`;
+  expect(inNewProcess(words.split(" ")).stdout).toContain("Verdict   REPAIRED");
+});

@@ -17,6 +17,7 @@ import { behavioursOf, ENDED, replay, type TransitionSystem } from "../../diff/b
 import { declaredTexts, type SpecCode } from "../../diff/declared-texts.ts";
 import { modelObserver, type Observation } from "../../diff/observation.ts";
 import type { Reductions, Trial } from "../../diff/reductions/reductions-report.ts";
+import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
 import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import { firstPlan } from "../../plan/plan.ts";
@@ -137,6 +138,19 @@ export function fit(
   if (unlimitedRoundsOf(variant.model) !== null) return "unlimited";
   if (suitsReduce(variant.model, { properties })) return "reduced";
   return whyNotReduced(variant.model, { properties }) === null ? "reducible" : "ordinary";
+}
+
+/** Returns the parameter that may be "any"; null if there is none, or if the spec declares rounds that a bounded search uses. */
+export async function parameterOfRounds(
+  given: GivenParameters,
+  properties: PropertySelection,
+): Promise<string | null> {
+  const { model, parameters } = variantOf(given)!;
+  if (model.roundsDefinition !== null) return null;
+  const { searchByRoundsIn } = await import("../../check/advice/search-by-rounds.ts");
+  const found = searchByRoundsIn(version.loaded!, { parameters, properties });
+  dismissSpecError();
+  return found?.kind === "any" ? found.parameter : null;
 }
 
 /** Returns the values that a search gives to the parameters which have another default in a simulation. */

@@ -117,8 +117,6 @@ function caveatsOf(report: RepairReport): string[] {
     texts.push("In some states of the repair, only a fault is possible. These states may be deadlocks.");
   if (repaired === null && rows.some(({ repair }) => repair?.verdict === "stopped"))
     texts.push("To finish a stopped search, run its command, which has no limit on time or states.");
-  if (rows.some(({ repair }) => repair?.verdict === "stopped" && repair.search === "reduced"))
-    texts.push("If a parameter limits the terms or ballots, set it to any; that search is often faster.");
   if (repaired === null && rows.some(({ bug }) => bug.verdict === "stopped"))
     texts.push("To look further for the bug, raise the limit on time or states, or give higher budgets.");
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);

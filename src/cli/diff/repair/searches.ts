@@ -3,9 +3,11 @@
  * repair, walks can only refute the pass of a full search.
  */
 import { EXIT, UserError } from "../../../check/errors.ts";
+import { checkOptions } from "../../../check/options/options.ts";
 import { withValues } from "../../../check/shortcuts/switch-off.ts";
 import type { RepairSearch } from "../../../diff/repair/repair-report.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
+import { ANY } from "../../../spec/faults/amounts.ts";
 import type { Violation } from "../../../step/trace.ts";
 import {
   type Changes,
@@ -45,7 +47,7 @@ export async function checkBug(
     searched = await searchSubject(bug, changes, reduces);
   } catch (error) {
     // A bug often breaks a condition of the rounds, such as that a stale message has no effect.
-    if (fit !== "unlimited" || !(error instanceof UserError) || error.code !== EXIT.rule) throw error;
+    if (fit !== "unlimited" || !isRefusal(error)) throw error;
     const walked = await walkSubject(bug, changes);
     if (walked.failure === null) throw error;
     return after("any-rounds", walked);
@@ -63,7 +65,8 @@ export async function checkRepair(
   const searched = await searchRepair(repair, changes, bug, fit);
   if (!judgementOf(searched.result).isPass) return searched;
   // That search assumes that late rounds behave like early ones, and the bug may be that they do not.
-  if (searched.summary.search === "any-rounds") return (await repeatTrace(repair, changes, bug)) ?? searched;
+  const repeated = searched.summary.search === "any-rounds" && (await repeatTrace(repair, changes, bug));
+  if (repeated) return repeated;
   const { reduce, skipIdle, deadlock } = repair.options;
   const wantsDeadlocks = !reduce && !skipIdle && deadlock !== false;
   if (fit !== "reducible" || !searched.summary.isReduced || !wantsDeadlocks) return searched;
@@ -78,11 +81,39 @@ async function searchRepair(
   bug: CheckedSubject,
   fit: Awaited<ReturnType<typeof fitOf>>,
 ): Promise<CheckedSubject> {
+  if (fit !== "reducible") return searchSubject(repair, changes, fit === "reduced");
   // The ordinary search also checks deadlocks and temporal properties, so it runs first unless the model is known to be large.
-  const reduces = fit === "reduced" || (fit === "reducible" && bug.summary.search === "walks");
-  const searched = await searchSubject(repair, changes, reduces);
-  if (reduces || repair.options.reduce || fit !== "reducible" || !hasStopped(searched)) return searched;
-  return after("ordinary", await searchSubject(repair, changes, true));
+  if (repair.options.reduce || bug.summary.search === "walks") return searchSets(repair, changes);
+  const searched = await searchSubject(repair, changes, false);
+  return hasStopped(searched) ? after("ordinary", await searchSets(repair, changes)) : searched;
+}
+
+async function searchSets(repair: Subject, changes: Changes): Promise<CheckedSubject> {
+  return (await passForAnyRounds(repair, changes)) ?? searchSubject(repair, changes, true);
+}
+
+/** Some specs, such as the paper's Raft, end only without their bound. A pass covers every bound, but a failure may lie beyond it. */
+async function passForAnyRounds(repair: Subject, changes: Changes): Promise<CheckedSubject | null> {
+  const given = withValues(repair.parameters, changes);
+  const { properties } = checkOptions(repair.options, "command").search;
+  const name = await repair.thread.call("parameterOfRounds", given, properties);
+  if (name === null) return null;
+  try {
+    const searched = await searchSubject(
+      { ...repair, parameters: withValues(given, { [name]: ANY }) },
+      {},
+      true,
+    );
+    // A note may say that the parameter is more than a bound.
+    return judgementOf(searched.result).isPass && (searched.run.notes ?? []).length === 0 ? searched : null;
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
+    return null;
+  }
+}
+
+function isRefusal(error: unknown): boolean {
+  return error instanceof UserError && error.code === EXIT.rule;
 }
 
 function allowsReduce({ failure, result }: CheckedSubject): boolean {
