@@ -1,4 +1,4 @@
-/** Commands whose exit code differs on purpose from the one that a release gave. CHANGELOG.md announces each difference. */
+/** Commands whose exit code differs on purpose from the one that a release gave. */
 import { afterAll, expect, test } from "vitest";
 import { dscheck, Scratch, specText } from "../cli/binary.ts";
 

@@ -1,6 +1,7 @@
 /** An exact search whose messages pile up gives way to the relaxed search, and returns if that has no verdict. */
 import { expect, test } from "vitest";
 import { nextPlan } from "../../../../src/plan/next-plan.ts";
+import { NOTHING_FOUND } from "../../../../src/plan/objection.ts";
 import { firstPlan, type Plan } from "../../../../src/plan/plan.ts";
 import { expectNoPileUp } from "../../../../src/search/reduce/rounds/relaxed/pile-up.ts";
 import type { Rounds } from "../../../../src/search/reduce/rounds/rounds.ts";
@@ -24,7 +25,9 @@ test("a relaxed search without a verdict returns to the exact search", () => {
   } as const;
   const relaxed = nextPlan(exact, { reason: "pile-up", because: "" }) as Plan;
   expect(relaxed).toMatchObject({ method: "relaxed", pileUp: "found", sendsEarly: true });
-  expect(nextPlan(relaxed, { reason: "no-real-trace", because: "" })).toMatchObject({
+  const bounded = nextPlan(relaxed, { reason: "no-real-trace", because: "" }) as Plan;
+  const walks = nextPlan(bounded, NOTHING_FOUND) as Plan;
+  expect(nextPlan(walks, NOTHING_FOUND)).toMatchObject({
     method: "compact",
     pileUp: "tolerated",
   });
