@@ -34,7 +34,7 @@ export function openGaps(row: CiRow, others: readonly CiRow[]): Warning[] {
   return (row.gaps ?? []).filter((gap) => closerOf(gap, row, others) === undefined);
 }
 
-/** Returns the row with its final result. `advice` has a text for each open gap. */
+/** Returns a check's final result. `advice` has a remedy for each action or property that no other check covers. */
 export function rowWithGapsJudged(
   row: CiRow,
   others: readonly CiRow[],

@@ -1,4 +1,4 @@
-/** Checks and expands a box whose messages last. It replaces expansion.ts, which keeps messages in the local states. */
+/** Checks and expands a box if a delivery leaves its message in the network. Otherwise the search uses expansion.ts. */
 import type { Check } from "../../../../../engine/properties/check.ts";
 import { cached } from "../../../../../util/maps.ts";
 import { failureOfAction } from "../../../../walks/failure-names.ts";
