@@ -1,5 +1,6 @@
 /** The sentences that faults and rounds without a limit add to a report. */
 
+import { NOTHING_FOUND } from "../../plan/objection.ts";
 import { isRefuting } from "../../plan/plan.ts";
 import { addedInWords, type SearchResult, UNDECLARED_ROUNDS } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
@@ -54,12 +55,13 @@ export function refutingInWords({ method, attempts = [], violations, failure }: 
       `the search of sets for any number of rounds gave no verdict. ${finder} then found this violation`,
     ];
   }
-  const hasLooked = attempts.some(
-    (one) => one.method === "walks" && one.objection?.reason === "nothing-found",
-  );
-  return hasLooked && failure !== null
-    ? ["a bounded search and random walks found no violation within their limits"]
-    : [];
+  const ending = attempts.findLast((one) => one.method === "walks")?.objection;
+  if (ending?.reason !== "nothing-found" || failure === null) return [];
+  return [
+    ending.because === NOTHING_FOUND.because
+      ? "a bounded search and random walks found no violation within their limits"
+      : `the search for a counterexample did not finish, because ${ending.because}. Raise that limit`,
+  ];
 }
 
 /** Returns the block of lines for the path of a suspicion, or no block. */

@@ -1,7 +1,7 @@
 /** Before a refusal, a check looks for a counterexample. test/nightly/paper-raft.test.ts has the mistakes in Raft. */
 import { expect, test } from "vitest";
 import type { Plan } from "../../../../src/plan/plan.ts";
-import { suspicionBlocks } from "../../../../src/report/text/unlimited-text.ts";
+import { refutingInWords, suspicionBlocks } from "../../../../src/report/text/unlimited-text.ts";
 import {
   expectShortSearch,
   LONG_SEARCH,
@@ -103,4 +103,14 @@ test("a handler that adopts an epoch and adds 1 is refused, and passes with the 
     });
   expect(check([taking(false)], {}).outcome).toContain("Handle that message only in its own round");
   expect(check([taking(true)], {}).outcome).toMatchObject({ properties: [{ verdict: "holds" }] });
+});
+
+test("a refusal says if a limit has cut the search for a counterexample short", () => {
+  const failure = { kind: "rule", message: "", action: null, location: null } as const;
+  const textFor = (because: string) =>
+    refutingInWords(
+      result({ failure, attempts: [{ method: "walks", objection: { reason: "nothing-found", because } }] }),
+    )[0];
+  expect(textFor("it found no violation")).toContain("found no violation");
+  expect(textFor("it reached the limit on seconds")).toMatch(/did not finish.*Raise that limit/);
 });

@@ -163,7 +163,7 @@ export class LaggingChecks {
     const placements = placementsOf(nodes, this.#closedRoundsIn(ownReads, states), numbers.initial);
     if (placements !== null) return placements;
     throw breaksRounds(
-      `${check.name} reads the rounds of ${nodes.length} nodes that lag, which have too many orders; compare two nodes at a time`,
+      `${check.name} reads the rounds of ${nodes.length} lagging nodes, and dscheck cannot try all orders of these rounds; compare two nodes at a time`,
       check.name,
     );
   }
