@@ -172,14 +172,25 @@ test("a pass for any number of rounds does not count if the bug's trace fails in
 });
 
 test.each([
-  ["a failure beyond the bound", "p.fixed && term < 3 ? s", true],
-  ["a pass that needs the missing bound", "p.fixed && me.term !== p.maxTerm ? s", false],
-])("the bounded search decides despite %s", (_, guard, repaired) => {
+  ["a failure beyond the bound", "p.fixed && term < 3 ? s", 2, true],
+  ["a pass that needs the missing bound", "p.fixed && me.term !== p.maxTerm ? s", 2, false],
+  ["a failure in a round that any does not test", "p.fixed && me.term !== 8 ? s", 8, false],
+])("the bounded search decides for %s", (_, guard, maxTerm, repaired) => {
   const spec = scratch.write("bounded.ts", TERMS.replace("p.fixed ? s", guard));
-  expect(reportOf(spec, `${FIXED} --reduce --max-nodes 2`)).toMatchObject({
+  expect(reportOf(spec, `${FIXED} --set maxTerm=${maxTerm} --reduce --max-nodes 2`)).toMatchObject({
     repaired,
     rows: [{ repair: { search: "reduced" } }],
   });
+});
+
+test("a spec that loops up to its bound is never declared with any number of rounds", () => {
+  const looping = TERMS.replace(
+    "const nodes",
+    "const terms = []; for (let at = 0; at < p.maxTerm; at++) terms.push(at);\n$&",
+  );
+  expect(reportOf(scratch.write("looping.ts", looping), `${FIXED} --reduce --max-nodes 2`).repaired).toBe(
+    true,
+  );
 });
 
 test.skipIf(process.platform === "win32")(

@@ -9,6 +9,7 @@ import { hasUnfitStructure } from "../../search/reduce/rounds/infer/structure.ts
 import { ANY } from "../../spec/faults/amounts.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
+import { computesWith, placeOfWord } from "../../spec/source-facts.ts";
 import { mentionsRounds, plainIntegers } from "../../spec/unlimited/parameters.ts";
 import { orElse } from "../errors.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
@@ -26,7 +27,7 @@ export type SearchByRounds =
 export function searchByRoundsIn(loaded: LoadedFile, request: BoundedModel): SearchByRounds | null {
   // A walk for a wrong parameter takes seconds.
   const candidates = plainIntegers(loaded.spec.parameters).filter(
-    ([name, one]) => one.allowsAny ?? mentionsRounds(name, one),
+    ([name, one]) => one.allowsAny ?? (mentionsRounds(name, one) && isOnlyLimit(name, loaded)),
   );
   let needsOnlyBound = false;
   for (const [parameter] of candidates) {
@@ -35,6 +36,11 @@ export function searchByRoundsIn(loaded: LoadedFile, request: BoundedModel): Sea
     needsOnlyBound ||= obstacles !== null && !obstacles.some(preventsRounds);
   }
   return needsOnlyBound || orElse(() => declaresRounds(loaded, request), false) ? { kind: "bounded" } : null;
+}
+
+/** Otherwise "any" may not cover the bounded model, and a loop up to Infinity may crash the process. */
+function isOnlyLimit(name: string, { spec: { location } }: LoadedFile): boolean {
+  return placeOfWord(computesWith(name), location) === location;
 }
 
 /** Returns null, or throws, if the model has no rounds that a search can use. */

@@ -26,7 +26,7 @@ import { suitsReduce, whyNotReduced } from "../../search/reduce/reduce-off.ts";
 import { canStart, type Variant } from "../../search/walks/variants.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
-import { unlimitedRoundsOf } from "../../spec/rounds.ts";
+import { TESTED_ROUNDS, unlimitedRoundsOf } from "../../spec/rounds.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
 import { Stepper } from "../../step/stepper.ts";
 import type { TraceStep, Violation } from "../../step/trace.ts";
@@ -150,7 +150,10 @@ export async function parameterOfRounds(
   const { searchByRoundsIn } = await import("../../check/advice/search-by-rounds.ts");
   const found = searchByRoundsIn(version.loaded!, { parameters, properties });
   dismissSpecError();
-  return found?.kind === "any" ? found.parameter : null;
+  // A higher bound includes rounds about which that search only makes an assumption.
+  return found?.kind === "any" && Number(parameters[found.parameter]) < TESTED_ROUNDS
+    ? found.parameter
+    : null;
 }
 
 /** Returns the values that a search gives to the parameters which have another default in a simulation. */

@@ -69,8 +69,9 @@ export async function checkRepair(
   if (repeated) return repeated;
   const { reduce, skipIdle, deadlock } = repair.options;
   const wantsDeadlocks = !reduce && !skipIdle && deadlock !== false;
-  if (fit !== "reducible" || !searched.summary.isReduced || !wantsDeadlocks) return searched;
-  // With more time, the ordinary search would have checked this model, and so its deadlocks.
+  const isForSize = fit === "reducible" || (fit === "reduced" && bug.summary.search === "walks");
+  if (!isForSize || !searched.summary.isReduced || !wantsDeadlocks) return searched;
+  // Only the size of the model has kept the search from checking deadlocks.
   const walked = await walkSubject(repair, changes, { maxStates: DEADLOCK_STATES });
   return walked.failure === null ? searched : walked;
 }
@@ -92,7 +93,7 @@ async function searchSets(repair: Subject, changes: Changes): Promise<CheckedSub
   return (await passForAnyRounds(repair, changes)) ?? searchSubject(repair, changes, true);
 }
 
-/** Some specs, such as the paper's Raft, end only without their bound. A pass covers every bound, but a failure may lie beyond it. */
+/** Some specs, such as the paper's Raft, end only without their bound. A pass covers the bound, but a failure may lie beyond it. */
 async function passForAnyRounds(repair: Subject, changes: Changes): Promise<CheckedSubject | null> {
   const given = withValues(repair.parameters, changes);
   const { properties } = checkOptions(repair.options, "command").search;
@@ -104,8 +105,7 @@ async function passForAnyRounds(repair: Subject, changes: Changes): Promise<Chec
       {},
       true,
     );
-    // A note may say that the parameter is more than a bound.
-    return judgementOf(searched.result).isPass && (searched.run.notes ?? []).length === 0 ? searched : null;
+    return judgementOf(searched.result).isPass ? searched : null;
   } catch (error) {
     if (!isRefusal(error)) throw error;
     return null;
