@@ -34,7 +34,7 @@ test("a simulation that finds nothing passes, and no report says that it holds",
     { spec: "tree.ts", simulate: true, seed: 7, maxStates: 500 },
   ]);
   expect(code, stdout + stderr).toBe(0);
-  expect(stdout.match(/NOTHING FOUND/g)).toHaveLength(2);
+  expect(stdout.match(/nothing found/g)).toHaveLength(2);
   for (const file of ["junit.xml", "results.sarif", "summary.md"]) {
     const text = repository.read(`dscheck-report/${file}`);
     expect(text).toContain("NOTHING FOUND");
