@@ -1,5 +1,6 @@
 /** Compares the search with inferred rounds with the ordinary search. */
 import { expect } from "vitest";
+import { STOP } from "../../../../src/engine/stop.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import { ordinary, tracedIn } from "../agreement.ts";
 import { chooser, type Watch } from "../combinations/watch.ts";
@@ -42,7 +43,7 @@ function compare(seed: number, tally: Tally): void {
   };
   const [reachable, seen] = [new Set<string>(), new Set<string>()];
   const expected = ordinary(protocol(seed, collecting(reachable)), { statesMax: STATES_MAX });
-  if (expected.distinct >= STATES_MAX) return void tally.others.push(`seed ${seed} is too large`);
+  if (expected.stop === STOP.states) return void tally.others.push(`seed ${seed} is too large`);
   const found = search(collecting(seen), "pass");
   if (found === null) return;
   const real = [...reachable];
