@@ -129,7 +129,7 @@ const Server = Record({ term: 0, stale: 0 }, "Server");
 export default defineSpec({
   name: "terms",
   parameters: {
-    maxTerm: integer({ default: 2, max: 9, meaning: "the highest term" }),
+    maxTerm: integer({ default: 2, max: 12, meaning: "the highest term" }),
     fixed: flag({ default: false, meaning: "repair" }),
   },
   model(m, p) {
@@ -191,6 +191,18 @@ test("a spec that loops up to its bound is never declared with any number of rou
   expect(reportOf(scratch.write("looping.ts", looping), `${FIXED} --reduce --max-nodes 2`).repaired).toBe(
     true,
   );
+});
+
+test("with four nodes, walks find the deadlock of a repair whose bug needed walks", () => {
+  const stuck = TERMS.replace('"node", 2', '"node", 4')
+    .replace("p.fixed ? s", "term < 10 ? s")
+    .replace("return s.within", "return !p.fixed && s.within");
+  expect(
+    reportOf(scratch.write("stuck.ts", stuck), `${FIXED} --set maxTerm=12 --simulate --max-nodes 4`),
+  ).toMatchObject({
+    repaired: false,
+    rows: [{ bug: { search: "walks" }, repair: { verdict: "deadlock" } }],
+  });
 });
 
 test.skipIf(process.platform === "win32")(
