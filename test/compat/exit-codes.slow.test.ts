@@ -60,6 +60,20 @@ export default defineConfig({
   checks: [{ spec: "paxos.ts", parameters: { nodes: 2, ballots: "any" }, fallback: { ballots: 2 } }],
 });`;
 
+const WRONG_AND_UNFIT = `import { defineSpec, integer } from "dscheck";
+export default defineSpec({
+  name: "one-term",
+  parameters: { maxTerm: integer({ default: 2, meaning: "the highest term" }) },
+  model(m, p) {
+    const nodes = m.scalarset("node", 2);
+    const term = m.perNode("term", nodes, 0);
+    const maxTerm = m.bound("maxTerm", p.maxTerm);
+    m.network("net", nodes, { kind: "fifo" });
+    m.action("Timeout", { i: nodes }, (s, { i }) => s.within(maxTerm, s.get(term, i) + 1) && s.set(term, i, s.get(term, i) + 1));
+    m.invariant("Early", { i: nodes }, (s, { i }) => s.get(term, i) < 2);
+  },
+});`;
+
 const SINCE_0_7_0: readonly Difference[] = [
   {
     subject: "a mistake that each of two shortcuts hides",
@@ -113,6 +127,14 @@ const SINCE_0_7_0: readonly Difference[] = [
     before: 151,
     now: 0,
     prints: "1 of 1 check",
+  },
+  {
+    subject: "a wrong spec that breaks a condition of any number of rounds",
+    files: { "unfit.ts": WRONG_AND_UNFIT },
+    command: "unfit.ts --set maxTerm=any --workers 1",
+    before: 78,
+    now: 12,
+    prints: "VIOLATED: invariant Early",
   },
   {
     subject: "Zab with any number of epochs",

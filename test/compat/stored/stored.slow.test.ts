@@ -1,5 +1,5 @@
 /**
- * What releases have stored, and what this version does with it. Each version made the directory `stored` of its archive with
+ * These tests open the data that earlier releases have stored. Each version made the directory `stored` of its archive with
  * freeze.mjs. The files are of the specs in `spec`: votes.ts has 7,449 states, or 1,102 until it fails,
  * and Tokens.tla has 10,000. The reports in `packaged` are of the specs of that version.
  */
