@@ -17,15 +17,16 @@ const TIMED = '"$@" 3>&-; code=$?; times >&3; exit $code';
 /**
  * @typedef {{ code: number | null, output: string, wallSeconds: number, cpuSeconds: number }} MeasuredRun
  * @param {readonly string[]} command
- * @param {{ cwd: string, signal: AbortSignal }} options aborting kills the command
+ * @param {{ cwd: string, signal: AbortSignal, env?: NodeJS.ProcessEnv }} options aborting kills the command
  * @returns {Promise<MeasuredRun>}
  */
-export function measuredRun(command, { cwd, signal }) {
+export function measuredRun(command, { cwd, signal, env = process.env }) {
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const start = performance.now();
     const shell = spawn("sh", ["-c", TIMED, "sh", ...command], {
       cwd,
+      env,
       detached: true,
       stdio: ["ignore", "pipe", "inherit", "pipe"],
     });

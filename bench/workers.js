@@ -1,95 +1,84 @@
 // @ts-check
 /**
- * Measures what a second worker gains: node bench/workers.js [ROUNDS [SPEC OPTIONS...]]. Build first, and use an idle
- * machine. Each round runs a check with one worker, with two workers, and twice at the same time with one worker each.
- * The two independent searches share nothing but the machine, so they show what the machine allows.
+ * Measures what more workers gain, also for more workers than this machine has cores. Build first, and use an idle Linux
+ * machine.
+ *
+ *   node bench/workers.js                                       Raft with five nodes, and 1, 2 and 8 workers
+ *   node bench/workers.js --workers 1,4 --runs 5 -- specs/zab.ts --nodes 5
+ *   node bench/workers.js --against DIRECTORY                   in pairs with another built clone
  */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { BenchError, measuredRun } from "./measured-run.js";
-import { median } from "./ratios.js";
+import { parseArgs } from "node:util";
+import { BenchError, isBadCall } from "./measured-run.js";
+import { loggedCheck } from "./workers/logged-check.js";
+import { pairsTable, secondsTable } from "./workers/tables.js";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 const RAFT = ["specs/raft.ts", "--nodes", "5"];
 
-/** @typedef {{ label: string, searches: number, workers: number }} Setup */
-/** @typedef {{ wallSeconds: number, cpuSeconds: number, counts: string[] }} Measured `cpuSeconds` is for one search */
-
-/** @type {readonly Setup[]} */
-const SETUPS = [
-  { label: "one worker", searches: 1, workers: 1 },
-  { label: "two workers", searches: 1, workers: 2 },
-  { label: "two searches", searches: 2, workers: 1 },
-];
-
 const interrupt = new AbortController();
 process.once("SIGINT", () => interrupt.abort(new BenchError("interrupted")));
 
-/**
- * @param {readonly string[]} check
- * @param {number} workers
- */
-async function search(check, workers) {
-  const words = ["bin/dscheck.js", ...check, "--types", "off", "--workers", String(workers)];
-  const run = await measuredRun([process.execPath, ...words], { cwd: ROOT, signal: interrupt.signal });
-  if (run.code !== 0) throw new BenchError(`${words.join(" ")} exited with ${run.code}`);
-  const counts = /^States +(.*)$/m.exec(run.output)?.[1];
-  if (counts === undefined) throw new BenchError(`${words.join(" ")} printed no counts`);
-  return { ...run, counts };
+/** @param {string} text */
+function countOf(text) {
+  if (!/^[1-9]\d*$/.test(text))
+    throw new BenchError(`--runs and --workers take whole numbers, not "${text}"`);
+  return Number(text);
 }
 
-/**
- * @param {readonly string[]} check
- * @param {Setup} setup
- * @returns {Promise<Measured>}
- */
-async function measure(check, { searches, workers }) {
-  const runs = await Promise.all(Array.from({ length: searches }, () => search(check, workers)));
+function readRequest() {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      runs: { type: "string", default: "3" },
+      workers: { type: "string", default: "1,2,8" },
+      against: { type: "string" },
+    },
+  });
+  const { against } = values;
+  if (process.platform !== "linux")
+    throw new BenchError("the CPU time of a thread can be read only on Linux");
+  if (against !== undefined && !existsSync(join(against, "dist")))
+    throw new BenchError(`--against ${against}: this is not a built clone; run npm ci there`);
   return {
-    wallSeconds: Math.max(...runs.map((run) => run.wallSeconds)),
-    cpuSeconds: median(runs.map((run) => run.cpuSeconds)),
-    counts: runs.map((run) => run.counts),
+    check: positionals.length > 0 ? positionals : RAFT,
+    rounds: countOf(values.runs),
+    workerCounts: values.workers.split(",").map(countOf),
+    against,
   };
 }
 
-/** @param {readonly string[]} cells */
-const line = ([label, ...cells]) => label.padEnd(14) + cells.map((cell) => cell.padStart(9)).join("");
-
-/** @param {readonly Measured[][]} rounds each in the order of SETUPS */
-function printTable(rounds) {
-  console.log(line(["", "wall s", "CPU s", "speed", "min", "max"]));
-  for (const [at, { label, searches }] of SETUPS.entries()) {
-    const speeds = rounds.map((round) => (searches * round[0].wallSeconds) / round[at].wallSeconds);
-    const numbers = [
-      median(rounds.map((round) => round[at].wallSeconds)),
-      median(rounds.map((round) => round[at].cpuSeconds)),
-      median(speeds),
-      Math.min(...speeds),
-      Math.max(...speeds),
-    ];
-    console.log(line([label, ...numbers.map((number) => number.toFixed(2))]));
+/** @param {ReturnType<typeof readRequest>} request */
+async function measure({ check, rounds, workerCounts, against }) {
+  /** @type {import("./workers/tables.js").Series[]} */
+  const all = workerCounts.map((workers) => ({ workers, runs: [], others: [] }));
+  const turns = all.flatMap(({ workers, runs, others }) => [
+    { workers, tree: ROOT, results: runs },
+    ...(against === undefined ? [] : [{ workers, tree: against, results: others }]),
+  ]);
+  for (let round = 0; round < rounds; round++) {
+    for (const { workers, tree, results } of turns)
+      results.push(await loggedCheck(tree, [...check, "--workers", `${workers}`], interrupt.signal));
+    // The order alternates, because a machine's speed varies.
+    turns.reverse();
   }
-  console.log("CPU s: for one search. Speed: searches per second, relative to one worker in the same round.");
+  return all;
 }
 
 try {
-  const [count = "3", ...given] = process.argv.slice(2);
-  if (!/^[1-9]\d*$/.test(count))
-    throw new BenchError("usage: node bench/workers.js [ROUNDS [SPEC OPTIONS...]]");
-  const check = given.length > 0 ? given : RAFT;
-  /** @type {Measured[][]} */
-  const rounds = Array.from({ length: Number(count) }, () => []);
-  // The order rotates, because a machine's speed varies.
-  for (const [first, round] of rounds.entries())
-    for (const step of SETUPS.keys()) {
-      const at = (first + step) % SETUPS.length;
-      round[at] = await measure(check, SETUPS[at]);
-    }
-  const counts = [...new Set(rounds.flat().flatMap((measured) => measured.counts))];
+  const request = readRequest();
+  const all = await measure(request);
+  const counts = [
+    ...new Set(all.flatMap(({ runs, others }) => [...runs, ...others].map((run) => run.counts))),
+  ];
   if (counts.length > 1) throw new BenchError(`the counts differ: ${counts.join(" against ")}`);
-  console.log(`${check.join(" ")}: ${counts[0]}`);
-  printTable(rounds);
+  const pairs = request.against === undefined ? [] : all.map(pairsTable);
+  console.log([`${request.check.join(" ")}: ${counts[0]}`, secondsTable(all), ...pairs].join("\n\n"));
+  console.log("\nThe path is an estimate of the wall time with a free core for every thread.");
 } catch (error) {
-  if (!(error instanceof BenchError)) throw error;
+  if (!isBadCall(error)) throw error;
   console.error(error.message);
   process.exitCode = 1;
 }
