@@ -23,6 +23,14 @@ import type { Transitions } from "./transitions/transitions.ts";
 /** Means "no state". It differs from every state id and from every ~id. */
 const NONE = -(2 ** 31);
 
+/** In a narrow range, each worker gets about this many blocks, so that the workers finish at nearly the same time. */
+const BLOCKS_PER_WORKER = 32;
+
+function blockSizeFor(span: number, workers: number): number {
+  if (workers === 1) return BLOCK_SIZE;
+  return Math.max(1, Math.min(BLOCK_SIZE, Math.floor(span / (workers * BLOCKS_PER_WORKER))));
+}
+
 /** A pass consumes the states of a range and their successors. */
 export interface Pass extends LoopEvents {
   /** Set if the pass only stores successors. The loop then skips successors that it has handled recently. */
@@ -130,12 +138,13 @@ export class StateSpace {
     const { control } = this.#memory;
     const span = control[CONTROL.levelEnd] - control[CONTROL.levelStart];
     const chunk = Math.max(1, Math.min(256, Math.floor(span / (64 * 8))));
+    const blockSize = blockSizeFor(span, 1 + control[CONTROL.joined]);
     const again = this.deferred.splice(0);
     this.#at = this.#end = 0;
     for (;;) {
       const first = this.#batch.parentCount;
       let taken = 0;
-      for (; taken < BLOCK_SIZE; taken++) {
+      for (; taken < blockSize; taken++) {
         const state = again.length > 0 ? again.pop()! : this.#next(chunk);
         if (state !== NONE) {
           this.#prepare(state, pass);
@@ -147,7 +156,7 @@ export class StateSpace {
       }
       // Do not return while the batch has parents, because processing them may make `pass.next` return more states.
       if (taken === 0 && this.#batch.parentCount === 0) return;
-      if (!this.#expandBlock(pass, first, taken < BLOCK_SIZE)) continue;
+      if (!this.#expandBlock(pass, first, taken < blockSize)) continue;
       for (const state of again) this.deferred.push(state);
       for (; this.#at < this.#end; this.#at++) this.deferred.push(this.#at);
       for (let other = pass.next?.() ?? -1; other >= 0; other = pass.next?.() ?? -1)

@@ -58,7 +58,7 @@ export interface WorkerSetup {
   readonly storage?: Storage | null;
   /** Opens the checkpoint to resume; null for a new search. Only one worker calls it. */
   readonly openCheckpoint?: (() => Checkpoint) | null;
-  /** A second instance of the model, from a copy of its module, for the cross-check. Only one worker has it. */
+  /** A second instance of the model, from a copy of its module, for the cross-check. The first worker needs one. */
   readonly copy?: Model | null;
   /** The hashes of the states that a guided search expands. */
   readonly guided?: ReadonlySet<number> | null;
@@ -87,12 +87,10 @@ export class WorkerContext {
   readonly phases: Phases = {};
   /** The violations that this worker has reported. It looks for their causes after the search. */
   readonly failed: { readonly place: number; readonly path: FailedPath }[] = [];
-  /** The time, by `performance.now()`, at which this worker next looks for growing variables. */
-  growthAt = 10_000;
   #retiredAt = -2;
 
   constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
-    const { memory, options, worker, storage = null, copy = null } = setup;
+    const { memory, options, worker, storage = null } = setup;
     const engine = new Engine(model, memory, options, worker);
     const view = traitsOf(options.kind).appliesView ? searchedView(model.frontEnd, options.trustsView) : null;
     this.engine = engine;
@@ -120,7 +118,7 @@ export class WorkerContext {
     watchBroadcasts(engine);
     if (options.skipsIdle) engine.idle = new IdleSteps(engine, this.specErrors);
     const hasWholeLevels = () => view === null && !this.isOnDisk && !this.resultData.isSampled;
-    const finalChecks = { copy, hasWholeLevels, learner, isFirst: worker === 0 };
+    const finalChecks = { hasWholeLevels, learner, isFirst: worker === 0 };
     this.audit = new AuditHooks(engine, options, this.specErrors, finalChecks);
   }
 

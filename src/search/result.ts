@@ -28,9 +28,9 @@ export interface SearchOptions {
   readonly workers: number;
   /**
    * When the other workers join the first one. "together": at the start of the search. "ready": as soon as each has
-   * loaded the spec. "needed" (the default): when there is enough work.
+   * loaded the spec. "large": once the search is known to be large. "needed" (the default): as the work pays for each.
    */
-  readonly others?: "together" | "ready" | "needed";
+  readonly others?: "together" | "ready" | "large" | "needed";
   readonly symmetry: boolean;
   readonly deadlock: boolean;
   readonly properties: PropertySelection;

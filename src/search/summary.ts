@@ -54,6 +54,7 @@ export function resultOf(
   const wasDepthFirst = outcomes === null ? isDepthFirst(options.kind) : outcomes.isDepthFirst;
   const depth = isCutShort && !wasDepthFirst ? first.trace.length - 1 : counted.depth;
   const states = { generated, distinct, queued, boundTerminal, depth };
+  const working = options.others === "together" ? options.workers : 1 + control[CONTROL.joined];
   const sampled = sampledBy(options.kind, outcomes);
   return {
     verdict: failure !== null ? "failed" : verdictOf(outcomes, violations, stop),
@@ -101,7 +102,7 @@ export function resultOf(
         undecided: outcomes?.undecided ?? [],
         unshown: outcomes?.unshown ?? [],
         isTla: outcomes?.isTla === true,
-        ordersTried: ((outcomes?.ties.tried ?? 0) * options.workers) / Math.max(1, generated),
+        ordersTried: ((outcomes?.ties.tried ?? 0) * working) / Math.max(1, generated),
       },
       options,
       states,

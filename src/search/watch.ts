@@ -9,32 +9,22 @@
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import { AUDIT } from "./audit/control.ts";
+import { BFS } from "./bfs/control.ts";
 import { DISK } from "./disk/control.ts";
 import { LIVENESS } from "./liveness/control.ts";
 import { PHASE } from "./phase.ts";
 import type { SearchHooks, SearchOptions } from "./result.ts";
 import { CallReader, type RunningCall } from "./spec-calls.ts";
 import { MemoryGauge } from "./system/memory-gauge.ts";
+import { type SearchSoFar, workersWanted } from "./threads/worker-demand.ts";
 import { WALKS } from "./walks/control.ts";
 
 /** The intervals at which the limits are checked and progress is reported. */
 const LOOK_MS = 50;
 const PROGRESS_MS = 250;
 
-/** The search gets one more worker per this many seconds of remaining work. Less work would not repay the start-up. */
-const WORKER_SECONDS = 4;
-
-/** A search whose levels still grow is assumed to need this many times the time that it has used so far. */
-const GROWTH = 8;
-
-/** The approximate JIT warm-up time of a search. It is left out when the remaining work is estimated. */
-const WARM_SECONDS = 3;
-
-/** A level with this many states is wide enough for several workers. */
-const WIDE = 1000;
-
-/** With this many queued states, the search is not a short one, so it does not wait for the warm-up. */
-const QUEUED_MANY = 20_000;
+/** After this time, the workers first look for variables that keep growing. The time between looks then doubles. */
+const GROWTH_FIRST_MS = 10_000;
 
 const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.follow, PHASE.fairScc]);
 
@@ -93,6 +83,7 @@ export class Watch {
   #usageBefore = process.cpuUsage();
   #peakBytes = 0;
   #reportedAt = 0;
+  #growthDueMs = GROWTH_FIRST_MS;
   readonly #levels: number[] = [];
   growing = "";
   /** The time that the search took in earlier processes, before it was resumed. */
@@ -176,31 +167,37 @@ export class Watch {
     )
       return this.#watched.conclude(true);
     if (this.#askedAt !== null) this.#giveUpIfStuck(now, this.#askedAt);
+    if (this.#askedAt === null && this.#memory !== null)
+      this.#watched.useWorkers(this.#workersWanted(this.#memory));
+    this.#askForGrowthIfDue(now);
     if (now - this.#reportedAt < PROGRESS_MS) return;
     this.#reportedAt = now;
-    if (this.#memory === null) return;
-    this.#reportProgress(this.#memory, resident);
-    if (this.#askedAt === null)
-      this.#watched.useWorkers(1 + Math.floor(this.#secondsLeft(this.#memory) / WORKER_SECONDS));
+    if (this.#memory !== null) this.#reportProgress(this.#memory, resident);
   }
 
-  /**
-   * Estimates the remaining processor time from the number of queued states. While levels are wide and growing, far
-   * more states will follow, so a multiple of the time so far is added to the estimate. Processor time is used because, unlike
-   * wall time, it does not depend on the load on the machine.
-   */
-  #secondsLeft(memory: SharedMemory): number {
+  #workersWanted(memory: SharedMemory): number {
+    const { control, levels } = memory;
     const expanded = total(memory, STATS.expanded);
-    if (memory.control[CONTROL.explored] !== 0 || expanded === 0) return 0;
+    if (control[CONTROL.explored] !== 0 || expanded === 0) return 1;
     // Use all workers once states are on disk: the search is large, and sorting and merging files adds work.
-    if (memory.control[DISK.onDisk] !== 0) return Number.POSITIVE_INFINITY;
+    if (control[DISK.onDisk] !== 0) return this.#options.workers;
     const { user, system } = process.cpuUsage(this.#usageBefore);
-    const seconds = (user + system) / 1e6;
-    const queued = total(memory, STATS.distinct) - expanded;
-    const width = memory.levels[2 * Math.max(0, memory.control[CONTROL.depth]) + 1];
-    const isGrowing = queued >= Math.max(WIDE, width);
-    const warm = queued < QUEUED_MANY ? Math.max(0, seconds - WARM_SECONDS) : seconds;
-    return (queued * seconds) / expanded + (isGrowing ? GROWTH * warm : 0);
+    const search: SearchSoFar = {
+      depth: Math.max(0, control[CONTROL.depth]),
+      widthAt: (depth) => Math.max(1, levels[2 * depth + 1]),
+      expanded,
+      queued: total(memory, STATS.distinct) - expanded,
+      seconds: (user + system) / 1e6,
+      workers: 1 + control[CONTROL.joined],
+    };
+    return workersWanted(search, this.#options);
+  }
+
+  #askForGrowthIfDue(now: number): void {
+    const elapsedMs = now - this.#started;
+    if (elapsedMs < this.#growthDueMs) return;
+    this.#growthDueMs = 2 * elapsedMs;
+    this.#watched.control[BFS.growthWanted] = 1;
   }
 
   get #isCheckingAtLimit(): boolean {

@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { STOP } from "../../src/engine/stop.ts";
 import { CONTROL, CONTROL_WORDS } from "../../src/engine/store/memory.ts";
+import { BFS } from "../../src/search/bfs/control.ts";
 import { PHASE } from "../../src/search/phase.ts";
 import {
   callBegins,
@@ -31,6 +32,25 @@ test("a search that is given up while it works out a trace has the limit as its 
   watch.end();
   expect(giveUp).toHaveBeenCalledWith("action Slow");
   expect(control[CONTROL.interrupt]).toBe(STOP.seconds);
+});
+
+test("one timer asks all workers for growing variables, and its intervals double", () => {
+  vi.useFakeTimers();
+  const control = new Int32Array(CONTROL_WORDS);
+  const hooks = { giveUp: vi.fn(), useWorkers: vi.fn(), onMemory: vi.fn(), conclude: vi.fn() };
+  const watch = new Watch(
+    { control, calls: callMemory(1), ...hooks },
+    { ...DEFAULTS, memoryBytesMax: 2 ** 40 },
+    {},
+  );
+  const asked = [];
+  for (let second = 1; second <= 45; second++) {
+    vi.advanceTimersByTime(1000);
+    if (control[BFS.growthWanted] === 1) asked.push(second);
+    control[BFS.growthWanted] = 0;
+  }
+  watch.end();
+  expect(asked).toEqual([10, 20, 40]);
 });
 
 describe("a call that begins just before the time limit of a simulation", () => {

@@ -24,7 +24,7 @@ export interface CheckOptions {
   readonly set?: Readonly<Record<string, number | boolean | string>>;
   /** Values of the fault budget parameters, by name. "any" allows any number of a fault. */
   readonly faults?: Readonly<Record<string, number | "any">>;
-  /** The number of worker threads (default: all cores). */
+  /** The number of worker threads for a large search (default: as many as the work pays for, up to all cores). */
   readonly workers?: number;
   /** False turns symmetry reduction off. */
   readonly symmetry?: boolean;

@@ -329,8 +329,8 @@ export const OPTION_TABLE = {
   workers: {
     of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "mutate", "conform"],
     value: "N",
-    help: "number of worker threads (default: all cores)",
-    helpOf: { suite: "number of worker threads (default: all cores; 1 for a small model)" },
+    help: "number of worker threads for a large search (default: as many as the work pays for, up to all cores)",
+    helpOf: { suite: "number of worker threads (default: up to all cores; 1 for a small model)" },
     decides: "nothing",
   },
   checkpoint: {

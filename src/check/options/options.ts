@@ -178,9 +178,11 @@ function readSearchOptions(reader: OptionReader, kind: SearchKind): SearchOption
   const skipsIdle = reader.flag("skipIdle", false);
   const reduces = reader.flag("reduce", false);
   const statesMax = reader.count("maxStates", 1, Number.MAX_SAFE_INTEGER);
+  const workers = reader.count("workers", 1, 1024);
   return {
     kind: { name: reduces ? "reduced" : "levels" },
-    workers: reader.count("workers", 1, 1024) ?? processorCount(),
+    workers: workers ?? processorCount(),
+    ...(workers !== null && { others: "large" }),
     symmetry: reader.flag("symmetry", true),
     deadlock: reader.flag("deadlock", !skipsIdle && !reduces),
     ...(skipsIdle && { skipsIdle }),

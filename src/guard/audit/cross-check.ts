@@ -7,7 +7,7 @@
  * The cross-check shares only four things with the search: value ids, symmetry representatives, the state table and the
  * code that calls the spec's functions (engine/evaluation/evaluate-spec.ts). It shares no caches, skips nothing, and
  * uses its own copy of the spec's module. It is deterministic, because it chooses states by content and has no time
- * limit.
+ * limit. Workers divide it by levels, and together test the same states and steps as one worker does.
  */
 
 import { ContentHashes } from "../../engine/content-hashes.ts";
@@ -48,6 +48,14 @@ const STEPS_MAX = 2;
 export interface Looked {
   readonly states: number;
   readonly disagreement: Disagreement | null;
+  /** The last task that this worker claimed, which is that of its disagreement. */
+  readonly task: number;
+}
+
+/** The levels from `first` up to, but not including, `end`. Their sample does not depend on other levels. */
+interface LevelRange {
+  readonly first: number;
+  readonly end: number;
 }
 
 interface CrossCheckOptions {
@@ -55,20 +63,22 @@ interface CrossCheckOptions {
   /** Whether all states are stored, and not only those of the first levels. */
   readonly isComplete: boolean;
   readonly mustEnd: () => boolean;
+  /** Returns the number of the next task, counting from 0 over all workers. */
+  readonly claim: () => number;
 }
 
 /**
- * Runs the cross-check up to the first disagreement. If memory runs out, it just stops and the verdict stands.
+ * Runs tasks of the cross-check up to the first disagreement. If memory runs out, it just stops and the verdict stands.
  * `copy` is the model from a second copy of the spec's module, so it shares no module variables with the search.
  */
 export function crossCheck(engine: Engine, copy: Model, options: CrossCheckOptions): Looked {
   const check = new CrossCheck(engine, copy, options);
   try {
     const disagreement = check.look();
-    return { states: check.states, disagreement };
+    return { states: check.states, task: check.task, disagreement };
   } catch (error) {
     if (!(error instanceof CapacityError)) throw error;
-    return { states: check.states, disagreement: null };
+    return { states: check.states, task: check.task, disagreement: null };
   }
 }
 
@@ -76,11 +86,13 @@ export function crossCheck(engine: Engine, copy: Model, options: CrossCheckOptio
 class CrossCheck {
   /** The number of stored states that have been tested. */
   states = 0;
+  task = 0;
   readonly #engine: Engine;
   readonly #copy: Model;
   readonly #options: CrossCheckOptions;
   readonly #check: StateCheck;
   readonly #values: CopyValues;
+  #hashes: ContentHashes | null = null;
   readonly #open: ReadonlySet<string>;
   readonly #callsPerState: number;
   /** The cross-check repeats the whole search if there are at most this many states. */
@@ -111,28 +123,43 @@ class CrossCheck {
     const calls = CALLS + distinct / STATES_PER_CALL;
     const chosenMax = CHOSEN + distinct / STORED_PER_CHOSEN;
     const share = shareOf(widths, Math.min(chosenMax, calls / (STEPS_MAX * this.#callsPerState)));
-    if (this.#options.isComplete && distinct <= this.#wholeMax) {
+    if (!this.#options.isComplete || distinct > this.#wholeMax)
+      return this.#claiming(independentRanges(widths), (range) => this.#sample(range, widths, share));
+    return this.#claiming([{ first: 0, end: levelCount }], (all) => {
       const whole = this.#searchWhole(distinct);
-      if (whole !== "given up") return whole;
-    }
-    return this.#sample(widths, share);
+      return whole === "given up" ? this.#sample(all, widths, share) : whole;
+    });
   }
 
-  /** Tests about `share` states of each level. `widths` has the number of states in each level. */
-  #sample(widths: readonly number[], share: number): Disagreement | null {
+  /** Tests the ranges that no other worker claims, up to the first disagreement. */
+  #claiming(
+    ranges: readonly LevelRange[],
+    test: (range: LevelRange) => Disagreement | null,
+  ): Disagreement | null {
+    const { claim, mustEnd } = this.#options;
+    for (this.task = claim(); this.task < ranges.length && !mustEnd(); this.task = claim()) {
+      const disagreement = test(ranges[this.task]);
+      if (disagreement !== null) return disagreement;
+    }
+    return null;
+  }
+
+  /** Tests about `share` states of each level of a range. `widths` has the number of states in each level. */
+  #sample(range: LevelRange, widths: readonly number[], share: number): Disagreement | null {
     const { model, space, memory } = this.#engine;
     const { table } = space;
     const { levels } = memory;
     const levelCount = widths.length;
-    const hashes = new ContentHashes(this.#engine);
+    this.#hashes ??= new ContentHashes(this.#engine);
+    const hashes = this.#hashes;
     const ids = new Int32Array(model.slotCount);
     let following: number[] = [];
-    for (let depth = 0; depth < levelCount; depth++) {
+    for (let depth = range.first; depth < range.end; depth++) {
       const stepsMax = this.#options.isComplete ? STEPS_MAX : Math.min(STEPS_MAX, levelCount - 1 - depth);
       if (stepsMax === 0) break;
       const width = widths[depth];
       const end = depth + 1 < levelCount ? levels[2 * (depth + 1)] : table.roots.idCount;
-      const isHashed = width <= HASHED_WIDTH_MAX || depth % LEVELS_PER_HASHED === 0 || following.length === 0;
+      const isHashed = isAlwaysHashed(width, depth) || following.length === 0;
       const chosen = isHashed
         ? hashes.below((share / Math.max(share, width)) * 2 ** 32, levels[2 * depth], end)
         : new Set(following);
@@ -247,6 +274,15 @@ class CrossCheck {
     this.#random = avalanche(this.#random + 0x9e3779b1);
     return (this.#random >>> 0) % count;
   }
+}
+
+function isAlwaysHashed(width: number, depth: number): boolean {
+  return width <= HASHED_WIDTH_MAX || depth % LEVELS_PER_HASHED === 0;
+}
+
+function independentRanges(widths: readonly number[]): LevelRange[] {
+  const firsts = [...widths.keys()].filter((depth) => isAlwaysHashed(widths[depth], depth));
+  return firsts.map((first, at) => ({ first, end: firsts[at + 1] ?? widths.length }));
 }
 
 /** Returns the selected properties that were never violated or reached, so the search checked them in every state. */

@@ -11,4 +11,8 @@ export const AUDIT = controlRange(5, {
   askedBySender: 3,
   /** The number of digests to audit; 0 before that audit. */
   digestCount: 4,
+  /** The number of tasks of the cross-check that workers have claimed. */
+  crossCheckTasks: 5,
+  /** 1 more than the number of the first task with a disagreement; 0 if there is none. */
+  firstDisagreement: 6,
 });

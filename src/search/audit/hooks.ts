@@ -1,4 +1,4 @@
-/** Connects one worker to the audit and the cross-check (src/guard/audit). With the audit off, its hooks do nothing. */
+/** Connects one worker to the audit (src/guard/audit). With the audit off, its hooks do nothing. */
 import type { Engine } from "../../engine/engine.ts";
 import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
@@ -10,14 +10,10 @@ import { auditArrangement } from "../../guard/audit/arranged-starts.ts";
 import { Audit } from "../../guard/audit/audit.ts";
 import { AuditPlan } from "../../guard/audit/audit-plan.ts";
 import { auditContext, sortedText } from "../../guard/audit/audited-evaluation.ts";
-import { crossCheck } from "../../guard/audit/cross-check.ts";
-import { settle } from "../../guard/audit/disagreement.ts";
 import { IgnoredAudit } from "../../guard/audit/ignored-audit.ts";
-import { mute } from "../../guard/patches/spec-console.ts";
 import { splitsOf } from "../../plan/plan.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { runningCopy } from "../../spec/values/record-types.ts";
 import { planOf } from "../attempt/options.ts";
 import { BFS } from "../bfs/control.ts";
 import { initialStates } from "../bfs/initial-states.ts";
@@ -32,8 +28,6 @@ const REPEATABLE: ReadonlySet<number> = new Set([STOP.none, STOP.depth, STOP.sta
 const VERIFIED_EARLY_MIN = 2 ** 16;
 
 interface FinalChecksSetup {
-  /** A second instance of the model. Only the first worker has one, and only that worker runs the cross-check. */
-  readonly copy: Model | null;
   /** Returns whether all states of all levels are in memory. The cross-check runs only if they are. */
   readonly hasWholeLevels: () => boolean;
   /** Set if the model has an `m.ignore` without a test. */
@@ -134,18 +128,17 @@ export class AuditHooks {
 
   get hasFinalChecks(): boolean {
     const isAudited = this.audit !== null || this.#ignored !== null;
-    return isAudited || this.#hasCrossCheck || this.#engine.model.learnedNetworks.size > 0;
+    return isAudited || this.hasCrossCheck || this.#engine.model.learnedNetworks.size > 0;
   }
 
-  /** Finishes the audit and runs the cross-check, which both need the last level to be complete. */
+  /** Finishes the audit, which needs the last level to be complete. */
   finish(): void {
     this.#engine.parts.freezeIds();
     this.audit?.repeat();
     this.#engine.transitions.onChange = null;
-    const { copy, learner, isFirst } = this.#setup;
+    const { learner, isFirst } = this.#setup;
     if (isFirst && learner !== null && !this.#verifyDrops(learner)) return;
     if (this.#ignored?.finish() === false) this.#engine.memory.control[AUDIT.unshown] = 1;
-    if (this.#specErrors.first === null && this.#hasCrossCheck && copy !== null) this.#crossCheck(copy);
   }
 
   /**
@@ -173,29 +166,12 @@ export class AuditHooks {
   }
 
   get outcomes(): Pick<Outcomes, "audit" | "crossChecked"> {
-    const crossChecked = this.#hasCrossCheck ? this.#engine.memory.control[AUDIT.crossChecked] : null;
+    const crossChecked = this.hasCrossCheck ? this.#engine.memory.control[AUDIT.crossChecked] : null;
     return { audit: this.#plan?.share ?? null, crossChecked };
   }
 
-  get #hasCrossCheck(): boolean {
+  get hasCrossCheck(): boolean {
     if (this.#engine.model.frontEnd?.hasBehaviour === false) return false;
     return this.#options.crossCheck !== false && this.#setup.hasWholeLevels();
-  }
-
-  #crossCheck(copy: Model): void {
-    const { control } = this.#engine.memory;
-    const options = {
-      deadlock: this.#options.deadlock,
-      isComplete:
-        control[CONTROL.stoppedBy] === STOP.none &&
-        (this.#options.keepGoing || this.#engine.findings.violations().length === 0),
-      mustEnd: () => control[CONTROL.interrupt] !== STOP.none,
-    };
-    // Mute the spec's console output, because the search has already printed it.
-    mute(true);
-    const { states, disagreement } = runningCopy(() => crossCheck(this.#engine, copy, options));
-    mute(false);
-    control[AUDIT.crossChecked] = states;
-    if (disagreement !== null) settle(disagreement, auditContext(this.#engine), this.#specErrors);
   }
 }

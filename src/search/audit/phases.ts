@@ -4,19 +4,21 @@ import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { BFS } from "../bfs/control.ts";
 import { expectSameAsWhole } from "../bfs/slow-collections.ts";
-import type { WorkerContext } from "../context.ts";
+import type { WorkerContext, WorkerSetup } from "../context.ts";
 import { finish } from "../finish.ts";
 import { traitsOf } from "../kind/search-kind.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { firstTarget } from "../trace/phases.ts";
 import { AUDIT } from "./control.ts";
+import { crossCheckTogether } from "./divided-cross-check.ts";
 import { noteMissingSenders, watchSenders } from "./senders.ts";
 
-export function auditPhases(context: WorkerContext): Phases {
+export function auditPhases(context: WorkerContext, { copy = null }: WorkerSetup): Phases {
   watchSenders(context);
   const work = (): void => {
     auditDigests(context);
     context.audit.finish();
+    if (context.audit.hasCrossCheck) crossCheckTogether(context, copy);
   };
   return { [PHASE.audit]: { work, next: () => afterAudit(context), keepsCache: true } };
 }

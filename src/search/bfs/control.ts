@@ -9,4 +9,6 @@ export const BFS = controlRange(0, {
   boundsHit: 2,
   /** 1 if a table filled up in the middle of a batch. The batch is half stored, so no checkpoint may be taken. */
   isTorn: 3,
+  /** 1 if the main thread asks for the variables that keep growing. */
+  growthWanted: 4,
 });

@@ -189,14 +189,13 @@ export function endIfSlow(context: WorkerContext, depth: number): void {
   if (plans !== null) throw new SplitWanted(plans);
 }
 
-/** Reports the variables that keep growing and may make the search endless. The time between reports doubles. */
+/** Reports the variables that keep growing and may make the search endless, if the main thread has asked. */
 function reportGrowth(context: WorkerContext, depth: number): void {
-  const now = performance.now();
-  if (now < context.growthAt) return;
-  const { levels } = context.engine.memory;
+  const { control, levels } = context.engine.memory;
+  if (control[BFS.growthWanted] === 0) return;
   // If the levels shrink, the search will probably end, so report no growing variables.
   if (levels[2 * depth + 1] < levels[2 * depth - 1]) return context.reporter.growing("");
-  context.growthAt = 2 * now;
+  control[BFS.growthWanted] = 0;
   context.reporter.growing(growingVariables(context, false));
 }
 
