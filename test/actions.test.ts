@@ -35,14 +35,14 @@ const uses = files.flatMap((file) => {
   return [...found].map(([, action, revision, tag]) => ({ file, action: action!, revision: revision!, tag }));
 });
 
-test("no action of a retired version is left", () => {
+test("no workflow uses a retired version of an action", () => {
   const known = uses.filter(({ action }) => action !== "OWNER/dscheck");
   expect(known.length).toBeGreaterThan(20);
   for (const { file, action, revision, tag = revision } of known)
     expect(Number(/^v(\d+)/.exec(tag)?.[1]), `${file}: ${action}`).toBeGreaterThanOrEqual(MAJOR_MIN[action]!);
 });
 
-test("the action and the release use others by the hashes of their commits", () => {
+test("the action and the release workflow pin other actions by commit hash", () => {
   const pinned = uses.filter(({ file }) => file === "action.yml" || file.endsWith("release.yml"));
   for (const { revision, tag } of pinned) {
     expect(revision).toMatch(/^[0-9a-f]{40}$/);

@@ -294,7 +294,7 @@ function onCycles<T>(all: readonly (readonly [T, T])[]): (readonly [T, T])[] {
   return rest.length === edges.length ? rest : onCycles(rest);
 }
 
-test("a circle is found, without the edges that lead to it or from it", () => {
+test("a cycle is found, without the edges that lead to it or from it", () => {
   expect(
     onCycles([
       [0, 1],
@@ -317,7 +317,7 @@ test("no file of src has more than 500 lines, and no folder more than 22 files",
 });
 
 describe("reading imports", () => {
-  test("all forms are seen, with the file that they lead to", () => {
+  test("every form of import is found, with its target file", () => {
     const text = [
       'import { a } from "./a.ts";',
       "import {",
@@ -357,7 +357,7 @@ describe("reading imports", () => {
     expect(missing).toEqual([]);
   });
 
-  test("an import against the layers is told", () => {
+  test("an import of a higher layer is reported", () => {
     const told = (file: string, specifier: string) =>
       importsOf(file, `import { x } from "${specifier}";`).map(wrong);
     expect(told("src/engine/store/memo.ts", "../codec.ts")).toEqual([
@@ -378,17 +378,17 @@ describe("reading imports", () => {
 });
 
 describe("layers", () => {
-  test("no import goes against them", () => {
+  test("no file imports a higher layer", () => {
     expect(imports.flatMap((one) => wrong(one) ?? [])).toEqual([]);
   });
 
-  test("each entry of those with built-in modules still uses one", () => {
+  test("each path that may import built-in modules imports one", () => {
     const users = imports.filter(({ target }) => target.startsWith("node:")).map(({ file }) => file);
     const unused = MAY_IMPORT_BUILT_INS.filter((entry) => !users.some((file) => file.startsWith(entry)));
     expect(unused).toEqual([]);
   });
 
-  test("the layers below the commands do not import each other in a circle", () => {
+  test("the layers below the commands do not import each other in a cycle", () => {
     const inner: readonly (Layer | null)[] = ["spec", "store", "engine", "step", "guard", "search"];
     const edges = imports
       .map(({ file, target }) => [layerOf(file), layerOf(target)] as const)
@@ -396,14 +396,14 @@ describe("layers", () => {
     expect(onCycles(edges)).toEqual([]);
   });
 
-  test("no files of src or specs import each other in a circle, not even for types or through import()", () => {
+  test("no files of src or specs import each other in a cycle, not even for types or through import()", () => {
     const edges = imports.map(({ file, target }) => [file, target] as const);
     expect(edges.length).toBeGreaterThan(500);
     expect(onCycles(edges)).toEqual([]);
   });
 
   test.each(["src/check/", "src/report/"])(
-    "the folders of %s do not import each other in a circle",
+    "the folders of %s do not import each other in a cycle",
     (layer) => {
       const edges = imports
         .filter(({ file, target }) => file.startsWith(layer) && target.startsWith(layer))

@@ -35,7 +35,7 @@ test("an unchanged tree is not built again, even if a checkout has rewritten its
   expect(built()).toBe(true);
 });
 
-test.each(Object.keys(FILES))("a change of %s makes a build, and so does its removal", (name) => {
+test.each(Object.keys(FILES))("a change of %s triggers a build, and so does its removal", (name) => {
   scratch.write(name, "changed");
   expect(built()).toBe(false);
   scratch.write(name, FILES[name as keyof typeof FILES]);
@@ -44,12 +44,12 @@ test.each(Object.keys(FILES))("a change of %s makes a build, and so does its rem
   expect(built()).toBe(false);
 });
 
-test.each(["src/new.ts", "dist/stray.js"])("a file more makes a build: %s", (name) => {
+test.each(["src/new.ts", "dist/stray.js"])("a new file triggers a build: %s", (name) => {
   scratch.write(name, "");
   expect(built()).toBe(false);
 });
 
-test("there is a build after dist was removed, and after packages were installed anew", () => {
+test("there is a build after dist was removed, and after packages were reinstalled", () => {
   remove("dist");
   expect(built()).toBe(false);
   for (const [name, text] of Object.entries(FILES)) scratch.write(name, text);

@@ -26,7 +26,7 @@ function loadedWith(name: string): string {
   return all;
 }
 
-test("the constants of the loop are constants", () => {
+test("the packed loop keeps its constants as constants", () => {
   expect(loadedWith("search/worker-thread.js").match(/^\w+(?= EFFECT_COUNTS =)/gm)).toEqual(["const"]);
 });
 

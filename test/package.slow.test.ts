@@ -150,7 +150,7 @@ test("it checks a spec in TLA+", () => {
   expect(stdout + stderr).toContain("VIOLATED: invariant InOrder after 5 steps");
 });
 
-test("links in its documents lead to what it holds, and --help names the reference where it is", () => {
+test("the links in its documents lead to packed files, and --help gives the path of the reference", () => {
   const installed = join(project, "node_modules/dscheck");
   const documents = packed.filter((file) => file.endsWith(".md"));
   expect(documents.length).toBeGreaterThan(10);
@@ -162,7 +162,7 @@ test("links in its documents lead to what it holds, and --help names the referen
   expect(existsSync(join(project, named))).toBe(true);
 });
 
-test("what it holds in dist is what src compiles to; else: npm run clean && npm run build", () => {
+test("its dist matches the compiled src; otherwise run npm run clean && npm run build", () => {
   const strays = packed
     .filter((file) => file.startsWith("dist/") && !BUNDLED.includes(file) && !file.startsWith("dist/chunks/"))
     .filter(
@@ -228,7 +228,7 @@ test("installing it installs nothing that only its development needs", () => {
   expect(installed).toEqual([]);
 });
 
-test("its types are accepted without skipping those of libraries, and refuse what is wrong", () => {
+test("its types compile without skipLibCheck, and reject wrong code", () => {
   const { status, stdout } = ran(process.execPath, [...COMPILER, "-p", "."]);
   expect(stdout).toBe("");
   expect(status).toBe(0);
@@ -243,7 +243,7 @@ test("the installed command checks a spec that imports dscheck, immutable and a 
   expect(JSON.parse(stdout).types).toEqual({ mode: "note", mistakes: [], unresolved: [], notChecked: null });
 });
 
-test("check() gives the same from a program", () => {
+test("check() gives the same result in a program", () => {
   const { status, stdout, stderr } = ran(process.execPath, ["program.mjs"]);
   expect(stderr).toBe("");
   expect(status).toBe(0);

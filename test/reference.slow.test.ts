@@ -132,7 +132,7 @@ describe("its examples", () => {
     expect(project.compile()).toBe("");
   });
 
-  test.each(examples)("of $title hold, and everything in them happens", ({ file, parts }) => {
+  test.each(examples)("of $title hold, and each of their actions is enabled", ({ file, parts }) => {
     // What the rows of a table do to the state, the protocol would not.
     const only = parts.includes(ROWS) ? ["--no-properties"] : [];
     const { verdict, error, coverage } = project.check([file, "--no-deadlock", ...only]);

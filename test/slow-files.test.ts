@@ -9,7 +9,7 @@ import { cleanEnvironment, ROOT } from "./cli/binary.ts";
 /** They have configurations of their own. */
 const OTHERS = /^test\/(?:browser|spark|systems|windows|nightly|tla\/grammar|schemas\/generator)\//;
 
-test("every test file is either quick or slow, by what vitest itself finds", () => {
+test("every test file is either quick or slow, according to vitest's own list", () => {
   const words = ["node_modules/vitest/vitest.mjs", "list", "--filesOnly", "--json"];
   const { stdout } = spawnSync(process.execPath, words, {
     cwd: ROOT,

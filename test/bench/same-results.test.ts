@@ -44,7 +44,7 @@ test("a violation that lost its place is a difference, and so is another order o
   ]);
 });
 
-test("long values are shown from where they begin to differ, and output that is no report as it is", () => {
+test("long values are shown from their first difference, and other output is shown unchanged", () => {
   const [line] = differences({ message: `${"a".repeat(500)}b` }, { message: `${"a".repeat(500)}c` });
   expect(line).toBe(`message: ...${"a".repeat(20)}b" -> ...${"a".repeat(20)}c"`);
   expect(differencesIn(comparable("{}", 0), comparable("Segmentation fault", 139))).toEqual([

@@ -65,7 +65,7 @@ async function pick(page: Page, step: number, action: string): Promise<void> {
 const stateText = (page: Page): Promise<string> => page.locator(".state").innerText();
 
 describe("picking steps", () => {
-  test("by number keys and by mouse, and taking them back by Backspace", async () => {
+  test("number keys and the mouse take a step, and Backspace undoes it", async () => {
     const page = await open(dieHard.url);
     expect(await page.locator(".choice-action").allInnerTexts()).toEqual([
       "FillSmall",
@@ -84,7 +84,7 @@ describe("picking steps", () => {
     expect(await page.locator(".choice", { hasText: "BigToSmall" }).innerText()).toContain("taken before");
   });
 
-  test("the browser's back and forward take steps back and again", async () => {
+  test("the browser's back and forward buttons undo and redo steps", async () => {
     const page = await open(dieHard.url);
     await pick(page, 1, "FillBig");
     await pick(page, 2, "BigToSmall");
@@ -95,7 +95,7 @@ describe("picking steps", () => {
     expect(page.url()).toMatch(/#0\.1\.5-[0-9a-f]{8}$/);
   });
 
-  test("from a step before the last one only after going back there", async () => {
+  test("the path can continue from an earlier step", async () => {
     const page = await open(dieHard.url);
     await pick(page, 1, "FillBig");
     await pick(page, 2, "BigToSmall");
@@ -172,7 +172,7 @@ describe("a violation", () => {
   });
 });
 
-describe("a path to give away", () => {
+describe("sharing a path", () => {
   test("a copied link opens it in another browser, and in another server after --at", async () => {
     const page = await open(dieHard.url);
     await pick(page, 1, "FillSmall");
@@ -224,8 +224,8 @@ export default defineSpec({
 });
 `;
 
-describe("what happens meanwhile", () => {
-  test("a spec that was saved is offered to be loaded again; the path stays as far as it can", async () => {
+describe("changes while the page is open", () => {
+  test("the page offers to reload a saved spec, and keeps the valid part of the path", async () => {
     const file = scratch.write("counter.ts", counter(9));
     const running = await explore([file]);
     const page = await open(running.url);
@@ -252,7 +252,7 @@ describe("what happens meanwhile", () => {
 });
 
 test.each(["light", "dark"] as const)(
-  "nothing hinders those who do not see or use a mouse, %s",
+  "the page is accessible without sight or a mouse, %s",
   async (scheme) => {
     const page = await open(`${dieHard.url}#0.1.5.2.5.1.5`);
     await page.emulateMedia({ colorScheme: scheme });

@@ -115,14 +115,14 @@ describe("going through the steps", () => {
     expect(await stepOf(page)).toBe(19);
   });
 
-  test("the slider answers to arrows itself, so that one key is one step", async () => {
+  test("an arrow key on the focused slider moves only one step", async () => {
     const page = await open("small.html", FIRST);
     await page.getByRole("slider").focus();
     await page.keyboard.press("ArrowRight");
     expect(await stepOf(page)).toBe(1);
   });
 
-  test("letters typed into the search go nowhere else", async () => {
+  test("letters typed into the search box trigger no keyboard command", async () => {
     const page = await open("small.html", FIRST);
     await page.keyboard.press("/");
     await page.keyboard.type("jjn?");
@@ -141,7 +141,7 @@ describe("going through the steps", () => {
 });
 
 describe("the address", () => {
-  test("names nothing at first: the page opens where the run failed", async () => {
+  test("is empty at first, and the page opens at the failure", async () => {
     expect(await stepOf(await open("small.html"))).toBe(40);
   });
 
@@ -151,7 +151,7 @@ describe("the address", () => {
     expect(await page.getByRole("combobox", { name: "Counterexample" }).inputValue()).toBe("1");
   });
 
-  test("follows the step, and a change of it is followed", async () => {
+  test("follows the selected step, and selects a step when it is edited", async () => {
     const page = await open("small.html", FIRST);
     await page.keyboard.press("PageDown");
     await page.waitForURL(/#v=1&s=10$/);
@@ -159,7 +159,7 @@ describe("the address", () => {
     await page.waitForFunction("document.getElementById('announcer').innerText.includes('Step 3 of 12')");
   });
 
-  test("beyond the end is the end", async () => {
+  test("selects the last step if it names a later one", async () => {
     expect(await stepOf(await open("small.html", "#v=9&s=999"))).toBe(12);
   });
 });
@@ -175,7 +175,7 @@ describe("what a step shows", () => {
     expect(await page.locator(".messages").innerText()).toContain("n1→n2 RequestVote");
   });
 
-  test("only what changed, by a key; what contains a text, by searching", async () => {
+  test("a key shows only the changes, and a search shows only the matches", async () => {
     const page = await open("raft.html", "#v=1&s=1");
     const names = (): Promise<string[]> => page.locator(".state .tree .name").allInnerTexts();
     expect(await names()).toContain("requests");
@@ -197,7 +197,7 @@ describe("what a step shows", () => {
     expect(await announced(page)).toMatch(/^Step 6 of 10: Timeout\(n2\)\./);
   });
 
-  test("what else was possible, without the step that was taken", async () => {
+  test("the other enabled steps", async () => {
     const page = await open("raft.html", "#v=1&s=1");
     const enabled = await page.locator(".enabled").innerText();
     expect(enabled).toContain("Timeout(n2)");
@@ -237,8 +237,8 @@ describe("what a step shows", () => {
   });
 });
 
-describe("what went wrong", () => {
-  test("is told first, and each step that it names can be clicked", async () => {
+describe("the explanation of the failure", () => {
+  test("comes first, and each step that it names can be clicked", async () => {
     const page = await open("raft.html");
     const story = page.getByRole("region", { name: "What happened" });
     expect(await story.innerText()).toContain(
@@ -252,7 +252,7 @@ describe("what went wrong", () => {
     expect(box!.y + box!.height).toBeLessThanOrEqual(diagram!.y);
   });
 
-  test("of a long trace only its causes are shown, with how many steps that hides, and the others on request", async () => {
+  test("a long trace shows its causes, counts the hidden steps, and shows them on request", async () => {
     const page = await open("caused.html");
     const count = async (): Promise<number> =>
       Number(await rowsOf(page).first().getAttribute("aria-setsize"));
@@ -309,7 +309,7 @@ describe("hiding", () => {
     expect(await stepOf(page)).toBe(34);
   });
 
-  test("a node takes its lane away, and comes back", async () => {
+  test("a node removes its lane, and can be undone", async () => {
     const page = await open("small.html");
     const lanes = async (): Promise<string[]> =>
       (await page.locator(".lane-head").allInnerTexts()).map((text) => text.split("\n")[0]!);
@@ -343,7 +343,7 @@ describe("the page", () => {
     await expect.poll(() => stepOf(page)).toBe(39);
   });
 
-  test("is dark where the system is, and as chosen", async () => {
+  test("follows the system's dark mode, unless the user chooses a theme", async () => {
     const page = await open("small.html", "", { colorScheme: "dark" });
     const ground = (): Promise<unknown> => page.evaluate("getComputedStyle(document.body).backgroundColor");
     expect(await ground()).toBe("rgb(20, 23, 28)");
@@ -369,13 +369,13 @@ describe("the page", () => {
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(380);
   });
 
-  test("without a counterexample says what came of the run", async () => {
+  test("shows the verdict if there is no counterexample", async () => {
     const page = await open("none.html");
     expect(await page.locator(".title").innerText()).toContain("HOLDS");
     expect(await page.getByRole("listbox").count()).toBe(0);
   });
 
-  test("draws every row on paper", async () => {
+  test("draws every row when it is printed", async () => {
     const page = await open("small.html");
     const rows = rowsOf(page);
     expect(await rows.count()).toBeLessThan(41);
@@ -411,7 +411,7 @@ describe("accessibility", () => {
         expect(await problems(await open(file, address, { colorScheme }))).toEqual([]);
       });
 
-  test("nor in the help, nor while steps are hidden and the state is searched", async () => {
+  test("axe finds nothing in the help, or while steps are hidden and the state is searched", async () => {
     const page = await open("small.html", "#v=1&s=17");
     await page.keyboard.press("r");
     await page.keyboard.press("/");
@@ -424,8 +424,8 @@ describe("accessibility", () => {
   });
 });
 
-describe("a run that goes on for ever", () => {
-  test("goes on at the beginning of its loop, to which a line leads back", async () => {
+describe("an infinite behaviour", () => {
+  test("continues at the beginning of its loop, to which a line leads back", async () => {
     const page = await open("loop.html");
     expect(await announced(page)).toContain("Then back to the state after step 30.");
     expect(await page.getByText("repeats forever").isVisible()).toBe(true);
@@ -440,7 +440,7 @@ describe("a run that goes on for ever", () => {
     expect(await stepOf(page)).toBe(31);
   });
 
-  test("or stays as it is, and then the last step is the last", async () => {
+  test("ends at its last step if it stutters", async () => {
     const page = await open("stop.html");
     expect(await page.getByText("stutters forever").isVisible()).toBe(true);
     expect(await page.locator(".ending-back").count()).toBe(0);

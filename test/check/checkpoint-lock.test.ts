@@ -31,7 +31,7 @@ function leaveLock(different: object, silentSeconds = 0): void {
 /** The number of a process that has ended. */
 const ENDED = spawnSync(process.execPath, ["--version"]).pid;
 
-test("one at a time, which is named; then the directory is free, and removed if nothing is in it", () => {
+test("a lock has one holder, which is named; its release removes an empty directory", () => {
   const release = lockCheckpoint(kept);
   expect(() => lockCheckpoint(kept)).toThrow(
     // Only Linux says when a process was started. Elsewhere another process may have got the number.
@@ -47,12 +47,15 @@ test("the lock of a killed process is taken over at once", () => {
   expect(existsSync(lock)).toBe(false);
 });
 
-test.runIf(process.platform === "linux")("also where another process has come to have its number", () => {
-  leaveLock({ started: "1" });
-  lockCheckpoint(kept)();
-});
+test.runIf(process.platform === "linux")(
+  "a stale lock is taken over even if another process has reused its process id",
+  () => {
+    leaveLock({ started: "1" });
+    lockCheckpoint(kept)();
+  },
+);
 
-test("of another machine or container it cannot be known: the file to remove is named, and a minute is waited", () => {
+test("a lock from another machine or container counts for a minute, and the error names its file", () => {
   const elsewhere = { pid: ENDED, host: "builder-7", place: "builder-7" };
   leaveLock(elsewhere, 20);
   expect(() => lockCheckpoint(kept)).toThrow(

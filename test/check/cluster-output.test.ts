@@ -7,7 +7,7 @@ import { ROOT, Scratch } from "../cli/binary.ts";
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-test("what a spec writes to standard output does not get between the frames", () => {
+test("a spec's standard output does not corrupt the frames", () => {
   scratch.write("job.json", JSON.stringify({ parameters: {}, options: {}, environment: [], copies: [] }));
   scratch.write(
     "spec.mjs",

@@ -37,7 +37,7 @@ const WARM: Tasks = { partitions: 2, blockStates: 50, isWarm: true };
 /** Larger state spaces are left out. */
 const STATES_MAX = 1000;
 
-describe("what a check has not read yet in a process that begins in the middle", () => {
+describe("a process that starts in the middle of a search learns the reads of its checks", () => {
   test.each([
     ["an invariant", false, "Small"],
     ["a step property", true, "Grows"],
@@ -60,7 +60,7 @@ test.each(["invariant", "budget", "step"] as const)(
   },
 );
 
-test("random specs, with and without symmetry, ending at the first violation and going on", {
+test("random specs agree, with and without symmetry and --continue", {
   timeout: 600_000,
 }, async () => {
   await fc.assert(

@@ -83,7 +83,7 @@ export default defineSpec({
     expect(check(pathToFileURL(path).href).file).toBe(path);
   });
 
-  test("places are lines of the file in which something was declared", () => {
+  test("locations are lines of the declaring file", () => {
     const described = JSON.parse(dscheck(["describe", path, "--format", "json"]).stdout) as Description;
     expect(described.location).toMatchObject({ file: path, line: 7 });
     expect(described.actions[0]!.location).toMatchObject({
@@ -137,7 +137,7 @@ describe("temporary files", () => {
     scratch.write("tmp/.keep", "");
   });
 
-  test("are removed when all is well", () => {
+  test("are removed after a pass", () => {
     run("test/fixtures/ten.ts");
     expect(left()).toEqual([".keep"]);
   });

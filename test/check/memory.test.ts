@@ -16,9 +16,9 @@ function limitWith(files: Record<string, string>): number {
   return memoryLimitBytes(32 * GiB, scratch.directory);
 }
 
-test("without control groups it is the machine's", () => expect(limitWith({})).toBe(32 * GiB));
+test("without control groups, the limit is the machine's memory", () => expect(limitWith({})).toBe(32 * GiB));
 
-test("version 2: the least of the group's and those around it", () => {
+test("cgroup v2: the lowest limit of the group and its ancestors counts", () => {
   const files = {
     "proc/self/cgroup": "0::/user.slice/job\n",
     "sys/fs/cgroup/user.slice/job/memory.max": "max\n",
@@ -28,12 +28,12 @@ test("version 2: the least of the group's and those around it", () => {
   expect(limitWith(files)).toBe(8 * GiB);
 });
 
-test("version 2 in a container, which sees its own group as the root", () =>
+test("cgroup v2 works in a container, which sees its own group as the root", () =>
   expect(limitWith({ "proc/self/cgroup": "0::/\n", "sys/fs/cgroup/memory.max": `${2 * GiB}\n` })).toBe(
     2 * GiB,
   ));
 
-test("version 1, also where the path is the host's", () => {
+test("cgroup v1 works, also if the path is the host's", () => {
   const files = {
     "proc/self/cgroup": "12:cpu,cpuacct:/docker/ab\n4:memory:/docker/ab\n",
     "sys/fs/cgroup/memory/memory.limit_in_bytes": `${3 * GiB}\n`,
@@ -41,7 +41,7 @@ test("version 1, also where the path is the host's", () => {
   expect(limitWith(files)).toBe(3 * GiB);
 });
 
-test("no limit is no limit", () => {
+test("an unlimited control group gets the machine's memory", () => {
   expect(limitWith({ "proc/self/cgroup": "0::/\n", "sys/fs/cgroup/memory.max": "max\n" })).toBe(32 * GiB);
   expect(
     limitWith({
@@ -51,7 +51,7 @@ test("no limit is no limit", () => {
   ).toBe(32 * GiB);
 });
 
-test("the processors of a container are what its groups allow, rounded down, and one at least", () => {
+test("a container's number of processors is its quota, rounded down, and at least one", () => {
   const countWith = (files: Record<string, string>): number => {
     for (const [name, text] of Object.entries(files)) scratch.write(name, text);
     return processorCount(64, scratch.directory);
@@ -69,7 +69,7 @@ test("the processors of a container are what its groups allow, rounded down, and
   expect(countWith({ "sys/fs/cgroup/cpu/cpu.cfs_quota_us": "300000\n" })).toBe(3);
 });
 
-test("amounts", () => {
+test("amounts of memory are parsed", () => {
   const of = (text: string): number | null => parseMemory(text, 8 * GiB);
   expect(["4GiB", "512MiB", "1.5gib", "75%", "123456", "10 KiB", "1e3"].map(of)).toEqual([
     4 * GiB,

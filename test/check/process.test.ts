@@ -14,7 +14,7 @@ const ENABLED = "/sys/kernel/mm/transparent_hugepage/enabled";
 const isAskedFor = existsSync(ENABLED) && readFileSync(ENABLED, "utf8").includes("[madvise]");
 
 describe("huge pages", () => {
-  test.runIf(isAskedFor && withHugePages({}) !== null)("are asked for beside what else is", () => {
+  test.runIf(isAskedFor && withHugePages({}) !== null)("are added to the existing tunables", () => {
     const name = "GLIBC_TUNABLES";
     expect(withHugePages({ A: "1" })).toEqual({ A: "1", [name]: "glibc.malloc.hugetlb=1" });
     expect(withHugePages({ [name]: "glibc.malloc.check=1" })).toEqual({
@@ -22,19 +22,22 @@ describe("huge pages", () => {
     });
   });
 
-  test("are not asked for again, nor against what the user said", () => {
+  test("are not requested twice, or against the user's setting", () => {
     for (const value of ["1", "0"])
       expect(withHugePages({ GLIBC_TUNABLES: `glibc.malloc.hugetlb=${value}` })).toBeNull();
   });
 
-  test.each([{}, { GLIBC_TUNABLES: "glibc.malloc.check=1", A: "1" }])("%j is hidden again", (given) => {
-    const environment = withHugePages(given) ?? { ...given };
-    hideHugePages(environment);
-    expect(environment).toEqual(given);
-  });
+  test.each([{}, { GLIBC_TUNABLES: "glibc.malloc.check=1", A: "1" }])(
+    "the environment %j is restored afterwards",
+    (given) => {
+      const environment = withHugePages(given) ?? { ...given };
+      hideHugePages(environment);
+      expect(environment).toEqual(given);
+    },
+  );
 
   test.runIf(isAskedFor && withHugePages({}) !== null)(
-    "a search has them, and its spec does not see how",
+    "a search uses them, and its spec does not see the setting",
     () => {
       const text = specText({
         before: `import { readFileSync } from "node:fs";

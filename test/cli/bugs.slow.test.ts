@@ -72,7 +72,7 @@ describe("dscheck bugs", () => {
     expect(dscheck(["bugs", "--verbose"]).stdout).toContain("DiskIsMemory, 16 steps");
   });
 
-  test("says that there is none, and is no success then", () => {
+  test("reports that nothing matches, and fails", () => {
     const { code, stdout } = dscheck(["bugs", "quantum"]);
     expect(code).toBe(1);
     expect(stdout).toBe(
@@ -82,7 +82,7 @@ describe("dscheck bugs", () => {
 });
 
 describe("dscheck reproduce", () => {
-  test("shows the trace of each run, and that what is repaired holds", () => {
+  test("shows the trace of each run, and that the repair holds", () => {
     const scratch = new Scratch();
     const page = join(scratch.directory, "bug.html");
     try {
@@ -107,7 +107,7 @@ describe("dscheck reproduce", () => {
     });
   });
 
-  test("an id that is unknown, and none", () => {
+  test("refuses an unknown or missing id", () => {
     expect(dscheck(["reproduce", "mallory-12"])).toMatchObject({
       code: 151,
       stderr: "dscheck: unknown bug mallory-12; did you mean mallory-11?\n",

@@ -128,7 +128,7 @@ test("properties that were not decided as they should are reported as such", () 
   ]);
 });
 
-test("places are lines of the spec's file", () => {
+test("locations are lines of the spec's file", () => {
   const { violations } = json([COUNTERS, "--set", "bug=invariant"]);
   const lines = readFileSync(COUNTERS, "utf8").split("\n");
   const { file, line } = violations[0]!.location!;
@@ -203,7 +203,7 @@ describe("output", () => {
   });
 });
 
-test("the same for every number of workers, from run to run", () => {
+test("is the same in every run, with any number of workers", () => {
   for (const words of [
     [COUNTERS, "--nodes", "3", "--set", "limit=3", "--faults", "crash=1"],
     [COUNTERS, "--set", "bug=invariant", "--continue"],

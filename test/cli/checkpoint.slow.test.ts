@@ -89,7 +89,7 @@ describe("a search that is killed at any moment", () => {
       ? [["finds it in Raft", ["raft.ts", "--set", "bug=log-not-checked-on-vote"], 12] as const]
       : []),
   ] as const)(
-    "%s as if it had not been",
+    "%s like an uninterrupted one",
     { timeout: 60_000 + KILLS * 20_000 },
     async (_, [file, ...options], code) => {
       const words = [join(ROOT_SPECS, file), ...options];
@@ -158,7 +158,7 @@ describe("the command", () => {
   const run = (...words: string[]): Ran => dscheck(words, scratch.directory);
   const states = (): number => JSON.parse(readFileSync(join(kept, "checkpoint.json"), "utf8")).states;
 
-  test.each(["--checkpoint", "--disk"])("with %s and --continue goes on after a violation", (option) => {
+  test.each(["--checkpoint", "--disk"])("with %s and --continue continues after a violation", (option) => {
     scratch.write(
       "counter.ts",
       COUNTER.replace("2_000);", '20); m.invariant("Late", (s) => s.get(count) < 150);'),
@@ -181,7 +181,7 @@ describe("the command", () => {
     expect(existsSync(kept)).toBe(false);
   });
 
-  test("refuses what belongs to another search, and says why", () => {
+  test("refuses a checkpoint of another search, and says why", () => {
     scratch.write("counter.ts", COUNTER);
     run("counter.ts", "--checkpoint", "kept", "--max-states", "100", "--set", "limit=500");
     const again = run("counter.ts", "--checkpoint", "kept");
@@ -214,7 +214,7 @@ describe("the command", () => {
     ["a helper in another file", "helper.ts", "50", "51"],
     ["data", "data.json", '"none"', '"file:b"'],
     ["the default of a parameter", "spec.ts", "default: 1", "default: 2"],
-  ])("refuses to go on when %s is different", (_, file, before, after) => {
+  ])("refuses to continue when %s is different", (_, file, before, after) => {
     const files: Record<string, string> = { "spec.ts": NAMES, "helper.ts": HELPER, "data.json": DATA };
     for (const [name, text] of Object.entries(files)) scratch.write(name, text);
     const first = run("spec.ts", "--checkpoint", "kept", "--max-states", "10");
@@ -231,7 +231,7 @@ describe("the command", () => {
     expect(run("resume", "kept", "--quiet").code).toBe(0);
   });
 
-  test("continues when only comments and blanks are different, and the directory", () => {
+  test("continues if only comments, white space and the directory differ", () => {
     const files = { "spec.ts": NAMES, "helper.ts": HELPER, "data.json": DATA };
     for (const [name, text] of Object.entries(files)) scratch.write(name, text);
     run("spec.ts", "--checkpoint", "kept", "--max-states", "10");
@@ -242,7 +242,7 @@ describe("the command", () => {
     expect(resumed.code).toBe(0);
   });
 
-  test("refuses to continue when an environment variable is different that the spec asks for", () => {
+  test("refuses to continue if the spec reads an environment variable that has changed", () => {
     scratch.write(
       "spec.ts",
       COUNTER.replace(
@@ -341,7 +341,7 @@ describe("the command", () => {
     expect(stderr).toContain(message);
   });
 
-  test("leaves nothing behind where there is nothing to keep", () => {
+  test("leaves no files if there is nothing to save", () => {
     scratch.write("counter.ts", COUNTER);
     expect(run("counter.ts", "--checkpoint", "kept", "--set", "limits=1").code).toBe(151);
     expect(existsSync(kept)).toBe(false);
@@ -350,7 +350,7 @@ describe("the command", () => {
     expect(existsSync(kept)).toBe(false);
   });
 
-  test("says where there is nothing to continue with", () => {
+  test("reports a directory without a checkpoint", () => {
     expect(run("resume", "kept").stderr).toContain("kept: there is no checkpoint");
     expect(run("resume").stderr).toContain(
       "no directory given; run dscheck resume DIR, where DIR is the --checkpoint directory",
@@ -358,7 +358,7 @@ describe("the command", () => {
   });
 });
 
-test("a program keeps a search and continues with it, with the same options", () => {
+test("a program saves a search, and resumes it with the same options", () => {
   scratch.write("counter.ts", COUNTER);
   const program = scratch.write(
     "program.mjs",

@@ -34,7 +34,7 @@ describe("the action, more than once in a workflow", () => {
     return runs[0].automationDetails.id;
   };
 
-  test("jobs of a matrix have caches, reports and categories of their own, the first the plain ones", () => {
+  test("each job of a matrix has its own cache, reports and category, and the first has the default names", () => {
     const found = [0, 1, 2].map((index) => {
       const ran = runAction({ "upload-sarif": "true" }, { directory, index });
       return [...wordsOf(ran), category("dscheck-report/results.sarif")];
@@ -47,7 +47,7 @@ describe("the action, more than once in a workflow", () => {
     ]);
   });
 
-  test("so have two configurations in one job", () => {
+  test("two configurations in one job have separate ones too", () => {
     const environment = {};
     const found = ["", "specs/dscheck.config.ts"].map((file) => {
       const ran = runAction({ config: file }, { directory, environment });
@@ -90,7 +90,7 @@ describe("the action, more than once in a workflow", () => {
     expect(runAction(inputs, { directory }).stdout).toBe("run ci --fail-fast --cache kept *\n");
   });
 
-  test("findings are uploaded only if every check has come to its end, as others would count as repaired", () => {
+  test("findings are uploaded only if every check has finished, because missing ones would count as repaired", () => {
     const bad = '{ spec: "specs/bad.ts" },';
     repository.write("dscheck.config.ts", config("").replace("checks: [", `checks: [${bad}`));
     const uploads = (words: string): boolean => {
@@ -136,14 +136,14 @@ describe("the cache of results", () => {
   const cached = (words: readonly string[] = []): boolean[] =>
     repository.checks(words).map((one) => one.cached);
 
-  test("answers for what is unchanged, with the same result", () => {
+  test("gives the same result for an unchanged check", () => {
     const first = repository.checks();
     expect(first.map((one) => one.cached)).toEqual([false, false]);
     const second = repository.checks();
     expect(second).toEqual(first.map((one) => ({ ...one, cached: true })));
   });
 
-  test("does not answer when an imported file, a parameter or an option has changed", () => {
+  test("is not used when an imported file, a parameter or an option has changed", () => {
     repository.write("specs/limits.ts", "export const LIMIT = 3;\n");
     expect(cached()).toEqual([true, false]);
     expect(cached()).toEqual([true, true]);
@@ -155,7 +155,7 @@ describe("the cache of results", () => {
     expect(cached()).toEqual([true, true]);
   });
 
-  test("does not answer when an environment variable has changed that the spec asks for, nor where files may be read", () => {
+  test("is not used if the spec reads a changed environment variable, or may read files", () => {
     repository.write("specs/limits.ts", "export const LIMIT = Number(process.env.LIMIT ?? 2);\n");
     const verdicts = (environment: NodeJS.ProcessEnv): unknown[] => {
       const { stdout } = repository.ci(["--format", "json"], environment);
@@ -180,7 +180,7 @@ describe("the cache of results", () => {
   test.each([
     'process.loadEnvFile("limit.env");\nexport const LIMIT = Number(process.env.FILE_LIMIT);',
     'export const LIMIT = Number(process.getBuiltinModule("fs").readFileSync("limit.env", "utf8").at(-1));',
-  ])("does not answer for a spec that reads a file through process: %s", (code) => {
+  ])("is not used for a spec that reads a file through process: %s", (code) => {
     repository.write("specs/limits.ts", code);
     const verdicts = [2, 1].map((limit) => {
       repository.write("limit.env", `FILE_LIMIT=${limit}`);
@@ -210,7 +210,7 @@ describe("the cache of results", () => {
     repository.write("specs/limits.ts", "export const LIMIT = 3;\n");
   });
 
-  test("does not answer to another version of dscheck, or to another build of it", () => {
+  test("is not used by another version or build of dscheck", () => {
     const copy = join(scratch.directory, "copy");
     for (const name of ["bin", "dist", "package.json"])
       cpSync(join(ROOT, name), join(copy, name), { recursive: true });
@@ -236,7 +236,7 @@ describe("the cache of results", () => {
     expect(run()).toEqual([false, false]);
   });
 
-  test("a damaged entry is not used, and said to be damaged", () => {
+  test("a damaged entry is not used, and is reported", () => {
     const [first] = repository.checks();
     const file = `node_modules/.cache/dscheck/${first!.key}.json`;
     repository.write(file, repository.read(file).replace('"distinct":2', '"distinct":3'));
@@ -254,7 +254,7 @@ describe("the cache of results", () => {
     expect(repository.ci(["--no-cache", "--cache", "x"])).toMatchObject({ code: 151 });
   });
 
-  test("what a limit, an interrupt or an error ended is no lasting result", () => {
+  test("a search that a limit, an interrupt or an error has ended is not cached", () => {
     const failed = failedInput({
       version: "1",
       file: "x.ts",
@@ -309,7 +309,7 @@ describe("with a base", () => {
     repository.write("specs/limits.ts", "export const LIMIT = 5;\n");
   });
 
-  test("what is unchanged runs if its result is not known", () => {
+  test("an unchanged check runs if it has no cached result", () => {
     const found = repository.checks(["--base", "main", "--cache", "empty"]);
     expect(found.map(({ changed, cached, verdict }) => ({ changed, cached, verdict }))).toEqual([
       { changed: false, cached: false, verdict: "holds" },
@@ -317,7 +317,7 @@ describe("with a base", () => {
     ]);
   });
 
-  test("--changed-only leaves it out, which is said and no pass", () => {
+  test("--changed-only skips an unchanged check, and reports it as not run", () => {
     const ran = repository.ci(["--base", "main", "--changed-only", "--no-cache"]);
     expect(ran.code).toBe(0);
     expect(ran.stdout).toContain("not run specs/light.ts    --changed-only: this check is unchanged");
@@ -327,14 +327,14 @@ describe("with a base", () => {
     );
   });
 
-  test("a configuration that differs there counts as a change of the check", () => {
+  test("a configuration that differs from the base counts as a change of the check", () => {
     repository.write("dscheck.config.ts", config(", expect: 'holds', parameters: { most: 1 }"));
     repository.write("specs/limits.ts", "export const LIMIT = 2;\n");
     expect(repository.checks(["--base", "main"]).map(({ changed }) => changed)).toEqual([false, true]);
     repository.write("dscheck.config.ts", config(""));
   });
 
-  test("other counts, allowances or budgets than there are a change, so that --changed-only does not leave them out", () => {
+  test("changed counts, allowances or budgets make --changed-only run the check", () => {
     const words = ["--base", "main", "--changed-only", "--no-cache"];
     repository.write("dscheck.config.ts", config("").replace("distinct: 2", "distinct: 3"));
     expect(repository.ci(words)).toMatchObject({
@@ -348,7 +348,7 @@ describe("with a base", () => {
     repository.write("dscheck.config.ts", config(""));
   });
 
-  test("where git refuses the repository of another user, it is said what to do, and not that the base is missing", () => {
+  test("if git refuses another user's repository, the error gives the remedy, and does not blame the base", () => {
     // Git's own tests make it refuse so.
     const environment = { GIT_TEST_ASSUME_DIFFERENT_OWNER: "1" };
     const remedy = `git refuses to use the repository because another user owns it; run: git config --global --add safe.directory ${repository.directory}`;
@@ -362,7 +362,7 @@ describe("with a base", () => {
     });
   });
 
-  test("a base that does not exist is refused; one from the environment is reported, and all has changed", () => {
+  test("a base that does not exist is refused; one from the environment is reported, and every check counts as changed", () => {
     expect(repository.ci(["--base", "nowhere"])).toMatchObject({
       code: 151,
       stderr: expect.stringContaining("--base nowhere: there is no such revision"),

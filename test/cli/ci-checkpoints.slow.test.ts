@@ -126,8 +126,8 @@ function begin(): number {
   }
 }
 
-describe("a check that its budget ends", { timeout: 300_000 }, () => {
-  test("is no pass, and continues in the next run until it ends as one that was let alone", () => {
+describe("a check that reaches its time limit", { timeout: 300_000 }, () => {
+  test("is no pass, and later runs continue it to the result of an uninterrupted search", () => {
     write("slow.ts", slow("true", LIMIT));
     const runs = [advance()];
     while (runs.at(-1)!.check.verdict === "stopped") runs.push(advance());
@@ -157,7 +157,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(whole.states).toMatchObject({ distinct: LIMIT + 1, depth: LIMIT });
   });
 
-  test("begins anew when the spec has changed, and finds what the search from before had passed", () => {
+  test("restarts after the spec has changed, and finds a violation in the states that it had passed", () => {
     const states = begin();
     write("slow.ts", slow("s.get(count) < 5"));
     write("dscheck.config.ts", config(""));
@@ -169,7 +169,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(kept()).toEqual([]);
   });
 
-  test("begins anew when what was kept is damaged, or dscheck was corrected since", () => {
+  test("restarts if its checkpoint is damaged, or a later correction affects it", () => {
     begin();
     const [words] = readdirSync(kept()[0]!).filter((name) => name.endsWith(".bin"));
     truncateSync(join(kept()[0]!, words!), 100);
@@ -210,7 +210,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(ci()).toMatchObject({ stderr: "", check: { statesBefore: states } });
   });
 
-  test("is forgotten, with a line, when the configuration has other parameters", () => {
+  test("is discarded, with a message, when the configuration has other parameters", () => {
     begin();
     write("dscheck.config.ts", config("parameters: { limit: 3 }"));
     const other = ci();
@@ -221,7 +221,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(kept()).toEqual([]);
   });
 
-  test("of a change does not touch that of its base, and each continues with its own", () => {
+  test("has separate checkpoints for a change and its base", () => {
     const git = (...words: string[]): void => {
       const named = ["-c", "user.name=Test", "-c", "user.email=test@example.org", ...words];
       expect(spawnSync("git", named, { cwd: directory }).status).toBe(0);
@@ -240,7 +240,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(ci("--base", "main").check.statesBefore).toBe(states);
   });
 
-  test("begins anew and keeps nothing while another process continues with it", async () => {
+  test("restarts and saves nothing while another process uses its checkpoint", async () => {
     begin();
     write("dscheck.config.ts", config("maxSeconds: 60"));
     const lock = join(kept()[0]!, "checkpoint.lock");
@@ -259,7 +259,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
   });
 });
 
-test("--max-seconds is for all checks together; one that there was no time for is no pass", () => {
+test("--max-seconds covers all checks together, and a check that gets no time is no pass", () => {
   write("dscheck.config.ts", config("").replace("],", ", { spec: 'slow.ts', parameters: { limit: 1 } }],"));
   const ran = dscheck(["ci", "--max-seconds", "2", ...CACHE], directory, OUTSIDE);
   expect(ran.code).toBe(1);

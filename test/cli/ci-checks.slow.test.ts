@@ -12,7 +12,7 @@ afterAll(() => scratch.remove());
 describe("a run", () => {
   const repository = new Repository(scratch, "runs");
 
-  test("goes on after a check that fails, unless --fail-fast is given", () => {
+  test("continues after a check that fails, unless --fail-fast is given", () => {
     repository.write("dscheck.config.ts", config("").replace("distinct: 2", "distinct: 3"));
     const all = repository.ci();
     expect(all.code).toBe(1);
@@ -29,7 +29,7 @@ describe("a run", () => {
     expect(repository.ci()).toMatchObject({ code: 0, stderr: "" });
   });
 
-  test("the trace of a check that is as expected is not taken for that of one that failed", () => {
+  test("the trace of an expected violation is not mistaken for that of a failed check", () => {
     repository.write("specs/bad.ts", BAD);
     const first = `{ spec: "${join(repository.directory, "specs/bad.ts")}", expect: "violated:BelowLimit" },`;
     const text = config("").replace("checks: [", `checks: [${first}`);
@@ -74,12 +74,12 @@ describe("a run", () => {
     repository.write("specs/counter.ts", GOOD);
   });
 
-  test("it begins with how much it will check", () => {
+  test("the log begins with the number of checks", () => {
     repository.write("dscheck.config.ts", config(""));
     expect(repository.ci().stdout).toMatch(/^2 checks in dscheck\.config\.ts\nok {6}specs\/light\.ts +holds/);
   });
 
-  test("an interrupt ends it with 130, and what did not run is said", async () => {
+  test("an interrupt gives 130, and the log names the checks that did not run", async () => {
     repository.write(
       "specs/counter.ts",
       GOOD.replace("s.get(count) < p.most", "true").replace("<= LIMIT", ">= 0"),
@@ -150,14 +150,14 @@ describe("a check that holds must have covered its spec", () => {
     ]);
   });
 
-  test("unless the configuration allows them by name; then they are not reported", () => {
+  test("they pass without a report if the configuration allows them by name", () => {
     const ran = ci(`${properties}, allow: { neverEnabled: ["Jump"], vacuous: ["NothingLost"] }`);
     expect(ran).toMatchObject({ code: 0, stderr: "" });
     expect(ran.stdout).not.toMatch(/::(error|notice)|never|vacuous/);
     expect(ran.stdout.match(/^::.*/gm)).toEqual([expect.stringContaining("covers the property Off")]);
   });
 
-  test("an allowance that is no longer needed is reported, and fails nothing", () => {
+  test("an unneeded allowance is reported, and fails nothing", () => {
     const ran = ci(`properties: ["On"], allow: { neverEnabled: ["Jump", "Switch"] }`);
     expect(ran.code).toBe(0);
     expect(ran.stdout).toContain(
@@ -189,7 +189,7 @@ describe("a check that holds must have covered its spec", () => {
   });
 });
 
-describe("a configuration that is wrong is said in one line with its place", () => {
+describe("a wrong configuration is reported in one line with its location", () => {
   const repository = new Repository(scratch, "wrong");
   const said = (text: string, words: readonly string[] = []): string => {
     repository.write("dscheck.config.ts", text);
@@ -220,7 +220,7 @@ describe("a configuration that is wrong is said in one line with its place", () 
     expect(said(text)).toContain(expected);
   });
 
-  test("names and values that a spec does not have are said before anything runs, for each check", () => {
+  test("names and values that a spec does not have are reported before anything runs, for each check", () => {
     const more = `{ spec: "specs/light.ts", properties: ["Of"] }, { spec: "specs/light.ts", expect: "violated:Onn" },`;
     repository.write("dscheck.config.ts", config(", parameters: { mast: 1 }").replace("],", `${more}],`));
     repository.write("dscheck-report/junit.xml", "of an earlier run");
@@ -249,7 +249,7 @@ describe("a configuration that is wrong is said in one line with its place", () 
     repository.write("specs/light.ts", LIGHT);
   });
 
-  test("a file that is not there", () => {
+  test("a missing file", () => {
     expect(said(config(""), ["--config", "other.ts"])).toContain(
       "150 dscheck: --config other.ts: there is no such",
     );

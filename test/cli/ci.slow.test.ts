@@ -115,7 +115,7 @@ describe.skipIf(NO_SHELL_SCRIPTS)("the action, on a pull request that breaks a s
     ]);
   });
 
-  test("what the change does not touch comes from the cache, and is said to", () => {
+  test("an unchanged check comes from the cache, and the log says so", () => {
     expect(bad.stdout).toMatch(/ok {6}specs\/light.ts +holds +2 states +cached\n/);
     expect(bad.stdout).toMatch(
       /FAILED {2}specs\/counter.ts\n {10}violated, 4 states, [\d.]+ s\n {10}changed since the base revision\n/,

@@ -45,7 +45,7 @@ For TLA+ specs, see node_modules/dscheck/docs/language/TLA.md.
   });
 });
 
-test("--checkpoint keeps a search that stops at a limit, resume goes on with it and removes it in the end", () => {
+test("--checkpoint saves a search that stops at a limit, and resume finishes and removes it", () => {
   scratch.write("counter.ts", COUNTER);
   const kept = at("kept");
   const states = (): number => JSON.parse(readFileSync(join(kept, "checkpoint.json"), "utf8")).states;

@@ -231,7 +231,7 @@ describe("many logs in one command", () => {
   });
 });
 
-describe("a spec means what it means in a check, but for its limits", () => {
+describe("a spec has the same meaning as in a check, except for its bounds", () => {
   scratch.write(
     "store/spec.ts",
     `import { defineSpec } from "dscheck";
@@ -350,21 +350,24 @@ test("--merge trusts no clock, unless --skew says how far", () => {
 test.each([
   ["a mismatch", 16],
   ["an interrupt", 130],
-])("- tells a violation while its input is open, and ends at %s", async (_, code) => {
-  const child = spawn(process.execPath, [BINARY, "conform", "-", "--map", "map.ts", "spec.ts"], {
-    cwd: scratch.directory,
-    env: cleanEnvironment(),
-  });
-  child.stdin.write(`${ROUND}${logText("steal n2")}["o`);
-  expect(String(await once(child.stderr, "data"))).toContain("line 5 violates OneHolder");
-  if (code === 16) child.stdin.write('ff"]\n');
-  else child.kill("SIGINT");
-  expect((await once(child, "exit"))[0]).toBe(code);
-});
+])(
+  "standard input: a violation is reported while the input is open, and the command ends at %s",
+  async (_, code) => {
+    const child = spawn(process.execPath, [BINARY, "conform", "-", "--map", "map.ts", "spec.ts"], {
+      cwd: scratch.directory,
+      env: cleanEnvironment(),
+    });
+    child.stdin.write(`${ROUND}${logText("steal n2")}["o`);
+    expect(String(await once(child.stderr, "data"))).toContain("line 5 violates OneHolder");
+    if (code === 16) child.stdin.write('ff"]\n');
+    else child.kill("SIGINT");
+    expect((await once(child, "exit"))[0]).toBe(code);
+  },
+);
 
 scratch.write("good.log", ROUND);
 
-test("--merge names the machine with the wrong message before one that waits, and tells of a violation on the way", () => {
+test("--merge names the machine with the wrong message before one that waits, and reports a violation on the way", () => {
   scratch.write("both.log", logText('pass n1; steal n1; take n1; steal n2; take n2 {"count":9}'));
   expect(reportOf("both.log --map map.ts --merge").logs).toMatchObject([
     { mismatches: [{ line: 5 }, { line: 3 }], notes: [expect.stringContaining("violates OneHolder")] },
@@ -401,7 +404,7 @@ test("an error of the spec hides neither other arguments, nor a violation that c
   expect(logs).toMatchObject([conforms(1), { verdict: "violated" }]);
 });
 
-test("a log may be a pipe with a name", () => {
+test("a log may be a named pipe", () => {
   const script = '"$0" "$1" conform <(cat good.log) --map map.ts spec.ts';
   const options = { cwd: scratch.directory, env: cleanEnvironment(), encoding: "utf8" } as const;
   expect(execFileSync("bash", ["-c", script, process.execPath, BINARY], options)).toMatch(

@@ -123,7 +123,7 @@ test("faults, networks and budgets", () => {
   );
 });
 
-test("a line of another file than the spec's is told with the file", () => {
+test("a line outside the spec's file is printed with its file name", () => {
   const { stdout } = dscheck(["describe", "specs/raft.ts", "--faults", "restart=1"]);
   expect(stdout).toMatch(/\n {2}Restart\(i\) +fault, line \d+\n/);
   expect(stdout).toMatch(/\n {2}ElectionSafety\(i, j\) +invariant, specs\/raft\/properties\.ts:\d+: /);

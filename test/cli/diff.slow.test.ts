@@ -47,7 +47,7 @@ function stable(text: string): string {
     .replaceAll(/dscheck \d[\d.]*/g, "dscheck VERSION");
 }
 
-describe("the same", () => {
+describe("equal versions", () => {
   test("a spec has the behaviours of itself, also with symmetric ids", () => {
     const { code, stdout } = diff([COUNTERS, COUNTERS]);
     expect(code).toBe(0);
@@ -96,7 +96,7 @@ export default defineSpec({
   });
 });
 
-describe("the same verdicts by another text", () => {
+describe("changed code with the same verdicts", () => {
   const SPEC = `import { defineSpec, integer } from "dscheck";
 import { few } from "./few.ts";
 const isShut = (state: string): boolean => state === "closed";
@@ -168,7 +168,7 @@ export default defineSpec({
   });
 });
 
-describe("different", () => {
+describe("different versions", () => {
   const BROKEN = scratch.write(
     "broken.ts",
     door({
@@ -224,7 +224,7 @@ describe("different", () => {
     expect(report.behaviours.newNotOld.trace.map(({ action }) => action)).toEqual([null, "Open", "Mend"]);
   });
 
-  test("what is not observed is no difference of behaviours, and is shown in the trace without a mark", () => {
+  test("an unobserved step is no difference, and appears in the trace without a mark", () => {
     expect(json([DOOR, BROKEN, "--observe", "action:Open"]).behaviours).toMatchObject({
       newNotOld: { outcome: "none" },
       oldNotNew: { outcome: "none" },
@@ -327,8 +327,8 @@ export default defineSpec({
   });
 });
 
-describe("limits are no answers", () => {
-  test("of states: undecided both ways, unless a difference is nearer than the limit", () => {
+describe("a limit gives no verdict", () => {
+  test("a limit on states leaves both directions undecided, unless a difference comes first", () => {
     expect(json([COUNTERS, COUNTERS, "--max-states", "5"])).toMatchObject({
       same: null,
       exitCode: 152,
@@ -345,7 +345,7 @@ describe("limits are no answers", () => {
     });
   });
 
-  test("of pairs, and the text names direction and limit", () => {
+  test("a limit on pairs is named, with its direction", () => {
     const { code, stdout } = diff([COUNTERS, COUNTERS, "--max-pairs", "5"]);
     expect(code).toBe(152);
     expect(stdout.replaceAll("\n", " ")).toContain(
@@ -389,7 +389,7 @@ describe("parameters", () => {
     expect(report.behaviours.newNotOld.observed).toEqual(["Knock", "Knock"]);
   });
 
-  test("a value for both must mean something to both", () => {
+  test("a value for both versions must be valid in both", () => {
     const { code, stderr } = diff([ONE, MORE, "--set", "loud=1"]);
     expect(code).toBe(151);
     expect(stable(stderr)).toBe(
@@ -474,7 +474,7 @@ describe("against a git revision", () => {
       "diff needs two specs, or one spec and --base REVISION",
       repository,
     ],
-  ])("%s is said in one line", (_, words, message, cwd) => {
+  ])("%s is reported in one line", (_, words, message, cwd) => {
     scratch.write("repository/specs/late.ts", door());
     const { code, stdout, stderr } = diff(words, cwd);
     expect([code, stdout]).toEqual([151, ""]);

@@ -75,7 +75,7 @@ describe("refused, in one line, with nothing written", () => {
     expect(existsSync(target)).toBe(false);
   });
 
-  test("a place that is none", () => {
+  test("an invalid output path", () => {
     const nowhere = join(file("nowhere"), "graph.dot");
     expect(dscheck(["test/fixtures/ten.ts", "--dump-graph", nowhere])).toMatchObject({
       code: 151,
@@ -118,7 +118,7 @@ export default defineSpec({
     m.action("Tell", {}, (s) => s.record(seen, 1));`,
     ],
     ["a final test", 76, `m.final("End", () => { throw new Error("boo"); });`],
-  ])("a spec of which no state can be blamed for what throws: %s", (_, code, declarations) => {
+  ])("a spec that throws outside any state: %s", (_, code, declarations) => {
     const target = file("throws.dot");
     const spec = scratch.write(
       "throws.ts",
@@ -165,7 +165,7 @@ export default defineSpec({
     expect(existsSync(target)).toBe(true);
   });
 
-  test("and reports for CI tell of it", () => {
+  test("the reports for CI have the refusal", () => {
     const junit = file("junit.xml");
     dscheck([TOO_LARGE, "--dump-graph", file("large.dot"), "--report", `junit=${junit}`]);
     expect(readFileSync(junit, "utf8")).toContain("has more than 2,000 states");

@@ -29,7 +29,7 @@ describe("when standard output has no reader", () => {
     expect(shell(`$DSCHECK ${words} 2> ${scratch.directory}/err | true`)).toMatchObject({ code });
   });
 
-  test("a command with more to say ends as by SIGPIPE", () => {
+  test("a command with further output ends as if by SIGPIPE", () => {
     expect(shell("$DSCHECK suite | head -1")).toEqual({ code: 141, stderr: "" });
   });
 });
@@ -83,7 +83,7 @@ describe("a spec that ends the process", () => {
 test.each([
   ["a promise that nobody handles", 'Promise.reject(new Error("lost"));', "Error: lost"],
   ["a timer", 'setTimeout(() => { throw new Error("late"); });', "Error: late"],
-])("%s of a spec that throws is told of the spec, with the line", (_, before, message) => {
+])("%s of a spec that throws blames the spec, with its line", (_, before, message) => {
   const slow =
     'm.action("Slow", {}, (s) => { for (const end = Date.now() + 50; Date.now() < end; ); return s; });';
   const path = scratch.write("late.ts", specText({ before, model: slow }));
@@ -127,7 +127,7 @@ test("a report is not written over the spec", () => {
   expect(readFileSync(path, "utf8")).toBe(text);
 });
 
-test("the command that shows a run again takes a file that begins with a dash for a file", () => {
+test("the printed command does not turn a file that begins with a dash into an option", () => {
   scratch.write("-x.ts", specText({ model: 'm.invariant("Off", (s) => !s.get(on));' }));
   const { code, stdout } = inNewProcess(["--", "-x.ts"], scratch.directory);
   expect(code).toBe(12);

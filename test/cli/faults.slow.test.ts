@@ -42,7 +42,7 @@ test("a standard fault that is never enabled is explained without its guard", ()
   expect(words(stdout)).toContain(`Action Disconnect ${never}, because no message would be lost`);
 });
 
-test("a build can fail on what may be a deadlock", () => {
+test("a build can fail on a possible deadlock", () => {
   const spec = fixture("deadlock-after-fault");
   expect(dscheck([spec]).code).toBe(0);
   expect(dscheck([spec, "--expect", "holds"]).code).toBe(0);

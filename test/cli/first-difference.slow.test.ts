@@ -60,7 +60,7 @@ test("the usual cause stays if the correct version cannot be declared", () => {
   expect(found.story).not.toContain("comparison");
 });
 
-test("a correct version that never returns does not keep the verdict back", () => {
+test("a correct version that never returns does not block the verdict", () => {
   const found = seeded('while (p.bug === "none");');
   expect(found).toEqual(USUAL);
   expect(found.story).toContain("The comparison with the correct version failed: it took more than 10 s.");

@@ -87,7 +87,7 @@ function commit(directory: string): void {
 const QUIET = ["--prefer-offline", "--no-audit", "--no-fund"];
 
 test(
-  "what it wrote installs, is accepted by the compiler, and is checked as its configuration expects, here and in a clone",
+  "the new project installs, compiles and passes its checks, also in a clone",
   () => {
     const project = at("project");
     expect(dscheck(["init", "project"], scratch.directory).code).toBe(0);
@@ -129,7 +129,7 @@ test(
 );
 
 test(
-  "from an installed package it packs that, so that a project that has it from outside works elsewhere too",
+  "init packs the installed package, so that the project also works on another machine",
   () => {
     cpSync(TARBALL, at("dscheck-0.8.0.tgz"));
     const project = at("project");
@@ -158,7 +158,7 @@ test(
   INSTALL_MS,
 );
 
-test("what is there already is left as it is, and told what it lacks", () => {
+test("an existing file is unchanged, and init prints what it lacks", () => {
   const present = {
     "package.json": '{ "name": "mine" }\n',
     "tsconfig.json": "{}\n",
@@ -236,7 +236,7 @@ test("a copy of another dscheck is reported, and a lost one is written again", (
   expect(existsSync(at(PACKED))).toBe(true);
 });
 
-test("without npm, which packs, nothing is written", () => {
+test("init writes nothing if npm is missing", () => {
   expect(dscheck(["init", "project"], scratch.directory, { PATH: scratch.directory })).toEqual({
     code: 153,
     stdout: "",
@@ -253,7 +253,7 @@ test("a release is named by its version, and no copy is made", () => {
   expect(existsSync(at("project/vendor"))).toBe(false);
 });
 
-test("a second time it writes nothing", () => {
+test("a second init writes nothing", () => {
   init();
   const texts = WRITTEN.map((path) => read(path));
   const { code, stdout } = init();
@@ -367,7 +367,7 @@ test("in a workspace's member, init writes the workflow at the root, and reports
   for (const path of own) expect(read(path)).toBe("name: mine\n");
 });
 
-test("a file is no directory, and two directories are one too many", () => {
+test("init refuses a file as its directory, and two directories", () => {
   scratch.write("file.txt", "");
   expect(init("file.txt")).toEqual({
     code: 151,
@@ -377,7 +377,7 @@ test("a file is no directory, and two directories are one too many", () => {
   expect(init("a", "b").stderr).toBe("dscheck: unexpected argument b; init takes one directory\n");
 });
 
-test("a directory that cannot be made is said in one line", () => {
+test("a directory that cannot be made is reported in one line", () => {
   scratch.write("file.txt", "");
   const { code, stderr } = init("file.txt/inside");
   expect(code).toBe(153);

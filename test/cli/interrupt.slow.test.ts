@@ -96,7 +96,7 @@ test("a closed terminal ends the search and saves it, although the output has no
   expect(readdirSync(kept)).toContain("checkpoint.json");
 });
 
-test("also as JSON", async () => {
+test("an interrupted search also prints JSON", async () => {
   const { code, stdout } = await signalled([large, "--format", "json"], ["SIGINT"]);
   expect(JSON.parse(stdout)).toMatchObject({
     verdict: "stopped",
@@ -110,13 +110,13 @@ test("an interrupt overrides --expect", async () => {
   expect((await signalled([large, "--expect", "stopped"], ["SIGINT"])).code).toBe(130);
 });
 
-test("one that comes twice, as from timeout, is one", async () => {
+test("a signal that arrives twice at once, as from timeout, counts once", async () => {
   const { code, stdout } = await signalled([large], ["SIGTERM", "SIGTERM"], 5);
   expect(stdout).toMatch(/\nVerdict +INTERRUPTED: no verdict\.(\n| Still growing: )/);
   expect(code).toBe(130);
 });
 
-test("the second ends the process at once", async () => {
+test("the second interrupt ends the process at once", async () => {
   const { code, stdout } = await signalled([slow, "--no-audit"], ["SIGINT", "SIGINT"]);
   expect(code).toBe(130);
   expect(stdout).toBe("");

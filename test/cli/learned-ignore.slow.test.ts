@@ -15,7 +15,7 @@ const check = (form: string, ...words: string[]) =>
   dscheck(["test/fixtures/learned-ignore.ts", "--set", `form=${form}`, ...words]);
 const inOneLine = (text: string): string => text.replaceAll(/\s+/g, " ");
 
-test("the text report says how many rounds were needed, and the graph says that it keeps the messages", () => {
+test("the text report says how many attempts were needed, and the graph says that it keeps the messages", () => {
   const { stdout, stderr } = check("chain", "--dump-graph", join(scratch.directory, "graph.dot"));
   expect(inOneLine(stdout)).toContain("learned m.ignore on net, in 4 attempts; it never drops A on net");
   expect(stderr).toContain("keeps the messages that m.ignore(net) drops");
@@ -34,13 +34,13 @@ test("an error in a state that only a wrong drop reaches is not reported", () =>
   expect([verdict, ignoreOff[0].because]).toEqual(["holds", expect.stringContaining("the spec failed")]);
 });
 
-test("a round that a wrong drop makes endless is refuted before its end", () => {
+test("an attempt that a wrong drop makes endless is refuted before its end", () => {
   const { verdict, states } = JSON.parse(check("endless after a wrong drop", "--format=json").stdout);
   // The initial state, the state after sending, and one after each of the three deliveries.
   expect([verdict, states.distinct]).toEqual(["holds", 5]);
 });
 
-test("a checkpoint of a later round resumes in that round", () => {
+test("a checkpoint of a later attempt resumes in that attempt", () => {
   const directory = join(scratch.directory, "checkpoint");
   const stopped = JSON.parse(
     check("chain", "--format=json", "--checkpoint", directory, "--max-states", "20").stdout,
@@ -83,7 +83,7 @@ test("three workers learn the same as one", async () => {
   }
 });
 
-test("an endless round is also refuted when its states are on disk", async () => {
+test("an endless attempt is also refuted when its states are on disk", async () => {
   const spec = await bundled("learned-ignore");
   const checkpoint = { ...keeping(20_000), directory: mkdtempSync(join(scratch.directory, "disk-")) };
   try {

@@ -99,7 +99,7 @@ describe("a state that is thrown away is an error", () => {
     expect(error).toBe(`${line}: initial state: ${THROWN_AWAY}`);
   });
 
-  test("a state that is made and then not needed may be meant", () => {
+  test("an unused state is accepted if it may be intended", () => {
     const { error, report } = check(`m.action("Early", {}, (s) => {
       const next = s.set(x, s.get(x) + 1);
       if (s.get(x) > 2) return;
@@ -327,7 +327,7 @@ describe("an exception is reported with the line that threw", () => {
   });
 });
 
-test("undefined may be the value of a variable that starts so, or may start so", () => {
+test("a variable may be undefined if that is one of its initial values", () => {
   const { report } = check(`const one = m.cell("one", undefined);
     const other = m.perNode("other", nodes, (i) => anyOf([undefined, 1]));
     const last = m.history("last", undefined, (_, event) => event);
@@ -380,7 +380,7 @@ test("several messages may be given as an array, a List or a Set; a mailbox is t
   ]);
 });
 
-test("console.log shows ids by their names, and what is in collections and records; the spec does not see names", () => {
+test("console.log shows the names of ids and the contents of collections and records, but the spec sees no names", () => {
   const { path } = specWith(`const seen = m.cell("seen", "");
     m.action("A", { i: nodes }, (s, { i }) => {
       console.log(i, { i }, Map([[i, 1]]), Set([i]), s.get(server, i), nodes, s);
@@ -453,7 +453,7 @@ test("undefined is printed as undefined, not as null", () => {
   expect(reads[0].value).toEqual(undefinedItf);
 });
 
-test("what may be misspelt or forgotten is a warning, with its line, in every report", () => {
+test("a possible typo or omission is a warning, with its line, in every report", () => {
   const { path } =
     specWith(`m.action("Ask", { i: nodes }, (s, { i }) => s.spend(sends).send(net, { type: "Ask", to: i }));
   m.receive("HandleAsk", net, "Aks", (s) => s.set(x, 1)); // wrong`);
@@ -697,7 +697,7 @@ describe("a clock or a random number while a spec is loaded", () => {
     );
   });
 
-  test("may be asked by a package, and by functions that are not called", () => {
+  test("may be read by a package, and by functions that are not called", () => {
     scratch.write("node_modules/timed/package.json", '{ "name": "timed", "main": "index.js" }');
     scratch.write(
       "node_modules/timed/index.js",

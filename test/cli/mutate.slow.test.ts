@@ -104,7 +104,7 @@ describe("as JSON", () => {
     });
   });
 
-  test("goals that are not reached notice a change, and actions that are never enabled", () => {
+  test("an unreached goal notices a change, and so does an action that is never enabled", () => {
     expect(changed("lock.ts", "if (s.get(held) >= 0) return;")?.noticedBy).toBe("Taken");
     expect(changed("lock.ts", "if (s.get(held) <= 1 && s.get(held) !== 7) return;")?.noticedBy).toBe(
       "Give is never enabled",
@@ -164,7 +164,7 @@ export default defineSpec({
   `);
 });
 
-test("changes that never end, or lead to ever more states, are undecided, and the others go on", () => {
+test("changes that never end, or lead to ever more states, are undecided, and the others continue", () => {
   scratch.write(
     "counter.ts",
     `import { defineSpec } from "dscheck";
@@ -206,7 +206,7 @@ export default defineSpec({
   expect(code).toBe(0);
 });
 
-test.skipIf(NO_SIGNALS)("Ctrl-C tells what is known so far", async () => {
+test.skipIf(NO_SIGNALS)("Ctrl-C prints the results so far", async () => {
   // The second change leaves a loop without an end; it says so.
   const file = scratch.write(
     "endless.ts",

@@ -89,7 +89,7 @@ test.each<[string, BufferEncoding, string]>([
   expect(code).toBe(0);
 });
 
-test("a trace that is no JSON any more", () => {
+test("a trace that is not valid JSON", () => {
   scratch.write("t.json", '{ "violations": [], }');
   expect(run("replay", "t.json").stderr).toBe(
     'dscheck: t.json: invalid JSON: unexpected } at column 21: { "violations": [], }\n',

@@ -55,7 +55,7 @@ test("reports progress, and can be ended by a signal", () => {
   ).toEqual(["stopped", "interrupt", 130]);
 });
 
-describe("rejects what is wrong with an error that has the command's exit code", () => {
+describe("rejects a wrong call with an error that has the command's exit code", () => {
   test.each<[string, string, number, string]>([
     ["a missing file", '"nowhere.ts"', 150, "nowhere.ts: there is no such file"],
     [

@@ -19,7 +19,7 @@ test("a selected property is not said to hold where the reduction hides its viol
   );
 });
 
-test("so it is in a simulation, and where no property is selected", () => {
+test("the same applies in a simulation, and if no property is selected", () => {
   expect(dscheck([...BROKEN, "--property", "Agreement", "--simulate"]).code).toBe(12);
   expect(dscheck([...BROKEN, "--no-properties"]).code).toBe(12);
 });

@@ -92,7 +92,7 @@ export default defineSpec({
 });
 `;
 
-test("the session that docs/commands/VIEWER.md shows is what happens", async () => {
+test("the session in docs/commands/VIEWER.md matches the real output", async () => {
   const file = join(ROOT, "docs/commands/VIEWER.md");
   const text = readFileSync(file, "utf8");
   const session = /^```console\n\$ npx dscheck repl (.+)\n([\s\S]*?)^```$/m;
@@ -106,7 +106,7 @@ test("the session that docs/commands/VIEWER.md shows is what happens", async () 
 });
 
 describe("steps", () => {
-  test("are taken by number, by text and by a name that is enough, and taken back", () => {
+  test("are taken by number, by text or by a unique name, and can be undone", () => {
     const [big, pour, back, again, start] = answers(
       [DIE_HARD],
       ["2", "BigToSmall", "back", "FillBig", "goto 0"],
@@ -120,7 +120,7 @@ describe("steps", () => {
     expect(ask).toContain("  Answer(n1->n2)  ");
   });
 
-  test("report what is violated, thrown, reached and cut off when the path gets there", () => {
+  test("report violations, errors, goals and bounds when the path reaches them", () => {
     const [one, two, ten] = answers(["small.ts"], ["Add", "Add", "until Ten", "Try"]) as [
       string,
       string,
@@ -134,7 +134,7 @@ describe("steps", () => {
     expect(ten).toContain("\nReached: Ten\n");
   });
 
-  test("that are not possible, or several, are one line", () => {
+  test("that are disabled or ambiguous give an error of one line", () => {
     expect(failure(["small.ts"], ["Draw"])).toMatch(
       /^Draw is ambiguous; type a step number: 2 \(Draw outcome 1\) or 3 \(Draw outcome 2\)$/,
     );
@@ -156,7 +156,7 @@ describe("steps", () => {
 });
 
 describe("expressions", () => {
-  test("name what the model declares, as traces print it and as the spec has it", () => {
+  test("can name the model's declarations, as a trace or the spec writes them", () => {
     const asked: [string, string][] = [
       ["value", "0"],
       ["tries", "1"],
@@ -187,7 +187,7 @@ describe("expressions", () => {
     expect([size, to, sent, box, name]).toEqual(["1", "1", "0", "1", '"at n1"']);
   });
 
-  test("keep values and questions while the state continues", () => {
+  test("keep defined values and functions after further steps", () => {
     const all = answers(
       [DIE_HARD],
       ["const old = big", "sum = () => small + big", "FillBig", "old", "sum()"],
@@ -213,13 +213,13 @@ describe("expressions", () => {
       "NoJump",
       "NoJump is a step property and cannot be evaluated in a single state; the repl reports any step that violates it",
     ],
-  ])("%s is one line", (text, line) => {
+  ])("%s gives an error of one line", (text, line) => {
     expect(failure(["small.ts"], [text])).toBe(line);
   });
 });
 
 describe("until", () => {
-  test("takes a shortest way", () => {
+  test("takes a shortest path", () => {
     const [way] = answers([DIE_HARD], ["until big === 4"]);
     expect(way).toMatch(/\n {6}6 {2}BigToSmall\n[\s\S]*\nInvariant BigIsNot4 is violated after 6 steps/);
     expect(answers([DIE_HARD], ["until big === 0"])).toEqual([
@@ -227,7 +227,7 @@ describe("until", () => {
     ]);
   });
 
-  test("says when there is no such state, when it gave up, and when the answer is none", () => {
+  test("reports an unreachable condition, a limit, and an invalid result", () => {
     expect(failure([DIE_HARD], ["until big === 6"])).toBe(
       "the expression is false in every state that is reachable from here (16 states)",
     );
@@ -240,7 +240,7 @@ describe("until", () => {
   });
 });
 
-describe("paths from elsewhere and for elsewhere", () => {
+describe("saving and loading paths", () => {
   test("a saved path is replayed, and begins a session", () => {
     const [, , saved] = answers(
       [DIE_HARD],
@@ -253,7 +253,7 @@ describe("paths from elsewhere and for elsewhere", () => {
     expect(answers(["two.yaml"], ["big"])).toEqual(["2"]);
   });
 
-  test("a counterexample and a link begin one", () => {
+  test("a counterexample and a link can each begin a session", () => {
     scratch.write("report.json", dscheck([DIE_HARD, "--format", "json"], scratch.directory).stdout);
     expect(answers(["report.json"], ["big", "back", "big"])).toMatchObject(["4", expect.anything(), "5"]);
     const [, link] = answers([DIE_HARD], ["FillBig", "link"]) as [string, string];
@@ -313,7 +313,7 @@ describe("code that never returns", () => {
       "elections",
       "1",
     ],
-  ])("%s is given up, and the path kept", async (_, file, before, text, message, question, answer) => {
+  ])("%s is interrupted, and the path is kept", async (_, file, before, text, message, question, answer) => {
     // What is built, because its threads are.
     const { beginSession } = (await import(
       join(ROOT, "dist/cli/repl/session.js")

@@ -50,7 +50,7 @@ describe.each(["trace.json", "trace.itf.json"])("%s on a changed spec", (file) =
     );
   });
 
-  test("delivers the nearest message, and does not meet a claim that is no longer true", () => {
+  test("delivers the nearest message, and does not meet a claim that the change has made false", () => {
     writeSpec({ number: "count === 0 ? 1 : 0" });
     const { code, stdout } = run("replay", file, "--steps-only", "--format", "json");
     const { differences, expected, command } = JSON.parse(stdout);

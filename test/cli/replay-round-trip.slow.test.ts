@@ -71,7 +71,7 @@ function toldOf({ kind, property, instance, message, trace, reads }: ReportedVio
 const cases = [...sweepOf(6, recorded), ...others];
 
 describe.each(cases)("$spec $parameters", ({ spec, parameters, properties, symmetry }) => {
-  test("is the same trace again from JSON, from ITF and from a scenario", async () => {
+  test("gives the same trace from JSON, from ITF and from a scenario", async () => {
     const checked = await runCheck(
       join(ROOT, spec),
       {

@@ -57,7 +57,7 @@ test("a spec that cannot be loaded appears in the reports, and none of an earlie
   expect(existsSync(trace)).toBe(false);
 });
 
-test("what cannot be loaded is reported at its own line, also in a file that the spec imports", () => {
+test("a load error is reported at its own line, also in a file that the spec imports", () => {
   scratch.write("thrower.ts", "export const one = 1;\n\nthrow new Error('no');\n");
   const importer = scratch.write("importer.ts", 'import "./thrower.ts";\nexport default 1;\n');
   const unresolved = scratch.write("unresolved.ts", '\nimport x from "./nowhere.ts";\nexport default x;\n');

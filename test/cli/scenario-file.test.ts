@@ -118,7 +118,7 @@ describe("a scenario is refused with its line", () => {
     expect(await outcome(HEAD + rest)).toEqual([151, message]);
   });
 
-  test("no spec, a spec that is no file, an initial state that is none", async () => {
+  test("a missing spec, a spec that is not a file, and an invalid initial state", async () => {
     expect(await outcome("steps: []")).toEqual([151, 's.yaml:1: the field "spec" is missing']);
     expect(await outcome("steps: []\nspec: 7")).toEqual([
       151,
@@ -205,7 +205,7 @@ steps:
 describe("initial states", () => {
   const start = (initial: string): string => `${HEAD.replace("initial: 1\n", initial)}steps: []`;
 
-  test("are chosen by place or by a part", async () => {
+  test("are selected by number or by some of their values", async () => {
     expect(await outcome(start("initial: 2\n"))).toEqual([0, ""]);
     expect(await outcome(start("initial: { sum: { n1: 1 } }\n"))).toEqual([0, ""]);
   });

@@ -89,7 +89,7 @@ test("a filter that counts its calls is given all members", () => {
   expect(report).toMatch(/sent: stored key by key.*VIOLATED.*Never/);
 });
 
-test("so is one that keeps members in a mutable Set", () => {
+test("a filter that keeps members in a mutable Set is given all members", () => {
   const report = run(
     specWith(`const seen = Set().asMutable();
     const fresh = (s) => seen.clear() && s.get(sent);
@@ -120,7 +120,7 @@ test.each([
   ["a record that holds it", 'Map().update(1, Box({ of: all }), (box) => box.set("of", same))'],
   ["the function update()", "update(Map(), 1, all, () => same)"],
   ["the function updateIn()", "updateIn(Map(), [1], all, () => same)"],
-])("so does one that comes back through %s", (_, updated) => {
+])("a default value that comes back through %s stays out of the Map", (_, updated) => {
   const report = run(
     specWith(`const Box = Record({ of: null }, "Box");
     const keeps = (all, same = all.delete(12)) => ${updated}.has(1);

@@ -47,7 +47,7 @@ test("the summary names the values that the property read, and the fault that en
   );
 });
 
-test("steps are causes if they matter, also by a message that they sent; others are none", () => {
+test("a step is a cause only if it affects the failure, possibly through a message", () => {
   const { causes, trace } = violation(spec(FORGOTTEN));
   const action = (step: number | null): string | null => (step === null ? null : trace[step]!.action);
   expect(causes!.map(({ step, what, by }) => [action(step), what, action(by)])).toEqual([
@@ -85,7 +85,7 @@ test("both events of a count are named and marked, although another key was coun
   expect([trace[1].relevant, trace[5].relevant]).toEqual([true, true]);
 });
 
-test("a function that would never return in a state that cannot be does not keep the verdict", () => {
+test("a function that hangs in an unreachable state does not block the verdict", () => {
   // Equal in every state that is reached; a search for causes tries others.
   const path = spec(`m.action("Both", {}, (s) => {
     for (let n = s.get(a); n !== s.get(b); n++);

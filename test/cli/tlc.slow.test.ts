@@ -179,7 +179,7 @@ describe("-simulate", () => {
   });
 });
 
-describe("a spec without end", () => {
+describe("an infinite spec", () => {
   scratch.write(
     "Up.tla",
     `---- MODULE Up ----

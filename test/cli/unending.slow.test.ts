@@ -131,7 +131,7 @@ describe.each<NodeJS.Signals>(["SIGINT", "SIGTERM"])("%s ends", (signal) => {
   test.each([
     ["a check that loads", ["model.ts"], "model()"],
     ["a check that searches", ["action.ts"], "action Loop"],
-  ])("%s, with what is known", async (_, words, name) => {
+  ])("%s, with the results so far", async (_, words, name) => {
     const { code, stdout, stderr } = await run([...words, "--format", "json"], signal);
     expect(JSON.parse(stdout)).toMatchObject({ stopped: { by: "interrupt", unended: name }, exitCode: 130 });
     expect({ code, stderr }).toEqual({ code: 130, stderr: "" });
@@ -169,7 +169,7 @@ test("no temporary file is left", () => {
   expect(readdirSync(temporary)).toEqual([".keep"]);
 });
 
-test("causes are not looked for longer than a second after a limit, and the report says so", () => {
+test("the search for causes ends a second after a limit, and the report says so", () => {
   // In states that are not reachable, as they are tried for causes, the actions take long.
   scratch.write(
     "causes.ts",

@@ -90,7 +90,7 @@ describe("names, values and thrown texts", () => {
     expect(stderr).toContain("Error: \\u001b[31mred ::error::x");
   });
 
-  test("stand in files that their readers can read", async () => {
+  test("are written to valid files", async () => {
     run("--report", "vitest=h.test.ts", "--report", "shiviz=h.log", "--dump-graph", "h.dot");
     for (const file of ["h.test.ts", "h.log", "h.dot"])
       expect(readFileSync(join(scratch.directory, file), "utf8")).not.toMatch(/[^\P{Cc}\n\t]/u);

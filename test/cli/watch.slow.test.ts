@@ -192,7 +192,7 @@ test("files that are replaced by renaming, removed, and made again are still wat
   expect(await it.printed("Changed: ")).toContain("depth 4 -> 3;");
 });
 
-test("reports added and removed properties and actions, and actions that are no longer enabled", async () => {
+test("reports added and removed properties and actions, and actions that an edit has disabled", async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(8) }, "--quiet", "--continue");
   await it.printed("(Ctrl-C to stop)");
   it.save("lib/last.ts", lastIs(6));
@@ -250,7 +250,7 @@ test("options that are about one run's files or exit code are refused, as are wr
   scratch.remove();
 });
 
-test("a file that is half written is not the end", async () => {
+test("a partly written file does not end the watch", async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(3) }, "--quiet");
   await it.printed("(Ctrl-C to stop)");
   writeFileSync(it.path("lib/last.ts"), "");

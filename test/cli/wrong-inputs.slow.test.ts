@@ -421,7 +421,7 @@ test.each<[string, string, string]>([
     'm.invariant("Wrong", () => 3);',
     "Wrong: must return true or false, but returned a number",
   ],
-])("a rule that %s breaks is told with its place", (_, model, line) => {
+])("a rule that %s breaks is reported with its location", (_, model, line) => {
   const path = scratch.write("breaks.ts", specText({ model }));
   const { code, stdout } = dscheck([path, "--format", "json"]);
   expect(code).toBe(78);
@@ -453,7 +453,7 @@ describe("errors as JSON", () => {
   });
 });
 
-test("a limit of addresses, which the regions of a search do not fit into", () => {
+test("a limit on the address space that is too low for the search", () => {
   // As batch systems have it, in KiB.
   const script = 'ulimit -v 12000000; exec "$@"';
   const words = ["-c", script, "bash", process.execPath, BINARY, TEN, "--max-memory"];
@@ -467,7 +467,7 @@ test("a limit of addresses, which the regions of a search do not fit into", () =
   expect(run("1GiB").status).toBe(0);
 });
 
-test("values of a spec that are more than Node.js has room for; that is no less than --max-memory", () => {
+test("a spec that exhausts the heap of Node.js, which is at least --max-memory", () => {
   const growing = specText({
     before: "const kept: number[][] = [];",
     model: `m.action("Grow", {}, () => {
@@ -487,7 +487,7 @@ test("values of a spec that are more than Node.js has room for; that is no less 
   expect(dscheck([scratch.write("asking.ts", asking), "--max-memory", "12GiB"]).code).toBe(0);
 });
 
-test("a path with blanks and other signs", () => {
+test("a path with spaces and special characters", () => {
   mkdirSync(join(scratch.directory, "a b"), { recursive: true });
   const path = scratch.write("a b/it's #1 (100%).ts", specText());
   expect(dscheck(["describe", path]).code).toBe(0);

@@ -24,7 +24,7 @@ describe("programs of earlier releases have the outcome that these gave", () => 
   });
 });
 
-test("the project that init of the first release wrote is checked as it was then", () => {
+test("the project from init of the first release has its recorded results", () => {
   const scratch = new Scratch();
   try {
     scratch.write("dscheck.config.ts", readFileSync(frozen("0.1.0-pre.1/init/dscheck.config.ts"), "utf8"));
@@ -40,7 +40,7 @@ test("the project that init of the first release wrote is checked as it was then
   }
 });
 
-test("the project that init of 0.4.0 wrote is checked as it was then", () => {
+test("the project from init of 0.4.0 has its recorded results", () => {
   const scratch = new Scratch();
   try {
     cpSync(frozen("0.4.0/init"), scratch.directory, { recursive: true });

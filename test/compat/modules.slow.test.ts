@@ -37,7 +37,7 @@ beforeAll(() => {
   scratch.write("tsconfig.json", JSON.stringify(config));
 });
 
-test("they compile", { timeout: COMPILING_MS }, () => {
+test("the programs compile", { timeout: COMPILING_MS }, () => {
   const places = compile(scratch.directory).match(/^\S+(?=: error)/gm);
   // The first release's raft.ts records a CommittedEntry without `entry`, and takes the `matchIndex` of an answer for a number,
   // which is null in a refusal. No type allows these lines and also what later releases allow. The spec runs all the same.
@@ -46,7 +46,7 @@ test("they compile", { timeout: COMPILING_MS }, () => {
   );
 });
 
-describe("they have the outcome that their release gave", () => {
+describe("the programs have the outcome that their release gave", () => {
   const rows = recorded.filter(({ program }) => isOnModules(program));
   test.each(rows)("$program", async ({ program, set = {}, ...outcome }) => {
     const expected = { ...outcome, ...CORRECTIONS_OF_MODULES.find((one) => one.program === program)?.now };

@@ -197,7 +197,7 @@ function searched(
   };
 }
 
-test("verdict and the number of explained lines are those of trying everything", {
+test("the verdict and the number of explained lines equal those of brute force", {
   timeout: 600 * SEEDS,
 }, () => {
   const met = new Set<string>();
@@ -219,7 +219,7 @@ test("verdict and the number of explained lines are those of trying everything",
   expect(met.size).toBe(12);
 });
 
-test("a line that can receive a message now may mean one that another machine sends later", () => {
+test("a line that matches a message in flight may mean one that another machine sends later", () => {
   const model = (m: Model): void => {
     const nodes = m.orderedIds("node", 2);
     const own = m.perNode("own", nodes, value({ n: 0 }));

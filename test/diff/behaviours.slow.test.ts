@@ -48,7 +48,7 @@ function stepperOf(from: Table): Stepper {
   return stepper;
 }
 
-describe("remembered steps", () => {
+describe("cached steps", () => {
   test("give the Stepper's successors, in its order, in every state", () => {
     let states = 0;
     fc.assert(
@@ -84,7 +84,7 @@ describe("remembered steps", () => {
     expect(states).toBeGreaterThan(150);
   });
 
-  test("equal numbers are equal parts, and only they", () => {
+  test("parts have equal ids exactly if they are equal", () => {
     const model = new Model();
     const cell = model.cell("items", List<number>());
     model.action("Push", {}, (s) => (s.get(cell).size < 2 ? s.set(cell, s.get(cell).push(1)) : undefined));
@@ -136,7 +136,7 @@ describe("behaviours of random models", () => {
   test.each([
     ["actions", ACTIONS],
     ["some of the actions", SOME],
-  ])("%s: a difference is found where brute force over the spec finds one, and no longer", (_, observer) => {
+  ])("%s: each difference that brute force finds is found, with at most its length", (_, observer) => {
     let [found, same] = [0, 0];
     fc.assert(
       fc.property(pair, fc.boolean(), ({ whole, less }, swapped) => {
@@ -200,7 +200,7 @@ describe("a counter", () => {
   }
   const ENDS: Observer = { initial: ([n]) => `at ${n}`, step: (_, { text }) => text, end: (how) => how };
 
-  test("begins in state 0 with what is seen of initial states, and ends in state 1", () => {
+  test("begins in state 0 with the observations of its initial states, and ends in state 1", () => {
     const system = behavioursOf(counter({ limit: 1, isFinal: true, starts: [0, 1] }), ENDS, 10);
     const steps = Array.from(system.label, (label, at) => [system.labels[label], system.target[at]]);
     expect(system).toMatchObject({ stateCount: 4, expandedCount: 4 });
@@ -214,7 +214,7 @@ describe("a counter", () => {
     expect([BEFORE, HIDDEN]).toEqual([0, 0]);
   });
 
-  test("a state outside the constraint is stepped into and ends there, at a bound", () => {
+  test("a behaviour ends at a bound in a state outside the constraint", () => {
     const system = behavioursOf(counter({ excluded: 2 }), ENDS, 10);
     expect(Array.from(system.label, (label) => system.labels[label])).toEqual(["at 0", "Up", "Up", "bound"]);
   });
@@ -224,7 +224,7 @@ describe("a counter", () => {
     expect(Array.from(system.label, (label) => system.labels[label])).toEqual(["at 0", "Up", "deadlock"]);
   });
 
-  test("at a limit of states the first have all their steps and the others none", () => {
+  test("at a limit on states, the first states have all their steps, and the others have none", () => {
     const system = behavioursOf(counter({ limit: 50 }), ACTIONS, 10);
     expect(system).toMatchObject({ stateCount: 13, expandedCount: 12 });
     expect(system.label).toHaveLength(11);

@@ -111,7 +111,7 @@ describe("inclusion", () => {
     expect(found).toBeGreaterThan(300);
   });
 
-  test("reports all that the other can do instead", () => {
+  test("reports all steps that the other system can take instead", () => {
     fc.assert(
       fc.property(pair, ({ stateCount, ...both }) => {
         const [a, b] = [system(stateCount, both.a), system(stateCount, both.b)];
@@ -124,7 +124,7 @@ describe("inclusion", () => {
     );
   });
 
-  test("the path is one of the system, is observed as the word, and has as few steps as any", () => {
+  test("the path is a shortest path of the system that is observed as the word", () => {
     const fewestSteps = (of: TransitionSystem, word: readonly number[]): number => {
       let at = new Set([`${BEFORE} 0`]);
       for (let count = 0; ; count++) {
@@ -158,7 +158,7 @@ describe("inclusion", () => {
     );
   });
 
-  test("with states that were not expanded it says nothing that the whole systems contradict", () => {
+  test("a result on partly expanded systems never contradicts the whole systems", () => {
     let [found, shortest, same, open] = [0, 0, 0, 0];
     fc.assert(
       fc.property(pair, fc.nat({ max: 6 }), fc.nat({ max: 6 }), ({ stateCount, a, b }, ofA, ofB) => {

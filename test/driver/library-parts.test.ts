@@ -106,7 +106,7 @@ test("a restart loses messages only if the library has connections", () => {
   expect(() => after(["disconnect"], faults, steps)).toThrow(NOT_ENABLED);
 });
 
-test("a moment restarts from the same budget, and only when both conditions hold", () => {
+test("a restart at a given moment spends the same budget, and needs both conditions", () => {
   const aimed: Declare = (m, library) =>
     declareRestart(m, library, {
       budget: 1,

@@ -138,7 +138,7 @@ describe.skipIf(IS_WINDOWS)("a driver that fails gives one error, and leaves no 
     await expect.poll(() => stillRunning(PIDS), { timeout: 30_000 }).toEqual([]);
   });
 
-  test("nor does a dscheck that is killed", async () => {
+  test("a killed dscheck leaves no process either", async () => {
     const PIDS = join(scratch.directory, "killed.pids");
     const env = { ...process.env, PIDS };
     const child = spawn(process.execPath, [BINARY, SPEC, "--set", "flaw=hangs"], { env, detached: true });

@@ -118,7 +118,7 @@ describe("round trips", () => {
     for (const number of doubles) expect(comesBack(number)).toBe(number);
   });
 
-  test("an id is the very member, and stays so inside collections", () => {
+  test("an id decodes to the same object, also inside collections", () => {
     expect(codec.decode(codec.encode(n3))).toBe(n3);
     expect((codec.decode(codec.encode(List([r1]))) as List<unknown>).get(0)).toBe(r1);
   });
@@ -196,7 +196,7 @@ test("a naming renames members, in sorted collections too", () => {
   expect(codec.encode(original)).not.toEqual(codec.encode(renamed));
 });
 
-describe("what cannot be encoded is named with its path", () => {
+describe("a value that cannot be encoded is named with its path", () => {
   const within = (it: unknown) => List([0, value({ entry: ImmutableMap([["k", it]]) })]);
   const cases: readonly (readonly [string, unknown, string])[] = [
     ["NaN", Number.NaN, "is NaN"],
@@ -271,7 +271,7 @@ describe("any value", () => {
     );
   });
 
-  test("is renamed in its bytes as it is when decoded and encoded again", () => {
+  test("is renamed alike in its bytes and in its decoded form", () => {
     // A naming need not be a permutation: a signature gives several ids the same number, which may need two bytes.
     const namings = fc.array(fc.constantFrom(0, 1, 2, 300), { minLength: 3, maxLength: 3 });
     const ids = fc.constantFrom(n1, n2, n3);
@@ -302,7 +302,7 @@ describe("any value", () => {
     );
   });
 
-  test("in a set or map, in any order", () => {
+  test("has the same bytes in a set or map that is built in any order", () => {
     fc.assert(
       fc.property(fc.array(fc.oneof(fc.integer({ max: 20, min: 0 }), any), { maxLength: 8 }), (members) => {
         expect(same(ImmutableSet(members), ImmutableSet([...ImmutableSet(members)].reverse()))).toBe(true);

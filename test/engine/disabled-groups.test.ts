@@ -20,7 +20,7 @@ function passedOver(disabled: DisabledGroups, ids: readonly number[]): number[] 
 /** 70 groups have three words of 32 bits: those after the last stand for none, and are never to be looked up. */
 const NO_GROUPS = Array.from({ length: 96 - GROUPS }, (_, n) => GROUPS + n);
 
-test("passes a group over where the very part stands that disables it, and nowhere else", () => {
+test("a group is skipped only if the state has the part that disables it", () => {
   const part = fc.nat({ max: 40 });
   const note = fc.record({
     group: fc.nat({ max: GROUPS - 1 }),

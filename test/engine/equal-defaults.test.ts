@@ -41,7 +41,7 @@ test.each<[string, (known: Known, own: Own) => Known]>([
   expect(() => statesAfter(change)).toThrow("the update function returns an equal value");
 });
 
-test("what does not depend on a view is as in Immutable.js", () => {
+test("results that depend on no view equal those of Immutable.js", () => {
   expect(statesAfter((known, own) => known.update("k", own, withTerm(1)))).toBe(2);
   expect(statesAfter((known, own) => known.update("k", own, (same) => same))).toBe(1);
   expect(statesAfter((known) => known.update("k", Server(), () => Server()))).toBe(2);

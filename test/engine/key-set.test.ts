@@ -4,7 +4,7 @@ import { KeySet } from "../../src/engine/key-set.ts";
 
 // A property of 1,100 variables has keys that are longer than what a set begins with.
 test.each([1, 2, 3, 64, 700, 1024, 1025, 2200])(
-  "holds what was added, and nothing else (keys of %d)",
+  "the set has exactly the added keys (length %d)",
   (length) => {
     const key = fc
       .tuple(fc.nat({ max: 3 }), fc.nat({ max: 3 }), fc.nat({ max: 3 }))

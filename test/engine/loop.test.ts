@@ -31,7 +31,7 @@ test("a group that reads more words than the cache has in its key tells all of t
   expect(explore(model, {})).toMatchObject({ distinct: 3 ** 5 * 8, generated: 1 + 8 * 3 ** 5 * 8 });
 });
 
-test("a word that comes again under another layout is signed anew", () => {
+test("a word gets a new signature after the layout has changed", () => {
   const model = modelOf((m) => {
     const nodes = m.scalarset("node", 3);
     const count = m.perNode("count", nodes, 0);

@@ -13,7 +13,7 @@ function storeOf(model: Model): PartStore {
   return parts;
 }
 
-test("a value is another part than an object that has it in a field, whatever the field is called", () => {
+test("a value and an object that wraps it are different parts, whatever the field's name", () => {
   for (const name of ["whole", "fields", "", "a", "a\u0000b"])
     for (const isObjectFirst of [false, true]) {
       const parts = storeOf(modelOf((m) => m.cell<unknown>("x", null)));
@@ -23,7 +23,7 @@ test("a value is another part than an object that has it in a field, whatever th
     }
 });
 
-test("states that differ in that are two", () => {
+test("states that differ only by such a wrapper are distinct", () => {
   const { distinct, violations } = explore(
     modelOf((m) => {
       const x = m.cell<unknown>("x", 1);

@@ -26,7 +26,7 @@ test("a group keeps its entries under another number, and one that reads more lo
   expect(kept).toEqual([0, undefined, 3]);
 });
 
-test("instances that read different parts are looked up apart if together they find little", () => {
+test("instances that read different parts get separate groups if their shared cache seldom hits", () => {
   const retag = vi.spyOn(ActionGroups.prototype, "retag");
   const model = modelOf((m) => {
     for (const name of ["a", "b"]) {

@@ -141,7 +141,7 @@ describe("the search and the stepper give the same error for a misuse that a `tr
     });
 });
 
-test("what a spec throws at the start is reported alike by a search and step by step", () => {
+test("a search and the stepper report an error at the start alike", () => {
   const declare = (m: Model): void => {
     m.perNode("x", m.scalarset("node", 2), () => {
       throw new Error("no start");
@@ -155,7 +155,7 @@ test("what a spec throws at the start is reported alike by a search and step by 
     expect(thrownBy(run)).toBe("EvaluationError: initial state: no start");
 });
 
-test("a value that cannot be part of a state is reported alike, with where it is from", () => {
+test("a value that cannot be part of a state is reported alike, with its origin", () => {
   const declare = (m: Model): void => {
     const box = m.cell<unknown>("box", 0);
     m.action("Fill", {}, (s) => s.set(box, Number.NaN));

@@ -55,8 +55,8 @@ const readsOf = (record: Int32Array, at: number): number[] => [
   ...record.subarray(at + ROW.reads, at + ROW.reads + record[at + ROW.readCount]!),
 ];
 
-describe("remembered runs", () => {
-  test("are those of a state that agrees on all that was read, and what one worker remembers another finds", () => {
+describe("memoized evaluations", () => {
+  test("are found for a state that agrees on all reads, also by another worker", () => {
     const asked = fc.record({
       worker: fc.nat(1),
       // The last instance is a delivery, the others are not.
@@ -100,7 +100,7 @@ describe("remembered runs", () => {
     expect(() => other.add(0, -1, at, [0, 0, 0, 0, 2, 1, 2])).not.toThrow();
   });
 
-  test("are distinguished by what the audit read beyond them, until it does not ask any more", () => {
+  test("are distinguished by the audit's further reads, until the audit stops asking for them", () => {
     const [{ runs }, { runs: other }] = workersOf();
     const idOf = (at: number, ids: Int32Array): number => idAt(at % BEYOND, ids);
     const found = (...ids: number[]): number => {

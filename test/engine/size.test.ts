@@ -11,7 +11,7 @@ function network(size: number): Model {
   return m;
 }
 
-test("a network of 180 nodes is not, one of 200 is", () => {
+test("a network of 180 nodes is accepted, and one of 200 is too large", () => {
   expect(() => refuseTooLarge(network(180))).not.toThrow();
   expect(() => refuseTooLarge(network(200))).toThrow(
     "it has 40,000 action instances (combinations of an action and its arguments) and 40,000 values per state (a network has one value per link)",

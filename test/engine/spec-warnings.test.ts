@@ -62,7 +62,7 @@ describe("messages", () => {
     return explore(model).specWarnings.map(({ kind, message }) => `${kind}: ${message}`);
   };
 
-  test("that nobody receives, and receivers that wait in vain", () => {
+  test("that no action receives, and handlers that get no message", () => {
     expect(specWarnings((_, send) => send("A", { type: "Aks" }))).toEqual([
       "unsent: Action HandleAsk is never enabled: no message of type Ask is ever sent on net",
       "unsent: Action HandleStop is never enabled: no message of type Stop is ever sent on net",
@@ -141,7 +141,7 @@ describe("a receiver that looks into its own mailbox", () => {
   });
 });
 
-test("variables of many values are not looked at", () => {
+test("variables with many values are not inspected", () => {
   const model = modelOf((m) => void m.cell("cell", 0));
   const asked = (count: number) =>
     specWarningsIn(

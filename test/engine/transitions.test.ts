@@ -17,7 +17,7 @@ function entriesInUse(memory: SharedMemory): number {
   return index.filter((entry) => entry !== 0 && tags.includes(memory.effects[entry]!)).length;
 }
 
-test("where parts are often new together, effects are remembered under the fields that are read", () => {
+test("effects are cached under the fields that are read, if several parts are often new together", () => {
   const last = 149;
   const model = modelOf((m) => {
     const nodes = m.orderedIds("node", 2);
@@ -45,7 +45,7 @@ test("where parts are often new together, effects are remembered under the field
   expect(entriesInUse(memory)).toBeLessThan(1000);
 });
 
-test("and under what one process reads, where it reads more of its own variables than of the others'", () => {
+test("effects are cached under the reads of one process, if it mostly reads its own variables", () => {
   const last = 44;
   const model = modelOf((m) => {
     const nodes = m.orderedIds("node", 3);
@@ -70,7 +70,7 @@ interface Ask {
   readonly to: ModelValue<"node">;
 }
 
-test("an action that is not possible for what it changes is asked again when that is different", () => {
+test("an action that its own write disables is evaluated again when the written part differs", () => {
   const model = modelOf((m) => {
     const nodes = m.scalarset("node", 1);
     const isFree = m.perNode("isFree", nodes, false);

@@ -69,7 +69,7 @@ function raw({ path = "api/status", method = "GET", headers = {} }: Raw): Promis
   });
 }
 
-test("the sample in docs/commands/VIEWER.md is what happens: the page is at the address that the command prints", async () => {
+test("the sample in docs/commands/VIEWER.md matches the output, and the page is at the printed address", async () => {
   const file = join(ROOT, "docs/commands/VIEWER.md");
   const text = readFileSync(file, "utf8");
   const sample = /^```console\n\$ npx dscheck explore (.+)\n([\s\S]*?)^```$/m;
@@ -87,7 +87,7 @@ test("the sample in docs/commands/VIEWER.md is what happens: the page is at the 
   ).toMatchFileSnapshot(file);
 });
 
-describe("what is served", () => {
+describe("the server provides", () => {
   test("the page, which may run its own script and speak to its own server only", async () => {
     const response = await fetch(running.url);
     const page = await response.text();
@@ -133,7 +133,7 @@ describe("what is served", () => {
     expect(told.failures).toMatchObject([{ property: "BigIsNot4", location: { file: DIE_HARD } }]);
   });
 
-  test("a scenario that dscheck replay takes, with what fails at its end as the claim", async () => {
+  test("a scenario for dscheck replay, which claims the failure at its end", async () => {
     const search = await searched();
     const [found] = search.state === "done" ? search.found : [];
     const { name, text } = await get<{ name: string; text: string }>(
@@ -146,7 +146,7 @@ describe("what is served", () => {
     expect(replayed.stdout).toContain("BigIsNot4");
   });
 
-  test("a scenario that goes on after a violation claims nothing that its end does not show anew", async () => {
+  test("a scenario that continues after a violation claims only new failures of its last step", async () => {
     const search = await searched();
     const [found] = search.state === "done" ? search.found : [];
     // Filling the big jug ends the violation; emptying the small one does not.
@@ -157,7 +157,7 @@ describe("what is served", () => {
   });
 });
 
-describe("who is answered", () => {
+describe("access to the server", () => {
   test.each<[string, Raw, number, string]>([
     [
       "another name, which may be rebound",
@@ -200,7 +200,7 @@ describe("who is answered", () => {
     expect((JSON.parse(body) as ErrorAnswer).error).toContain(message);
   });
 
-  test("its own page by any of its own names is answered", async () => {
+  test("the page is served under each of the server's own host names", async () => {
     const { port } = new URL(running.url);
     for (const name of [`localhost:${port}`, `127.0.0.1:${port}`, `[::1]:${port}`]) {
       const headers = { host: name, origin: `http://${name}`, "sec-fetch-site": "same-origin" };
@@ -231,7 +231,7 @@ export default defineSpec({
 `;
 
 describe("a spec that changes", () => {
-  test("is said to have changed, and loaded again with the path as far as it is possible", async () => {
+  test("is reported, and is reloaded with the valid part of the path", async () => {
     const file = scratch.write("counter.ts", COUNTER(5));
     const counter = await explore([file]);
     const isOutdated = async (): Promise<boolean> =>

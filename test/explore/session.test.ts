@@ -54,7 +54,7 @@ describe("a path", () => {
     expect(told.title).toBe("An initial state");
   });
 
-  test("is reported as a trace, from the step on that was asked for", () => {
+  test("is reported as a trace, starting at the requested step", () => {
     const session = dieHardSession();
     const path = pathBy(session, ["FillBig", "BigToSmall"]);
     const told = session.describe(path, 1);
@@ -65,7 +65,7 @@ describe("a path", () => {
     expect(told.title).toBe("A path of 2 steps");
   });
 
-  test("that does not exist is followed as far as it does", () => {
+  test("that is invalid is followed up to its first invalid step", () => {
     const told = dieHardSession().describe([0, 1, 99, 0]);
     expect(told.path).toEqual([0, 1]);
     expect(told.cutShort).toBe(
@@ -74,7 +74,7 @@ describe("a path", () => {
     expect(dieHardSession().describe([7]).cutShort).toBe("there is no initial state 8: the spec has only 1");
   });
 
-  test("has a digest that is that of its last state", () => {
+  test("has the digest of its last state", () => {
     const [first, second] = [dieHardSession(), dieHardSession()];
     const back = pathBy(first, ["FillBig", "EmptyBig"]);
     expect(first.describe(back).digest).toBe(second.describe([0]).digest);
@@ -83,7 +83,7 @@ describe("a path", () => {
 });
 
 describe("an enabled step", () => {
-  test("says what it would change, what it would violate, and which state of the path it is again", () => {
+  test("shows its changes, its violations, and the earlier state to which it returns", () => {
     const session = dieHardSession();
     const { offers } = session.describe(pathBy(session, SOLUTION.slice(0, -1)));
     const offer = (action: string) => offers.find((one) => one.action === action);
@@ -99,7 +99,7 @@ describe("an enabled step", () => {
     expect(offer("FillBig")).toMatchObject({ changes: [], repeats: 5 });
   });
 
-  test("tells outcomes of one text apart, and names those that are the same state once", () => {
+  test("distinguishes outcomes with the same text, and lists equal states once", () => {
     const session = sessionOf((m) => {
       const value = m.cell("value", 0);
       m.action("Draw", {}, (s) => [s.set(value, 1), s.set(value, 2), s.set(value, 1)]);
@@ -111,7 +111,7 @@ describe("an enabled step", () => {
     ]);
   });
 
-  test("are the initial states, where there are several", () => {
+  test("is an initial state at first, if there are several", () => {
     const session = sessionOf((m) => {
       const value = m.cell("value", 0);
       m.initial((s) => [s.set(value, 1), s.set(value, 2)]);
@@ -150,7 +150,7 @@ describe("the present state", () => {
     expect(told.relevant).toEqual([6]);
   });
 
-  test("shows a step property that the last step broke, and no longer after the next", () => {
+  test("shows a violated step property only directly after the violating step", () => {
     const session = sessionOf((m) => {
       const value = m.cell("value", 0);
       m.action("Up", {}, (s) => s.set(value, s.get(value) + 1));
@@ -209,8 +209,8 @@ describe("the present state", () => {
   });
 });
 
-describe("a question", () => {
-  test("of a person may name interchangeable ids; a property that it asks for may not", () => {
+describe("a query", () => {
+  test("may name interchangeable ids, but a property that it calls may not", () => {
     const model = defineSpec({
       name: "named",
       parameters: {},
@@ -228,7 +228,7 @@ describe("a question", () => {
     );
   });
 
-  test("is followed to the nearest state that answers it, or to all that there are", () => {
+  test("leads to the nearest matching state, or visits all states", () => {
     const model = dieHard.instantiate({});
     const session = new Session(model, OPTIONS);
     const bigIsNot4 = model.properties.find(({ name }) => name === "BigIsNot4")!;
@@ -257,7 +257,7 @@ describe("a question", () => {
 });
 
 describe("other traces and other specs", () => {
-  test("a trace of a search becomes the path that makes it again", () => {
+  test("a trace of a search becomes the path that repeats it", () => {
     const model = dieHard.instantiate({});
     const session = new Session(model, OPTIONS);
     const steps = session.describe(pathBy(session, SOLUTION)).steps;

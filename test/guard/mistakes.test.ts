@@ -69,7 +69,7 @@ test.each([
   "class Clock { count(tell) { tell(); } }\nnew Clock().count((n) => { f(n); });",
   "const bus = { all: [], some(tell) { tell(); } };\nbus.some(() => { f(1); });",
   "function find(tell) { tell(); }\nconst bus = { find };\nbus.find(() => { f(1); });",
-])("is none: %s", (source) => {
+])("is no mistake: %s", (source) => {
   // esbuild leaves the names of files alone, and no other comment.
   const [comment, code] = source.startsWith("//") ? source.split("\n") : ["", source];
   expect(lintText(`${printed("")}${comment}\n${transformSync(code!).code}`).mistake).toBeUndefined();

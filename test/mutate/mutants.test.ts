@@ -69,11 +69,11 @@ describe("the choice of mutants", () => {
     expect(changesOf(source)).toEqual(changes);
   });
 
-  test("not whether a history is kept", () => {
+  test("the recording of a history is not mutated", () => {
     expect(changesOf("if (a === b) next = next.record(c, d);")).toEqual([]);
   });
 
-  test("neither types nor parameters, nor what would end an optional chain elsewhere", () => {
+  test("types, parameters and the extent of an optional chain are not mutated", () => {
     expect(changesOf("type A = { a: 1 }; enum B { C = 1 } function f(a = 1, b: 2 | true) {}")).toEqual([]);
     expect(changesOf("z = a?.set(b).set(c + 1);")).toEqual(["z = a?.set(b).set(c);"]);
   });

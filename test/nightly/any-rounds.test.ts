@@ -95,7 +95,7 @@ test("three servers reach the logs and commits of the ordinary search with four 
   expect(unlimited).toEqual(seen);
 });
 
-test("no real violation of a random protocol is excused", () => {
+test("no real violation of a random protocol is disregarded", () => {
   for (const seed of seedsFrom(100, MORE || 40)) expectNoWrongExcuse(seed, 8);
 });
 

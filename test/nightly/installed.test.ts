@@ -79,7 +79,7 @@ describe.each([
     for (const record of records) expectRun(`replay ${record.replace(/^.*=/, "")}`, 0, "ElectionSafety");
   });
 
-  test("a search is kept and continued, and uses the disk", () => {
+  test("a search is saved and resumed, and uses the disk", () => {
     expectRun("raft --nodes 3 --checkpoint kept --max-states 1000", 152, "npx dscheck resume kept");
     expectRun("resume kept", 0, "HOLDS WITHIN BOUNDS");
     expectRun("raft --nodes 3 --disk states", 0, "HOLDS WITHIN BOUNDS");

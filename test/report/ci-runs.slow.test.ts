@@ -93,7 +93,7 @@ beforeAll(() => {
 });
 
 describe.each(RUNS)("$says ($name)", ({ name, code }) => {
-  test("the reports are as they were reviewed", async () => {
+  test("the reports match their golden files", async () => {
     for (const kind of Object.keys(KINDS) as (keyof typeof KINDS)[])
       if (existsSync(file(name, kind)))
         await expect(steady(written(name, kind))).toMatchFileSnapshot(`golden/ci/${name}.${KINDS[kind]}`);
@@ -147,7 +147,7 @@ describe.each(RUNS)("$says ($name)", ({ name, code }) => {
   });
 });
 
-test("in JUnit, what was thrown is there as it was, but for characters that XML cannot hold", () => {
+test("JUnit has the thrown text, except for characters that XML cannot hold", () => {
   const [error] = junitSuite(written("throws", "junit")).testcase.flatMap(({ error }) => error ?? []);
   expect(error?.["@message"]).toContain("bad ]]> \\u0001 \u{1f600} \\ud800 | <b> `x` & é; end");
 });

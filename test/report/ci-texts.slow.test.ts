@@ -185,7 +185,7 @@ describe("long traces", () => {
     expect(text.split("### Invariant ElectionSafety")).toHaveLength(41);
   });
 
-  test("have a diagram without changes before they have none", () => {
+  test("lose the changes in their diagram before they lose the diagram", () => {
     expect(mermaidDiagram(run(), violation({ trace: longTrace(10) }))).toContain("count: 9 -#62; 10");
     const longer = mermaidDiagram(run(), violation({ trace: longTrace(1_000) }));
     expect(longer).not.toContain("count: 9");
@@ -193,7 +193,7 @@ describe("long traces", () => {
     expect(markdownReport(long(5_000))).toContain("too long for a sequence diagram on GitHub");
   });
 
-  test("keep their end in code flows, which GitHub takes 10,000 steps of", () => {
+  test("keep their end in code flows, which GitHub limits to 10,000 steps", () => {
     const [found] = sarif(long(12_000)).results;
     expect(found!.codeFlows[0]!.threadFlows[0]!.locations).toHaveLength(10_000);
   });
@@ -321,7 +321,7 @@ describe("places in the repository", () => {
     });
   });
 
-  test("outside the repository are URIs of files, with what a URI cannot hold escaped", () => {
+  test("outside the repository are escaped file URIs", () => {
     const place = { file: "/else where/räft#1.ts", line: 1, column: 1 };
     const given = input(
       { ...VIOLATED, violations: [violation({ location: place })] },

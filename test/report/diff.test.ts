@@ -67,7 +67,7 @@ test("a queue that moves on, also in a record, and a stack", () => {
   expect(changes(["a"], ["b", "a"])).toEqual(["x +[b at 0] -[]"]);
 });
 
-test("documents have what is at each position, as recorded traces have", () => {
+test("JSON lists the changes by position, as recorded traces do", () => {
   const byPosition = (before: Itf, after: Itf): string[] =>
     told(changesByPosition({ x: before }, { x: after }));
   expect(byPosition([1, 2, 3], [1, 9, 2, 3])).toEqual(["x[1] (none) -> 9"]);

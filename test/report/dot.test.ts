@@ -74,7 +74,7 @@ function shown(text: string): string {
 }
 
 describe("a state graph", () => {
-  test("is reported in full", async () => {
+  test("matches its golden file", async () => {
     await expect(dotGraph(RUN, EVERYTHING)).toMatchFileSnapshot("golden/graph.dot");
   });
 
@@ -128,7 +128,7 @@ describe("a state graph", () => {
   });
 });
 
-describe("text that means something to Graphviz", () => {
+describe("text with special characters of Graphviz", () => {
   test.each([
     ["a quote", 'say "no"', "say &quot;no&quot;"],
     ["a backslash that would be the name of the graph", "\\G \\N", "\\G \\N"],
@@ -143,7 +143,7 @@ describe("text that means something to Graphviz", () => {
     expect(label.replaceAll("&#45;", "-").replaceAll("&#160;", " ")).toBe(inPicture);
   });
 
-  test("a line break is a blank", () => {
+  test("a line break becomes a space", () => {
     expect(dotGraph(RUN, { states: [state(1)], steps: [step(1, 1, "a\nb")] })).toContain('label="a b"');
   });
 });

@@ -72,7 +72,7 @@ const SAYS: Readonly<Record<string, readonly [loop: string, stop: string]>> = {
 };
 
 test.each(Object.keys(REPORT_KINDS).filter((kind) => kind !== "html"))(
-  "%s says how the run goes on",
+  "%s says how the behaviour continues",
   async (kind) => {
     const [loop, stop] = [await written(kind, LOOP), await written(kind, STOP)];
     expect(loop).toContain(SAYS[kind]![0]);
@@ -116,7 +116,7 @@ test("JSON reports why the run is fair", async () => {
   expect(violation).toMatchObject({ kind: "temporal", loopTo: 1, steps: 4, fair: LOOP.ending!.fair });
 });
 
-test("many that are fair share a row for each action, those first that never get their turn", () => {
+test("many fair instances share a row for each action, and those that are never taken come first", () => {
   const many = Array.from({ length: 6 }, (_, n) => [
     fair(`Take(n${n})`, { takenAt: 3 + n }),
     fair(`Give(n${n})`, n < 4 ? { takenAt: 2 } : { impossibleAt: n }),
@@ -133,11 +133,11 @@ test.each([
   [2, "steps 3 and 4 can repeat forever"],
   [3, "step 4 can repeat forever"],
   [4, "the system may stop after step 4"],
-])("which steps repeat, after step %i", (loopTo, text) => {
+])("the text names the steps that repeat, after step %i", (loopTo, text) => {
   expect(loopText({ loopTo, fair: [] }, 4)).toBe(text);
 });
 
-test("a run that was found at random has perhaps not the shortest way", () => {
+test("a lasso from a simulation is not called a shortest one", () => {
   const found = { ...lassoResult(LOOP), sampled: { width: 10, seed: 1 } };
   expect(textReport(LASSO_RUN, found, null, PLAIN)).toContain("A path to a loop that violates the property");
 });
@@ -149,7 +149,7 @@ test.each([
   ["infinitelyOften", 0, "Up(n1) is never true."],
   ["eventuallyAlways", 1, "Up(n1) is false infinitely often."],
   ["eventuallyAlways", 4, "Up(n1) stays false forever."],
-] as const)("what stays undone: %s, back to %i", (kind, loopTo, text) => {
+] as const)("the text names the unmet goal of %s, with a loop back to %i", (kind, loopTo, text) => {
   const ending: Ending = { loopTo, fair: [] };
   expect(lassoSentences("Up(n1)", kind, ending, 4)).toEqual([text]);
 });

@@ -28,13 +28,13 @@ const factors = points
 
 describe("recorded searches", () => {
   test.each(Object.entries(PROFILES))(
-    "%s: nothing is said before the third level after the widest",
+    "%s: there is no estimate before the third level after the widest",
     (_, levels) => {
       for (let depth = 0; depth < widest(levels) + 3; depth++) expect(at(levels, depth).said).toBeNull();
     },
   );
 
-  test.each(large)("%s: something is said before the last thirtieth of the states", (_, levels) => {
+  test.each(large)("%s: there is an estimate before the last thirtieth of the states", (_, levels) => {
     const first = levels.findIndex((_, depth) => at(levels, depth).said !== null);
     expect(at(levels, first).left / sum(levels)).toBeGreaterThan(1 / 30);
   });
@@ -60,7 +60,7 @@ describe("recorded searches", () => {
 });
 
 describe("levels that allow no estimate", () => {
-  test("growing, level, and no levels at all", () => {
+  test("growing levels, constant levels, and no levels", () => {
     expect(statesLeft([])).toBeNull();
     expect(statesLeft([1])).toBeNull();
     expect(statesLeft([1, 2, 4, 8, 16, 32, 64])).toBeNull();
@@ -71,7 +71,7 @@ describe("levels that allow no estimate", () => {
     expect(statesLeft([1, 1000, 990, 980, 971, 961, 952])).toBeNull();
   });
 
-  test("after a decline that ended in growth, nothing until levels shrink again, nor soon after a surprise", () => {
+  test("levels that grow again after a decline, and the levels soon after such a surprise", () => {
     const [down, again] = [
       [100, 800, 720, 600, 450, 300],
       [300, 2000, 1800, 1500, 1100],
@@ -86,7 +86,7 @@ describe("levels that allow no estimate", () => {
   });
 });
 
-test("levels that halve for ever have as much left after one as in it", () => {
+test("if the levels keep halving, the remaining states equal the last level", () => {
   const halving = Array.from({ length: 6 }, (_, n) => 2 ** (20 - n));
   const { low, about, high } = statesLeft([1, ...halving])!;
   expect(about).toBe(2 * 2 ** 15);

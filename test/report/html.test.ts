@@ -23,7 +23,7 @@ const shownBy = (made: string): Snapshot => {
 
 const DATA = '<script type="application/json" id="data">';
 
-test("it holds all counterexamples, each state of each", () => {
+test("the page has every state of every counterexample", () => {
   const input = syntheticInput([40, 12], 3);
   const { traces } = shownBy(page);
   expect(traces.map(({ steps }) => steps)).toEqual(input.result.violations.map(({ trace }) => trace));
@@ -33,7 +33,7 @@ test("it holds all counterexamples, each state of each", () => {
   ]);
 });
 
-test("it loads nothing: no address of anything outside is in what a browser would fetch", () => {
+test("the page loads no external resource", () => {
   const head =
     page.slice(0, page.indexOf("<style>")) + page.slice(page.indexOf("<body>"), page.indexOf(DATA));
   expect(head).not.toMatch(/https?:\/\/(?!www\.w3\.org\/2000\/svg)/);

@@ -75,7 +75,7 @@ const NONE = { kind: "record", fields: { tag: "None", value: { kind: "tuple", it
 const some = (value: Read) => ({ kind: "record", fields: { tag: "Some", value } });
 
 describe("a counterexample in ITF", () => {
-  test("is reported in full", async () => {
+  test("matches its golden file", async () => {
     await expect(itfTrace(EXCHANGE_RUN, EXCHANGE)).toMatchFileSnapshot("golden/exchange.itf.txt");
   });
 
@@ -103,7 +103,7 @@ describe("a counterexample in ITF", () => {
     });
   });
 
-  test("names the property that failed, and all that is beside the format is text, as itf-rs wants it", () => {
+  test("names the failed property, and has only strings as metadata, as itf-rs requires", () => {
     const { meta } = readTrace(itfTrace(EXCHANGE_RUN, EXCHANGE));
     expect(meta).toMatchObject({
       format: "ITF",
@@ -115,7 +115,7 @@ describe("a counterexample in ITF", () => {
     expect(Object.values(meta as object).every((value) => typeof value === "string")).toBe(true);
   });
 
-  test("says as quint does which action was taken and what it was given", () => {
+  test("names each action and its arguments as quint does", () => {
     const { states } = readTrace(itfTrace(EXCHANGE_RUN, EXCHANGE));
     expect(states.map(({ values }) => values["mbt::actionTaken"])).toEqual([
       "init",
@@ -129,7 +129,7 @@ describe("a counterexample in ITF", () => {
     expect(picks[1]).toEqual({ kind: "record", fields: { i: some("n1"), message: NONE } });
   });
 
-  test("of an initial state alone is one", () => {
+  test("may consist of only an initial state", () => {
     const { states } = readTrace(itfTrace(run(), violation({ trace: [step(0, null, { x: 1 })] })));
     expect(states.map(({ values }) => values.x)).toEqual([1n]);
   });

@@ -6,7 +6,7 @@ import { result, run, step, violation } from "./results.ts";
 
 const ending = { exitCode: 0, error: null, expected: null };
 
-test("a run that ended well", () => {
+test("the report of a pass", () => {
   const found = result({
     verdict: "holds-within",
     properties: [{ name: "ElectionSafety", kind: "invariant", verdict: "holds" }],
@@ -45,7 +45,7 @@ test("a run that ended well", () => {
   });
 });
 
-test("warnings report what they are about, and where it is", () => {
+test("warnings have their subject and location", () => {
   const found = result({
     properties: [{ name: "ElectionSafety", kind: "invariant", verdict: "vacuous" }],
     coverage: { actions: { Timeout: { enabled: 0, generated: 0 }, Restart: { enabled: 1, generated: 1 } } },
@@ -72,7 +72,7 @@ const TRACE = [
   step(2, "Set", { x: { "#set": [1] }, "log of": ["a"] }, { fault: true }),
 ];
 
-test("a trace: full states at its ends, between them what changed", () => {
+test("a trace has full states at its ends, and changes in between", () => {
   const report = checkReport(run(), result({ violations: [violation({ trace: TRACE })] }), ending, false);
   const [reported] = report.violations;
   expect(reported).toMatchObject({ kind: "invariant", property: "ElectionSafety", steps: 2, loopTo: null });

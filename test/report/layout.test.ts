@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { bytes, clock, columns, duration, grouped, hang, short } from "../../src/report/layout.ts";
 
-test("numbers", () => {
+test("numbers are formatted", () => {
   expect([0, 999, 1000, 1234567].map(grouped)).toEqual(["0", "999", "1,000", "1,234,567"]);
   expect([0, 999, 1000, 12345, 123456, 1234567, 9.87e9].map(short)).toEqual([
     "0",
@@ -22,7 +22,7 @@ test("numbers", () => {
   expect([5, 65, 3605].map(clock)).toEqual(["0:05", "1:05", "1:00:05"]);
 });
 
-test("text is broken at blanks and hangs", () => {
+test("text wraps at spaces, with a hanging indent", () => {
   expect(hang("Label  ", "some words that do not fit in one line of this width", 40)).toEqual([
     "Label  some words that do not fit in one",
     "       line of this width",

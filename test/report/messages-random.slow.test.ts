@@ -77,7 +77,7 @@ describe.each(KINDS)("on a %s network", (kind) => {
   const stepper = new Stepper(modelOf(kind));
   const RUN = { networks: ["net"], budgets: ["loss", "duplication"] };
 
-  test("every copy has one end, and those on their way are those that the network holds", () =>
+  test("every copy has one end, and the copies in flight are those in the network", () =>
     fc.assert(
       fc.property(fc.array(fc.nat(1_000), { maxLength: 25 }), (choices) => {
         const trace = walk(stepper, choices);

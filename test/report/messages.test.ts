@@ -78,7 +78,7 @@ describe("unordered networks", () => {
     expect(accounts(trace)).toEqual(["A 1-3", "B 2x4"]);
   });
 
-  test("of equal copies the oldest is received first", () => {
+  test("the oldest of equal copies is received first", () => {
     const trace = [
       step(0, null, bag()),
       step(1, "Send(n1)", bag("A"), { sent: [told("A")] }),
@@ -104,7 +104,7 @@ describe("unordered networks", () => {
     expect(accounts(trace)).toEqual(["A 0>1"]);
   });
 
-  test("a fault that takes a message and sends it again doubles it", () => {
+  test("a fault that takes a message and sends it again duplicates it", () => {
     const trace = [
       step(0, null, bag("A")),
       step(1, "Duplicate(n1->n2)", bag("A", "A"), { fault: true, received: [told("A")], sent: [told("A")] }),
@@ -134,7 +134,7 @@ describe("unordered networks", () => {
     expect(accounts(trace)).toEqual(["A 0>1", "A 0>2 repeats 0"]);
   });
 
-  test("a send of a message that is already on its way is merged where each is held once", () => {
+  test("a message that is already in flight is merged if the network holds each message once", () => {
     const trace = [
       step(0, null, bag("A")),
       step(1, "Send(n1)", bag("A"), { sent: [told("A")] }),
@@ -156,7 +156,7 @@ describe("unordered networks", () => {
     expect(accounts(trace)).toEqual(["A 0>1", "A 1?"]);
   });
 
-  test("without networks in the states, what the steps report is taken as it is", () => {
+  test("if the states have no networks, the steps' own messages are used", () => {
     const trace = [
       step(0, null, {}),
       step(1, "Send(n1)", {}, { sent: [told("A"), told("B")] }),
@@ -167,7 +167,7 @@ describe("unordered networks", () => {
 });
 
 describe("queues", () => {
-  test("the head is received, what is sent comes last", () => {
+  test("the head is received, and a sent message joins the tail", () => {
     const trace = [
       step(0, null, queue("A")),
       step(1, "Send(n1)", queue("A", "A", "B"), { sent: [told("A"), told("B")] }),
@@ -185,7 +185,7 @@ describe("queues", () => {
     expect(accounts(trace)).toEqual(["A 0?", "B 0x1", "C 0?"]);
   });
 
-  test("a fault that doubles one keeps the order", () => {
+  test("a fault that duplicates a message keeps the order", () => {
     const trace = [
       step(0, null, queue("A", "B")),
       step(1, "Duplicate(n1, n2, 0)", queue("A", "A", "B"), { fault: true }),
@@ -196,7 +196,7 @@ describe("queues", () => {
     expect(accounts(trace)).toEqual(["A 0>2", "B 0>4", "A 1>3 repeats 0"]);
   });
 
-  test("a broken connection loses all that was queued, and what is sent then is new", () => {
+  test("a broken connection loses all queued messages, and later ones are new", () => {
     const trace = [
       step(0, null, queue("A", "B")),
       step(1, "Reconnect(n1)", queue("C"), { sent: [told("C")] }),

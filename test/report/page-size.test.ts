@@ -64,7 +64,7 @@ describe("the summary of a run", () => {
     },
   );
 
-  test("keeps what is violated of thousands of properties, and says how many others are left out", () => {
+  test("keeps the violated ones among thousands of properties, and counts the omitted ones", () => {
     const properties = Array.from({ length: 20_000 }, (_, at) => ({
       name: `Property${at}`,
       kind: "invariant" as const,
@@ -79,7 +79,7 @@ describe("the summary of a run", () => {
     expect(text).toMatch(/\d+ more rows are left out here/);
   });
 
-  test("has a message that is larger than the page in part", () => {
+  test("truncates a message that is larger than the page", () => {
     const [one] = violations(1, { message: "a | b ".repeat(300_000), trace: trace(3) });
     const text = markdownReport(input({ violations: [one!] }));
     expect(bytes(text)).toBeLessThan(GITHUB_BYTES_MAX);

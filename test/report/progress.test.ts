@@ -53,7 +53,7 @@ test("the progress line uses the terms of the report", () => {
   );
 });
 
-test("it says so when all states are known, and how runs end is being decided", () => {
+test("the line says when all states are known and liveness is being decided", () => {
   expect(progressText(progress({ isDeciding: true }), 0)).toBe(
     "depth 12  346k distinct  checking liveness  1.40 GiB  1:05",
   );
@@ -67,7 +67,7 @@ test("the speed is not negative after the search has restarted", () => {
   expect(written.join("")).toContain("  100/s");
 });
 
-test("what keeps growing is reported where no end is in sight, once each time", async () => {
+test("growing variables are reported once each time, if no end is in sight", async () => {
   const growing = "still growing: x (6, 7, 8)";
   const moving = stream(true);
   await ready(moving);
@@ -119,7 +119,7 @@ test("a terminal's lines are rewritten a few times a second and cleared at the e
   expect(plain(on.written.slice(2)).join("")).toBe("");
 });
 
-test("the second line on a terminal is what is left", async () => {
+test("the second line on a terminal has the estimate", async () => {
   const on = stream(true);
   await ready(on);
   on.line.show(shrinking({ seconds: 100 }));
@@ -160,7 +160,7 @@ test("a run that is over before anything was drawn leaves a terminal as it was",
   expect(on.written).toEqual([]);
 });
 
-test("where there is no terminal, a plain line every 30 seconds, none in the first", () => {
+test("without a terminal, a plain line is printed every 30 seconds, but not at the start", () => {
   const { written, line } = stream(false);
   for (let seconds = 0.25; seconds < 100; seconds += 0.25) line.show(progress({ seconds }));
   line.clear();
@@ -168,7 +168,7 @@ test("where there is no terminal, a plain line every 30 seconds, none in the fir
   expect(written.join("")).not.toContain("\u001b");
 });
 
-test("a plain line ends with what is left", () => {
+test("a plain line ends with the estimate", () => {
   const { written, line } = stream(false);
   line.show(shrinking({ seconds: 300 }));
   expect(written.join("")).toMatch(/ 5:00 {2}about .* left \(.*\), .* states, if levels keep shrinking\n$/);

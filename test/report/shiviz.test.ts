@@ -76,7 +76,7 @@ describe("the host of a step", () => {
     expect(actorOf(EXCHANGE_RUN, before!, after)).toBe("n1");
   });
 
-  test("of the environment has another name where a node has this one", () => {
+  test("is renamed if it is the environment, and a node has that name", () => {
     const declared = {
       ...EXCHANGE_RUN.declared,
       idSets: [{ name: "nodes", ordered: false, members: ["environment", "n1"] }],

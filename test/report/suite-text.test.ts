@@ -25,7 +25,7 @@ function row(changes: Partial<SuiteRow> = {}): SuiteRow {
   };
 }
 
-test("the table", () => {
+test("the table of the suite has the expected text", () => {
   const rows = [
     row(),
     row({

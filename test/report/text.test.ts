@@ -311,7 +311,7 @@ const CASES: readonly (readonly [string, RunInfo, SearchResult])[] = [
 describe.each(CASES)("%s", (name, info, found) => {
   const text = textReport(info, found, null, PLAIN);
 
-  test("reads well", () => golden(name, text));
+  test("matches its golden file", () => golden(name, text));
 
   test("fits 80 columns, has no colour and no blanks at line ends", () => {
     for (const line of text.split("\n")) {
@@ -321,14 +321,14 @@ describe.each(CASES)("%s", (name, info, found) => {
     expect(text).not.toContain("\u001b");
   });
 
-  test("claims nothing beyond the search, and counts and depth are there", () => {
+  test("claims nothing beyond the search, and has the counts and the depth", () => {
     expect(text).not.toMatch(/verified|proved|correct/i);
     expect(text).toMatch(/\nVerdict {3}[A-Z ]+[: ]/);
     expect(text).toMatch(/\nStates +[\d,]+ generated, [\d,]+ distinct, [\d,]+ queued; stored exactly/);
     expect(text).toMatch(/\n +depth: [\d,]+ steps? \(TLC would report depth [\d,]+\)/);
   });
 
-  test("has the command that shows it again, unless it passes", () => {
+  test("has the command that repeats it, unless it passes", () => {
     expect(text.includes(`\nCommand   ${info.command}\n`)).toBe(!found.verdict.startsWith("holds"));
   });
 
@@ -339,7 +339,7 @@ describe.each(CASES)("%s", (name, info, found) => {
     expect(summary).toMatch(/\nVerdict .*\n( .*\n)*$/);
   });
 
-  test("quiet, it is the last lines alone", () => {
+  test("has only the last lines under --quiet", () => {
     const quiet = textReport(info, found, null, { ...PLAIN, quiet: true });
     expect(quiet).toMatch(/^(Checked|Bounds|Faults|States) /);
     expect(text.endsWith(quiet)).toBe(true);
@@ -379,7 +379,7 @@ test("colour is for terminals, unless NO_COLOR says otherwise", () => {
   expect(wantsColour({}, {})).toBe(false);
 });
 
-test("what the search never saw stands above the verdict, or under Checked while it may still come", () => {
+test("an action that was never enabled gets a warning, or is listed under Checked if the search is incomplete", () => {
   const told = (found: SearchResult): string => textReport(run(), found, null, { ...PLAIN, quiet: true });
   const coverage = { actions: { Timeout: { enabled: 0, generated: 0 } } };
   expect(told({ ...HOLDS, coverage })).toMatch(
@@ -390,7 +390,7 @@ test("what the search never saw stands above the verdict, or under Checked while
   expect(early).toContain("Checked   actions never enabled so far: Timeout\n");
 });
 
-test("with every state explored, what the violation did not stop is decided", () => {
+test("if every state was explored, the properties that the violation did not affect are decided", () => {
   const properties: SearchResult["properties"] = [
     { name: "Safe", kind: "invariant", verdict: "holds" },
     { name: "Idle", kind: "invariant", verdict: "vacuous" },

@@ -13,7 +13,7 @@ describe("pieces of a checkpoint", () => {
     }
   });
 
-  test("can be taken of more than 4 GiB, which no array of bytes can have in Node.js 20", () => {
+  test("can cover more than 4 GiB, which exceeds a byte array in Node.js 20", () => {
     // Reserved, and never touched but for the first piece.
     const region = new Int32Array(new SharedArrayBuffer(600_000_000 * 8));
     region[1] = 0x01020304;

@@ -43,7 +43,7 @@ function counting(m: Model) {
 }
 
 describe("a resumed search knows the fields that its properties have read", () => {
-  test("by an invariant that reads late", () => {
+  test("for an invariant that reads a field late", () => {
     const { violations } = expectResumable(
       modelOf((m) => {
         const { phase, counter } = counting(m);
@@ -53,7 +53,7 @@ describe("a resumed search knows the fields that its properties have read", () =
     expect(violations.map(({ property, trace }) => [property, trace.length - 1])).toEqual([["Small", 5]]);
   });
 
-  test("by a step property that reads late", () => {
+  test("for a step property that reads a field late", () => {
     const { violations } = expectResumable(
       modelOf((m) => {
         const { phase, counter } = counting(m);
@@ -69,7 +69,7 @@ describe("a resumed search knows the fields that its properties have read", () =
     expect(violations.map(({ property, trace }) => [property, trace.length - 1])).toEqual([["Slow", 5]]);
   });
 
-  test("by what is to be reached, and by premises", () => {
+  test("for goals and premises", () => {
     const { reached } = expectResumable(
       modelOf((m) => {
         const { phase, counter } = counting(m);
@@ -170,7 +170,7 @@ function withWiderIds(search: StoredSearch): StoredSearch {
 describe("a build that stores more than the one before", () => {
   test.each(
     ["mailboxes", "one-cell", "growth", "rings"].filter((name) => CASE_NAMES.includes(name as never)),
-  )("encodes the states of %s anew, whose layout is another one", (name) => {
+  )("re-encodes the states of %s, whose layout differs", (name) => {
     const model = cases.instantiate({ case: name, size: 3 });
     const options = { deadlock: false, keepGoing: true };
     const whole = lasting(explore(model, options));
@@ -178,7 +178,7 @@ describe("a build that stores more than the one before", () => {
       expect(lasting(resumed(model, options, limit, withWiderIds))).toEqual(whole);
   });
 
-  test("begins anew where it declares another model from the same spec", () => {
+  test("restarts if it builds another model from the same spec", () => {
     const model = cases.instantiate({ case: "mailboxes", size: 3 });
     const options = { deadlock: false };
     const renamed = (search: StoredSearch): StoredSearch => ({
@@ -206,13 +206,13 @@ describe("a build that stores more than the one before", () => {
   });
 });
 
-test.each([500, 2000, 5000])("a level is gone on with after %d states", (statesMax) => {
+test.each([500, 2000, 5000])("a search resumes inside a level after %d states", (statesMax) => {
   const model = cases.instantiate({ case: "one-cell", size: 20 });
   const options = { deadlock: false, keepGoing: true, audit: false };
   expect(lasting(resumed(model, options, { statesMax }))).toEqual(lasting(explore(model, options)));
 });
 
-test("random specs give the same, wherever they are interrupted", { timeout: 300_000 }, () => {
+test("random specs give the same results, wherever they are interrupted", { timeout: 300_000 }, () => {
   const seed = Number(process.env.DSCHECK_SEED ?? 20260714);
   const runs = Math.max(seedCount(6, 12), Number(process.env.DSCHECK_RANDOM ?? 0));
   const options = { deadlock: true, depthMax: 5 };

@@ -68,7 +68,7 @@ function offers({ kind = "bag", ignore = true, forgets = false, countsOld = fals
 }
 
 describe.each(["bag", "set", "fifo", "fifo-no-repeat"] as const)("on a %s", (kind) => {
-  test("the search, the step-by-step run and brute force agree on what is left", () => {
+  test("the search, the stepper and brute force agree on the remaining states", () => {
     expectAgreement(offers({ kind }), 20_000);
   });
 
@@ -110,7 +110,7 @@ describe("a claim that is not true fails the run", () => {
     );
   });
 
-  test("when value and message only meet under other names than those in which they came about", () => {
+  test("when the value and the message meet only after a renaming", () => {
     // A state is stored with its nodes in an order that depends on what they are: another one for each of these terms.
     for (let later = 1; later <= 12; later++) {
       const model = modelOf((m) => {
@@ -393,7 +393,7 @@ describe("an action that looks into the network", () => {
     );
   });
 
-  test("is refused if it asks what cannot be answered without the ignored messages", () => {
+  test("is refused if its result depends on the ignored messages", () => {
     const two = alarmed((s, i, { net }) => s.mailbox(net, i).size === 2);
     expect(refusalOf(two)).toMatch(
       /^Look may depend on the message, because the action inspects the network's contents, not only isEmpty\(\)/,
@@ -428,7 +428,7 @@ describe("an action that looks into the network", () => {
     );
   });
 
-  test("is accepted if it waits until no message is under way", () => {
+  test("is accepted if it waits until no message is in flight", () => {
     const quiet = (variant: Variant): Model =>
       asks((asked) => {
         const { m, nodes, net } = asked;
@@ -477,13 +477,13 @@ describe("a step property that fails where nothing changes", () => {
     expect(violations.map(({ property }) => property)).toEqual(["Grows"]);
   });
 
-  test("so m.ignore is switched off, and the violation is found", () => {
+  test("switches m.ignore off, so that the violation is found", () => {
     const model = growing({ only: ["Take"] });
     expect(explore(model).violations.map(({ property }) => property)).toEqual(["Grows"]);
     expect(model.ignoreOff.map(({ network }) => network)).toEqual(["net"]);
   });
 
-  test("but stays on if it is about other steps", () => {
+  test("leaves m.ignore on if it concerns other steps", () => {
     expect(explore(growing({ only: ["Offer"] })).violations.map(({ property }) => property)).toEqual([
       "Grows",
     ]);

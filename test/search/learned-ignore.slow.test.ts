@@ -58,7 +58,7 @@ test.each([
   }
 });
 
-test("after three refuted rounds, all messages of the refuted type are kept", () => {
+test("after three refuted attempts, all messages of the refuted type are kept", () => {
   expect(explore(spec.instantiate({ form: "chain", learn: true })).ignoreLearned?.keptTypes).toEqual([
     "A on net",
   ]);
@@ -74,7 +74,7 @@ test("a search to a depth is repeated too", () => {
   expect(findingsOf(found).violations).toEqual(["invariant after 3"]);
 });
 
-test("a refuted round that a limit has stopped reports no finding", () => {
+test("a refuted attempt that a limit has stopped reports no finding", () => {
   const stopped = stoppedAtDepth(spec.instantiate({ form: "longer", learn: true }), 8);
   expect(stopped).toMatchObject({ stop: STOP.seconds, unshown: ["net"], violations: [], properties: [] });
 });

@@ -43,7 +43,7 @@ function log(
   };
 }
 
-describe("a property of one id, true of the others before it reads anything", () => {
+describe("a property that singles out one id, and reads nothing for the others", () => {
   test.each<[string, (m: Model, main: Node, length: (s: never, i: Node) => number) => void]>([
     [
       "invariant",
@@ -84,7 +84,7 @@ describe("a property of one id, true of the others before it reads anything", ()
   });
 });
 
-describe("an action of one id", () => {
+describe("an action that singles out one id", () => {
   const service =
     (size: number, isMain: (nodes: readonly Node[], rank: ImmutableMap<Node, number>, i: Node) => boolean) =>
     (m: Model) => {
@@ -133,7 +133,7 @@ describe("an action of one id", () => {
     expect(verdict(declare, { symmetry: false })).toBe("OthersFirst");
   });
 
-  test("a write that changes nothing in the state in which it is made first", () => {
+  test("with a write that changes nothing in the first state that evaluates it", () => {
     const declare = (m: Model): void => {
       const nodes = m.scalarset("node", 2);
       const on = m.perNode("on", nodes, false);

@@ -247,7 +247,7 @@ test.each<[string, Where]>([
   );
 });
 
-test("an order of five ids that alone is wrong is noticed, though none that differs by an exchange is", () => {
+test("a single wrong order of five ids is noticed, although no swap of two ids reveals it", () => {
   const model = modelOf((m) => {
     const nodes = m.scalarset("node", 5);
     const turn = m.perNode("turn", nodes, 0);

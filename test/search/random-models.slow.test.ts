@@ -28,7 +28,7 @@ beforeAll(async () => {
 afterAll(() => spec.dispose());
 
 describe("one worker", () => {
-  test("finds in random specs what the oracle finds, with and without symmetry", {
+  test("agrees with the oracle on random specs, with and without symmetry", {
     timeout: TIMEOUT_MS,
   }, () => {
     fc.assert(
@@ -66,7 +66,7 @@ describe("one worker", () => {
 });
 
 describe("worker threads", () => {
-  test("1, 2 and 4 workers find the same, and what the oracle finds", { timeout: TIMEOUT_MS }, async () => {
+  test("1, 2 and 4 workers agree with each other and with the oracle", { timeout: TIMEOUT_MS }, async () => {
     await fc.assert(
       fc.asyncProperty(table, async (made) => {
         const text = JSON.stringify(made);

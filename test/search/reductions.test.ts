@@ -42,7 +42,7 @@ describe.each(SEARCHES)("a search %s", (_, search) => {
   const broken = mergedWriters.instantiate({ leaders: 2, reduced: true });
 
   test.each([[["Agreement"]], [[]]])(
-    "finds what the reduction rests on, where %j is selected",
+    "checks the properties on which the shortcut rests, if %j is selected",
     async (properties) => {
       const { violations } = await search(broken, { properties });
       expect(violations.map(({ property, trace }) => [property, trace.length - 1])).toEqual([
@@ -51,7 +51,7 @@ describe.each(SEARCHES)("a search %s", (_, search) => {
     },
   );
 
-  test("that continues says of no other property that it holds", async () => {
+  test("that continues reports no other property as holding", async () => {
     expect(verdicts(await search(broken, { keepGoing: true }))).toEqual({
       OneLeader: "violated",
       Agreement: "undecided",

@@ -64,7 +64,7 @@ describe("a property that applies to nothing is vacuous, and the result says why
     expect(toldOf(declare)).toEqual([expect.objectContaining({ verdict: "vacuous", why })]);
   });
 
-  test("one that is asked holds, or is violated", () => {
+  test("a property that applies somewhere holds or is violated", () => {
     expect(toldOf((m) => m.stepProperty("P", () => true, { only: ["Lead"] }))).toMatchObject([
       { verdict: "holds" },
     ]);
@@ -74,7 +74,7 @@ describe("a property that applies to nothing is vacuous, and the result says why
   });
 });
 
-describe("steps that the search begins after", () => {
+describe("the steps of m.startAfter", () => {
   const begunAfter =
     (steps: readonly string[], properties: readonly string[] | null = null) =>
     () =>
@@ -99,13 +99,13 @@ describe("steps that the search begins after", () => {
     );
   });
 
-  test("are not if it is seen to fail after them, or not asked for", () => {
+  test("are accepted if the property still fails after them, or is not selected", () => {
     expect(begunAfter(["Up"])().violations).toMatchObject([{ property: "NotOne" }]);
     expect(begunAfter(["Up", "Up"], ["Small"])().violations).toEqual([]);
   });
 });
 
-describe("a search whose constraints leave out every state that it could begin with", () => {
+describe("a search whose constraints exclude every initial state", () => {
   const outside = (declare: (m: Model) => void) => () => {
     const model = modelOf((m) => {
       const x = m.cell("x", 5);

@@ -6,7 +6,7 @@ import { type BundledSpec, bundledText, explore, memoryFor, modelOf } from "../s
 const range = (count: number): number[] => Array.from({ length: count }, (_, n) => n);
 
 describe("initial states", () => {
-  test("may be more than the table of states has room for at first", () => {
+  test("may exceed the first size of the state table", () => {
     const model = modelOf((m) => {
       const cells = range(9).map((n) => m.cell(`cell${n}`, 0));
       for (const cell of cells) m.initial((s) => range(4).map((n) => s.set(cell, n)));
@@ -14,7 +14,7 @@ describe("initial states", () => {
     expect(explore(model, { deadlock: false })).toMatchObject({ distinct: 4 ** 9, generated: 4 ** 9 });
   });
 
-  test("may have more values than the index of values has room for at first", () => {
+  test("may have more values than the first size of the index of values", () => {
     const model = modelOf((m) => {
       const cell = m.cell("cell", 0);
       m.initial((s) => range(70_000).map((n) => s.set(cell, n)));
@@ -22,7 +22,7 @@ describe("initial states", () => {
     expect(explore(model, { deadlock: false })).toMatchObject({ distinct: 70_000 });
   });
 
-  test("may be more than a function takes arguments, also where a trace chooses among them", () => {
+  test("may exceed the limit on a function's arguments, also if a trace chooses among them", () => {
     const model = modelOf((m) => {
       const cell = m.cell("cell", 0);
       m.initial((s) => [range(130_000).map((n) => s.set(cell, n))] as never);
@@ -58,18 +58,15 @@ describe("successors", () => {
   });
   afterAll(() => wide.dispose());
 
-  test.each([1, 2])(
-    "new values of one state may be more than there is room for (%d workers)",
-    async (workers) => {
-      const parameters = { first: 25_000, states: 2, second: 40_000 };
-      const { states, stopped } = await wide.search({ workers, deadlock: false, audit: false }, parameters);
-      expect(stopped).toBeNull();
-      expect(states).toMatchObject({ distinct: 105_001, generated: 105_001, queued: 0 });
-    },
-  );
+  test.each([1, 2])("the new values of one state may exceed the free room (%d workers)", async (workers) => {
+    const parameters = { first: 25_000, states: 2, second: 40_000 };
+    const { states, stopped } = await wide.search({ workers, deadlock: false, audit: false }, parameters);
+    expect(stopped).toBeNull();
+    expect(states).toMatchObject({ distinct: 105_001, generated: 105_001, queued: 0 });
+  });
 });
 
-test("decision trees that have room for little are forgotten over and over, and nothing else changes", () => {
+test("small decision trees are cleared repeatedly, without changing the result", () => {
   const model = modelOf((m) => {
     const cells = range(3).map((n) => m.cell(`cell${n}`, 0));
     cells.forEach((cell, n) => {

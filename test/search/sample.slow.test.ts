@@ -79,7 +79,7 @@ test("any number of workers leaves out the same states", { timeout: TIMEOUT_MS }
   );
 });
 
-test("steps are left out as long as what is left still fails, and those after the failure", () => {
+test("shrinking removes the steps that the failure does not need, and those after it", () => {
   // Fails as soon as 3 and 7 have happened, in this order.
   const follow = (steps: readonly number[]): readonly number[] | null => {
     const seven = steps.indexOf(7, steps.indexOf(3) + 1);

@@ -66,7 +66,7 @@ describe("a table that is full stops the search", () => {
   });
 });
 
-test("every worker that finds the memory of values used up says so, also past the largest number of its end", () => {
+test("every worker reports that the memory for values is full, even after its counter overflows", () => {
   const model = counting(1);
   const memory = memoryFor(model);
   const parts = new PartStore(model, new ScalarsetMembers([], false), memory);
@@ -82,7 +82,7 @@ test("--max-states may be any number", () => {
   });
 });
 
-test("ids may be as large as there are any", () => {
+test("ids may have the largest possible values", () => {
   const Counter = Record({ up: 0, down: 0 }, "Counter");
   interface Ping extends Addressed {
     readonly type: "Ping";
@@ -144,7 +144,7 @@ describe("one outcome", () => {
     expect(() => explore(sending(32_767), { audit: false })).toThrow(refusal);
   });
 
-  test("may change more variables than an effect has place for", () => {
+  test("may change more variables than an effect has room for", () => {
     for (const count of [255, 256, 300]) {
       const model = modelOf((m) => {
         const cells = range(count).map((n) => m.cell(`cell${n}`, 0));
@@ -180,11 +180,11 @@ describe("the successors of one state", () => {
   const search = (choices: number) =>
     exploreIn(choosing(choices), ({ effects }) => ({ effects: effects.subarray(0, 4 * SCRATCH_WORDS) }));
 
-  test("may be more than a worker has memory for on its own", () => {
+  test("may exceed a worker's own memory", () => {
     expect(search(4000)).toMatchObject({ distinct: 4, generated: 1 + 3 + 4 * 4000 });
   });
 
-  test("are refused when they are more than there is room for", () => {
+  test("are refused if they exceed all available room", () => {
     expect(() => search(6000)).toThrow(
       /^one state has at least 600[01] successors, .* raise --max-memory, or split/,
     );
@@ -202,7 +202,7 @@ describe("budgets and bounds", () => {
       m.action("Stay", {}, (s) => (s.within(held.at(-1)!, s.get(count)) ? s.set(count, 0) : undefined));
     });
 
-  test("may be 31, and the last of them is distinguished from the others", () => {
+  test("may number 31, and the last of them is distinguished from the others", () => {
     const { bounds } = explore(limited(3, 28));
     expect(bounds).toHaveLength(31);
     expect(bounds.filter(({ hit }) => hit).map(({ name }) => name)).toEqual(["budget2"]);
@@ -213,7 +213,7 @@ describe("budgets and bounds", () => {
     ).toEqual(["bound0", "budget29"]);
   });
 
-  test("are refused when they are 32", () => {
+  test("are refused when there are 32", () => {
     expect(() => limited(3, 29)).toThrow(
       "cannot declare bound28: a spec can have at most 31 bounds and budgets",
     );
@@ -245,13 +245,13 @@ describe("actions", () => {
     return model.seal();
   }
 
-  test("may be 65,536, and the last of them is distinguished from the others", () => {
+  test("may number 65,536, and the last of them is distinguished from the others", () => {
     const { actions } = explore(withActions(65_536), { audit: false, deadlock: false });
     const enabled = Object.entries(actions).filter(([, { enabled }]) => enabled > 0);
     expect(enabled).toEqual([["Last", { enabled: 1, generated: 1 }]]);
   });
 
-  test("are refused when they are more", () => {
+  test("are refused when there are more", () => {
     expect(() => withActions(65_537)).toThrow("the spec has at least 65537 actions, and the limit is 65536");
   });
 });
@@ -264,7 +264,7 @@ describe("symmetry", () => {
       m.action("Lead", { i: nodes }, (s, { i }) => (s.get(leader) === i ? undefined : s.set(leader, i)));
     });
 
-  test("may be of 12 nodes, and is refused for 13", () => {
+  test("supports 12 nodes, and is refused for 13", () => {
     expect(explore(crowning(12))).toMatchObject({ distinct: 2, generated: 1 + 12 + 11 });
     expect(() => explore(crowning(13))).toThrow(
       "the symmetry sets node (13 members) have more than 2^31 permutations; use --no-symmetry",
@@ -272,7 +272,7 @@ describe("symmetry", () => {
     expect(explore(crowning(13), { symmetry: false })).toMatchObject({ distinct: 14 });
   });
 
-  test("may be of more names than there are bits for", () => {
+  test("supports more ids than a mask has bits", () => {
     const sets = 16;
     const model = modelOf((m) => {
       const pairs = range(sets).map((n) => m.scalarset(`set${n}`, 2));
@@ -339,11 +339,11 @@ describe("a trace has the fewest faults among the shortest", () => {
     });
   const traceOf = (steps: number) => explore(faulty(steps), { audit: false }).violations[0]!.trace;
 
-  test("up to 254", () => {
+  test("up to 254 faults", () => {
     expect(traceOf(254).filter(({ fault }) => fault)).toHaveLength(253);
   });
 
-  test("with more it is still a shortest one", () => {
+  test("with more faults, it is still a shortest one", () => {
     expect(traceOf(400)).toHaveLength(1 + 1 + 400);
   });
 });

@@ -285,7 +285,7 @@ describe("invariants", () => {
     );
   });
 
-  test("a field as long as a text may be", () => {
+  test("a field that holds a very long string", () => {
     const model = modelOf((m) => {
       const cell = m.cell("cell", value({ text: "" }));
       m.action("Fill", {}, (s) => s.set(cell, value({ text: "x".repeat(300_000) })));
@@ -308,7 +308,7 @@ describe("invariants", () => {
 });
 
 describe("step properties", () => {
-  test("what is read of a step that changes nothing differs from state to state", () => {
+  test("the reads on a stuttering step may differ from state to state", () => {
     expectAgreement(
       modelOf((m) => {
         const cell = counters(m, 2);
@@ -361,7 +361,7 @@ describe("step properties", () => {
     ]);
   });
 
-  test("a step that changes nothing at all counts for none", () => {
+  test("no property is checked on a stuttering step", () => {
     const model = modelOf((m) => {
       const v = m.cell("v", 0);
       m.action("Stay", {}, (s) => s.set(v, s.get(v)));
@@ -386,7 +386,7 @@ describe("step properties", () => {
     ]);
   });
 
-  test("an error counts on the first step from where it is thrown", () => {
+  test("an error is reported at the first step on which the property throws", () => {
     const model = modelOf((m) => {
       const v = m.cell("v", 0);
       const w = m.cell("w", 0);
@@ -402,7 +402,7 @@ describe("step properties", () => {
     expect(violations.map(({ kind, trace }) => [kind, trace.length - 1])).toEqual([["property-error", 3]]);
   });
 
-  test("steps into states that are seen already, and self-loops, are steps", () => {
+  test("a step to a known state is checked too", () => {
     const model = modelOf((m) => {
       const cell = m.cell("cell", 0);
       m.action("Up", {}, (s) => (s.get(cell) < 3 ? s.set(cell, s.get(cell) + 1) : undefined));
@@ -505,7 +505,7 @@ describe("symmetry", () => {
     );
   });
 
-  test("members of a range that Immutable calls equal keep apart what they read", () => {
+  test("members of a range that Immutable.js calls equal have separate reads", () => {
     const First = Record({ i: null as Node | null }, "First");
     const Second = Record({ i: null as Node | null }, "Second");
     for (const start of [0, 1, 2, 3]) {
@@ -556,7 +556,7 @@ describe("symmetry", () => {
 });
 
 describe("many properties", () => {
-  test("more than there are bits share them", () => {
+  test("properties share bits if a mask has too few", () => {
     const model = modelOf((m) => {
       const cell = counters(m, 3);
       const other = m.cell("other", 0);

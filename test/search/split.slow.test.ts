@@ -108,7 +108,7 @@ describe("a search with split variables", () => {
       ["an invariant", (m, isTaken) => m.invariant("P", (s) => !isTaken(s))],
       ["a step property", (m, isTaken) => m.stepProperty("P", (a, b) => isTaken(a) === isTaken(b))],
       ["a goal", (m, isTaken) => m.reachable("P", isTaken)],
-    ])("leaves it to whole values if these steps decide %s", (_, declare) => {
+    ])("falls back to whole values if these steps decide %s", (_, declare) => {
       expect(explore(throwing(declare)).properties).toMatchObject([{ name: "P", verdict: "undecided" }]);
       expect(() => exploreSplit(throwing(declare))).toThrow("so the result for P may be wrong");
     });
@@ -146,7 +146,7 @@ describe("a search with split variables", () => {
         "by ids in a header",
         [(m) => [...m.orderedIds("n", 3)], (from, to) => ({ head: value({ from, to }) })],
       ],
-    ])("%s has buckets for them, and finds what whole values do", (_, given) => {
+    ])("%s has buckets for them, and agrees with the search on whole values", (_, given) => {
       const model = relay(...given);
       const options = { keepGoing: true, deadlock: false };
       const whole = explore(model, options);
@@ -295,7 +295,7 @@ describe("a search with split variables", () => {
   });
 });
 
-describe("specs made to deceive it", () => {
+describe("specs that could mislead it", () => {
   const Server = Record({ term: 0 }, "Deceiving");
   const BY_ID = { 0: { by: "id", set: 0 } } as const;
   const alone = { crossCheck: false, deadlock: false };
@@ -314,7 +314,7 @@ describe("specs made to deceive it", () => {
     },
   );
 
-  test.each([0, 1])("so is a delivery to node %i alone", (at) => {
+  test.each([0, 1])("a delivery to node %i alone is refused", (at) => {
     const model = modelOf((m) => {
       const nodes = m.scalarset("nodes", 2);
       const net = m.network("net", nodes, { kind: "bag" });

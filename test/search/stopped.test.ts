@@ -13,7 +13,7 @@ test.each<[Full, number, string]>([
   ["states", 64 * GIB, "Lower the bounds"],
   ["values of one variable", 8 * GIB, "Lower the bounds"],
   ["levels", 8 * GIB, "Lower the bounds"],
-])("no room for more %s, with %d bytes: what helps is said", (full, memoryBytesMax, advice) => {
+])("a lack of room for %s, with %d bytes, is reported with its remedy", (full, memoryBytesMax, advice) => {
   const options = { ...DEFAULTS, memoryBytesMax };
   expect(
     stoppedAt(
@@ -42,7 +42,7 @@ test("the names of growing variables replace the advice to raise a limit", () =>
   );
 });
 
-test("orders of names that take most of the time are reported, with the remedy", () => {
+test("renamings that take most of the time are reported, with the remedy", () => {
   const told = {
     stop: STOP.seconds,
     full: "states" as const,
@@ -54,7 +54,7 @@ test("orders of names that take most of the time are reported, with the remedy",
   expect(stoppedAt(told, { ...DEFAULTS, secondsMax: 2 }, states)!.message).toContain("try --no-symmetry");
 });
 
-test("a function that did not return is why, whatever else is known", () => {
+test("a function that did not return takes precedence over other reasons for a stop", () => {
   const told = {
     stop: STOP.seconds,
     full: "states" as const,

@@ -30,7 +30,7 @@ function acting(run: (s: State) => unknown) {
 }
 
 describe("reads", () => {
-  test("which part is read next may depend on what was read before", () => {
+  test("the next read may depend on the earlier reads", () => {
     const model = modelOf((m) => {
       const nodes = m.scalarset("node", 3);
       const next = m.perNode<Node, Node | null>("next", nodes, null);
@@ -218,7 +218,7 @@ describe("effects", () => {
   describe.each(["bag", "sent-bag", "set", "fifo", "fifo-no-repeat"] as const)("on a %s network", (kind) => {
     type Order = { readonly type: "Order"; readonly from: Node; readonly to: Node; readonly n: number };
 
-    test("a message is taken out from wherever it stands", () => {
+    test("a message can be removed from any position", () => {
       const model = modelOf((m) => {
         const nodes = m.scalarset("node", 2);
         const net = m.network<Order>("net", nodes, { kind });
@@ -311,7 +311,7 @@ describe("effects", () => {
     expect(actions).toEqual({ Either: { enabled: oracle.states.size, generated: expect.any(Number) } });
   });
 
-  test("a budget that is short is reported, and ends a path only when nothing else does", () => {
+  test("an exhausted budget is reported, and ends a path only if nothing else does", () => {
     const model = modelOf((m) => {
       const nodes = m.orderedIds("node", 1);
       const [node] = nodes.members;
@@ -653,7 +653,7 @@ describe("values that cannot be part of a state are named with the action and th
     expect(() => explore(model)).toThrow(/^action Send: net\[n1\] at when: is a Date object/);
   });
 
-  test("in an event and in what a history makes of it", () => {
+  test("in an event, and in the history that it produces", () => {
     const history = (append: (n: unknown, event: unknown) => unknown, event: unknown) =>
       modelOf((m) => {
         const h = m.history<unknown, unknown>("h", 0, append);
@@ -724,7 +724,7 @@ describe("rules", () => {
     ["an object", { yes: true }, "an object"],
     ["a promise", Promise.resolve(true), "a promise"],
     ["nothing", undefined, "nothing"],
-  ])("%s is no answer of a final test", (_, answer, text) => {
+  ])("a final test must not return %s", (_, answer, text) => {
     const model = modelOf((m) => {
       m.cell("cell", 0);
       m.final("Done", () => answer as boolean);
@@ -971,7 +971,7 @@ describe("a property that is not a function of the state is named", () => {
   });
 });
 
-test("what an initializer returns must be states", () => {
+test("an initializer must return states", () => {
   const model = modelOf((m) => {
     m.cell("unused", 0);
     m.initial(() => 3 as never);
@@ -1033,19 +1033,19 @@ describe("restarted", () => {
       });
     });
 
-  test("a node that starts in its own way restarts in its own way", () => {
+  test("a node with its own initial value restarts with that value", () => {
     expectAgreement(restarting(true));
     expect(explore(restarting(true)).violations).toEqual([]);
   });
 
-  test("of which node must be said", () => {
+  test("the node must be given if the initial values differ", () => {
     expect(() => explore(restarting(false))).toThrow(
       "the initial value of server is a function of the server; pass the node as the third argument: restarted(server, record, node)",
     );
   });
 });
 
-test("a literal that is recorded to a history is a value object, as one that is sent", () => {
+test("a literal becomes a value object when it is recorded, as it does when it is sent", () => {
   const model = modelOf((m) => {
     const on = m.cell("on", false);
     const seen = m.history("seen", ImmutableSet<unknown>(), (all, event: { readonly n: number }) =>

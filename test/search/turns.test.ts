@@ -44,7 +44,7 @@ test("turns let Raft's logs diverge over several terms, which ordinary walks sel
   expect(divergedWalks((random) => new TurnSchedule(random))).toBeGreaterThan(0);
 });
 
-test("Raft has rivals, but Zab replaces a leader only after a fault", () => {
+test("Raft has competing candidates, but Zab replaces a leader only after a fault", () => {
   expect(hasRivals(systemOf(raft.instantiate(raft.resolve({}))))).toBe(true);
   expect(hasRivals(systemOf(zab.instantiate(zab.resolve({}))))).toBe(false);
 });

@@ -76,7 +76,7 @@ describe("a variable that grows with the depth is named, with its last values", 
     ).toBe(`still growing: net[].n (12, 14, 16 after 12, 14, 16 steps)${advice}`);
   });
 
-  test("and no more than three are", () => {
+  test("at most three variables are named", () => {
     const text = growing((m) => {
       const cells = Array.from({ length: 5 }, (_, n) => m.cell(`cell${n}`, 0));
       m.action("Up", {}, (s) => cells.reduce((next, cell) => next.update(cell, (n) => n + 1), s));
@@ -85,7 +85,7 @@ describe("a variable that grows with the depth is named, with its last values", 
   });
 });
 
-describe("nothing is said", () => {
+describe("no growth is reported", () => {
   const ticking = (last: number) => (m: Model) => {
     const clock = m.cell("clock", 0);
     const other = m.cell("other", 0);
@@ -93,7 +93,7 @@ describe("nothing is said", () => {
     m.action("Other", {}, (s) => s.update(other, (n) => (n + 1) % 40));
   };
 
-  test("of what has come to its end before the limit", () => {
+  test("for a variable that stopped growing before the limit", () => {
     expect(growing(ticking(14), 30)).not.toContain("clock");
     expect(growing(ticking(30), 30)).toContain("clock");
   });
@@ -103,12 +103,12 @@ describe("nothing is said", () => {
     expect(growing(ticking(100), 8)).not.toBe("");
   });
 
-  test("of a search that came to its end", () => {
+  test("for a complete search", () => {
     expect(explore(modelOf(ticking(20)), { deadlock: false }).growing).toBe("");
   });
 });
 
-test("is the same for any number of workers, and stands in the message", async () => {
+test("the reported growth is in the message, and is the same for any number of workers", async () => {
   const spec = await bundledText(`
     import { defineSpec } from "dscheck";
     export default defineSpec({

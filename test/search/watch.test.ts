@@ -15,7 +15,7 @@ import { DEFAULTS } from "../support/engine.ts";
 
 afterEach(() => vi.useRealTimers());
 
-test("a search that is given up while it works out a trace has the limit as its reason", () => {
+test("a search that is stopped while it builds a trace names the limit as its reason", () => {
   vi.useFakeTimers();
   const control = new Int32Array(CONTROL_WORDS);
   control[CONTROL.explored] = 1;

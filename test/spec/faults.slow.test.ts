@@ -174,13 +174,13 @@ function everybodyHears(m: Model, { nodes, server, net, work }: ReturnType<typeo
 }
 
 describe.each(cases)("$fault", ({ fault, kind, fails, property }) => {
-  test("nothing of it without a budget", () => {
+  test("does not occur without a budget", () => {
     const model = modelOf((m) => property(m, declare(m, { [fault]: 0 }, kind)));
     expect(model.actions.map(({ name }) => name)).toEqual(["Work", "Hear"]);
     expect(broken((m) => property(m, declare(m, { [fault]: 0 }, kind)))).toEqual({});
   });
 
-  test("what it breaks, and what it does not", () => {
+  test("violates exactly the expected properties", () => {
     expect(broken((m) => property(m, declare(m, { [fault]: 1 }, kind)))).toEqual(fails);
   });
 });
@@ -198,7 +198,7 @@ test("a node that crashed comes back if it may restart", () => {
   expect(broken((m) => comesBack(m, { crash: 1, restart: 1 }))).toEqual({ StaysDown: 2 });
 });
 
-test("a fault says what the model lacks for it", () => {
+test("a fault that the model cannot have is refused with the reason", () => {
   const bare = (budgets: Budgets) => () =>
     modelOf((m) => {
       const nodes = m.scalarset("node", 2);
@@ -212,7 +212,7 @@ test("a fault says what the model lacks for it", () => {
   expect(bare({ disconnect: 1 })).toThrow("it has no FIFO network");
 });
 
-test("a list without a field says that nothing survives a crash, and not that it is not said", () => {
+test("an empty list of persistent fields declares that nothing survives a crash", () => {
   const declareWith = (persistent: readonly "saved"[]) => (m: Model) => {
     const nodes = m.scalarset("node", 2);
     const server = m.perNode("server", nodes, Server(), { persistent });
@@ -233,7 +233,7 @@ test("a list without a field says that nothing survives a crash, and not that it
   expect(broken(declareWith([]))).toEqual({ Keeps: 2 });
 });
 
-test("a function says what a restart makes of the value, and what a sync writes", () => {
+test("a function in persistent computes the value after a restart, and the data of a sync", () => {
   const declareWith =
     (budgets: Budgets, persistent: (before: ReturnType<typeof Server>) => ReturnType<typeof Server>) =>
     (m: Model) => {
@@ -307,7 +307,7 @@ test.each([
   ["all", true],
   ["each field", ["saved", "cached"]],
   ["a function", (before: ReturnType<typeof Server>) => before],
-] as const)("a restart of the spec's own leaves what is persistent: %s", (_, persistent) => {
+] as const)("the spec's own restart keeps the persistent data: %s", (_, persistent) => {
   expect(
     broken((m) => {
       const nodes = m.scalarset("node", 2);

@@ -35,7 +35,7 @@ describe("whole numbers", () => {
     );
   });
 
-  test("any other text is none, or what JavaScript takes it for", () => {
+  test("any other text is refused, or has the value that JavaScript gives it", () => {
     const letters = fc.string({ unit: fc.constantFrom(..."0123456789_.e+-, x"), maxLength: 8 });
     fc.assert(
       fc.property(letters, (text) => {

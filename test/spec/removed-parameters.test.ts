@@ -9,12 +9,12 @@ const spec = defineSpec({
   model: () => {},
 });
 
-test("are accepted at the value that is true of the spec now, as data and as text", () => {
+test("are accepted with the value that describes the spec, as data and as text", () => {
   expect(spec.resolve({ nodes: 2, sending: "at-once", refusals: false })).toEqual({ nodes: 2 });
   expect(spec.resolve({ refusals: "false" })).toEqual({ nodes: 3 });
 });
 
-test("are refused at any other value, with what to do", () => {
+test("are refused at any other value, with a remedy", () => {
   expect(() => spec.resolve({ sending: "later" })).toThrow(
     "retries no longer has the parameter sending, and always behaves as if sending were at-once; remove sending=later",
   );

@@ -68,7 +68,7 @@ describe("a declared change", () => {
   });
 });
 
-test("a message that was sent before is sent once more, not at all, or makes the outcome impossible", () => {
+test("a repeated message is sent again, is skipped, or disables the outcome", () => {
   const distinct = (send: "send" | "sendIfNew" | "sendOnce") =>
     expectAgreement(
       modelOf((m) => {
@@ -142,7 +142,7 @@ test("clients and servers have networks between them", () => {
   expect(failed).toEqual({ OneAnswer: 6 });
 });
 
-test("a broken connection loses what is under way, both ways", () => {
+test("a broken connection loses the messages in flight, in both directions", () => {
   const failed = broken((m) => {
     const nodes = m.scalarset("node", 3);
     const net = m.network<{ type: "Hi"; from: Node; to: Node }>("net", nodes, { kind: "fifo" });
@@ -176,7 +176,7 @@ test("a broken connection loses what is under way, both ways", () => {
   expect(failed).toEqual({ NotBroken: 2 });
 });
 
-test("all that leads to a node is cleared at once, whatever the network", () => {
+test("all links to a node are cleared at once, on every kind of network", () => {
   for (const kind of ["fifo", "bag"] as const)
     expect(
       broken((m) => {
@@ -207,7 +207,7 @@ test("all that leads to a node is cleared at once, whatever the network", () => 
     ).toEqual({ AtMostThree: 6 });
 });
 
-test("a message that is handled is no longer in the mailbox, unless it is kept", () => {
+test("a handled message leaves the mailbox, unless it is kept", () => {
   const failed = (keep: boolean) =>
     broken((m) => {
       const nodes = m.scalarset("node", 2);

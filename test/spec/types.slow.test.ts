@@ -21,11 +21,11 @@ function compile(project: string) {
 }
 
 // In .ci/run, `npm run types` compiles the same files.
-test("every announced line is wrong, and nothing else is", { timeout: 120_000 }, () => {
+test("exactly the marked lines have type errors", { timeout: 120_000 }, () => {
   expect(compile(FIXTURES)).toEqual({ status: 0, output: "" });
 });
 
-test("the same files without the announcements are refused, with the errors announced", {
+test("without their marks, the same files give the expected errors", {
   timeout: 120_000,
 }, () => {
   const directory = realpathSync(mkdtempSync(join(tmpdir(), "dscheck-types-")));

@@ -14,7 +14,7 @@ type Node = ModelValue<"node">;
 const digits = new Unordered([1, 2, 3, 4]);
 const setOf = (items: Unordered<number>): number[] => items.toSet().toArray().sort();
 
-describe("things without an order", () => {
+describe("unordered collections", () => {
   test("are quantified over, counted and filtered", () => {
     expect([digits.every((n) => n > 0), digits.every((n) => n > 1)]).toEqual([true, false]);
     expect([digits.some((n) => n > 3), digits.some((n) => n > 4)]).toEqual([true, false]);
@@ -40,7 +40,7 @@ describe("things without an order", () => {
     expect(digits.toMap((n) => n * n).equals(squares)).toBe(true);
   });
 
-  test("have 2^n subsets, of which n over k have k members", () => {
+  test("have 2^n subsets, of which n choose k have k members", () => {
     expect(digits.subsets().size).toBe(16);
     expect([0, 1, 2, 3, 4, 5].map((size) => digits.subsets(size).size)).toEqual([1, 4, 6, 4, 1, 0]);
     const pairs = digits.subsets(2).map((pair) => setOf(pair).join(""));
@@ -162,7 +162,7 @@ describe("an arrangement of interchangeable ids in the initial state", () => {
       });
     });
 
-  test("stands for all of them: what is reached is the same up to names", () => {
+  test("stands for all arrangements, which reach the same states up to renaming", () => {
     expectAgreement(ring(3));
     // No token, or the token at one of the nodes, which are alike.
     expect(explore(ring(4), { symmetry: false })).toMatchObject({ distinct: 5 });

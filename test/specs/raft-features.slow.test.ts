@@ -223,7 +223,7 @@ test.each([
   expect(failure).toBe(expected);
 });
 
-test("a mark is made of the server as it has settled", () => {
+test("marks gets the server after settles has run", () => {
   const failure = failureOf<{ fields: { stored: number } }>(
     {
       fields: { stored: 0 },

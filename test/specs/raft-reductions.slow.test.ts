@@ -19,7 +19,7 @@ const reachable = (parameters: Readonly<Record<string, number | boolean | string
 
 const reduced = reachable({});
 
-test.each(REDUCTIONS)("without the reduction of %s the same is reachable", (unreduced) => {
+test.each(REDUCTIONS)("without the reduction of %s the same values are reachable", (unreduced) => {
   expect(reachable({ unreduced })).toEqual(reduced);
 });
 
@@ -34,7 +34,7 @@ test.each(REDUCTIONS)("the manifest compares with and without the reduction of %
   expect(row?.expect).toBe(without.expect);
 });
 
-test("without any reduction the same is reachable", () => {
+test("without any reduction the same values are reachable", () => {
   expect(reachable({ nodes: 2, unreduced: "all" })).toEqual(reachable({ nodes: 2 }));
 });
 

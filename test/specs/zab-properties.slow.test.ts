@@ -44,8 +44,8 @@ function broken(
   return Object.fromEntries(violations.map(({ property, trace }) => [property, trace.length - 1]));
 }
 
-describe("false of correct Zab", () => {
-  test("a follower that has come to the epoch that it promised has nothing that its leader has not", () => {
+describe("invariants that correct Zab violates", () => {
+  test("a follower that has entered its promised epoch has only transactions of its leader", () => {
     // Its own epoch may be an earlier one than the leader's: it has just connected.
     const steps = broken({}, (m, { nodes, server }) => {
       m.invariant("ProcessConsistency", { i: nodes, j: nodes }, (s, { i, j }) => {
@@ -70,7 +70,7 @@ describe("false of correct Zab", () => {
     expect(steps).toEqual({ TailEpoch: 14 });
   });
 
-  test("a leader has all that was ever committed", () => {
+  test("a leader has every committed transaction", () => {
     // One that has not noticed that it leads no more has what was committed by then.
     const isComplete = (m: Model, { nodes, server, histories }: Variables): void => {
       m.invariant("LeaderCompleteness", { i: nodes }, (s, { i }) => {
@@ -83,7 +83,7 @@ describe("false of correct Zab", () => {
     expect(broken({ lazy: true }, isComplete)).toEqual({ LeaderCompleteness: 18 });
   });
 
-  test("of the initial histories that any two leaders chose, one begins with the other", () => {
+  test("the initial histories of any two leaders are prefixes of one history", () => {
     // The first was chosen, and its leader lost its quorum before that had it: the epoch was never established.
     const discovery = ["Elect(n1, {n2})", "CEPOCH(n2->n1)", "NEWEPOCH(n1->n2)", "ACKEPOCH(n2->n1)"];
     const synchronization = ["NEWLEADER(n1->n2)", "ACKLD(n2->n1)"];
@@ -109,8 +109,8 @@ describe("false of correct Zab", () => {
   });
 });
 
-describe("silent when Zab is broken", () => {
-  test("a leader has delivered what its connected followers have of earlier epochs", () => {
+describe("invariants that miss a bug of Zab", () => {
+  test("a leader has delivered its connected followers' transactions of earlier epochs", () => {
     const rules = withBug(paper, "history-by-zxid-alone");
     const steps = broken({ rules, requests: 2, disconnect: 2 }, (m, { nodes, server, histories }) => {
       m.invariant("Published", { i: nodes, j: nodes }, (s, { i, j }) => {
@@ -135,7 +135,7 @@ describe("silent when Zab is broken", () => {
     expect(steps).toEqual({ PrimaryIntegrity: 24 });
   });
 
-  test("what is committed with the latest transaction's history is lost when the epoch does not decide", () => {
+  test("a committed transaction is lost if a leader chooses a history by its last transaction, and not by its epoch", () => {
     // Servers 1 and 2 each append a transaction that nobody else has; then 3 commits that of 1, and 1 takes over that of 2.
     const led = (i: number, j: number): string[] => [
       `Elect(n${i}, {n${j}})`,

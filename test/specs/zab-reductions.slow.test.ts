@@ -35,21 +35,21 @@ const reachable = (parameters: Parameters): string[] =>
 const reduced = reachable({});
 
 test.each([...REDUCTIONS.filter((name) => name !== "notifications"), "all"])(
-  "without the reduction of %s the same is reachable",
+  "without the reduction of %s the same values are reachable",
   (unreduced) => {
     expect(reachable({ unreduced })).toEqual(reduced);
   },
 );
 
 test.each([{ disconnect: 1 }, { disconnect: 0, restart: 1 }, { disconnect: 0, restart: 2 }])(
-  "with every notification of an election, the same is reachable: %o",
+  "with every notification of an election, the same values are reachable: %o",
   (faults) => {
     const election = { nodes: 2, election: "fast", ...faults };
     expect(reachable({ ...election, unreduced: "notifications" })).toEqual(reachable(election));
   },
 );
 
-describe("a reduction is off where its ground is gone", () => {
+describe("a shortcut is off if its argument does not apply", () => {
   const isQuorum = (count: number): boolean => count >= 2;
   const paper: Rules = { ...PAPER, isQuorum, mayCommit: isQuorum };
   const offWith = (rules: Rules, ghosts = true): string[] => {
@@ -82,7 +82,7 @@ describe("a reduction is off where its ground is gone", () => {
     expect(offWith(paper, false)).toEqual(["payload"]);
   });
 
-  test("so a property fails that is selected alone", () => {
+  test("so that a property also fails if it is selected alone", () => {
     const parameters = zab.resolve({ bug: "epoch-not-later", requests: 2 });
     const { violations } = explore(zab.instantiate(parameters), { properties: ["HistoryConsistency"] });
     expect(violations.map(({ property, trace }) => [property, trace.length - 1])).toEqual([
@@ -91,14 +91,14 @@ describe("a reduction is off where its ground is gone", () => {
   });
 });
 
-test("elected by votes or in one step, servers come to the same, and an oracle can bring them there", () => {
+test("the fast and coarse elections reach the same values, and the oracle reaches them too", () => {
   const requests = smallOrLarge(0, 1);
   const elected = reachable({ election: "coarse", requests });
   expect(reachable({ election: "fast", requests })).toEqual(elected);
   expect(reduced).toEqual(expect.arrayContaining(elected));
 });
 
-test("as apache/zookeeper's specification has it, the same is reachable", () => {
+test("the version of apache/zookeeper's specification reaches the same values", () => {
   const requests = 1;
   const nodes = smallOrLarge(2, 3);
   const published = reachableTexts<PublishedServer>(

@@ -64,7 +64,7 @@ describe("a graph", () => {
     ]);
   });
 
-  test("says what is violated where, also outside a constraint", () => {
+  test("marks the violations of each state, also outside a constraint", () => {
     const { states, steps } = graphOf(modelOf(COUNTING));
     expect(states.map(({ violated }) => violated.join())).toEqual(["", "", "NotTwo", "", "", "NotFive"]);
     expect(steps.filter(({ violated }) => violated.length > 0)).toEqual([
@@ -80,12 +80,12 @@ describe("a graph", () => {
     expect(shallow.steps.length).toBe(2);
   });
 
-  test("speaks of the selected properties only", () => {
+  test("reports the selected properties only", () => {
     const { states, steps } = graphOf(modelOf(COUNTING), { properties: ["NotFive"] });
     expect([...states, ...steps].flatMap(({ violated }) => violated)).toEqual(["NotFive"]);
   });
 
-  test("tells deadlocks from ends, and from states in which only a bound keeps things from happening", () => {
+  test("distinguishes deadlocks, final states, and states that only a bound stops", () => {
     const model = modelOf((m) => {
       const at = m.cell<string>("at", "start");
       const steps = m.budget("steps", 1);
@@ -114,7 +114,7 @@ describe("a graph", () => {
     expect(state).toMatchObject({ violated: ["Break: no more"], deadlock: false });
   });
 
-  test("of more states than it may have is none", () => {
+  test("is not built if it exceeds the limit on states", () => {
     const model = modelOf(COUNTING);
     const options = { depthMax: null, properties: null, deadlock: true };
     expect(exploreGraph(model, { ...options, statesMax: 6 })?.states.length).toBe(6);

@@ -19,7 +19,7 @@ test.each(Object.entries(CORNERS))("%s", (name, one) => {
   expect(value(otherwise)).not.toBe(ofTlc);
 });
 
-test("a definition that is a TLCSet evaluates what that is given, and not its own arguments", () => {
+test("a definition that is a TLCSet evaluates the arguments of TLCSet, and not its own", () => {
   const above = 'Fails == TLCSet(1, Assert(FALSE, "met")) Log(e) == TLCSet(1, 0)';
   const program = programOf(`---- MODULE M ---- EXTENDS Integers, TLC\n${above}\n====`);
   const value = (text: string) => program.constant(program.expression({ file: "input", text }));

@@ -13,7 +13,7 @@ test.each(Object.entries(MODELS))("as in TLC: %s", (name, one) => {
 });
 
 test.each(Object.keys(MODELS).filter((name) => /late$|messages|^keys/.test(name)))(
-  "variables are cut in: %s",
+  "variables are split in: %s",
   (name) => {
     expect(modelOf(MODELS[name]!, false).slotCount).toBe(2);
     expect(modelOf(MODELS[name]!).slotCount).toBeGreaterThan(3);

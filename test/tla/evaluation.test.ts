@@ -59,14 +59,14 @@ describe("an error names the innermost expression", () => {
   ])("%s", (text, error) => expect(errorOf(() => valueIn(program, text))).toBe(error));
 });
 
-test("a RECURSIVE operator passes on an operator that it makes of the one that it got", () => {
+test("a RECURSIVE operator can pass on an operator that it derives from its argument", () => {
   const program = programOf("---- MODULE M ---- EXTENDS Integers ====");
   const turn = "Turn(F(_, _), k) == IF k = 0 THEN F(5, 1) ELSE Turn(LAMBDA p, q : F(q, p), k - 1)";
   const text = `LET RECURSIVE Turn(_, _) ${turn} IN <<Turn(-, 0), Turn(-, 1), Turn(-, 2)>>`;
   expect(textOf(valueIn(program, text))).toBe("<<4, -4, 4>>");
 });
 
-test("of overlapping occurrences, ReplaceAllSubSeqs replaces those that leave the fewest pieces", () => {
+test("ReplaceAllSubSeqs replaces those overlapping occurrences that leave the fewest pieces", () => {
   const program = programOf("---- MODULE M ---- EXTENDS SequencesExt ====");
   const replaced = (within: string) =>
     textOf(valueIn(program, `ReplaceAllSubSeqs(<<0>>, <<1, 1>>, ${within})`));

@@ -16,7 +16,7 @@ const steps = (count: number, faults: readonly number[] = []) =>
     results.step(at, at === 0 ? null : `Step${at}`, {}, { fault: faults.includes(at) }),
   );
 
-test("causes of causes belong to it, and how far they are is known", () => {
+test("the chain has indirect causes, with their distances", () => {
   const chain = chainOf(steps(9), [], because([6, null], [3, 6], [1, 3], [2, 5]));
   expect([...chain].sort(([a], [b]) => a - b)).toEqual([
     [1, 2],
@@ -26,7 +26,7 @@ test("causes of causes belong to it, and how far they are is known", () => {
   ]);
 });
 
-test("so does the step that sent a message that one of them received", () => {
+test("the chain has the step that sent a message which a cause received", () => {
   const ping = message("Ping", "n1", "n2");
   const trace = [
     START,
@@ -37,7 +37,7 @@ test("so does the step that sent a message that one of them received", () => {
   expect([...diagram(trace, because([2, null])).chain.keys()].sort()).toEqual([1, 2, 3]);
 });
 
-test("of a long one the nearest steps are shown, and every fault on it", () => {
+test("a long chain shows its nearest steps, and all its faults", () => {
   const trace = steps(60, [2, 30]);
   const links = Array.from({ length: 59 }, (_, at): readonly [number, number] => [at + 1, at + 2]);
   const failure = because(
@@ -55,7 +55,7 @@ test("of a long one the nearest steps are shown, and every fault on it", () => {
   expect(shown.length).toBeLessThan(chain.size / 2);
 });
 
-test("where causes are not known, the steps that wrote what the property read stand for them", () => {
+test("if the causes are unknown, the chain has the steps that wrote the values which the property read", () => {
   const trace = steps(9).map((step) => ({ ...step, relevant: step.step === 4 }));
   const filter = { hiddenLanes: new Set<string>(), causeOnly: true };
   expect(shownSteps(trace, diagram(trace, FAILURE), filter)).toEqual([0, 4, 9]);

@@ -39,12 +39,12 @@ test("owners that are pairs are written as links", () => {
   expect(between(state([]), state(["x"]))).toEqual(['v[n1->n2][0] added - "x"']);
 });
 
-test("keys that came and went are shown as added and removed", () => {
+test("new and deleted keys are shown as added and removed", () => {
   const map = (...keys: string[]): Itf => ({ "#map": keys.map((key) => [key, 1]) });
   expect(between(map("a", "b"), map("b", "c"))).toEqual(["v[c] added - 1", "v[a] removed 1 -"]);
 });
 
-test("members of sets come and go; none changes", () => {
+test("members of sets are added or removed, and never changed", () => {
   expect(between({ "#set": ["n1", "n2"] }, { "#set": ["n2", "n3"] })).toEqual([
     'v{} added - "n3"',
     'v{} removed "n1" -',
@@ -56,7 +56,7 @@ test("an item taken off the front of a list marks only itself", () => {
   expect(between(["a", "b", "c"], ["b", "c", "d"])).toEqual(['v[0] removed "a" -', 'v[2] added - "d"']);
 });
 
-test("an item that became another one in its place is a change, inside it too", () => {
+test("a replaced item is shown as a change, with its inner changes", () => {
   expect(between([1, 2, 3], [1, 9, 3])).toEqual(["v[1] changed 2 9"]);
   expect(between([{ term: 1 }, { term: 1 }], [{ term: 1 }, { term: 2 }])).toEqual(["v[1].term changed 1 2"]);
 });
@@ -88,7 +88,7 @@ test("an empty value, or one without parts, cannot be expanded", () => {
   expect([[1], { a: 1 }, { "#set": [1] }, { "#tup": [1] }].map(hasParts)).toEqual([true, true, true, true]);
 });
 
-test("of any two lists the marks report exactly how to make one of the other", () => {
+test("the marks turn any list exactly into any other", () => {
   const list = fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: 9 });
   fc.assert(
     fc.property(list, list, (before, after) => {

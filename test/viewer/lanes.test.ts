@@ -45,7 +45,7 @@ describe("lanes", () => {
     { holder: "n1", stored: 1, idle: 0 },
   );
 
-  test("a variable of no node has one if it changes; with a failure, if it mattered to that", () => {
+  test("a global variable gets a lane if it changes; after a failure, only if it affected that failure", () => {
     const subject = withVariables(CELLS);
     expect(sharedVariables(steps, subject, null)).toEqual(["holder", "stored"]);
     const causes = [{ step: 2, what: "stored", by: null }];
@@ -88,7 +88,7 @@ describe("the role of a node", () => {
   const of = (...values: readonly (readonly Itf[])[]): TraceStep[] =>
     trace(...values.map((all) => ({ server: { "#map": all.map((value, at): Itf => [NODES[at]!, value]) } })));
 
-  test("is the field with a few texts that change, and are no ids", () => {
+  test("is a changing field with a few string values that are not ids", () => {
     const steps = of(
       [
         { term: 0, vote: "n1", role: "follower", host: "a" },
@@ -108,7 +108,7 @@ describe("the role of a node", () => {
     ]);
   });
 
-  test("is of several the one that is called so", () => {
+  test("is chosen by its name if several fields qualify", () => {
     const steps = of([{ colour: "red", state: "LOOKING" }], [{ colour: "blue", state: "LEADING" }]);
     expect(rolesOf(steps, withVariables([server]), NODES)!.what).toBe("server.state");
   });

@@ -45,7 +45,7 @@ describe("where a message goes", () => {
     ]);
   });
 
-  test("one that is on its way at the end waits where it was sent", () => {
+  test("one that is in flight at the end waits where it was sent", () => {
     expect(told([START, sending([ping])])).toEqual(["Ping 0@1 waits for n2"]);
   });
 
@@ -70,7 +70,7 @@ describe("where a message goes", () => {
     expect(told(steps)).toEqual(["Ping received 0@1 -> 1@2", "Ping again 0@1 -> 1@3"]);
   });
 
-  test("one that a later one overtakes on the same way is distinguished from one that is only slow", () => {
+  test("one that a later one overtakes on the same link is distinguished from one that is only slow", () => {
     const steps = [
       START,
       sending([ping]),
@@ -81,7 +81,7 @@ describe("where a message goes", () => {
     expect(told(steps)).toEqual(["Ping overtaken 0@1 -> 1@4", "Pong received 0@2 -> 1@3"]);
   });
 
-  test("of two sent in one step neither overtakes the other", () => {
+  test("two messages of one step do not overtake each other", () => {
     const steps = [
       START,
       sending([ping, other]),
@@ -131,7 +131,7 @@ describe("hidden steps and lanes", () => {
   });
 });
 
-test("copies of one message to several are one line, which each leaves where it is received", () => {
+test("a broadcast is one line, with a branch for each receiver", () => {
   const both = ["n2", "n3"].map((to) => message("Ping", "n1", to));
   const steps = [
     START,
@@ -172,7 +172,7 @@ describe.each([
     expect(through).toEqual([]);
   });
 
-  test("no two that wait at the same time share a track", () => {
+  test("no two waiting messages share a track", () => {
     const all = linesOf(steps, drawn, [...steps.keys()], names);
     const clashes = all.filter((line, at) =>
       all.some(

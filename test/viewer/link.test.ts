@@ -7,7 +7,7 @@ test("counterexamples count from 1, steps from 0", () => {
   expect(targetOf("#v=1&s=12")).toEqual({ trace: 0, step: 12 });
 });
 
-test("an address that is made leads back", () => {
+test("a generated address leads back to its position", () => {
   for (const target of [
     { trace: 0, step: 0 },
     { trace: 7, step: 1999 },

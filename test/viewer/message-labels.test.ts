@@ -30,12 +30,12 @@ const vote = (fields: Readonly<Record<string, Itf>>): Itf => ({
   ...fields,
 });
 
-test("equal ones, or the only one, are shown by their type", () => {
+test("equal messages, or a single one, are labelled with their type", () => {
   expect(labels(vote({ term: 1 }))).toEqual(["Vote"]);
   expect(labels(vote({ term: 1 }), { ...(vote({ term: 1 }) as object), to: "n3" })).toEqual(["Vote", "Vote"]);
 });
 
-test("others by the fields in which they differ, first the one that says most", () => {
+test("other messages are labelled with their differing fields, the most distinctive first", () => {
   expect(
     labels(
       vote({ lastTerm: 0, term: 1, granted: true }),
@@ -51,14 +51,14 @@ test("others by the fields in which they differ, first the one that says most", 
   ]);
 });
 
-test("of fields that say the same the shortest", () => {
+test("the shortest of equally distinctive fields is shown", () => {
   expect(labels(vote({ lastTerm: 1, term: 1 }), vote({ lastTerm: 2, term: 2 }))).toEqual([
     "Vote term 1",
     "Vote term 2",
   ]);
 });
 
-test("lists and records briefly", () => {
+test("lists and records are abbreviated", () => {
   const entry = { put: "a long value", term: 1 };
   expect(labels(vote({ entries: [] }), vote({ entries: [entry] }))).toEqual([
     "Vote no entries",

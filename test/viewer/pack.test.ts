@@ -36,7 +36,7 @@ test("keys keep their order, also those that sort otherwise as text", () => {
   expect(server["#map"].map(([node]) => node)).toEqual(nodeNames(12));
 });
 
-test("values of all kinds survive, also those that look like what packing makes of them", () => {
+test("values of all kinds survive, also those that look like packed data", () => {
   const odd = {
     list: [],
     nested: [[-1, 0], [0], [[]]],

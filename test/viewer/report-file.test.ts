@@ -37,7 +37,7 @@ test("applying a step's changes to the state before gives the state after", () =
   );
 });
 
-test("a trace is the same as without the detour", () => {
+test("a trace survives the round trip through a JSON report", () => {
   const input = syntheticInput([200], 5);
   const run = { ...input.run, networks: ["net"] };
   const text = JSON.stringify(checkReport(run, input.result, ENDING, false));
@@ -49,7 +49,7 @@ test("a trace is the same as without the detour", () => {
   expect(traces[0]!.title).toMatch(/^Invariant ElectionSafety is violated after 200 steps/);
 });
 
-test("how a run continues forever is the same, too", () => {
+test("the loop of a trace survives that round trip too", () => {
   const input = withEnding(syntheticInput([20], 3), 12);
   const text = JSON.stringify(checkReport(input.run, input.result, ENDING, false));
   expect(snapshotOfReport(text).traces[0]!.failure!.ending).toEqual(input.result.violations[0]!.ending);

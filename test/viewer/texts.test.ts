@@ -59,7 +59,7 @@ describe.each([
   });
 });
 
-test("where there is little room the name of a message is cut, not what tells it apart", () => {
+test("a narrow label cuts the name of a message, and keeps its distinguishing fields", () => {
   const votes = [1, 2].map((term) => message("RequestVoteResponse", "n1", "n2", { term }));
   const steps = [
     START,

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { isDrawn, scrollFor, windowOf } from "../../src/viewer/diagram/window.ts";
 
-test("of a long list only the rows in sight are drawn, and some around them", () => {
+test("a long list draws only the visible rows, and some around them", () => {
   expect(windowOf(40_000, 800, 40, 2000)).toEqual({ first: 994, end: 1026 });
 });
 
@@ -12,7 +12,7 @@ test("a window ends where the list does", () => {
   expect(windowOf(0, 800, 40, 0)).toEqual({ first: 0, end: 0 });
 });
 
-test("a list that became shorter than where it was scrolled to is drawn at its end", () => {
+test("a list that shrinks below its scroll position is drawn at its end", () => {
   expect(windowOf(40_000, 800, 40, 10)).toEqual({ first: 0, end: 10 });
   expect(windowOf(40_000, 800, 40, 50)).toEqual({ first: 24, end: 50 });
 });
@@ -21,7 +21,7 @@ test("a row in sight is not scrolled to", () => {
   expect(scrollFor(10, 200, 800, 40, 100)).toBe(200);
 });
 
-test("a row out of sight comes into it with two rows around it", () => {
+test("a hidden row is scrolled into view, with two rows around it", () => {
   expect(scrollFor(50, 0, 800, 40, 100)).toBe(53 * 40 - 800);
   expect(scrollFor(10, 2000, 800, 40, 100)).toBe(8 * 40);
 });

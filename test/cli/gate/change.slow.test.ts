@@ -173,7 +173,7 @@ test("missing fairness is named with a caution", () => {
   expect(log).toContain("Declare an action fair only if the real system must take it");
 });
 
-test("a moved spec and its scenario are compared with their former selves, also in a hook", () => {
+test("a moved spec and its scenario are compared with their former versions, also in a hook", () => {
   const repository = queueRepository([{}]);
   const old = QUEUE.replace("      if", "      if (s.get(size) === 7) return s.set(size, 0);\n$&");
   const layOut = (spec: string, text: string, scenario: string, specFromScenario: string): void => {

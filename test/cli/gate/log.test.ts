@@ -24,7 +24,7 @@ test("the table fits 80 columns with long names and large counts", () => {
   ]);
 });
 
-test("each assumption stands once, even if the checks list it with different others", () => {
+test("each assumption is listed once, even if the checks combine it with different ones", () => {
   const rows = [["disk"], ["disk", "entries"], ["disk"]].map((simplifications, at) => {
     const shortcuts = {
       on: [],

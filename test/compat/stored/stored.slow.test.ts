@@ -69,7 +69,7 @@ function filesIn(name: string): Record<string, string> {
 const differs = (version: string, stored: string): boolean =>
   DIFFERENCES.some((one) => one.stored === stored && one.releases.includes(version));
 
-test("every directory is tried, and every difference is of one", () => {
+test("every stored directory is tested, and every listed difference belongs to one", () => {
   const names = readdirSync(HERE, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   expect(names.map(({ name }) => name).sort()).toEqual(["added-invariant", "corrected", "spec"]);
   expect(FROZEN_VERSIONS.toSorted()).toEqual(VERSIONS.toSorted());
@@ -94,7 +94,7 @@ describe.each(VERSIONS)("%s", (version) => {
   const present = searches.filter((stored) => existsSync(frozen(version, "stored", stored)));
   const isOlder = RELEASES.slice(0, -1).includes(version);
   test.each(sweepOf(isOlder ? 2 : 1, present, VERSIONS.indexOf(version)))(
-    "the search in %s comes to the end that it had there, and no file of another version changes",
+    "the search in %s ends with its recorded result, and no file of another version changes",
     (stored) => {
       open(version, stored);
       const before = version === PRESENT ? {} : filesIn(stored);
@@ -125,7 +125,7 @@ describe.each(VERSIONS)("%s", (version) => {
 });
 
 describe("beside the search of a release", () => {
-  test("a search that begins anew names the corrections, and is found after the release has finished its own", () => {
+  test("a search that restarts names the corrections, and is found after the release has finished its own", () => {
     open("0.2.0", "kept");
     expect(run("resume", "kept", "--max-states", "1").stderr.split("\n").slice(0, 3)).toEqual([
       "dscheck: the checkpoint in kept was written by dscheck 0.2.0, and may be affected by later corrections to: comparisons by object identity and reads of the clock; the audit",
@@ -138,7 +138,7 @@ describe("beside the search of a release", () => {
     expect(existsSync(join(directory, "kept"))).toBe(false);
   });
 
-  test("a search in TLA+ begins anew if its module was changed", () => {
+  test("a search in TLA+ restarts if its module was changed", () => {
     open("0.2.0", "tla-kept");
     writeFileSync(join(directory, "Tokens.tla"), "\n", { flag: "a" });
     const { stdout, stderr } = run("resume", "tla-kept", "--max-states", "1", "--format", "json");
@@ -169,8 +169,8 @@ describe("beside the search of a release", () => {
   });
 });
 
-describe("what is left behind", () => {
-  test(`${LEFT_BEHIND.continued.before}; now ${LEFT_BEHIND.continued.now}`, () => {
+describe("the files that a search leaves", () => {
+  test(`if a search with --continue stops after a violation, ${LEFT_BEHIND.continued.now}`, () => {
     const words = ["votes.ts", "--set", "forgetful=true", "--continue", "--checkpoint", "continued", "--max-states", "2000"];
     expect(run(...words)).toMatchObject({ code: 12, stderr: expect.stringMatching(KEPT) });
     expect(run(...words).code).toBe(151);
@@ -183,7 +183,7 @@ describe("what is left behind", () => {
     expect(filesIn("continued")).toEqual(before);
   });
 
-  test(`${LEFT_BEHIND.disk.before}; now ${LEFT_BEHIND.disk.now}`, () => {
+  test(`if check() with disk has a verdict, ${LEFT_BEHIND.disk.now}`, () => {
     const program = `import { check } from ${JSON.stringify(pathToFileURL(join(ROOT, "dist/index.js")).href)};
       console.log((await check("votes.ts", { disk: "disk", set: { elections: 1 } })).verdict);`;
     writeFileSync(join(directory, "program.mjs"), program);
@@ -207,7 +207,7 @@ describe.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])("
   });
 });
 
-test("the cache of dscheck ci answers with nothing that another build has found", () => {
+test("the cache of dscheck ci uses no result of another build", () => {
   for (const release of RELEASES) open(release, "cache");
   const { code, stdout, stderr } = run("ci", "--cache", "cache", "--format", "json");
   expect([code, stderr]).toEqual([0, ""]);
@@ -220,7 +220,7 @@ test("the cache of dscheck ci answers with nothing that another build has found"
     ]);
 });
 
-test.each(["0.1.0", "0.2.0"])("an unfinished check of dscheck ci begins anew beside the search of %s", (release) => {
+test.each(["0.1.0", "0.2.0"])("an unfinished check of dscheck ci restarts beside the search of %s", (release) => {
   open(release, "cache");
   const before = filesIn("cache/checkpoints");
   const { code, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts", "--workers", "1");
@@ -242,13 +242,13 @@ test.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"])("an unfinished check of
   expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
 
-test("the present formats have files here", () => {
+test("the current formats have stored files", () => {
   const manifest = JSON.parse(readFileSync(frozen(PRESENT, "stored", "disk/checkpoint.json"), "utf8"));
   expect([manifest.format, manifest.diskFormat]).toEqual([FORMATS.checkpoint, FORMATS.disk]);
   expect(manifest.stateFiles.length).toBeGreaterThan(0);
 });
 
-describe("a search does not go on", () => {
+describe("a search does not continue", () => {
   /** Replaces a text in a file beside the spec. */
   function change(file: string, before: string, after: string): void {
     const path = join(directory, file);
@@ -272,7 +272,7 @@ describe("a search does not go on", () => {
     expect(existsSync(join(directory, "kept/checkpoint.json"))).toBe(true);
   });
 
-  test("from a parameter or an option that has become another one", () => {
+  test("if a stored parameter or option was edited", () => {
     open(PRESENT, "kept");
     change("kept/checkpoint.json", "restarts=1", "restarts=3");
     expect(run("resume", "kept")).toEqual({
@@ -321,7 +321,7 @@ describe("a search does not go on", () => {
   });
 });
 
-test("a search goes on where lines end otherwise, in another clone and with another build and Node.js", () => {
+test("a search continues with other line ends, in another clone, and with another build and Node.js", () => {
   open(PRESENT, "kept");
   for (const file of ["votes.ts", "majority.ts", "terms.json"]) {
     const path = join(directory, file);

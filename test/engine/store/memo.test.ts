@@ -46,7 +46,7 @@ test("a table that fills up asks for room and then takes no more", () => {
   expect(get(memo, 99, 99)).toBeNull();
 });
 
-test("room keeps all entries while the region has some", () => {
+test("making room keeps all entries while the region has space", () => {
   const { memo, control } = fresh(16, 64);
   for (let key = 0; key < 12; key++) memo.put(key, 3, [key, 1]);
   room(memo);
@@ -54,7 +54,7 @@ test("room keeps all entries while the region has some", () => {
   for (let key = 0; key < 12; key++) expect(get(memo, key, 3)).toEqual([key, 1]);
 });
 
-test("room forgets all entries when the region has none", () => {
+test("making room drops all entries if the region is full", () => {
   const { memo, control } = fresh(16, 16);
   for (let key = 0; key < 12; key++) memo.put(key, 3, [key, 1]);
   room(memo);
@@ -72,7 +72,7 @@ test("a table that is half empty is left as it is", () => {
   for (let key = 0; key < 8; key++) expect(get(memo, key, 3)).toEqual([key, 1]);
 });
 
-test("the memo agrees with a Map on all that it has not forgotten", () => {
+test("the memo agrees with a Map on all entries that it keeps", () => {
   const key = fc.oneof(fc.integer({ min: 0, max: 5 }), fc.integer({ min: 0, max: 2 ** 30 }));
   const command = fc.oneof(
     {

@@ -90,7 +90,7 @@ describe("room", () => {
     expect(table.grow(20)).toBe(false);
   });
 
-  test("room is promised to several workers only as far as there is some for all, and made for the rest", () => {
+  test("workers can reserve only as much room as exists, and the table grows for the rest", () => {
     const { table, memory } = fresh(64);
     const others = [handle(memory), handle(memory)] as const;
     for (const other of others) other.refresh();
@@ -112,7 +112,7 @@ describe("room", () => {
     expect([table.reserve(5), table.reserve(100)]).toEqual([true, true]);
   });
 
-  test("growth that is planned alone leaves the index to be made in shares", () => {
+  test("planning a growth leaves the index to be rebuilt in shares", () => {
     const { table } = fresh(16);
     for (let at = 0; at < 10; at++) insert(table, at, 0);
     expect(table.planGrowth()).toEqual({ fits: true, mustReindex: false });

@@ -18,7 +18,7 @@ import { keeping, lasting, onDisk, resumedOnDisk } from "../../support/resumptio
 /** Larger state spaces are left out. */
 const STATES_MAX = 4000;
 
-test("random specs, with and without symmetry, ending at the first violation and going on", {
+test("random specs agree, with and without symmetry and --continue", {
   timeout: 600_000,
 }, () => {
   fc.assert(

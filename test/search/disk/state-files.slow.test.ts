@@ -57,7 +57,7 @@ test("a state is read as it was written, and sorted as its ids are", () => {
   );
 });
 
-test("strings are sorted, also when there are many that begin alike", () => {
+test("strings are sorted, also if many share a prefix", () => {
   const small = fc.array(fc.oneof(fc.nat(2), fc.constantFrom(127, 200, 255)), {
     minLength: 12,
     maxLength: 12,

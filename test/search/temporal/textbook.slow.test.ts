@@ -171,7 +171,7 @@ describe.each(Object.entries(ROWS))("%s", (file, rows) => {
   );
 });
 
-test("a loop in which more must have a turn than there is time to order is fair all the same", () => {
+test("a loop is fair even if it has too many fair instances to find their best order", () => {
   const model = modelOf((m) => {
     const switches = m.orderedIds("switch", 12);
     const isOn = m.perNode("isOn", switches, false);

@@ -104,7 +104,7 @@ test.each<[Budgets, boolean]>([
   expect(found).toBe(stays);
 });
 
-test("nothing is ignored by a node that may get older data back", () => {
+test("a node that may get older data back ignores no message", () => {
   const model = modelOf((m) => {
     const { nodes, server } = counters(m, { corruption: 1 });
     m.ignore(m.network<{ to: Node }>("net", nodes, { kind: "bag" }), server, ({ a }) => a > 0);
@@ -152,7 +152,7 @@ test("a fault that may be meant for another id set is refused, or names what it 
   );
 });
 
-test("given steps must say from when the older data is", () => {
+test("the steps of m.startAfter must include the copy of the older data", () => {
   const after = (...steps: string[]): boolean =>
     holds((m) => {
       const { nodes, server } = counters(m, { corruption: 1 });

@@ -52,7 +52,7 @@ function whileDown(declare: (m: Model, given: Given) => void): string {
   }
 }
 
-describe("an action is not taken while its node is down, if that is", () => {
+describe("an action is not taken while its node is down, if that node is", () => {
   test.each<[string, (m: Model, given: Given) => void]>([
     ["a parameter", (m, { nodes, work }) => m.action("Work", { i: nodes }, (s, { i }) => work(s, i))],
     [
@@ -90,7 +90,7 @@ describe("an action is not taken while its node is down, if that is", () => {
   ])("%s", (_, declare) => expect(whileDown(declare)).toBe("is not taken"));
 });
 
-describe("an action that no crash stops is one of", () => {
+describe("no crash stops an action that is taken by", () => {
   test.each<[string, (m: Model, given: Given) => void]>([
     [
       "nobody, as the spec says",
@@ -116,7 +116,7 @@ describe("an action that no crash stops is one of", () => {
   ])("%s", (_, declare) => expect(whileDown(declare)).toBe("is taken"));
 });
 
-describe("a spec is refused that does not say whose step it is:", () => {
+describe("a spec is refused if the node of a step is ambiguous:", () => {
   const within = "does not declare which of these nodes takes the step";
   test.each<[string, (m: Model, given: Given) => void, string]>([
     [
@@ -169,7 +169,7 @@ describe("a spec is refused that does not say whose step it is:", () => {
     ],
   ])("%s", (_, declare, message) => expect(whileDown(declare)).toContain(message));
 
-  test("by names a parameter that there is", () => {
+  test("the option by must name an existing parameter", () => {
     expect(() =>
       modelOf((m) => m.action("Work", { i: m.scalarset("node", 2) }, (s) => s, { by: "j" })),
     ).toThrow('Work: the option "by" names the unknown parameter j');
@@ -205,14 +205,14 @@ describe("a step of two nodes", () => {
     }
   };
 
-  test.each(["crash", "partition"] as const)("and a %s", (fault) => {
+  test.each(["crash", "partition"] as const)("during a %s", (fault) => {
     expect(take(fault, { by: ["i", "j"] })).toBe("is not taken");
     expect(take(fault, { by: null })).toBe("is taken");
     expect(take(fault)).toContain('changes peer of the node in its parameter "j" while that node');
   });
 });
 
-describe("a step that reads what another of its nodes has", () => {
+describe("a step that reads the data of another of its nodes", () => {
   const catchUp = (fault: "crash" | "partition", options?: { readonly by: null | string | string[] }) => {
     const model = modelOf((m) => {
       const nodes = m.scalarset("node", 2);
@@ -244,7 +244,7 @@ describe("a step that reads what another of its nodes has", () => {
     }
   };
 
-  test.each(["crash", "partition"] as const)("and a %s", (fault) => {
+  test.each(["crash", "partition"] as const)("during a %s", (fault) => {
     expect(catchUp(fault, { by: ["i", "from"] })).toBe("is not taken");
     expect(catchUp(fault, { by: "i" })).toBe("is taken");
     expect(catchUp(fault)).toContain(
@@ -253,7 +253,7 @@ describe("a step that reads what another of its nodes has", () => {
   });
 });
 
-test("a link breaks, a message is lost and a partition comes whichever nodes are down", () => {
+test("disconnects, losses and partitions can happen while nodes are down", () => {
   const { reached } = explore(
     modelOf((m) => {
       const nodes = m.scalarset("node", 2);

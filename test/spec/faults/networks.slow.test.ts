@@ -146,7 +146,7 @@ describe("several networks", () => {
     ]);
   });
 
-  test("two networks the same way are two connections", () => {
+  test("two networks in the same direction are two connections", () => {
     const { reached } = explore(
       modelOf((m) => {
         const servers = m.scalarset("server", 1);
@@ -179,7 +179,7 @@ describe("several networks", () => {
     expect(model.appliedFaults.map(({ nodes }) => nodes)).toEqual(["server"]);
   });
 
-  test("what a fault does not suit is named, with the reason", () => {
+  test("a network that a fault does not suit is named, with the reason", () => {
     const model = modelOf((m) => {
       m.faults(declareTwo(m, ["set", "bag"]).servers, { duplication: 1 });
     });
@@ -193,7 +193,7 @@ describe("several networks", () => {
     ]);
   });
 
-  test("a network may have a budget of its own beside that of all", () => {
+  test("a network may have its own budget beside the shared one", () => {
     const model = modelOf((m) => {
       const nodes = m.scalarset("node", 2);
       for (const name of ["one", "two"])
@@ -204,7 +204,7 @@ describe("several networks", () => {
   });
 });
 
-test("s.disconnect clears the one way that there is, whichever end is named first", () => {
+test("s.disconnect clears a one-way link, whichever end is named first", () => {
   for (const isClientFirst of [true, false]) {
     const { reached } = explore(
       modelOf((m) => {

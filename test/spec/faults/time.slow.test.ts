@@ -110,7 +110,7 @@ describe("a pause", () => {
     expect(traces(model)).toHaveLength(broken);
   });
 
-  test("is refused where a step changes a paused node, even if it asks who is down", () => {
+  test("is refused where a step changes a paused node, even if it calls isDown", () => {
     const model = modelOf((m) => {
       const { nodes, phase, environment } = leases(m, { pause: 1 });
       m.action(

@@ -158,7 +158,7 @@ describe("where a variable may start with several values", () => {
     explore(modelOf(declare(fault, persistent))).violations.length === 0;
 
   test("a node comes back with any of them", () => expect(isKept("restart", false)).toBe(false));
-  test("what is persistent is the value with which it started", () => {
+  test("persistent data keeps the initial value that the node had", () => {
     expect(isKept("restart", true)).toBe(true);
     expect(isKept("powerLoss", true)).toBe(true);
   });
@@ -190,7 +190,7 @@ test("a disk that was lost is empty when power is lost, too", () => {
   expect(violations).toEqual([]);
 });
 
-test("a node starts with what m.initial made on its disk", () => {
+test("the values of m.initial start on a node's disk", () => {
   const { violations } = explore(
     modelOf((m) => {
       const nodes = m.scalarset("node", 1);

@@ -48,7 +48,7 @@ describe("a counterexample", () => {
     },
   );
 
-  test("is asked about in TLA+ by repl", () => {
+  test("can be queried in TLA+ with repl", () => {
     const options = {
       cwd: scratch.directory,
       encoding: "utf8",

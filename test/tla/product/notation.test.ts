@@ -47,7 +47,7 @@ test.each([
   expect(inNotation({ declared: { notation } }, () => format(x!))).toBe(text);
 });
 
-test("what has no effect is named", () => {
+test("settings without an effect are named", () => {
   const { unused } = model(
     "0",
     'UNCHANGED x Shown == TLCGet("action")',

@@ -107,7 +107,7 @@ function* runsOf(successors: readonly number[][], states = [0]): Generator<Run> 
   if (states.length < LENGTH_MAX) for (const state of next) yield* runsOf(successors, [...states, state]);
 }
 
-test("a run that is found satisfies the formula, and where none is found no short run does", () => {
+test("a found lasso satisfies the formula, and if none is found, no short lasso does", () => {
   const seen = { none: 0, stutters: 0, loops: 0 };
   for (let seed = 1; seed <= 1000; seed++) {
     const random = seeded(seed);

@@ -98,11 +98,11 @@ describe("a view", () => {
     "CASE h < 3 -> h' = h + 1 [] OTHER -> FALSE",
     "LET Small(k) == k < 3 IN Small(h) /\\ h' = h + 1",
     'h\' = IF Assert(h < 9, "large") THEN h + 1 ELSE 0',
-  ])("is in doubt where an action has %s", (next) => {
+  ])("is not trusted if an action has %s", (next) => {
     expect(modelOf(viewed(next)).frontEnd!.view!.doubt).toBe("Next depends on h, which the VIEW omits");
   });
 
-  test("is in doubt where an invariant reads what it leaves out", () => {
+  test("is not trusted if an invariant reads a variable that it omits", () => {
     expect(modelOf(viewed("h' = h + 1", "x", "h < 7")).frontEnd!.view!.doubt).toMatch(/^I depends on h/);
   });
 

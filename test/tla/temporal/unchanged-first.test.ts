@@ -65,7 +65,7 @@ test("a guard is not read where UNCHANGED rules its action out", () => {
   expect([holds(frame, []), read]).toEqual([true, [0]]);
 });
 
-test("an Assert is not passed over", () => {
+test("an Assert is not skipped", () => {
   const evaluate = program.evaluator(unchangedFirst(termOf(`[Assert(y = 1, "met") /\\ UNCHANGED x]_x`)));
   expect(() => evaluate([0, 0, 0], [0, 0, 1])).toThrow("met");
 });

@@ -60,7 +60,7 @@ describe("lagging nodes without their rounds", () => {
       return !me.leads || s.get(server, me.peer!).term >= me.term;
     });
 
-  test("a failure is excused that no behaviour has", () => {
+  test("a failure that no behaviour has is disregarded", () => {
     expect(outcomeOf(endless([leading, holding((me) => !me.leads || me.term > 0)], { writeCount: 0 }))).toBe(
       "holds",
     );
@@ -77,12 +77,12 @@ describe("lagging nodes without their rounds", () => {
     );
   });
 
-  test("a failure is not excused if a later event causes it", () => {
+  test("a failure is not disregarded if a later event causes it", () => {
     const firstStepsDown = withWins((me, first, last) => !me.leads || me.term !== first || first === last);
     expect(outcomeOf(endless([leading, firstStepsDown], PAIR))).toBe(VIOLATED);
   });
 
-  test("a failure is not excused if it reads a node of the open round", () => {
+  test("a failure is not disregarded if it reads a node of the open round", () => {
     const isRecent = holdingForPairs((me, { log }) => !me.leads || log.size < 2 || me.term >= log.first(0));
     expect(outcomeOf(endless([leading, isRecent], { ...PAIR, writeCount: 2 }))).toBe(VIOLATED);
   });
@@ -142,7 +142,7 @@ describe("the union of closed boxes", () => {
 });
 
 describe("postponed steps", () => {
-  test("find a rival that appears only after the first boxes", () => {
+  test("find a competing node that appears only after the first boxes", () => {
     const lastChoice = 350;
     const choosing: More = (m, { nodes, server, once }) => {
       const chosen = m.history("chosen", 0, (_, choice: number) => choice);

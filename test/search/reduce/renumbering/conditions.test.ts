@@ -283,7 +283,7 @@ const DEEP: [string, More[], number, number][] = [
   ["a log has six terms", [holding((me) => me.log.size < 6)], 6, 6],
 ];
 
-test.for(DEEP)("a bug is found that needs many rounds: %s", ([, more, writeCount, rounds]) => {
+test.for(DEEP)("a bug that needs many rounds is found: %s", ([, more, writeCount, rounds]) => {
   expect(ordinary(endless(more, { writeCount, startCount: 3 })).violations).toEqual([]);
   const [{ trace }] = searched(endless(more, { writeCount })).violations;
   expect(trace.filter(({ actionName }) => actionName === "Start").length).toBeGreaterThanOrEqual(rounds);

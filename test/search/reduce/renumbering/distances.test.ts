@@ -57,7 +57,7 @@ describe.for(DISTANCES)("a distance %s", ([, isFar]) => {
   });
 });
 
-test("a large lag is found that matters only beside adjacent rounds", () => {
+test("a large lag is found although it matters only beside adjacent rounds", () => {
   const more = hearing((me, { term, last }) => term - me.term > 100 && last === term - 1 && inTerm(me, term));
   expect(checked(endless([more]))).toContain("action Hear depends on the numbers");
 });
