@@ -195,7 +195,7 @@ export class Audit {
   #passesWithoutEffects<Made>(evaluation: AuditedEvaluation<Made>, readsOrder: boolean): boolean {
     const { verified } = this.#plan;
     const renamings = this.#renamings;
-    const hasManyRenamings = !renamings.areFew && readsOrder;
+    const hasManyRenamings = !renamings.areFew && (readsOrder || this.#plan.isFull);
     if (!hasManyRenamings || !this.#isWithoutEffects) return false;
     // The recorded reads of a split collection depend on the order of its members, which need not be ids.
     if (this.#context.transitions.values.isSplit) return false;
