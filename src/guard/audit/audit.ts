@@ -222,10 +222,14 @@ export class Audit {
     const { verified } = this.#plan;
     // An evaluation that reads no order gets fewer renamings, so it must not vouch for one that does.
     const key = 2 * evaluation.of + Number(readsOrder);
+    // After an eviction, another copy is audited. That is useless if the first audit has covered all renamings.
+    const coversAll =
+      this.#isWithoutEffects && (this.#renamings.areFew || !(readsOrder || this.#plan.isFull));
     const forms: Form[] = [];
     let agrees: boolean | null = null;
     for (const renaming of this.#lookedUpUnder(evaluation, readsOrder)) {
-      const input = evaluation.under(renaming).input();
+      const hash = evaluation.under(renaming).input();
+      const input = coversAll ? inOwnSlot(key, hash) : hash;
       forms.push({ renaming, input });
       agrees = verified.agrees(key, input, () => evaluation.describeUnder(renaming));
       if (agrees !== null) break;
