@@ -28,9 +28,10 @@ export default defineSpec({ name: "test", parameters: {}, model(m) {
 }
 
 test("a symmetric fold passes", async () => {
-  const { violations } = await search(
+  const { failure, violations } = await search(
     "return fold(1, 2, 3).length === 3 && all.keySeq().toSet().size === 5;",
   );
+  expect(failure).toBeNull();
   expect(violations).toEqual([]);
 });
 
@@ -46,7 +47,7 @@ test.each([
     'const keys = all.keySeq(); return keys.toSet().size === 5 && keys.map(of).join("") !== "31402";',
   ],
 ])("an order that %s reveals is refused", async (_, body) => {
-  await expect(search(body)).rejects.toThrow(ASYMMETRIC);
+  expect((await search(body)).failure?.message).toMatch(ASYMMETRIC);
 });
 
 test.each([
@@ -70,17 +71,24 @@ test.each([
   ],
 ])("an order that %s reveals beside a fold is refused", async (_, leak) => {
   const body = `${leak} return fold(1, 2) !== "" && [...seen].join("") !== "31402";`;
-  await expect(search(body)).rejects.toThrow(ASYMMETRIC);
+  expect((await search(body)).failure?.message).toMatch(ASYMMETRIC);
 });
 
 test("an order that was recorded while the model was declared is refused", async () => {
   const declared = "const order = []; nodes.map((i) => order.push(i));";
   const body = 'return fold(1, 2) !== "" && order.map(of).join("") !== "31402";';
-  await expect(search(body, declared)).rejects.toThrow(ASYMMETRIC);
+  expect((await search(body, declared)).failure?.message).toMatch(ASYMMETRIC);
 });
 
 test("an effect that changes one result, and only under a renaming, is refused", async () => {
   const declared = "let calls = 0; const isLater = () => calls++ > 0;";
   const body = 'return fold(1, 2, 3, 4) !== "3142" || isLater();';
-  await expect(search(body, declared)).rejects.toThrow(/Other gave different/);
+  expect((await search(body, declared)).failure?.message).toMatch(/Other gave different/);
+});
+
+test("an effect that an early stop hides is refused", async () => {
+  const body = `let isFirst = false;
+    const mark = () => (isFirst = true);
+    return nodes.some((i) => of(i) !== 2 || mark()) && !isFirst;`;
+  expect((await search(body)).failure?.message).toMatch(ASYMMETRIC);
 });
