@@ -1,12 +1,17 @@
 /**
- * Immutable.js hashes a plain object or array with a counter, which decides the order of a large Set of them. If a spec
- * declares its model in that order, all its threads must begin with the same count. The counter cannot be reset.
+ * Immutable.js hashes a plain object, an array or a symbol with a counter, which decides the order of a large Set of them.
+ * If a spec declares its model in that order, all its threads must begin with the same count. The counter cannot be reset.
  */
 import { hash } from "immutable";
 import { specScope } from "../../util/spec-scope.ts";
 
 /** Retires this thread as soon as the counter advances. Call it once. */
 export function watchIdentityHashes(): void {
+  // The table of symbols is out of reach, but the library first asks each value for its own hash function.
+  Object.defineProperty(Symbol.prototype, "hashCode", {
+    get: () => specScope.retireThread(),
+    configurable: true,
+  });
   const table = tableOfHashes();
   if (table === null) return specScope.retireThread();
   table.set = (object, value) => {

@@ -25,8 +25,7 @@ export const selfContained: Rule = (module) => {
     Identifier(node) {
       const global = globalAt(node, module);
       doubtIf(global !== null && !HARMLESS_GLOBALS.has(global), node);
-      // Immutable.js hashes a symbol with its counter, and identity-hashes.ts does not see that.
-      doubtIf(global === "Symbol" && propertyName(module.parentOf(node)!) !== "iterator", node);
+      doubtIf(global === "Symbol" && !isHarmlessSymbol(node, module), node);
       doubtIf(node.name === "require" && module.variableOf(node) !== null, node);
     },
     MemberExpression: (node) =>
@@ -44,6 +43,17 @@ export const selfContained: Rule = (module) => {
 function globalAt(identifier: Node, module: ParsedModule): string | null {
   const name = module.globalNameOf(identifier);
   return name === "globalThis" ? (module.globalNameOf(module.parentOf(identifier)!) ?? name) : name;
+}
+
+/**
+ * Recognizes `Symbol.iterator`, `Symbol.toPrimitive` and `Symbol("name")`. identity-hashes.ts sees when Immutable.js hashes
+ * a symbol, unless the library gets it from an object's `valueOf`.
+ */
+function isHarmlessSymbol(identifier: Node, module: ParsedModule): boolean {
+  const parent = module.parentOf(identifier)!;
+  const isCalled = parent.type === "CallExpression" && parent.callee === identifier;
+  const member = propertyName(parent);
+  return (isCalled || member === "iterator" || member === "toPrimitive") && !module.text.includes("valueOf");
 }
 
 /** Recognizes `Object.create(Object.getPrototypeOf(x))`, which gives the spec no reference to the prototype. */

@@ -11,6 +11,8 @@ export interface Called {
   readonly report: Record<string, unknown>;
   /** The threads or child processes that the program has started so far. */
   readonly startCount: number;
+  /** The threads of the calling process that specs have retired so far. */
+  readonly retiredCount: number;
   /** Of the process that has searched; 0 except on Linux. */
   readonly residentMiB: number;
   readonly reservedMiB: number;

@@ -72,8 +72,12 @@ test("a change to a shared object does not reach the next spec", () => {
   expect(verdicts).toEqual(calls.map(() => "holds"));
 });
 
-test("a large Set of plain objects has the same order in every check", () => {
-  const model = `for (const { n } of Votes(Array.from({ length: 20 }, (_, n) => ({ n }))))
+test.each([
+  ["plain objects", "({ description: n })"],
+  ["symbols", "Symbol(n)"],
+  ["objects that stand for symbols", "((id) => ({ description: n, valueOf: () => id }))(Symbol())"],
+])("a large Set of %s has the same order in every check", (_, member) => {
+  const model = `for (const { description: n } of Votes(Array.from({ length: 20 }, (_, n) => ${member})))
     m.invariant("Off" + n, (s) => !s.get(on));`;
   const file = scratch.write(
     "order.ts",

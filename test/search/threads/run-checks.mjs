@@ -5,7 +5,13 @@ import { readFileSync } from "node:fs";
 import { check } from "../../../dist/index.js";
 
 let threadCount = 0;
-process.on("worker", () => threadCount++);
+let retiredCount = 0;
+process.on("worker", (worker) => {
+  threadCount++;
+  worker.on("message", ({ condition }) => {
+    if (condition === "retired") retiredCount++;
+  });
+});
 const children = [];
 subscribe("child_process", (started) => children.push(started.process));
 
@@ -23,7 +29,7 @@ for (const [spec, { environment, ...options } = {}] of JSON.parse(readFileSync(0
   const searching = children.filter(({ spawnargs }) => spawnargs.at(-1).endsWith("process-main.js"));
   const idle = searching.find(({ killed }) => !killed);
   const startCount = threadCount + searching.length;
-  console.log(JSON.stringify({ report, startCount, ...memoryOf(idle?.pid ?? "self") }));
+  console.log(JSON.stringify({ report, startCount, retiredCount, ...memoryOf(idle?.pid ?? "self") }));
 }
 
 const { error } = spawnSync(process.execPath, ["--version"]);
