@@ -2,7 +2,7 @@
 
 import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
-import { optionalInTypes, optionalParametersIn } from "../../src/check/load/optional-types.ts";
+import { optionalInTypes } from "../../src/check/load/optional-types.ts";
 import { lintText } from "./lint-text.ts";
 
 test.each([
@@ -27,10 +27,10 @@ test.each([
   ["const text = `${{ a: 1 }.a} max?:`; class A { run(max?: 1, o?: { slow?: 1 }) {} }", ["slow"]],
 ])("%s", (source, names) => {
   const { facts } = lintText(transformSync(source, { loader: "ts", target: "node20" }).code);
-  expect([...optionalInTypes([source]), ...facts!.optionalNames]).toEqual(names);
+  expect([...optionalInTypes([source]).optionalNames, ...facts!.optionalNames]).toEqual(names);
 });
 
 test("an optional field is no optional parameter", () => {
   const source = "type Reply = { index?: number }; function f(max?: number, o?: { slow?: 1 }) {}";
-  expect(optionalParametersIn([source])).toEqual(["max", "o"]);
+  expect(optionalInTypes([source]).optionalParameters).toEqual(["max", "o"]);
 });

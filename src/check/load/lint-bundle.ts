@@ -8,7 +8,7 @@ import { cached } from "../../util/maps.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { RUNTIME_URL } from "./compile.ts";
 import { sourceFilesOf } from "./metafile.ts";
-import { optionalInTypes, optionalParametersIn } from "./optional-types.ts";
+import { optionalInTypes } from "./optional-types.ts";
 import { locator, sourcePlace } from "./source-map.ts";
 
 interface CompiledBundle {
@@ -50,7 +50,6 @@ function lintedWith({ text, metafile, sources }: CompiledBundle, rules: readonly
   return lint(text, sourceFilesOf(metafile), {
     rules,
     runtimeUrl: RUNTIME_URL,
-    optionalNames: optionalInTypes(sources),
-    optionalParameters: optionalParametersIn(sources),
+    ...optionalInTypes(sources),
   });
 }

@@ -4,26 +4,30 @@
  */
 import { tokensOf } from "../../guard/lint/syntax.ts";
 
-export function optionalInTypes(sources: readonly string[]): string[] {
-  return sources.flatMap((source) => optionalIn(source, "{"));
+const OPENING: ReadonlySet<string> = new Set(["{", "${", "(", "["]);
+const CLOSING: ReadonlySet<string> = new Set(["}", ")", "]"]);
+
+interface OptionalInTypes {
+  readonly optionalNames: string[];
+  readonly optionalParameters: string[];
 }
 
-export function optionalParametersIn(sources: readonly string[]): string[] {
-  return sources.flatMap((source) => optionalIn(source, "("));
+export function optionalInTypes(sources: readonly string[]): OptionalInTypes {
+  const found: OptionalInTypes = { optionalNames: [], optionalParameters: [] };
+  // The condition only saves time: nothing but white space or a comment can stand between the two tokens.
+  for (const source of sources) if (/\?\s*[:/]/.test(source)) addOptional(source, found);
+  return found;
 }
 
-/** Returns the optional names that stand directly inside this kind of bracket. */
-function optionalIn(source: string, bracket: "{" | "("): string[] {
-  // This only saves time: nothing but white space or a comment can stand between the two tokens.
-  if (!/\?\s*[:/]/.test(source)) return [];
+function addOptional(source: string, found: OptionalInTypes): void {
   const tokens = tokensOf(source);
-  const names: string[] = [];
   const open: string[] = [];
-  for (const [at, { label, value }] of tokens.entries()) {
-    if (["{", "${", "(", "["].includes(label)) open.push(label);
-    else if (["}", ")", "]"].includes(label)) open.pop();
-    else if (tokens[at + 1]?.label === "?" && tokens[at + 2]?.label === ":" && open.at(-1) === bracket)
-      names.push(String(value));
-  }
-  return names;
+  tokens.forEach(({ label, value }, at) => {
+    if (OPENING.has(label)) open.push(label);
+    else if (CLOSING.has(label)) open.pop();
+    else if (tokens[at + 1]?.label === "?" && tokens[at + 2]?.label === ":") {
+      if (open.at(-1) === "{") found.optionalNames.push(String(value));
+      if (open.at(-1) === "(") found.optionalParameters.push(String(value));
+    }
+  });
 }
