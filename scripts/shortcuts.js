@@ -4,6 +4,7 @@
  * specs/tested-sources.json. A spec stays out of that record if its test finds a failure. The exit code is then 1.
  */
 import { writeFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { specsWithShortcuts } from "./shortcuts/sources.js";
@@ -17,9 +18,9 @@ const { RECORD_FILE, readRecord, sourcesHash } = await import(built("check/short
 /** @type {typeof import("../src/check/load/compile.ts")} */
 const { bareCode } = await import(built("check/load/compile.js").href);
 /** @type {typeof import("../src/check/load/bundle.ts")} */
-const { bundle, bundleData } = await import(built("check/load/bundle.js").href);
-/** @type {typeof import("../src/check/load/spec-thread.ts")} */
-const { SpecThread } = await import(built("check/load/spec-thread.js").href);
+const { bundle } = await import(built("check/load/bundle.js").href);
+/** @type {typeof import("../src/check/shortcuts/run-test.ts")} */
+const { testInThreads } = await import(built("check/shortcuts/run-test.js").href);
 /** @type {typeof import("../src/report/shortcuts/shortcuts.ts")} */
 const { NEEDED_TO_START } = await import(built("report/shortcuts/shortcuts.js").href);
 
@@ -29,9 +30,7 @@ const { NEEDED_TO_START } = await import(built("report/shortcuts/shortcuts.js").
  */
 async function objectionsTo({ spec, faults, parameters, properties, deadlock = true }) {
   const bundled = await bundle(join(ROOT, "specs", spec));
-  /** @type {InstanceType<typeof SpecThread<typeof import("../src/check/shortcuts/test-thread.ts")>>} */
-  const thread = new SpecThread(built("check/shortcuts/test-thread.js"));
-  const { hidden, untested } = await thread.callOnce("test", spec, bundleData(bundled), {
+  const request = {
     parameters: { ...parameters, ...faults },
     claim: {
       properties: properties ?? null,
@@ -44,8 +43,12 @@ async function objectionsTo({ spec, faults, parameters, properties, deadlock = t
     },
     states: null,
     isAudited: true,
-  });
+  };
+  const limits = { workers: availableParallelism(), isSearching: () => false };
+  const tested = await testInThreads(spec, bundled, request, limits);
   bundled.dispose();
+  if (tested === null) throw new Error("interrupted");
+  const { hidden, untested } = tested;
   // A variant with startAfter names its shortcuts as an assumption in any case.
   const open = untested.filter(({ because }) => because !== NEEDED_TO_START);
   return [

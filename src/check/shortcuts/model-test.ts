@@ -10,17 +10,18 @@ import type { ParameterValues } from "../../search/walks/batch.ts";
 import { canStart, type Variant } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
-import type { Model } from "../../spec/model/model.ts";
 import { withShortcutsOff } from "../../spec/shortcuts/switch.ts";
 import { describeThrown, oneLine, orElse } from "../errors.ts";
 import {
   type Claim,
   type Contradiction,
   type LimitedResult,
+  runTask,
   type SampleSize,
+  type SearchTask,
   searchLevels,
-  searchSample,
-} from "./limited-search.ts";
+} from "./searches/limited-search.ts";
+import type { SharedSearches } from "./searches/shared-searches.ts";
 
 /** A model is small if it has at most this many states with its shortcuts. Raft's default model has 3,449. */
 export const SMALL_STATES = 5000;
@@ -30,6 +31,11 @@ interface Effort {
   readonly levelStates: number;
   readonly levelStatesForLoops: number;
   readonly sample: SampleSize;
+}
+
+interface PlannedSearch {
+  readonly off: readonly string[];
+  readonly effort: Effort;
 }
 
 /** Raft's default model has at most 48,858 states without one shortcut. The sample reaches the last of its 30 levels. */
@@ -76,6 +82,7 @@ export class ModelTest {
   readonly #spec: Spec;
   readonly #variant: Variant;
   readonly #claim: Claim;
+  readonly #shared: SharedSearches | null;
   /** The parameters that differ from those of the check. */
   readonly #changes: ParameterValues;
   /** The shortcuts that `testAll` has switched off, unless its search was complete. */
@@ -87,7 +94,13 @@ export class ModelTest {
   #firstLevels: LimitedResult | undefined;
   #withShortcuts: LimitedResult | undefined;
 
-  constructor(spec: Spec, variant: Variant, { claim, parameters, states }: TestRequest) {
+  constructor(
+    spec: Spec,
+    variant: Variant,
+    { claim, parameters, states }: TestRequest,
+    shared: SharedSearches | null,
+  ) {
+    this.#shared = shared;
     this.#spec = spec;
     this.#variant = variant;
     this.#claim = claim;
@@ -108,8 +121,13 @@ export class ModelTest {
   }
 
   testEach(names: readonly string[]): void {
-    for (const name of names.filter((one) => this.#variant.model.shortcutsOn.has(one)))
-      this.#depth = Math.max(this.#depth, this.#attempt([name], THOROUGH)?.depth ?? 0);
+    const on = names.filter((name) => this.#variant.model.shortcutsOn.has(name));
+    if (on.length > 1) {
+      const each = on.map((name) => ({ off: [name], effort: THOROUGH }));
+      // The search of `testAll` is the longest, so another thread should begin it now.
+      this.#offer(() => [...each, { off: on, effort: this.#isSmall() ? LONG : MEDIUM }]);
+    }
+    for (const name of on) this.#depth = Math.max(this.#depth, this.#attempt([name], THOROUGH)?.depth ?? 0);
   }
 
   /** Call `testEach` first. A shortcut stays on if the spec cannot be searched without it. */
@@ -134,12 +152,22 @@ export class ModelTest {
     const names = this.#forPairs;
     const pairs = names.flatMap((one, at) => names.slice(at + 1).map((other) => [one, other]));
     const small = this.result.tests.filter(({ states, isComplete }) => isComplete && states <= SMALL_STATES);
-    for (const pair of pairs) {
-      if (pair.every((name) => small.some(({ shortcut }) => shortcut === name)))
-        this.#attempt(pair, THOROUGH);
-      else if (!this.#isDeepEnough) this.#attempt(pair, NARROW);
+    const planned = pairs.flatMap((off) => {
+      if (off.every((name) => small.some(({ shortcut }) => shortcut === name)))
+        return { off, effort: THOROUGH };
+      return this.#isDeepEnough ? [] : { off, effort: NARROW };
+    });
+    this.#offer(() => planned);
+    for (const { off, effort } of planned) {
+      this.#attempt(off, effort);
       if (this.hasFailure) return;
     }
+  }
+
+  /** Lets other threads run these searches. If `#isSmall` throws an error here, `#attempt` will report it. */
+  #offer(planned: () => readonly PlannedSearch[]): void {
+    const tasks = orElse(() => planned().map(({ off, effort }) => this.#taskFor(off, effort, undefined)), []);
+    this.#shared?.offer(tasks);
   }
 
   /** Adds the shortcuts that the spec uses only once others are off, as in `m.reduces(a) || m.reduces(b)`. */
@@ -149,9 +177,13 @@ export class ModelTest {
     return nested.length === 0 ? off : this.#withNested([...off, ...nested]);
   }
 
-  #without(off: readonly string[]): Variant {
+  #parametersWithout(off: readonly string[]): ParameterValues {
     const given = this.#variant.parameters;
-    const parameters = off.length === 0 ? given : withShortcutsOff(given, off);
+    return off.length === 0 ? given : withShortcutsOff(given, off);
+  }
+
+  #without(off: readonly string[]): Variant {
+    const parameters = this.#parametersWithout(off);
     return { parameters, model: this.#spec.instantiate(parameters) };
   }
 
@@ -217,18 +249,18 @@ export class ModelTest {
   }
 
   #search(off: readonly string[], effort: Effort, depthMax: number | undefined): LimitedResult {
-    const declare = (): Model => this.#without(off).model;
+    const task = this.#taskFor(off, effort, depthMax);
+    return this.#shared?.resultOf(task) ?? runTask(this.#spec, task);
+  }
+
+  #taskFor(off: readonly string[], effort: Effort, depthMax: number | undefined): SearchTask {
     const claim = { ...this.#claim, depthMax };
     // A sample has the first levels too, but finds no loops.
     const levelStates = Math.max(
       this.#isSmall() ? effort.levelStates : 0,
       claim.checksTemporal ? effort.levelStatesForLoops : 0,
     );
-    if (levelStates === 0) return searchSample(declare, claim, effort.sample);
-    const levels = searchLevels(declare, claim, levelStates);
-    if (levels.isComplete || levels.contradiction !== null) return levels;
-    const sample = searchSample(declare, claim, effort.sample);
-    return { ...levels, ...sample, states: levels.states + sample.states, isComplete: false };
+    return { parameters: this.#parametersWithout(off), claim, levelStates, sample: effort.sample };
   }
 }
 

@@ -9,6 +9,9 @@ import { type Bundle, bundleData } from "../load/bundle.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { TestRequest, TestResult } from "./model-test.ts";
+import { type ExtraThread, ExtraThreads } from "./searches/extra-threads.ts";
+import { THREADS_MAX, threadsWithin } from "./searches/test-memory.ts";
+import type { ThreadSetup } from "./test-thread.ts";
 
 /** Returns the request that tests the claim that every selected property holds. */
 export function requestForPass(run: RunInfo, { search }: CheckedOptions): TestRequest {
@@ -43,24 +46,48 @@ export function requestOf(run: RunInfo, found: SearchResult, options: CheckedOpt
   return { ...request, claim, states: hasAllStates ? found.states.distinct : null };
 }
 
+export interface TestLimits {
+  readonly workers: number;
+  /** Returns whether the check's own search still needs the workers. */
+  readonly isSearching: () => boolean;
+  readonly signal?: AbortSignal | undefined;
+}
+
 /** Returns null after an interrupt. */
-export async function testInThread(
+export async function testInThreads(
   file: string,
   bundle: Bundle,
   request: TestRequest,
-  signal: AbortSignal | undefined,
+  { workers, isSearching, signal }: TestLimits,
 ): Promise<TestResult | null> {
   if (signal?.aborted === true) return null;
-  const thread = new SpecThread<typeof import("./test-thread.ts")>(
-    new URL("./test-thread.js", import.meta.url),
+  const { memoryBytesMax } = request.claim;
+  const threadsMax = threadsWithin(workers, memoryBytesMax);
+  // Beside a search, the test takes only the smallest share of the memory.
+  const bytesMax = memoryBytesMax / (isSearching() ? THREADS_MAX : threadsMax);
+  const setup = { file, bundle: bundleData(bundle), bytesMax };
+  const thread = newThread();
+  const extra = new ExtraThreads(
+    () => extraThread(setup),
+    () => (isSearching() ? 0 : threadsMax - 1),
   );
   signal?.addEventListener("abort", thread.interrupt);
   try {
-    return await thread.callOnce("test", file, bundleData(bundle), request);
+    return await thread.callOnce("test", setup, request, extra.channelName);
   } catch (error) {
     if (error instanceof UserError && error.code === EXIT.interrupted) return null;
     throw error;
   } finally {
     signal?.removeEventListener("abort", thread.interrupt);
+    await extra.end();
   }
+}
+
+function newThread(): SpecThread<typeof import("./test-thread.ts")> {
+  return new SpecThread(new URL("./test-thread.js", import.meta.url));
+}
+
+function extraThread(setup: ThreadSetup): ExtraThread {
+  const thread = newThread();
+  return { search: (task) => thread.call("search", setup, task), end: () => thread.end() };
 }

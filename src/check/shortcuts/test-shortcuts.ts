@@ -7,17 +7,22 @@ import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { firstByKey } from "../../util/maps.ts";
 import { ModelTest, SMALL_STATES, type TestRequest, type TestResult } from "./model-test.ts";
+import type { SharedSearches } from "./searches/shared-searches.ts";
 import { smallModels } from "./small-models.ts";
 
 /** If the tests on the small models have fewer states in all, there is time to test the check's own model too. */
 const CHEAP_STATES = 10_000;
 
-export function testShortcuts(spec: Spec, request: TestRequest): TestResult {
+export function testShortcuts(
+  spec: Spec,
+  request: TestRequest,
+  shared: SharedSearches | null = null,
+): TestResult {
   const { parameters, states } = request;
   const given = { parameters, model: spec.instantiate(parameters) };
   const names = namesToTest(given.model, request.isAudited);
   const variants = states !== null && states <= SMALL_STATES ? [given] : smallModels(spec, given);
-  const models = variants.map((variant) => new ModelTest(spec, variant, request));
+  const models = variants.map((variant) => new ModelTest(spec, variant, request, shared));
   for (const model of models) {
     model.testEach(names);
     if (model.hasFailure) return model.result;
@@ -25,7 +30,7 @@ export function testShortcuts(spec: Spec, request: TestRequest): TestResult {
   const results = models.map(({ result }) => result);
   const open = variants.includes(given) ? [] : namesForFullSize(spec, given, names, results);
   if (open.length > 0) {
-    const fullSize = new ModelTest(spec, given, request);
+    const fullSize = new ModelTest(spec, given, request, shared);
     fullSize.testEach(open);
     if (fullSize.hasFailure) return fullSize.result;
     models.push(fullSize);

@@ -1,14 +1,54 @@
 /** The thread program that tests shortcuts. It declares other models than the check, so no worker of the search can run it. */
 import { mute } from "../../guard/patches/spec-console.ts";
+import { specScope } from "../../util/spec-scope.ts";
+import { orElse } from "../errors.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
-import { openSpec } from "../load/load-spec.ts";
+import { type LoadedFile, openSpec } from "../load/load-spec.ts";
 import type { TestRequest, TestResult } from "./model-test.ts";
+import { type LimitedResult, runTask, type SearchTask } from "./searches/limited-search.ts";
+import { SharedSearches } from "./searches/shared-searches.ts";
+import { limitThreadMemory } from "./searches/test-memory.ts";
 import { testShortcuts } from "./test-shortcuts.ts";
 
-export async function test(file: string, bundle: BundleFile, request: TestRequest): Promise<TestResult> {
+export interface ThreadSetup {
+  readonly file: string;
+  readonly bundle: BundleFile;
+  /** This thread's share of the memory limit. */
+  readonly bytesMax: number;
+}
+
+const opened = specScope.variable<LoadedFile | null>(null);
+
+async function open({ file, bundle, bytesMax }: ThreadSetup): Promise<LoadedFile> {
   mute(true);
-  const loaded = await openSpec(file, openBundle(bundle));
-  const result = testShortcuts(loaded.spec, { ...request, parameters: loaded.resolve(request.parameters) });
-  const untested = result.untested.map((one) => ({ ...one, because: loaded.bundle.rewrite(one.because) }));
-  return { ...result, untested };
+  limitThreadMemory(bytesMax);
+  opened.value ??= await openSpec(file, openBundle(bundle));
+  return opened.value;
+}
+
+/** Runs the whole test, and offers its searches to extra threads on this channel. */
+export async function test(
+  setup: ThreadSetup,
+  request: TestRequest,
+  channelName: string,
+): Promise<TestResult> {
+  const { spec, resolve, bundle } = await open(setup);
+  const shared = new SharedSearches(channelName);
+  try {
+    const result = testShortcuts(spec, { ...request, parameters: resolve(request.parameters) }, shared);
+    const untested = result.untested.map((one) => ({ ...one, because: bundle.rewrite(one.because) }));
+    return { ...result, untested };
+  } finally {
+    shared.close();
+  }
+}
+
+/**
+ * Runs one search in an extra thread. Returns null after an error, and in a retired thread. There the result could depend
+ * on earlier searches, for example through the order of a Set (guard/reuse/identity-hashes.ts).
+ */
+export async function search(setup: ThreadSetup, task: SearchTask): Promise<LimitedResult | null> {
+  const { spec } = await open(setup);
+  const result = specScope.isRetired ? null : orElse(() => runTask(spec, task), null);
+  return specScope.isRetired ? null : result;
 }

@@ -22,7 +22,7 @@ import type { Searched } from "../simulate/state.ts";
 import { EarlyTest, type Test } from "./early-test.ts";
 import type { TestResult } from "./model-test.ts";
 import { areRecorded } from "./record.ts";
-import { requestOf, testInThread } from "./run-test.ts";
+import { requestOf, testInThreads } from "./run-test.ts";
 import { describeHidden, describeRead } from "./switch-off.ts";
 
 interface Check {
@@ -50,6 +50,7 @@ export interface TestedSearch<Last> {
 export class ShortcutTester {
   readonly #check: Check;
   readonly #recording: Promise<boolean>;
+  #isSearching = false;
 
   constructor(check: Check) {
     this.#check = check;
@@ -67,7 +68,9 @@ export class ShortcutTester {
   ): Promise<TestedSearch<Last>> {
     const { signal } = this.#check;
     const early = new EarlyTest(options, this.#test, signal);
+    this.#isSearching = true;
     const last = await search(early.watch).catch(early.cancel);
+    this.#isSearching = false;
     const { loadedInfo: run, found } = last;
     if (run === null) return { searched: last, objection: null };
 
@@ -105,7 +108,8 @@ export class ShortcutTester {
   readonly #test: Test = async (run, request, stop) => {
     const { bundling, options } = this.#check;
     if (run.shortcutsOn === undefined || options.keepsShortcuts || (await this.#recording)) return NO_TESTS;
-    return testInThread(run.file, await bundling, request, stop);
+    const limits = { workers: options.search.workers, isSearching: () => this.#isSearching, signal: stop };
+    return testInThreads(run.file, await bundling, request, limits);
   };
 }
 

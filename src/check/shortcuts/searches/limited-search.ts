@@ -1,16 +1,21 @@
 /** The searches that test a shortcut. Only states limit them, so their results do not depend on the machine. */
-import { STOP } from "../../engine/stop.ts";
-import { FOR_MESSAGES } from "../../search/attempt/in-thread.ts";
-import { type AttemptSetup, type Chosen, type Searched, searchHere } from "../../search/here/search-here.ts";
-import { LEVELS } from "../../search/kind/search-kind.ts";
-import type { SearchOptions } from "../../search/result.ts";
-import { collectGarbage } from "../../search/system/reserved.ts";
-import { isTemporal } from "../../spec/model/definitions.ts";
-import type { Model } from "../../spec/model/model.ts";
-import type { Violation } from "../../step/trace.ts";
-import { isRetiredLemma } from "../upgrade/retired-lemma.ts";
-
-const MEMORY_BYTES_MAX = 2 ** 29;
+import { STOP } from "../../../engine/stop.ts";
+import { FOR_MESSAGES } from "../../../search/attempt/in-thread.ts";
+import {
+  type AttemptSetup,
+  type Chosen,
+  type Searched,
+  searchHere,
+} from "../../../search/here/search-here.ts";
+import { LEVELS } from "../../../search/kind/search-kind.ts";
+import type { SearchOptions } from "../../../search/result.ts";
+import type { ParameterValues } from "../../../search/walks/batch.ts";
+import type { Spec } from "../../../spec/define-spec.ts";
+import { isTemporal } from "../../../spec/model/definitions.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import type { Violation } from "../../../step/trace.ts";
+import { isRetiredLemma } from "../../upgrade/retired-lemma.ts";
+import { makeRoomForSearch, SEARCH_BYTES_MAX } from "./test-memory.ts";
 
 /** The settings and the results of the check whose shortcuts are tested. */
 export interface Claim
@@ -51,17 +56,33 @@ export interface SampleSize {
   readonly statesMax: number;
 }
 
+/** Everything that decides the result of one search of a spec. Any thread can run it. */
+export interface SearchTask {
+  readonly parameters: ParameterValues;
+  readonly claim: Claim;
+  /** The limit for the first levels. With 0, only the sample is searched. */
+  readonly levelStates: number;
+  readonly sample: SampleSize;
+}
+
+/** Searches the first levels, and then a sample if they give no answer. */
+export function runTask(spec: Spec, task: SearchTask): LimitedResult {
+  const { parameters, claim, levelStates } = task;
+  const declare = (): Model => spec.instantiate(parameters);
+  if (levelStates === 0) return searchSample(declare, claim, task.sample);
+  const levels = searchLevels(declare, claim, levelStates);
+  if (levels.isComplete || levels.contradiction !== null) return levels;
+  const sample = searchSample(declare, claim, task.sample);
+  return { ...levels, ...sample, states: levels.states + sample.states, isComplete: false };
+}
+
 /** Searches the first levels. `declare` returns a new model. Throws if the spec breaks a rule. */
 export function searchLevels(declare: () => Model, claim: Claim, statesMax: number): LimitedResult {
   return search(declare, claim, { kind: LEVELS, statesMax });
 }
 
 /** Searches a sample of each level. It seldom contains a loop, and a temporal property would switch `m.ignore` off. */
-export function searchSample(
-  declare: () => Model,
-  claim: Claim,
-  { width, statesMax }: SampleSize,
-): LimitedResult {
+function searchSample(declare: () => Model, claim: Claim, { width, statesMax }: SampleSize): LimitedResult {
   const kind = { name: "sample", width, seed: 1 } as const;
   return search(declare, { ...claim, checksTemporal: false }, { kind, statesMax });
 }
@@ -82,15 +103,14 @@ function search(
     deadlock: claim.deadlock,
     depthMax: claim.depthMax ?? null,
     symmetry: claim.symmetry,
-    memoryBytesMax: Math.min(claim.memoryBytesMax, MEMORY_BYTES_MAX),
+    memoryBytesMax: Math.min(claim.memoryBytesMax, SEARCH_BYTES_MAX),
     keepGoing: claim.violations.length > 0,
     // Without a shortcut, the model has messages on which the check has not tested `m.ignore`.
     auditsIgnore: true,
   };
   const unused = [model];
   const attempt = (): AttemptSetup => {
-    // Each attempt reserves gigabytes of address space, which only a collection frees.
-    collectGarbage();
+    makeRoomForSearch();
     return { model: unused.pop() ?? declare() };
   };
   return resultOf(searchHere(attempt, chosen, [...FOR_MESSAGES, "false-ignore"]), claim);
