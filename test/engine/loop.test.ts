@@ -124,3 +124,53 @@ test("a step whose first assignment changes nothing still makes its second one",
   });
   expect(explore(model)).toMatchObject({ distinct: 2, generated: 3 });
 });
+
+describe("consecutive steps that make the same assignment", () => {
+  const THRICE = { n: [1, 2, 3] };
+
+  test("are all counted, in each state", () => {
+    const model = modelOf((m) => {
+      const [done, clock] = [m.cell("done", false), m.cell("clock", 0)];
+      m.initial((s) => [0, 1, 2].map((time) => s.set(clock, time)));
+      m.action("Finish", THRICE, (s) => s.set(done, true));
+    });
+    const found = explore(model);
+    expect(found.distinct).toBe(6);
+    expect(found.actions.Finish).toEqual({ enabled: 6, generated: 18 });
+  });
+
+  test("are checked for each action", () => {
+    const model = modelOf((m) => {
+      const done = m.cell("done", false);
+      m.action("Allowed", (s) => s.set(done, true));
+      m.action("Forbidden", (s) => s.set(done, true));
+      m.stepProperty("Stays", (s, next) => s.get(done) === next.get(done), { except: ["Allowed"] });
+    });
+    expect(explore(model).violations).toMatchObject([{ property: "Stays" }]);
+  });
+
+  test("differ if they assign to other slots, or make a further change", () => {
+    const model = modelOf((m) => {
+      const [first, second, read] = ["first", "second", "read"].map((name) => m.cell(name, 0));
+      m.action("Assign", (s) => {
+        const one = s.set(first, 1);
+        return [s.set(second, 1), one, one.set(second, 2), one, one.set(read, (s.get(read) + 1) % 3)];
+      });
+    });
+    // With `first` at 0, only `second` can have changed, and only to 1.
+    expect(explore(model)).toMatchObject({ distinct: 2 + 3 * 3, generated: 1 + 5 * 11 });
+  });
+});
+
+test.each([1, 31, 32, 33, 65])("each of %i states in a level gets its own steps", (width) => {
+  const model = modelOf((m) => {
+    const nodes = m.orderedIds("node", 1);
+    const [lane, clock] = [m.perNode("lane", nodes, 0), m.cell("clock", 0)];
+    m.initial((s) => [...nodes].flatMap((i) => Array.from({ length: width }, (_, n) => s.set(lane, i, n))));
+    m.action("Tick", (s) => s.update(clock, (time) => (time + 1) % 5));
+    m.action("Even", { i: nodes }, (s, { i }) => s.get(lane, i) % 2 === 0 && s);
+  });
+  const found = explore(model);
+  expect(found.distinct).toBe(5 * width);
+  expect(found.actions.Even.generated).toBe(5 * Math.ceil(width / 2));
+});

@@ -3,7 +3,10 @@
 /** A batch is processed once it has this many successors. One state's successors are never split between batches. */
 export const BATCH_SIZE = 384;
 
-/** Number of states whose cached transitions are looked up before the first of them is expanded. */
+/**
+ * Number of states whose cached transitions are looked up before the first of them is expanded. It cannot be larger,
+ * because a set of these states is a 32-bit mask.
+ */
 export const BLOCK_SIZE = 32;
 
 /** Initial room for successors. A batch that needs more is expanded again by a new, larger loop. */

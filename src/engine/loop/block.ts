@@ -1,4 +1,7 @@
-/** Stage 1 of the loop: decodes a block of stored states into part ids, and computes their signatures. */
+/**
+ * Stage 1 of the loop: decodes a block of stored states into packed words, and computes their signatures.
+ * Part ids are unpacked only on request, because the later stages mostly work on the words.
+ */
 
 import type { StateTable } from "../state-table.ts";
 import type { Canonicalizer } from "../symmetry/canonicalizer.ts";
@@ -15,9 +18,10 @@ const SIGNED_BITS = 13;
 const SLOT_SUMS = 2;
 
 export interface Block {
-  /** `ids` holds the part ids of all states in the block, one state after another. `idsOf[n]` is state n's subarray. */
-  readonly ids: Int32Array;
-  readonly idsOf: readonly Int32Array[];
+  /** Returns the part ids of the block's states, one state after another. Only the ids in `slots` are valid. */
+  readonly idsIn: (slots: readonly number[]) => Int32Array;
+  /** Returns all part ids of state `n` of the block. The next call reuses the array. */
+  readonly idsOf: (n: number) => Int32Array;
   /** For each state in the block: the symmetry signature of each scalarset member. */
   readonly sums: Int32Array;
   /** Loads `size` parents of the batch, from index `first` on. */
@@ -39,9 +43,14 @@ export function createBlock(
     rootPairs: table.roots.pairs,
     innerPairs: table.inner.pairs,
     ids: fixedWords(BLOCK_SIZE * slotCount),
+    /** By slot: 1 if `ids` holds its parts for this block. */
+    isUnpacked: fixedWords(slotCount),
+    /** The part ids of state `loaded.single`. */
+    singleIds: fixedWords(slotCount),
     sums: fixedWords(BLOCK_SIZE * nameCount),
     signed: cacheWords(nameCount === 0 ? 0 : slotWords << SIGNED_BITS),
   };
+  const loaded = { first: 0, size: 0, single: -1 };
 
   function decode(first: number, end: number): void {
     const { parents, parentValues } = batch;
@@ -65,18 +74,32 @@ export function createBlock(
     }
   }
 
-  function unpack(first: number, size: number): void {
+  function idsIn(slots: readonly number[]): Int32Array {
     const { parentValues, wordOf, shiftOf, maskOf } = batch;
-    const { ids } = own;
+    const { ids, isUnpacked } = own;
     const { valueCount } = table;
-    const end = size * slotCount;
-    for (let at = 0; at < slotCount; at++) {
+    const end = loaded.size * slotCount;
+    for (const at of slots) {
+      if (isUnpacked[at] === 1) continue;
+      isUnpacked[at] = 1;
       const shift = shiftOf[at];
       const mask = maskOf[at];
-      let word = first * valueCount + wordOf[at];
+      let word = loaded.first * valueCount + wordOf[at];
       for (let to = at; to < end; to += slotCount, word += valueCount)
         ids[to] = (parentValues[word] >> shift) & mask;
     }
+    return ids;
+  }
+
+  function idsOf(n: number): Int32Array {
+    const { parentValues, wordOf, shiftOf, maskOf } = batch;
+    const { singleIds } = own;
+    if (loaded.single === n) return singleIds;
+    loaded.single = n;
+    const base = (loaded.first + n) * table.valueCount;
+    for (let at = 0; at < slotCount; at++)
+      singleIds[at] = (parentValues[base + wordOf[at]] >> shiftOf[at]) & maskOf[at];
+    return singleIds;
   }
 
   function sign(first: number, size: number): void {
@@ -119,12 +142,15 @@ export function createBlock(
   }
 
   return {
-    ids: own.ids,
-    idsOf: Array.from({ length: BLOCK_SIZE }, (_, n) => own.ids.subarray(n * slotCount, (n + 1) * slotCount)),
+    idsIn,
+    idsOf,
     sums: own.sums,
     load(first, size): void {
       decode(first, first + size);
-      unpack(first, size);
+      loaded.first = first;
+      loaded.size = size;
+      loaded.single = -1;
+      own.isUnpacked.fill(0);
       if (nameCount > 0) sign(first, size);
     },
     forget(): void {

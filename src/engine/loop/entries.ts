@@ -51,7 +51,7 @@ export function createEntries(
   const { groups, instances, parts } = transitions;
   const slotCount = parts.kindAt.length;
   const stride = 2 * instances.length;
-  const { idsOf } = block;
+  const { idsIn, idsOf } = block;
   const own = {
     effects: memory.effects,
     effectIndex: memory.effectIndex,
@@ -59,94 +59,93 @@ export function createEntries(
     ends: fixedWords(BLOCK_SIZE),
     /** By state: a bit mask of the disabled groups, among the 32 groups that `find` is working on. */
     disabled: fixedWords(BLOCK_SIZE),
-    /** The states for which the current group must be looked up. */
-    chosen: fixedWords(BLOCK_SIZE + 1),
+    /** The states for which the current group must be looked up in the shared table. */
+    chosen: fixedWords(BLOCK_SIZE),
     /** By chosen state: its offset in `parentValues`. */
-    bases: fixedWords(BLOCK_SIZE + 1),
-    /** By chosen state: the result from the cache of recent entries, or -1 for a miss. */
-    entries: fixedWords(BLOCK_SIZE),
+    bases: fixedWords(BLOCK_SIZE),
     /** Word `i` of the key of chosen state `c` is at `i * BLOCK_SIZE + c`. `hashes` holds the hash of each key. */
     keys: fixedWords(BLOCK_SIZE * slotCount),
     hashes: fixedWords(BLOCK_SIZE),
     /** Receives prefetched words, so that V8 does not eliminate the loads. */
     readAhead: fixedWords(1),
   };
-  const { findRecent, keep, isCached, refresh } = createRecentEntries(batch, table, instances.length, own);
+  const { takeRecent, keep, isCached, refresh } = createRecentEntries(batch, table, instances.length, own);
 
   function find(first: number, size: number): void {
     const { ends, disabled } = own;
-    const { ids } = block;
     const { all } = groups;
+    const allStates = (-1 >>> (32 - size)) | 0;
     for (let n = 0; n < size; n++) ends[n] = n * stride;
     for (let word = 0; 32 * word < all.length; word++) {
-      const everywhere = groups.disabled.inAll(ids, size, word, disabled);
+      // Ask for the slots each time, because `lookUp` may have added one.
+      const everywhere = groups.disabled.inAll(idsIn(groups.disabled.slots), size, word, disabled);
+      let somewhere = 0;
+      for (let n = 0; n < size; n++) somewhere |= disabled[n];
       for (let left = ~everywhere; left !== 0; left &= (left - 1) | 0) {
         const bit = 31 - Math.clz32(left & ((0 - left) | 0));
         const group = all[32 * word + bit];
-        let count = choose(group.link, bit, first, size);
-        if (count > 0 && isCached(group.ordinal)) count = takeRecent(group, count);
-        if (count === 0) continue;
+        // Bit n of `states` is set while state n still needs the group's entry.
+        let states = group.link < 0 ? allStates : withMessages(group.link, first, size);
+        if (states !== 0 && ((somewhere >> bit) & 1) === 1) states &= ~whereDisabled(bit, size);
+        if (states !== 0 && isCached(group.ordinal)) states = takeRecent(group, first, states);
+        if (states === 0) continue;
+        const count = choose(first, states);
         makeKeys(group, count);
         lookUp(group, count);
       }
     }
   }
 
-  /** Lists in `chosen` the states where a group may be enabled, and counts them. An empty link disables the group. */
-  function choose(link: number, bit: number, first: number, size: number): number {
-    const { chosen, bases, disabled } = own;
-    const { ids } = block;
+  /** Returns a mask of the states in which a link is not empty. */
+  function withMessages(link: number, first: number, size: number): number {
+    const { parentValues, wordOf, shiftOf, maskOf } = batch;
+    const { valueCount } = table;
+    const shift = shiftOf[link];
+    const mask = maskOf[link];
+    let states = 0;
+    // Branch-free, because the processor could not predict the branch.
+    for (let n = 0, at = first * valueCount + wordOf[link]; n < size; n++, at += valueCount)
+      states |= ((EMPTY_LINK - ((parentValues[at] >> shift) & mask)) >>> 31) << n;
+    return states;
+  }
+
+  /** Returns a mask of the states that have this bit in `disabled`. */
+  function whereDisabled(bit: number, size: number): number {
+    const { disabled } = own;
+    let states = 0;
+    for (let n = 0; n < size; n++) states |= ((disabled[n] >> bit) & 1) << n;
+    return states;
+  }
+
+  /** Lists the states of a mask in `chosen`, and counts them. */
+  function choose(first: number, states: number): number {
+    const { chosen, bases } = own;
     const { valueCount } = table;
     let count = 0;
-    for (let n = 0; n < size; n++) {
+    for (let left = states | 0; left !== 0; left &= (left - 1) | 0) {
+      const n = 31 - Math.clz32(left & ((0 - left) | 0));
       chosen[count] = n;
-      bases[count] = Math.imul(first + n, valueCount);
-      // Branch-free, because the processor could not predict this branch.
-      const hasMessages = link < 0 ? 1 : (EMPTY_LINK - ids[n * slotCount + link]) >>> 31;
-      count += (~disabled[n] >> bit) & hasMessages;
+      bases[count++] = Math.imul(first + n, valueCount);
     }
     return count;
   }
 
-  /** Looks up the chosen states in the cache of recent entries. Leaves the misses in `chosen` and counts them. */
-  function takeRecent(group: ActionGroup, count: number): number {
-    const { effects, chosen, bases, entries, found, ends, readAhead } = own;
-    const effectsAt = ENTRY_KEY + group.key.length;
-    findRecent(group.ordinal, count);
-    let left = 0;
-    let ahead = 0;
-    // To avoid branches, write each state to both `found` and `chosen`, but advance at most one of these lists.
-    // `found` advances for a hit with effects (entry > 0). `chosen` advances for a miss (entry = -1).
-    for (let c = 0; c < count; c++) {
-      const n = chosen[c];
-      const entry = entries[c];
-      const end = ends[n];
-      found[end] = entry;
-      found[end + 1] = entry + effectsAt;
-      ends[n] = end + (((0 - entry) >> 31) & 2);
-      chosen[left] = n;
-      bases[left] = bases[c];
-      left += entry >>> 31;
-      // Prefetch the entry for the next stage, so that the cache misses overlap.
-      ahead ^= effects[entry & ~(entry >> 31)];
-    }
-    readAhead[0] = ahead;
-    group.lookups += count - left;
-    return left;
-  }
-
   function makeKeys({ tag, key, projections }: ActionGroup, count: number): void {
-    const { chosen, keys, hashes } = own;
-    const { ids } = block;
+    const { parentValues, wordOf, shiftOf, maskOf } = batch;
+    const { bases, keys, hashes } = own;
     for (let c = 0; c < count; c++) hashes[c] = tag;
     for (let position = 0; position < key.length; position++) {
-      const at = key[position];
+      const isHead = key[position] >= slotCount;
+      const slot = isHead ? key[position] - slotCount : key[position];
+      const word = wordOf[slot];
+      const shift = shiftOf[slot];
+      const mask = maskOf[slot];
       const projection = projections[position]!;
       const row = position * BLOCK_SIZE;
       for (let c = 0; c < count; c++) {
-        const n = chosen[c];
-        const part = at < slotCount ? ids[n * slotCount + at] : transitions.idAt(at, idsOf[n]);
-        const seen = projection === null ? part : projection.of(part);
+        let seen = (parentValues[bases[c] + word] >> shift) & mask;
+        if (isHead) seen = parts.head(parts.kindAt[slot], seen);
+        else if (projection !== null) seen = projection.of(seen);
         keys[row + c] = seen;
         hashes[c] = mix(hashes[c], seen);
       }
@@ -185,7 +184,7 @@ export function createEntries(
         found[end] = entry;
         found[end + 1] = entry + ENTRY_KEY + length;
         ends[n] = end + 2;
-      } else if (effects[entry + ENTRY_DISABLED_BY] !== 0) transitions.noteEmpty(group, entry, idsOf[n]);
+      } else if (effects[entry + ENTRY_DISABLED_BY] !== 0) transitions.noteEmpty(group, entry, idsOf(n));
     }
     // Count the hits, because ActionGroups gives a group a finer cache key if its hit rate is low.
     group.lookups += hits;

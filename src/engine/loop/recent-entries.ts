@@ -7,10 +7,12 @@
  */
 import type { StateTable } from "../state-table.ts";
 import type { ActionGroup } from "../transitions/action-groups.ts";
+import { ENTRY_KEY } from "../transitions/entry-layout.ts";
 import { fixedWords, type OpenBatch } from "./batch.ts";
 import { cacheWords } from "./cache-words.ts";
 
-const SLOT_BITS = 12;
+/** A group that reads a quorum of nodes has tens of thousands of keys. */
+const SLOT_BITS = 15;
 
 /** An action group bypasses this cache if it reads more than this many words of a state. */
 const KEY_WORDS = 4;
@@ -21,8 +23,11 @@ const SLOT_WORDS = 6;
 export interface RecentEntries {
   readonly refresh: (groups: readonly ActionGroup[]) => void;
   readonly isCached: (ordinal: number) => boolean;
-  /** Looks up a group for the first `count` states in `bases`. Writes the results to `entries`, with -1 for a miss. */
-  readonly findRecent: (ordinal: number, count: number) => void;
+  /**
+   * Looks up a group for some states, and appends each hit that has effects to `found`. Bit n of `states` stands for the
+   * parent `first + n`. Returns such a mask of the misses.
+   */
+  readonly takeRecent: (group: ActionGroup, first: number, states: number) => number;
   /** Caches the entry of a group for the state whose words begin at `base`. */
   readonly keep: (ordinal: number, base: number, entry: number) => void;
 }
@@ -31,7 +36,7 @@ export function createRecentEntries(
   batch: OpenBatch,
   table: StateTable,
   groupsMax: number,
-  asked: { readonly bases: Int32Array; readonly entries: Int32Array },
+  stage: Readonly<Record<"effects" | "found" | "ends" | "readAhead", Int32Array>>,
 ): RecentEntries {
   const own = { slots: cacheWords(SLOT_WORDS << SLOT_BITS) };
   /** By group: its tag (0 if it is not cached), the state words that it reads, and its mask for each word. */
@@ -73,9 +78,12 @@ export function createRecentEntries(
     return (Math.imul(mixed ^ (mixed >>> 16), 0x9e3779b1) >>> (32 - SLOT_BITS)) * SLOT_WORDS;
   }
 
-  function findRecent(ordinal: number, count: number): void {
+  function takeRecent(group: ActionGroup, firstParent: number, states: number): number {
     const { parentValues } = batch;
-    const { bases, entries } = asked;
+    const { effects, found, ends, readAhead } = stage;
+    const { valueCount } = table;
+    const { ordinal } = group;
+    const effectsAt = ENTRY_KEY + group.key.length;
     const { slots } = own;
     const tag = tags[ordinal];
     const first = KEY_WORDS * ordinal;
@@ -87,8 +95,14 @@ export function createRecentEntries(
     const maskB = masks[first + 1];
     const maskC = masks[first + 2];
     const maskD = masks[first + 3];
-    for (let n = 0; n < count; n++) {
-      const base = bases[n];
+    const firstBase = firstParent * valueCount;
+    let missed = 0;
+    let hits = 0;
+    let ahead = 0;
+    for (let left = states | 0; left !== 0; left &= (left - 1) | 0) {
+      const bit = left & ((0 - left) | 0);
+      const n = 31 - Math.clz32(bit);
+      const base = (firstBase + Math.imul(n, valueCount)) | 0;
       const a = parentValues[base + wordA] & maskA;
       const b = parentValues[base + wordB] & maskB;
       const c = parentValues[base + wordC] & maskC;
@@ -100,9 +114,22 @@ export function createRecentEntries(
         (slots[at + 2] ^ b) |
         (slots[at + 3] ^ c) |
         (slots[at + 4] ^ d);
-      // Words and tags have 31 bits, so any difference makes the result -1, without a branch.
-      entries[n] = slots[at + 5] | ((0 - difference) >> 31);
+      // Words and tags have 31 bits, so any difference makes this -1, without a branch.
+      const miss = (0 - difference) >> 31;
+      const entry = slots[at + 5] & ~miss;
+      missed |= bit & miss;
+      hits = (hits + 1 + miss) | 0;
+      // To avoid a branch, always write the entry, but advance only if it has effects.
+      const end = ends[n];
+      found[end] = entry;
+      found[end + 1] = entry + effectsAt;
+      ends[n] = end + (((0 - entry) >> 31) & 2);
+      // Prefetch the entry for the next stage, so that the cache misses overlap.
+      ahead ^= effects[entry];
     }
+    readAhead[0] = ahead;
+    group.lookups += hits;
+    return missed;
   }
 
   function keep(ordinal: number, base: number, entry: number): void {
@@ -123,5 +150,5 @@ export function createRecentEntries(
     slots[at + 5] = entry;
   }
 
-  return { refresh, isCached: (ordinal) => tags[ordinal] !== 0, findRecent, keep };
+  return { refresh, isCached: (ordinal) => tags[ordinal] !== 0, takeRecent, keep };
 }

@@ -36,13 +36,22 @@ import type { Results } from "./results.ts";
 /** Returned instead of a bit mask of properties to recheck if the step is disabled. */
 const DISABLED = -1;
 
+/** Like DROP_IGNORED, it is negative, and so is not the id of an operation. */
+const NO_OPERATION = -2;
+
 /** Flags for a state's steps that add no successor to the batch: the action threw, or the step stutters. */
 const MET_ERROR = 1;
 const MET_STUTTERING = 2;
 
-/** The events that the loop reports to a pass. `slot` is the index of a state in the batch's `parents`. */
+/**
+ * The events that the loop reports to a pass. `slot` is the index of a state in the batch's `parents`.
+ * The array `ids` is valid only during the call.
+ */
 export interface LoopEvents {
-  /** Whether stuttering steps may be left out of the batch. `generated` and `enabled` still count them. */
+  /**
+   * Whether stuttering steps may be left out of the batch, and also a step with the same parent, action and successor as
+   * another one. `generated` and `enabled` still count them.
+   */
   readonly skipsStuttering?: boolean;
   /** Called for a state without successors. `boundsHit` is a bit mask of the bounds and budgets that blocked steps. */
   readonly onEnd: (slot: number, ids: Int32Array, boundsHit: number) => void;
@@ -84,7 +93,6 @@ export function createSuccessors(
   const { isKept } = kept;
   const { groups } = transitions;
   const { nameCount } = transitions.parts.names;
-  const slotCount = batch.wordOf.length;
   const { linksAt } = ignored;
   const own = {
     effects: transitions.effects,
@@ -119,6 +127,9 @@ export function createSuccessors(
       let k = first;
       let short = 0;
       let met = 0;
+      // The last counted step of this state: its action, and its operation if it consists of nothing else.
+      let lastAction = -1;
+      let lastOperation = NO_OPERATION;
       own.short = 0;
       for (let next = Math.imul(n, stride), end = ends[n]; next < end; next += 2) {
         if (found[next] < 0 && !compute(next, n)) return;
@@ -135,7 +146,7 @@ export function createSuccessors(
           const action = flags & ACTION_MASK;
           at = deltas + nameCount;
           if (flags !== action) {
-            const refusal = (flags & ONE_BUDGET_FLAG) === 0 ? 0 : refusalOf(operations, n);
+            const refusal = (flags & ONE_BUDGET_FLAG) === 0 ? 0 : refusalOf(operations, from);
             short |= refusal;
             if (refusal !== 0) continue;
             if ((flags & ERROR_FLAG) !== 0) {
@@ -144,31 +155,41 @@ export function createSuccessors(
               continue;
             }
           }
-          const base = Math.imul(k, wordCount);
-          let concerned = effects[effect + EFFECT_CHECKS];
           // A fault stays in the batch even if it changes nothing, because `reportEnd` looks for faults.
-          let isLeftOut = skipsStuttering && flags === action && operations === flips;
-          const isBuilt = !isLeftOut || (operations !== deltas && !changeNothing(operations, deltas, n));
-          if (isBuilt) {
+          const mayBeLeftOut = skipsStuttering && flags === action && operations === flips;
+          const operation = mayBeLeftOut && deltas === flips + 2 ? effects[flips + 1] : NO_OPERATION;
+          // An operation's id includes its slot, so this step equals the last one. Each quorum often gives such a step.
+          if (operation >= 0 && operation === lastOperation && action === lastAction) {
+            generated[action]++;
+            continue;
+          }
+          if (mayBeLeftOut && (operations === deltas || changeNothing(operations, deltas, from)))
+            met |= MET_STUTTERING;
+          else {
+            const base = Math.imul(k, wordCount);
+            let concerned = effects[effect + EFFECT_CHECKS];
             for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w];
             for (let c = flips; c < operations; c += 2) words[base + effects[c]] ^= effects[c + 1];
             for (let name = 0; name < nameCount; name++)
               sums[k * nameCount + name] = (parentSums[n * nameCount + name] + effects[deltas + name]) | 0;
-          }
-          if (isBuilt && operations !== deltas) {
-            concerned |= operate(operations, deltas, base, k * nameCount, n);
-            if (concerned === DISABLED && transitions.overflow) return;
-            // An effect with REFUSED_FLAG always has operations, and all of them are on budgets.
-            if (concerned === DISABLED || (flags & REFUSED_FLAG) !== 0) continue;
-            isLeftOut &&= isParent(base, from);
-          }
-          if (isLeftOut) met |= MET_STUTTERING;
-          else {
-            parentOf[k] = slot;
-            flagsOf[k] = flags;
-            checksOf[k++] = concerned;
+            if (operations !== deltas) {
+              concerned |= operate(operations, deltas, base, k * nameCount, from);
+              if (concerned === DISABLED && transitions.overflow) return;
+              // An effect with REFUSED_FLAG always has operations, and all of them are on budgets.
+              if (concerned === DISABLED || (flags & REFUSED_FLAG) !== 0) continue;
+            }
+            // Several operations may undo each other. For a single one, `changeNothing` has already decided.
+            if (mayBeLeftOut && operation < 0 && isParent(base, from)) met |= MET_STUTTERING;
+            else {
+              parentOf[k] = slot;
+              flagsOf[k] = flags;
+              checksOf[k++] = concerned;
+            }
           }
           generated[action]++;
+          lastOperation = operation;
+          if (action === lastAction) continue;
+          lastAction = action;
           enabled[action] += Number(enabledAt[action] !== slot + 1);
           enabledAt[action] = slot + 1;
         }
@@ -191,9 +212,9 @@ export function createSuccessors(
   function compute(next: number, n: number): boolean {
     const { found } = entries;
     const group = groups.all[~found[next]];
-    const entry = transitions.entryFor(group, idsOf[n], found[next + 1]);
+    const entry = transitions.entryFor(group, idsOf(n), found[next + 1]);
     if (transitions.overflow) return false;
-    transitions.noteEmpty(group, entry, idsOf[n]);
+    transitions.noteEmpty(group, entry, idsOf(n));
     found[next] = entry;
     found[next + 1] = entry + ENTRY_KEY + group.key.length;
     return true;
@@ -203,32 +224,30 @@ export function createSuccessors(
    * Tries a step's budget operation early, to avoid building the successor of a disabled step.
    * Returns the budget's bit if too little of the budget is left, else 0.
    */
-  function refusalOf(pending: number, n: number): number {
+  function refusalOf(pending: number, from: number): number {
     const { effects, bitOfBudget } = own;
-    const { ids } = block;
     const { words: resultWords } = results;
     const slot = effects[pending];
-    const at = resultOf(effects[pending + 1], slot, ids[n * slotCount + slot]);
+    const at = resultOf(effects[pending + 1], slot, parentPartAt(slot, from));
     const result = resultWords[at + OPERATION_RESULT];
     return result < NOT_POSSIBLE ? bitOfBudget[-2 - result] : 0;
   }
 
-  /** Whether each operation leaves its part of parent `n` unchanged. If so, the step stutters and need not be built. */
-  function changeNothing(first: number, end: number, n: number): boolean {
+  /** Whether each operation leaves its part of the parent at `from` unchanged. If so, the step need not be built. */
+  function changeNothing(first: number, end: number, from: number): boolean {
     const { effects } = own;
-    const { ids } = block;
     const { words: resultWords } = results;
     if (effects[end - 1] === DROP_IGNORED) return false;
     for (let next = first; next < end; next += 2) {
       const slot = effects[next];
-      const part = ids[n * slotCount + slot];
+      const part = parentPartAt(slot, from);
       if (resultWords[resultOf(effects[next + 1], slot, part) + OPERATION_RESULT] !== part) return false;
     }
     return true;
   }
 
-  /** Applies operations to parent `n`'s successor at `base`. Returns the mask of properties to recheck, or DISABLED. */
-  function operate(first: number, end: number, base: number, ownSums: number, n: number): number {
+  /** Applies operations to the successor at `base`. Returns the mask of properties to recheck, or DISABLED. */
+  function operate(first: number, end: number, base: number, ownSums: number, from: number): number {
     const { effects, isBudget, bitOfBudget } = own;
     const { words: resultWords } = results;
     let concerned = 0;
@@ -241,7 +260,7 @@ export function createSuccessors(
       if (operation === DROP_IGNORED) {
         // DROP_IGNORED follows all operations that can disable the step, so the search really makes this change.
         if (own.isLearnedFrom[slot] === 1)
-          ignored.learned?.noteChange(slot, block.ids[n * slotCount + slot], partAt(slot, base));
+          ignored.learned?.noteChange(slot, parentPartAt(slot, from), partAt(slot, base));
         concerned |= dropIgnored(slot, base, ownSums);
         continue;
       }
@@ -255,6 +274,11 @@ export function createSuccessors(
       }
     }
     return concerned;
+  }
+
+  function parentPartAt(slot: number, from: number): number {
+    const { parentValues, wordOf, shiftOf, maskOf } = batch;
+    return (parentValues[from + wordOf[slot]] >> shiftOf[slot]) & maskOf[slot];
   }
 
   function partAt(slot: number, base: number): number {
@@ -310,16 +334,16 @@ export function createSuccessors(
   /** Reports a state that has no successors, only fault steps, or only stuttering steps. */
   function reportEnd(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
     const { flags: flagsOf } = batch;
-    if (batch.count === first) events.onEnd(slot, idsOf[n], short);
+    if (batch.count === first) events.onEnd(slot, idsOf(n), short);
     else if ((flagsOf[first] & FAULT_FLAG) !== 0 && events.onFaultsAlone !== undefined && areFaults(first))
-      events.onFaultsAlone(idsOf[n], short);
+      events.onFaultsAlone(idsOf(n), short);
     else reportStuttering(slot, n, first, short, events);
   }
 
   /** Reports a state that has only stuttering steps, unless a bound or a budget blocked another step. */
   function reportStuttering(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
     if (short === 0 && events.onStuttering !== undefined && isStuttering(first, slot * table.valueCount))
-      events.onStuttering(idsOf[n]);
+      events.onStuttering(idsOf(n));
   }
 
   function areFaults(first: number): boolean {

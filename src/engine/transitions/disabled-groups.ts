@@ -25,6 +25,11 @@ export class DisabledGroups {
     this.#masks = Array.from({ length: slotCount }, () => new Int32Array(0));
   }
 
+  /** The only slots that `inAll` reads. */
+  get slots(): readonly number[] {
+    return this.#slots;
+  }
+
   noteAlways(group: number): void {
     this.#always[group >>> 5] |= 1 << (group & 31);
   }
