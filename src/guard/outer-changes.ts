@@ -7,7 +7,6 @@
  */
 import { bundlePath, type SourceLocation } from "../spec/call-site.ts";
 import { factsAt } from "../spec/source-facts.ts";
-import { noteEffect } from "../spec/values/effects.ts";
 import { specScope } from "../util/spec-scope.ts";
 
 export const OUTER_CHANGES = "dscheck: outer changes";
@@ -80,19 +79,8 @@ function entered(scope: object, url: string): void {
 /**
  * Records a change to `target` if `target` or `owner` was created outside evaluations. `owner` is the scope or object
  * that holds the target, or true for a module. `isCall` is true if the change is a method call on the target.
- * `isLocal` is true if the running call of a function has created the target itself, so that the change is no side effect.
  */
-function changed(
-  url: string,
-  target: object,
-  index: number,
-  owner: object | true,
-  isCall: boolean,
-  isLocal = false,
-): void {
-  // Specs label their rules with Object.assign() while they declare a model.
-  const isLabel = depth.value === 0 && typeof target === "function";
-  if (!isLocal && !isLabel && (!isCall || Array.isArray(target))) noteEffect();
+function changed(url: string, target: object, index: number, owner: object | true, isCall: boolean): void {
   if (depth.value === 0 || !(owner === true || outer.places.has(owner) || outer.places.has(target))) return;
   if (isCall && !changesInPlace(target)) return;
   const file = bundlePath(url);

@@ -49,28 +49,3 @@ test("the internal state of a package is not reported", () => {
   expect(has(`// node_modules/other/index.js\n${remembers}// spec.ts\n${inAction("")}`)).toBe(false);
   expect(has(`// node_modules/other/index.js\n// spec.ts\n${remembers}`)).toBe(true);
 });
-
-const REPORT = "__dscheck.noteEffect()";
-
-test.each([
-  ["a generator", "function* all() {\n  yield 1;\n}", "function* all() {"],
-  ["a getter", "let n = 0;\nconst box = { get more() {\n  return n++;\n} };", "get more() {"],
-  ["a try", "function safe(f) {\n  try { f(); } catch {}\n}", "function safe(f) {"],
-])("%s reports its call", (_, code, start) => {
-  const pieces = lintText(code).text!.split(REPORT);
-  expect(pieces).toHaveLength(2);
-  expect(pieces[0].endsWith(start)).toBe(true);
-});
-
-test.each([
-  ["a default value", "let n = 0;\nconst rank = (at = n++) => at;"],
-  ["a class field", "let n = 0;\nclass Ranked { at = n++; }"],
-  ["a package", "// node_modules/other/index.js\nconst one = 1;"],
-  ["a module of Node.js", 'import { inspect } from "node:util";'],
-])("%s is reported when the bundle loads", (_, code) => {
-  expect(lintText(code).text).toContain(`\n${REPORT};\n`);
-});
-
-test("a function without effects reports nothing", () => {
-  expect(lintText(inAction("const total = nodes.reduce((n) => n + 1, 0);")).text).not.toContain(REPORT);
-});

@@ -7,7 +7,7 @@ import type { PropertyKind } from "../../spec/model/definitions.ts";
 import { INITIAL_PREDICATE } from "../../spec/model/wording.ts";
 import { runningFunction } from "../../spec/notes.ts";
 import { Disabled } from "../../spec/state/state-variable.ts";
-import { takeOrderRead, takeOrderReadOfCall, traversals } from "../../spec/values/order-reads.ts";
+import { takeOrderRead, traversals } from "../../spec/values/order-reads.ts";
 import { show } from "../../spec/values/show.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { type Evaluation, refusalOf, unambiguous } from "../identity/comparisons.ts";
@@ -93,7 +93,7 @@ export function call<T>(
   } catch (thrown) {
     made = new Thrown(thrown);
   }
-  hasReadOrder.value = takeOrderReadOfCall(made instanceof Thrown);
+  hasReadOrder.value = takeOrderRead();
   callCount.value++;
   if (traversals() !== traversalsBefore) traversingCallCount.value++;
   watcher.value?.ends();

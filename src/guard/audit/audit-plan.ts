@@ -71,8 +71,6 @@ export class AuditPlan {
   readonly isFull: boolean;
   /** Whether evaluations that are not chosen go unaudited. */
   readonly isSample: boolean;
-  /** Whether the spec can see the order of ids only by order reads, until it reports a side effect. */
-  readonly trustsOrderReads: boolean;
   readonly verified: Verified;
 
   static tableWords(model: Model): number {
@@ -80,14 +78,13 @@ export class AuditPlan {
   }
 
   /** The plan records the combinations of variables and fields that it has seen under the engine's spare tree root. */
-  constructor(engine: Engine, options: Pick<AuditPlan, "isFull" | "isSample" | "trustsOrderReads">) {
+  constructor(engine: Engine, options: { readonly isFull: boolean; readonly isSample: boolean }) {
     const { model, memory, spareTables } = engine;
     this.#engine = engine;
     this.#counts = memory.tables.subarray(spareTables, spareTables + AuditPlan.tableWords(model));
     this.#counterCount = TOTALS + functionCount(model);
     this.isFull = options.isFull;
     this.isSample = options.isSample;
-    this.trustsOrderReads = options.trustsOrderReads;
     this.verified = new Verified(memory.audited.subarray(AUDITED_SLOTS));
   }
 

@@ -15,11 +15,10 @@
  * renaming that reverses the order of all ids. If the evaluation traverses a Set or Map, or there is no symmetry, it is
  * also repeated on reversed collections. If a result differs, the full audit follows.
  *
- * Four rules shorten the full audit. docs/internals/audit.md ("Renamings that the audit skips") says why.
+ * Three rules shorten the full audit. docs/internals/audit.md ("Renamings that the audit skips") says why.
  * - An evaluation passes if it is a renaming of one that has passed the same audit, and has the renamed result.
  * - Of the renamings that differ only in the order of alike ids, one is tried (renamings/alike-ids.ts).
  * - If nothing suggests that an evaluation can see the order of ids, rotations replace the swaps.
- * - Until a side effect runs, only the orders that an evaluation can see are tried (renamings/visible-orders.ts).
  *
  * Spec errors are reported when the level ends (engine/evaluation/spec-errors.ts).
  */
@@ -46,7 +45,6 @@ import {
   UntestedSymmetryError,
 } from "../../spec/errors.ts";
 import { withoutEarlyStops } from "../../spec/values/early-stops.ts";
-import { hasRunEffect } from "../../spec/values/effects.ts";
 import { type Id, membersOf, nameOfId } from "../../spec/values/ids.ts";
 import { collectingOrderSites } from "../../spec/values/order-reads.ts";
 import { type AuditPlan, functionCount } from "./audit-plan.ts";
@@ -59,8 +57,6 @@ import { plainAudit } from "./plain-audit.ts";
 import { classesOf } from "./renamings/alike-ids.ts";
 import { AuditRenamings } from "./renamings/audit-renamings.ts";
 import { FurtherReads } from "./renamings/further-reads.ts";
-import { passesVisibleOrders } from "./renamings/visible-orders.ts";
-import { inOwnSlot } from "./verified.ts";
 
 /** How many evaluations of each function are repeated at the end: the first ones, and those with the least hash. */
 const SAVED_FIRST = 8;
@@ -68,10 +64,7 @@ const SAVED_LEAST = 8;
 
 const NOTHING: readonly Read[] = [];
 
-/** No evaluation has this description. */
-const NO_RESULT = "no result";
-
-type AuditChoices = Pick<AuditPlan, "isChosen" | "isFull" | "isSample" | "trustsOrderReads" | "verified">;
+type AuditChoices = Pick<AuditPlan, "isChosen" | "isFull" | "isSample" | "verified">;
 
 /** An evaluation under a renaming, with the hash of its renamed input. */
 interface Form {
@@ -179,57 +172,20 @@ export class Audit {
   #audit<Made>(evaluation: AuditedEvaluation<Made>, readsOrder: boolean): readonly Read[] {
     if (readsOrder && this.#renamings.areTooMany) return this.#refuseUntested(evaluation);
     const { of, places, content } = evaluation;
-    if (this.#plan.isChosen({ of, places, content, readsOrder })) {
-      if (this.#passesWithoutEffects(evaluation, readsOrder)) return NOTHING;
+    if (this.#plan.isChosen({ of, places, content, readsOrder }))
       return this.#auditUnlessVerified(evaluation, readsOrder);
-    }
     if (this.#plan.isSample || this.#passesShortAudit(evaluation)) return NOTHING;
     return this.#auditFully(evaluation, readsOrder, true) ?? NOTHING;
-  }
-
-  get #isWithoutEffects(): boolean {
-    return this.#plan.trustsOrderReads && !hasRunEffect();
-  }
-
-  /** Returns whether the evaluation, or a renamed copy, passes in the orders that it can see without side effects. */
-  #passesWithoutEffects<Made>(evaluation: AuditedEvaluation<Made>, readsOrder: boolean): boolean {
-    const { verified } = this.#plan;
-    const renamings = this.#renamings;
-    const hasManyRenamings = !renamings.areFew && (readsOrder || this.#plan.isFull);
-    if (!hasManyRenamings || !this.#isWithoutEffects) return false;
-    // The recorded reads of a split collection depend on the order of its members, which need not be ids.
-    if (this.#context.transitions.values.isSplit) return false;
-    // With its own key, this result does not vouch for an evaluation that follows a side effect.
-    const key = ~evaluation.of;
-    const sorting = renamings.sorting(evaluation.signatures);
-    const input = inOwnSlot(key, evaluation.under(sorting).input());
-    const result = evaluation.describeUnder(sorting);
-    const agrees = verified.agrees(key, input, () => result);
-    if (agrees !== null) return agrees;
-    const isSymmetric = passesVisibleOrders(this.#context, renamings, evaluation);
-    if (isSymmetric && !evaluation.isRepeatable()) {
-      this.#refuseImpure(evaluation);
-      return false;
-    }
-    const passes = isSymmetric && this.#isWithoutEffects;
-    // A failure is stored too, so that the copies go straight to the ordinary full audit.
-    verified.add(key, input, passes ? result : NO_RESULT);
-    if (passes) this.#save(evaluation);
-    return passes;
   }
 
   #auditUnlessVerified<Made>(evaluation: AuditedEvaluation<Made>, readsOrder: boolean): readonly Read[] {
     const { verified } = this.#plan;
     // An evaluation that reads no order gets fewer renamings, so it must not vouch for one that does.
     const key = 2 * evaluation.of + Number(readsOrder);
-    // After an eviction, another copy is audited. That is useless if the first audit has covered all renamings.
-    const coversAll =
-      this.#isWithoutEffects && (this.#renamings.areFew || !(readsOrder || this.#plan.isFull));
     const forms: Form[] = [];
     let agrees: boolean | null = null;
     for (const renaming of this.#lookedUpUnder(evaluation, readsOrder)) {
-      const hash = evaluation.under(renaming).input();
-      const input = coversAll ? inOwnSlot(key, hash) : hash;
+      const input = evaluation.under(renaming).input();
       forms.push({ renaming, input });
       agrees = verified.agrees(key, input, () => evaluation.describeUnder(renaming));
       if (agrees !== null) break;

@@ -24,7 +24,6 @@ export function settle(disagreement: Disagreement, context: AuditContext, specEr
     isChosen: () => true,
     isFull: true,
     isSample: false,
-    trustsOrderReads: false,
     verified: new Verified(new Int32Array(2)),
   };
   new Audit(context, all, specErrors).auditState(disagreement.ids);

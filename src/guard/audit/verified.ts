@@ -7,15 +7,6 @@
  */
 import { avalanche, hashOfText } from "../../engine/parts/words.ts";
 
-/**
- * Returns a hash of the input whose slot also depends on the function. Many properties read the same variables, and
- * would evict each other from the input's one slot.
- */
-export function inOwnSlot(of: number, input: number): number {
-  const slot = input % 2 ** 21;
-  return input - slot + ((slot ^ avalanche(of + 1)) & (2 ** 21 - 1));
-}
-
 export class Verified {
   readonly #words: Int32Array;
 

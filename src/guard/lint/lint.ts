@@ -7,7 +7,6 @@ import { comparedNew } from "./compared-new.ts";
 import { constantConditions } from "./constant-conditions.ts";
 import { discarded } from "./discarded.ts";
 import { afterEdits, type Edited, type Position } from "./edits.ts";
-import { sideEffects } from "./effects/side-effects.ts";
 import { faultAmounts } from "./fault-amounts.ts";
 import { REGISTER_FACTS, registering } from "./findings.ts";
 import { RUNTIME } from "./hooks.ts";
@@ -18,6 +17,7 @@ import { names } from "./names.ts";
 import { ParsedModule, type SourceFile } from "./parsed-module.ts";
 import { printedClocks } from "./printed-clocks.ts";
 import { applyRules, type Rule } from "./rule.ts";
+import { sideEffects } from "./side-effects.ts";
 import { spreads } from "./spreads.ts";
 import { watchChanges } from "./watch-changes.ts";
 

@@ -19,7 +19,7 @@ import {
 const HOOKS = `globalThis[globalThis.Symbol.for(${JSON.stringify(OUTER_CHANGES)})]`;
 const FUNCTIONS = `function __created(object) { ${HOOKS}?.created(object); return object; }
 function __entered(scope) { ${HOOKS}?.entered(scope, import.meta.url); return scope; }
-function __changed(target, index, owner, isCall, isLocal) { ${HOOKS}?.changed(import.meta.url, target, index, owner, isCall, isLocal); return target; }
+function __changed(target, index, owner, isCall) { ${HOOKS}?.changed(import.meta.url, target, index, owner, isCall); return target; }
 function __linked(object, base, name) { if (object == null && base != null) object[name]; return object; }`;
 
 /** Mutating methods whose names also exist on states and immutable collections, where specs call them very often. */
@@ -92,7 +92,7 @@ export const watchChanges: Rule = (module) => {
     // The root variable owns the object only in a plain path such as `a.b`. In `a.f().b`, the object may be new.
     const report = root.type === "Super" ? null : reportOf(root, isPath(object));
     if (report === null) return;
-    const rest = `${report}, ${isCall}, ${isLocal(module, object)})`;
+    const rest = `${report}, ${isCall})`;
     const member = module.parentOf(object)!;
     const optional = isPath(object) ? lastOptionalLink(object) : null;
     if (object.type === "Identifier" || object.type === "ThisExpression")
@@ -179,15 +179,6 @@ function wrappable(module: ParsedModule, call: Node): Node {
   const user = module.parentOf(chain)!;
   if (user.type === "UnaryExpression" && user.operator === "delete") return user;
   return user.type === "CallExpression" && user.callee === chain ? wrappable(module, user) : chain;
-}
-
-/** Whether an expression is a constant of the innermost function that holds an array or object literal. */
-function isLocal(module: ParsedModule, node: Node): boolean {
-  const declared = module.variableOf(node)?.defs[0];
-  if (declared?.type !== "Variable" || declared.parent.kind !== "const" || module.isCaptured(node))
-    return false;
-  const { id, init } = declared.node;
-  return id.type === "Identifier" && (init?.type === "ArrayExpression" || init?.type === "ObjectExpression");
 }
 
 /** Whether an expression only reads a variable and its members, as `this.seen[i]` does. */

@@ -20,13 +20,7 @@ import {
   Stack,
 } from "immutable";
 import { mustTestAll } from "../../spec/values/early-stops.ts";
-import {
-  discardFolds,
-  isCollectingFolds,
-  noteFold,
-  orderReads,
-  withoutOrderRead,
-} from "../../spec/values/order-reads.ts";
+import { orderReads } from "../../spec/values/order-reads.ts";
 
 let isWatching = false;
 
@@ -63,7 +57,6 @@ export function watchOrderReads(): void {
     wrap(prototype, "some", (original) => testingAll(original, true));
     wrap(prototype, "every", (original) => testingAll(original, false));
   }
-  wrap(ImmutableMap.prototype, "keySeq", watchingUse);
   // Every traversal of a Map or a Set ends up calling one of these two methods.
   for (const name of ["__iterate", "__iterator"]) wrap(ImmutableMap.prototype, name, counting);
   // `toJS` is patched separately, because it traverses nested Sets and Maps through a private method.
@@ -71,25 +64,6 @@ export function watchOrderReads(): void {
   // `flatten` traverses inner collections by a private method, and its result has their order.
   for (const { prototype } of [Collection.Indexed, Seq.Indexed, Seq.Keyed, Seq.Set])
     wrap(prototype, "flatten", notingInner);
-}
-
-/**
- * `map.keySeq().toSet()` reveals no order, although `keySeq` notes a read. While the audit collects folds, it counts as a
- * fold of no ids. A proxy reports every other use of the sequence.
- */
-function watchingUse(original: Method): Method {
-  return function () {
-    if (!isCollectingFolds() || this.size <= 1 || isOrdered(this as unknown)) return original.call(this);
-    const keys = withoutOrderRead(() => original.call(this)) as Seq.Indexed<unknown>;
-    noteFold([]);
-    return new Proxy(keys, {
-      get(_, name) {
-        if (name === "toSet") return () => keys.toSet();
-        discardFolds();
-        return Reflect.get(keys, name);
-      },
-    });
-  };
 }
 
 function notingTraversals(original: Method): Method {

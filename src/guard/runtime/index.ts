@@ -16,7 +16,6 @@ import { unedited } from "../printed.ts";
 import { rememberShared } from "../reuse/shared-objects.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
-export { noteEffect } from "../../spec/values/effects.ts";
 export { catchable, plainData, printed, prints } from "../patches/clocks.ts";
 export { branchLog } from "./branch-log.ts";
 export { notNull, notUndefined, tested } from "./constant-conditions.ts";

@@ -6,7 +6,6 @@
 import { hash } from "immutable";
 import { holdsProxy } from "../../engine/evaluation/record-proxy.ts";
 import { type Attempt, currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
-import { noteEffect } from "../../spec/values/effects.ts";
 import { areOneSubset, Unordered } from "../../spec/values/unordered.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 import { refuseLookalikes } from "./literals.ts";
@@ -80,9 +79,6 @@ type TableClass = (new (items?: never) => Table) & { readonly prototype: Table }
 
 const indexes = new WeakMap<Table, Index>();
 
-/** The tables whose constructor has added its items. */
-const constructed = new WeakSet<Table>();
-
 /** A key that no table contains, used to make a look-up fail. */
 const MISSING = {};
 
@@ -120,7 +116,6 @@ function comparingValues<Native extends object>(native: Native): Native {
       super(items);
       // Create the index now, because it records which evaluation attempt created the table.
       indexOf(this);
-      constructed.add(this);
     }
 
     static override [Symbol.hasInstance](value: unknown): boolean {
@@ -136,7 +131,6 @@ function comparingValues<Native extends object>(native: Native): Native {
     const original = Reflect.get(Base.prototype, name) as Method;
     const adds = !["has", "get", "delete"].includes(name);
     define(name, function (given, item) {
-      if ((adds || name === "delete") && constructed.has(this)) noteEffect();
       const isNewObject = typeof given === "object" && !nativeHas.call(this, given);
       const key = isNewObject ? storedSubset(this, given, adds) : given;
       if (typeof key === "object") refuseLookalikeKeys(this, key, adds);
@@ -147,10 +141,6 @@ function comparingValues<Native extends object>(native: Native): Native {
       return original.call(this, stored ?? (adds ? key : MISSING), item);
     });
   }
-  define("clear", function () {
-    noteEffect();
-    return Reflect.apply(Reflect.get(Base.prototype, "clear"), this, []);
-  });
   Object.defineProperty(Comparing, "name", { value: Base.name });
   return Comparing as unknown as Native;
 }

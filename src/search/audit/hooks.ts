@@ -1,6 +1,6 @@
 /** Connects one worker to the audit (src/guard/audit). With the audit off, its hooks do nothing. */
 import type { Engine } from "../../engine/engine.ts";
-import { memoizesCalls, reportsEffects } from "../../engine/evaluation/recorded-calls.ts";
+import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { RESTART_PLACE } from "../../engine/ignore/ignore-watch.ts";
 import type { Learner } from "../../engine/ignore/learner.ts";
@@ -62,7 +62,6 @@ export class AuditHooks {
     if (checks.plain !== null) checks.plain.isOn = options.audit !== "full";
     this.#plan = new AuditPlan(engine, {
       isSample: options.audit === "sample",
-      trustsOrderReads: options.audit !== "full" && !model.picksByOrder && reportsEffects(model),
       isFull:
         options.audit === "full" ||
         model.picksByOrder ||

@@ -16,14 +16,6 @@ export function withoutEarlyStops<T>(run: () => T): T {
   return budget.during({ membersLeft: MEMBERS_MAX }, run);
 }
 
-/** Like `withoutEarlyStops`, but returns null if there were so many members that early stops may have returned. */
-export function testingAllMembers<T>(run: () => T): T | null {
-  return withoutEarlyStops(() => {
-    const made = run();
-    return budget.value.membersLeft > 0 ? made : null;
-  });
-}
-
 /** Returns whether this call of `some` or `every` must test all members, and counts them if so. */
 export function mustTestAll(collection: { readonly size: number }): boolean {
   if (budget.value.membersLeft <= 0) return false;

@@ -23,62 +23,10 @@ export function noteOrderRead(site?: OrderSite): void {
 
 /** Lists the members of a collection, and notes no read. The caller's result must not depend on their order. */
 export function inAnyOrder<T>(members: Iterable<T>): T[] {
-  return withoutOrderRead(() => [...members]);
-}
-
-export function withoutOrderRead<T>(run: () => T): T {
   const { wasRead } = orderReads;
-  const made = run();
+  const all = [...members];
   orderReads.wasRead = wasRead;
-  return made;
-}
-
-/** The ids that one call of `reduce` has visited, in that order. */
-export type Fold = readonly unknown[];
-
-interface CollectedFolds {
-  readonly folds: Fold[];
-  /** The length of `folds` at the end of the last call of a spec's function. */
-  takenCount: number;
-  maySeeMore: boolean;
-}
-
-const collected = new Scoped<CollectedFolds | null>(null);
-
-/** Calls `run`. `folds` is null if a function of the spec has read an order in another way, or has thrown. */
-export function collectingFolds<T>(run: () => T): {
-  readonly made: T;
-  readonly folds: readonly Fold[] | null;
-} {
-  const found: CollectedFolds = { folds: [], takenCount: 0, maySeeMore: false };
-  const made = collected.during(found, run);
-  return { made, folds: found.maySeeMore ? null : found.folds };
-}
-
-export function isCollectingFolds(): boolean {
-  return collected.value !== null;
-}
-
-/** Notes an order read that reveals only the order of these ids among each other. */
-export function noteFold(ids: Fold): void {
-  if (collected.value === null) noteOrderRead();
-  else collected.value.folds.push(ids);
-}
-
-/** Notes that the collected folds are not all that the spec may see. */
-export function discardFolds(): void {
-  if (collected.value !== null) collected.value.maySeeMore = true;
-}
-
-/** Like `takeOrderRead`, at the end of a call of a spec's function. A collected fold also counts as a read. */
-export function takeOrderReadOfCall(hasThrown: boolean): boolean {
-  const wasRead = takeOrderRead();
-  const found = collected.value;
-  if (found === null) return wasRead;
-  if (wasRead || hasThrown) discardFolds();
-  const hasFolded = found.folds.length > found.takenCount;
-  found.takenCount = found.folds.length;
-  return wasRead || hasFolded;
+  return all;
 }
 
 const sites = new Scoped<Set<OrderSite> | null>(null);

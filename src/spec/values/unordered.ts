@@ -19,7 +19,7 @@ import { note } from "../notes.ts";
 import { askingTree, isFunction, nodesOf, resultsOf } from "../syntax-tree.ts";
 import { deferred } from "./deferred.ts";
 import { mustTestAll } from "./early-stops.ts";
-import { noteFold, noteOrderRead } from "./order-reads.ts";
+import { noteOrderRead } from "./order-reads.ts";
 import { getsPositions, INHERITED_CALLBACKS, withoutUnwantedPosition } from "./positions.ts";
 import { INSPECT } from "./printing.ts";
 import { countSubsets, INSTANCES_MAX, listWithin } from "./sizes.ts";
@@ -218,9 +218,8 @@ export class Unordered<T> extends Array<T> {
   /** Folds the items, whose order must not matter: `nodes.reduce((next, i) => next.set(role, i, "follower"), s)`. */
   override reduce<U>(step: (value: U, one: T, position: number, all: T[]) => U, initial: U): U;
   override reduce<U>(step: (value: U, one: T, position: number, all: T[]) => U, ...given: [initial?: U]): U {
+    noteUseOf(behind(this));
     const items = Unordered.itemsOf(behind(this));
-    if (items.length > 1 && Unordered.holdsIds(this)) noteFold(items);
-    else noteUseOf(items);
     const ask: typeof step = getsPositions(step, 2, behind(this).#origin === "ordered")
       ? step
       : (value, item) => (step as (value: U, one: T) => U)(value, item);

@@ -4,7 +4,6 @@ import { avalanche } from "../../../engine/parts/words.ts";
 import type { ScalarsetMembers } from "../../../engine/symmetry/permutation.ts";
 import { allRenamingsOf, Renaming, swapsOf } from "../../../engine/symmetry/renamings.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import { permutationsOf } from "../../../spec/values/ids.ts";
 import { cached } from "../../../util/maps.ts";
 import { arrangementCount, arrangements } from "./alike-ids.ts";
 
@@ -78,14 +77,6 @@ export class AuditRenamings {
   upToAlike(classes: readonly (readonly number[])[]): Renaming[] | null {
     if (arrangementCount(this.#names, classes) > this.#orderMax) return null;
     return arrangements(this.#names, classes).map((to) => this.of(to));
-  }
-
-  /** Returns the renamings that move only the given ids. */
-  among(ids: readonly number[]): Renaming[] {
-    const { positionOf, setOf } = this.#names;
-    return permutationsOf(ids)
-      .filter((moved) => moved.every((id, at) => setOf[id] === setOf[ids[at]]))
-      .map((moved) => this.of(positionOf.map((_, id) => positionOf[moved[ids.indexOf(id)] ?? id])));
   }
 
   /** Returns `renamings` with `last`, and with a path of swaps to it. The path lets an error name two ids. */

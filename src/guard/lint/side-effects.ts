@@ -8,10 +8,9 @@
  * effect. That costs audit time, but changes no verdict.
  */
 
-import { type ParsedModule, propertyName } from "../parsed-module.ts";
-import type { Rule } from "../rule.ts";
-import { isFunction, type Node, type NodeOf, rootOf, targetsOf } from "../syntax.ts";
-import { reportEffects } from "./report-effects.ts";
+import { type ParsedModule, propertyName } from "./parsed-module.ts";
+import type { Rule } from "./rule.ts";
+import { isFunction, type Node, type NodeOf, rootOf, targetsOf } from "./syntax.ts";
 
 /** Methods that mutate their object, unless it is an Immutable.js collection. */
 const CHANGES_ITEMS: ReadonlySet<string> = new Set([
@@ -27,14 +26,12 @@ const CHANGING = /^(?:assign|define|delete|set|add|sub|and|or|xor|store|exchange
 export const sideEffects: Rule = (module) => ({
   finish() {
     const isNamed = (name: string): boolean => module.found.words.has(name);
-    const effects = module.nodes.filter(
+    const hasEffects = module.nodes.some(
       (node) =>
         (isFunction(node) ? node.generator : changesOutside(node, module, module.parentOf(node))) &&
         module.isOwn(node) &&
         [node, ...module.ancestorsOf(node)].some(isFunction),
     );
-    const hasEffects = effects.length > 0;
-    reportEffects(module, effects);
     // Side effects can leak the order of interchangeable ids, or of the members of a split collection. A spec that uses
     // `asMutable` is audited as if it had side effects, but only if it is split. Syntax does not show which later calls
     // mutate the result of `asMutable`.
