@@ -17,6 +17,13 @@ test("the cache answers only for the function and input that it holds", () => {
   expect(verified.agrees(3, input, () => "true")).toBeNull();
 });
 
+test("functions with the same input do not evict each other", () => {
+  const verified = new Verified(new Int32Array(2 ** 16));
+  const functions = [0, 1, 2, 3, 4, 5];
+  for (const of of functions) verified.add(of, 2 ** 40, "true");
+  expect(functions.filter((of) => verified.agrees(of, 2 ** 40, () => "true"))).toEqual(functions);
+});
+
 test("a slot in which the writes of two workers have mixed confirms neither", () => {
   const [mixed, other] = [new Int32Array(2), new Int32Array(2)];
   new Verified(mixed).add(0, 2 ** 30, "true");

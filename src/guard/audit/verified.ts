@@ -28,7 +28,10 @@ export class Verified {
   }
 
   #placeOf(of: number, input: number): [at: number, key: number] {
-    const key = (input / 2 ** 21) ^ avalanche(of + 1);
-    return [(2 * (input % 2 ** 21)) & (this.#words.length - 1), key || 1];
+    const ofFunction = avalanche(of + 1);
+    const key = (input / 2 ** 21) ^ ofFunction;
+    // Many properties have the same input. In one slot, they would evict each other.
+    const slot = (input % 2 ** 21) ^ avalanche(ofFunction);
+    return [(2 * slot) & (this.#words.length - 1), key || 1];
   }
 }
