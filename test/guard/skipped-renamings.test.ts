@@ -1,5 +1,5 @@
 /** The audit skips renamings that can show nothing new. Each spec here is asymmetric under only a few renamings. */
-import { Set } from "immutable";
+import { List, Map, Set } from "immutable";
 import { expect, test } from "vitest";
 import { ScalarsetMembers } from "../../src/engine/symmetry/permutation.ts";
 import { arrangementCount, arrangements } from "../../src/guard/audit/renamings/alike-ids.ts";
@@ -77,6 +77,44 @@ test.each([0, 1, 2, 3, 4])("the rotations find an id that was picked unnoticed: 
     const leader = m.cell<Node | null>("leader", null);
     m.action("Lead", { i: nodes }, (s, { i }) => s.set(leader, i));
     m.invariant("Other", (s) => s.get(leader) !== Unordered.itemsOf(nodes)[at]);
+  };
+  expect(() => search(declare)).toThrow(ASYMMETRIC);
+});
+
+const MERGES: Record<string, (numbers: readonly number[]) => Iterable<unknown>> = {
+  mergeIn: (numbers) => Map({ all: List() }).mergeIn(["all"], numbers).get("all"),
+  mergeDeep: (numbers) =>
+    Map<string, Iterable<number>>({ all: List() }).mergeDeep({ all: numbers }).get("all")!,
+  mergeWith: (numbers) =>
+    Map([["all", ""]])
+      .mergeWith(
+        (text, digit) => text + digit,
+        numbers.map((one): [string, string] => ["all", `${one}`]),
+      )
+      .get("all")!,
+};
+
+test.each(Object.keys(MERGES))("a Map's %s of ids gets all renamings", (name) => {
+  const declare = (bad: string) => (m: Model) => {
+    const { nodes, ticket } = tickets(m, 5, 4);
+    m.invariant("Other", (s) => [...MERGES[name](nodes.map((i) => s.get(ticket, i)))].join("") !== bad);
+  };
+  for (const bad of ["31402", "13042"]) expect(() => search(declare(bad))).toThrow(ASYMMETRIC);
+  expect(search(declare("")).violations).toEqual([]);
+});
+
+test("an evaluation that folds two ids gets all renamings, which also find an unnoticed order", () => {
+  const declare = (m: Model): void => {
+    const { nodes, ticket } = tickets(m, 5, 4);
+    m.invariant("Other", (s) => {
+      const sum = nodes.filter((i) => s.get(ticket, i) > 2).reduce((all, i) => all + s.get(ticket, i), 0);
+      return (
+        sum < 7 ||
+        Unordered.itemsOf(nodes)
+          .map((i) => s.get(ticket, i))
+          .join("") !== "31402"
+      );
+    });
   };
   expect(() => search(declare)).toThrow(ASYMMETRIC);
 });

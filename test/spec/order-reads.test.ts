@@ -1,4 +1,4 @@
-import { Map as ImmutableMap, Set as ImmutableSet, is, OrderedMap, OrderedSet } from "immutable";
+import { Map as ImmutableMap, Set as ImmutableSet, is, List, OrderedMap, OrderedSet } from "immutable";
 import { describe, expect, test } from "vitest";
 import { watchOrderReads } from "../../src/guard/patches/order-reads.ts";
 import { takeOrderRead } from "../../src/spec/values/order-reads.ts";
@@ -83,6 +83,8 @@ describe("an operation that reveals the order records a read of it", () => {
     ["a tie in sortBy", (set) => set.sortBy(() => 1).first()],
     ["an OrderedSet made of it", (set) => OrderedSet(set).first()],
     ["an OrderedSet that takes it over", (set) => OrderedSet<string>().union(set)],
+    ["mergeIn, into a List", (set) => ImmutableMap({ log: List([""]) }).mergeIn(["log"], set)],
+    ["mergeDeepIn, into a List", (set) => ImmutableMap({ log: List([""]) }).mergeDeepIn(["log"], set)],
     ["another Set's every, which looks", (set) => ImmutableSet([1]).every(() => set.first() === "a")],
     ["another Set's map, which looks", (set) => ImmutableSet([1]).map(() => set.first())],
   ])("%s of a Set", (_, call) => {

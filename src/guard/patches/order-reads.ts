@@ -36,7 +36,10 @@ const FREE_OF_ORDER =
 /** Methods whose result does not depend on the order, although they call methods that note a read. */
 const FREE_AS_WHOLE =
   "isSuperset count countBy groupBy partition map flatten flatMap chain union intersect subtract merge " +
-  "mergeWith mergeIn mergeDeep mergeDeepWith mergeDeepIn concat toSet toMap";
+  "mergeWith concat toSet toMap";
+
+/** These methods may append a Set or ids to a List inside a Map. The methods that they call note that read. */
+const NESTED_MERGES = "mergeIn mergeDeep mergeDeepWith mergeDeepIn";
 
 /** Methods that are independent of order only on a Set. On a Map, entries may get the same key, and the last wins. */
 const FREE_IN_SETS = ["flatten", "flatMap"];
@@ -45,7 +48,7 @@ const FREE_IN_SETS = ["flatten", "flatMap"];
 export function watchOrderReads(): void {
   if (isWatching) return;
   isWatching = true;
-  const free = new Set(FREE_OF_ORDER.split(" "));
+  const free = new Set(`${FREE_OF_ORDER} ${NESTED_MERGES}`.split(" "));
   const freeAsWhole = new Set(FREE_AS_WHOLE.split(" "));
   const isFreeAsWhole = (prototype: object, name: string | symbol): boolean =>
     freeAsWhole.has(String(name)) &&
@@ -139,12 +142,11 @@ function noting(original: Method): Method {
  * Wraps an order-independent method, so that only its callbacks can note a read of order. In two cases the result does
  * depend on an argument's order, so the wrapper lets the method note reads as usual:
  * - `this` is an ordered collection.
- * - `this` is a Map, and an argument is a collection without keys.
+ * - `this` is a Map, and an argument lists pairs, of which the last with a key wins.
  */
 function ignoring(original: Method): Method {
   return function (...given) {
-    const keepsOrder =
-      isOrdered(this) || (isKeyed(this) && given.some((one) => isCollection(one) && !isKeyed(one)));
+    const keepsOrder = isOrdered(this) || (isKeyed(this) && given.some(mayRepeatKeys));
     if (orderReads.wasRead || keepsOrder) return original.apply(this, given);
     let isNoted = false;
     const heard = given.map((one) =>
@@ -161,4 +163,8 @@ function ignoring(original: Method): Method {
     orderReads.wasRead = isNoted;
     return result;
   };
+}
+
+function mayRepeatKeys(given: unknown): boolean {
+  return typeof given === "object" && given !== null && Symbol.iterator in given && !isKeyed(given);
 }

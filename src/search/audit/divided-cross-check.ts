@@ -19,7 +19,7 @@ export function crossCheckTogether(context: WorkerContext, copy: Model | null): 
   const isAudited = !specErrors.any && control[AUDIT.unshown] === 0;
   const looked = isAudited && copy !== null ? runTasks(context, copy) : null;
   barrier.meet(() => {});
-  // Tasks are claimed in order, so all earlier tasks have passed. Any number of workers reports the same task.
+  // Tasks are claimed in order, so all earlier tasks have passed. For a pure spec, every run reports the same task.
   if (looked?.disagreement && control[AUDIT.firstDisagreement] === looked.task + 1)
     settle(looked.disagreement, auditContext(engine), specErrors);
 }
