@@ -17,7 +17,9 @@ export function crossCheckTogether(context: WorkerContext, copy: Model | null): 
   // If the audit of any worker has failed, the stored states may be wrong, and that failure is the better report.
   barrier.meet(() => {});
   const isAudited = !specErrors.any && control[AUDIT.unshown] === 0;
-  const looked = isAudited && copy !== null ? runTasks(context, copy) : null;
+  // After Ctrl-C, the workers have only a second for their results, which claim no pass.
+  const hasTime = control[CONTROL.stoppedBy] !== STOP.interrupt;
+  const looked = isAudited && hasTime && copy !== null ? runTasks(context, copy) : null;
   barrier.meet(() => {});
   // Tasks are claimed in order, so all earlier tasks have passed. For a pure spec, every run reports the same task.
   if (looked?.disagreement && control[AUDIT.firstDisagreement] === looked.task + 1)
