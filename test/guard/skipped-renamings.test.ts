@@ -84,7 +84,7 @@ test.each([0, 1, 2, 3, 4])("the rotations find an id that was picked unnoticed: 
 const MERGES: Record<string, (numbers: readonly number[]) => Iterable<unknown>> = {
   mergeIn: (numbers) => Map({ all: List() }).mergeIn(["all"], numbers).get("all"),
   mergeDeep: (numbers) =>
-    Map<string, Iterable<number>>({ all: List() }).mergeDeep({ all: numbers }).get("all")!,
+    Map<string, Iterable<number>>({ all: List<number>() }).mergeDeep({ all: numbers }).get("all")!,
   mergeWith: (numbers) =>
     Map([["all", ""]])
       .mergeWith(

@@ -1,9 +1,11 @@
 /** Extra threads run some searches of the test of shortcuts, and never change its result. */
+import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
 import { threadsWithin } from "../../src/check/shortcuts/searches/test-memory.ts";
-import { Scratch, specText } from "../cli/binary.ts";
+import { isAddressSpaceLimited } from "../../src/check/system/address-space.ts";
+import { BINARY, Scratch, specText } from "../cli/binary.ts";
 import { checked } from "../support/check.ts";
 
 const scratch = new Scratch();
@@ -30,7 +32,9 @@ function waitingSpec(ending: string) {
 
 const ENDLESS = 'while (off === "abc");';
 
-test.each([
+const testWithThreads = test.skipIf(isAddressSpaceLimited());
+
+testWithThreads.each([
   ["a pass", "failsIf(false);", { jointTests: [{ states: 10 }], switchedOff: [] }],
   [
     "a failure that two shortcuts hide",
@@ -55,7 +59,7 @@ test.each([
   expect([several.exitCode, several.shortcuts]).toEqual([one.exitCode, one.shortcuts]);
 });
 
-test("an interrupt ends the test and its extra threads", async () => {
+testWithThreads("an interrupt ends the test and its extra threads", async () => {
   const { file, mark } = waitingSpec(`failsIf(false); ${ENDLESS}`);
   const interrupt = new AbortController();
   const checking = checked(file, { workers: 2, maxMemory: "2GiB", signal: interrupt.signal });
@@ -71,4 +75,29 @@ test.each([
   [16, 0.5, 1],
 ])("with %d workers and %d GiB, the test has at most %d threads", (workers, gibibytes, threads) => {
   expect(threadsWithin(workers, gibibytes * 2 ** 30)).toBe(threads);
+});
+
+test.runIf(process.platform === "linux")("under ulimit -v, four workers test every shortcut", () => {
+  const model = `const areOn = [..."abcdef"].map((name) => m.reduces(name, true));
+    const size = areOn.includes(false) ? 3000 : 3;
+    const count = m.cell("count", 0);
+    m.action("Add", (s) => s.set(count, (s.get(count) + 1) % size));
+    m.invariant("Natural", (s) => s.get(count) >= 0);`;
+  const file = scratch.write("limited.ts", specText({ model }));
+  const command = [
+    process.execPath,
+    BINARY,
+    file,
+    "--workers",
+    "4",
+    "--max-memory",
+    "4GiB",
+    "--format",
+    "json",
+  ];
+  const script = `ulimit -v ${24 * 2 ** 20}; exec "$@"`;
+  const { shortcuts } = JSON.parse(
+    execFileSync("sh", ["-c", script, "sh", ...command], { encoding: "utf8" }),
+  );
+  expect([shortcuts.tests.length, shortcuts.untested]).toEqual([6, []]);
 });

@@ -6,6 +6,7 @@ import {
   type ShortcutTest,
   type UntestedShortcut,
 } from "../../report/shortcuts/shortcuts.ts";
+import { AddressSpaceError } from "../../search/reserve.ts";
 import type { ParameterValues } from "../../search/walks/batch.ts";
 import { canStart, type Variant } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
@@ -32,6 +33,8 @@ interface Effort {
   readonly levelStatesForLoops: number;
   readonly sample: SampleSize;
 }
+
+const NO_MEMORY = "the test ran out of memory";
 
 interface PlannedSearch {
   readonly off: readonly string[];
@@ -195,8 +198,7 @@ export class ModelTest {
       if (canStart(this.#without(off))) searched = this.#search(off, effort, this.result.hidden[0]?.steps);
       because = searched === null ? NEEDED_TO_START : this.#record(off, searched);
     } catch (error) {
-      const message = error instanceof SpecError ? error.message : describeThrown(error);
-      because = `${withoutInWords(off)}, the spec has an error: ${oneLine(message)}`;
+      because = errorInWords(error, off);
     }
     const group = off.length > 1 && { group: off };
     if (because !== null) this.result.untested.push({ shortcut: off[0], because, ...group });
@@ -215,7 +217,7 @@ export class ModelTest {
       hidden.sort((a, b) => a.steps - b.steps);
       return null;
     }
-    if (lacksMemory) return "the test ran out of memory";
+    if (lacksMemory) return NO_MEMORY;
     if (off.length === 1) tests.push({ shortcut: off[0], parameters, states, isComplete });
     else jointTests.push({ shortcuts: off, parameters, states, isComplete });
     const open = undecided.filter((name) => !this.#baseline().undecided.includes(name));
@@ -262,6 +264,12 @@ export class ModelTest {
     );
     return { parameters: this.#parametersWithout(off), claim, levelStates, sample: effort.sample };
   }
+}
+
+function errorInWords(error: unknown, off: readonly string[]): string {
+  if (error instanceof AddressSpaceError) return NO_MEMORY;
+  const message = error instanceof SpecError ? error.message : describeThrown(error);
+  return `${withoutInWords(off)}, the spec has an error: ${oneLine(message)}`;
 }
 
 function withoutInWords(off: readonly string[]): string {

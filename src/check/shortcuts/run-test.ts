@@ -8,9 +8,10 @@ import { EXIT, UserError } from "../errors.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { isAddressSpaceLimited } from "../system/address-space.ts";
 import type { TestRequest, TestResult } from "./model-test.ts";
 import { type ExtraThread, ExtraThreads } from "./searches/extra-threads.ts";
-import { THREADS_MAX, threadsWithin } from "./searches/test-memory.ts";
+import { SEARCH_BYTES_MAX, THREADS_MAX, threadsWithin } from "./searches/test-memory.ts";
 import type { ThreadSetup } from "./test-thread.ts";
 
 /** Returns the request that tests the claim that every selected property holds. */
@@ -61,7 +62,8 @@ export async function testInThreads(
   { workers, isSearching, signal }: TestLimits,
 ): Promise<TestResult | null> {
   if (signal?.aborted === true) return null;
-  const { memoryBytesMax } = request.claim;
+  // A search that cannot reserve its memory leaves a shortcut untested. So with such a limit, only one exists at a time.
+  const memoryBytesMax = isAddressSpaceLimited() ? SEARCH_BYTES_MAX : request.claim.memoryBytesMax;
   const threadsMax = threadsWithin(workers, memoryBytesMax);
   // Beside a search, the test takes only the smallest share of the memory.
   const bytesMax = memoryBytesMax / (isSearching() ? THREADS_MAX : threadsMax);
