@@ -17,7 +17,7 @@ const HASHES = {
   "0.4.0": "f28607937c986da3c5b643c0bc2cbbbebbd5c0ea0fe1542ef48124c1f7def415",
   "0.5.0": "e638ef8bd5503d8c5e8d82e3881ca7302258514e488c3ac702ac8e8f2759cc29",
   "0.6.0": "b4777d9724725fd08c7643ad2f1a4d8f23664c7c2863a4aed101fe3a8c4d2f19",
-  "0.7.0": "bd536ed872d4fa1f41a333b206c117fc50bb1f7977d86bebc4beefeeeaae6691",
+  "0.7.0": "8c571d23a7badf9f7d370d01b15ee2679ddb5160dd804dee9f2ef0e0969ec677",
 };
 
 const scratch = new Scratch();

@@ -3,8 +3,10 @@ import { expect, test } from "vitest";
 import { frozen } from "../../scripts/frozen/releases.js";
 import { checked } from "../support/check.ts";
 
-test("a copy of the Raft of 0.6.0 passes without all its shortcuts", async () => {
-  const report = await checked(frozen("0.6.0/specs/raft.ts"), { nodes: 2, set: { requests: 1 } });
+const RELEASES = ["0.6.0", "0.7.0"];
+
+test.each(RELEASES)("a copy of the Raft of %s passes without all its shortcuts", async (release) => {
+  const report = await checked(frozen(release, "specs/raft.ts"), { nodes: 2, set: { requests: 1 } });
   expect(report.shortcuts).toMatchObject({
     switchedOff: [],
     untested: [],
