@@ -10,7 +10,7 @@ import { reduced } from "../search/reduce/reduced.ts";
 import { expectRelaxedAgreement } from "../search/reduce/relaxed/random.ts";
 import { planOf } from "../search/reduce/relaxed/random-protocol.ts";
 import { FIRST_SAMPLES, FURTHER_SAMPLES } from "../search/reduce/relaxed/random-samples.ts";
-import { compareEndless, expectNoWrongExcuse } from "../search/reduce/renumbering/random.ts";
+import { compareEndless, expectNoViolationDisregarded } from "../search/reduce/renumbering/random.ts";
 import { modelOfRow } from "../search/reduce/rows.ts";
 import { explore, memoryFor } from "../support/engine.ts";
 import { MORE } from "../support/random-runs.ts";
@@ -96,7 +96,7 @@ test("three servers reach the logs and commits of the ordinary search with four 
 });
 
 test("no real violation of a random protocol is disregarded", () => {
-  for (const seed of seedsFrom(100, MORE || 40)) expectNoWrongExcuse(seed, 8);
+  for (const seed of seedsFrom(100, MORE || 40)) expectNoViolationDisregarded(seed, 8);
 });
 
 test("random protocols agree", () => {

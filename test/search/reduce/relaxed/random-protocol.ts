@@ -124,7 +124,7 @@ function declareProperties(
   const textOf = (me: Server): string => (watched === "role" ? `${me.mark}:${me.role}` : `${me.mark}`);
   m.invariant("State", { i: nodes, j: nodes }, (s, { i, j }) => {
     if (i === j) return true;
-    // A failure can be excused only if the invariant reads no node of the open round.
+    // A failure can be disregarded only if the invariant reads no node of the open round.
     const records = (history === "latest" ? [i] : [i, j]).map((node) => s.get(server, node));
     const terms = watched === "term" || watched === "last" ? records.map((me) => me[watched]) : [];
     if (history === "latest") terms.push(s.get(latest));

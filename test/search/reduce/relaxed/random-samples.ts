@@ -17,8 +17,8 @@ export const FURTHER_SAMPLES: readonly Plan[] = [
   planWith(7279, "leftovers", "guards"), // the amount 0, and the spreading of unknown fields
   planWith(212, "leftovers"), // that spreading along known steps
   planWith(6066, "ids"), // amounts in another order, and claims in dominance pruning
-  planWith(73, "heartbeats"), // the check of excused failures after an event
-  planWith(77, "leader"), // rivals
+  planWith(73, "heartbeats"), // the check of disregarded failures after an event
+  planWith(77, "leader"), // competing nodes
   planWith(526, "choices"), // the further targets of an offer
   planWith(444, "handover"), // lasting messages for an opener on a bag
 ];

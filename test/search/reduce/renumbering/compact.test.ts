@@ -165,7 +165,7 @@ describe("postponed steps", () => {
   test("get their turn while other boxes keep coming", () => {
     const store = { count: 0, parentOf: () => NO_BOX, budgetLeftIn: () => 0 };
     const queue = new BoxQueue(store, true);
-    queue.pushRivals(store.count++);
+    queue.pushPostponed(store.count++);
     queue.push(store.count++, true);
     const taken: number[] = [];
     while (store.count < 5000) {

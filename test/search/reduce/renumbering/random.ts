@@ -117,7 +117,7 @@ export function compareEndless(seed: number): boolean {
   return true;
 }
 
-/** Three nodes. The invariant sees two of them and a history, so the compact search may excuse its failures. */
+/** Three nodes. The invariant sees two of them and a history, so the compact search may disregard its failures. */
 function trio(seed: number, watch: Watch, startCount = Infinity): Model {
   const choose = chooser(seed);
   const watching: More = (m, declared) => {
@@ -141,7 +141,7 @@ function trio(seed: number, watch: Watch, startCount = Infinity): Model {
 }
 
 /** Forbids some combinations that a bounded search reaches, one at a time. None of these specs may hold. */
-export function expectNoWrongExcuse(seed: number, count: number): void {
+export function expectNoViolationDisregarded(seed: number, count: number): void {
   const reachable = new Set<string>();
   ordinary(
     trio(seed, (text) => reachable.add(text).size > 0, 3),

@@ -15,8 +15,8 @@ import { LAGGING, OPEN } from "../renumbering/numbers.ts";
 /** The facts about lagging nodes that a compact search has learned. The search starts again when a fact changes. */
 export interface LagFacts {
   hasDistinctDeposed: boolean;
-  /** The invariants with an excused failure (lagging-checks.ts). */
-  readonly excused: Set<Check>;
+  /** The invariants with a disregarded failure (lagging-checks.ts). */
+  readonly disregarded: Set<Check>;
 }
 
 export class Deposed {

@@ -2,9 +2,9 @@
  * Checks properties of states without the rounds of lagging nodes. A property that reads such a round is evaluated with
  * each placement of it (placements.ts).
  *
- * An invariant may fail for a placement that no behaviour has. That failure is *excused* if the evaluation reads only
+ * An invariant may fail for a placement that no behaviour has. That failure is disregarded if the evaluation reads only
  * lagging nodes and histories. It has then failed before the last step too, unless that step has recorded an event, and
- * `answerAfterEvent` tests these steps. So the first violation of a behaviour is never excused.
+ * `answerAfterEvent` tests these steps. So the first violation of a behaviour is never disregarded.
  */
 import type { Check, CheckInstance } from "../../../../engine/properties/check.ts";
 import type { AskedCheck, CheckAnswer, Path } from "../../../../engine/properties/checks.ts";
@@ -48,16 +48,16 @@ export class LaggingChecks {
     this.deposed = new Deposed(frame, facts);
   }
 
-  /** Returns the answer for all real states that a state stands for. An excused failure counts as true. */
+  /** Returns the answer for all real states that a state stands for. A disregarded failure counts as true. */
   answer(inquiry: Inquiry, state: Int32Array): CheckAnswer {
     const { check } = inquiry;
     const all = this.#answers(inquiry, [state]).flat();
     if (agree(all)) return all[0].answer;
-    const passes = (one: Answered): boolean => one.answer === true || this.#isExcused(inquiry, one, state);
+    const passes = (one: Answered): boolean => one.answer === true || this.#canDisregard(inquiry, one, state);
     if (check.kind !== "invariant" || !all.every(passes)) return this.#suspected(check, all);
-    if (this.facts.excused.has(check)) return true;
+    if (this.facts.disregarded.has(check)) return true;
     // The events so far have not been tested for this invariant.
-    this.facts.excused.add(check);
+    this.facts.disregarded.add(check);
     throw new AssumptionChanged();
   }
 
@@ -65,7 +65,8 @@ export class LaggingChecks {
   answerAfterEvent(inquiry: Inquiry, state: Int32Array, earlier: Int32Array): CheckAnswer {
     const all = this.#answers(inquiry, [state, earlier]);
     if (agree(all.map(([now]) => now))) return all[0][0].answer;
-    if (all.every(([now, old]) => now.answer === true || this.#isExcused(inquiry, old, state))) return true;
+    if (all.every(([now, old]) => now.answer === true || this.#canDisregard(inquiry, old, state)))
+      return true;
     return this.#suspected(inquiry.check, []);
   }
 
@@ -88,13 +89,13 @@ export class LaggingChecks {
     return check.kind !== "step" && this.#ownReadsOf(asked, path).some(isPlaced);
   }
 
-  #isExcused({ reads }: Inquiry, { answer, ownReads }: Answered, state: Int32Array): boolean {
+  #canDisregard({ reads }: Inquiry, { answer, ownReads }: Answered, state: Int32Array): boolean {
     const { space, clock, roundMask } = this.#frame;
     if (answer === true) return false;
     for (const { cell } of ownReads) {
       if (cell.variable.role === "history") continue;
       if (cell.variable !== clock.variable || clock.ofRecord(state[cell.slot]) !== LAGGING) return false;
-      // The excuse does not cover a state in which this node is in the open round.
+      // The argument at the top of this file does not cover a state in which this node is in the open round.
       reads.push(...space.trees.views(cell.slot, roundMask));
     }
     return true;

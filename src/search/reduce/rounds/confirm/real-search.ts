@@ -13,7 +13,10 @@ import type { Waypoint } from "./waypoint.ts";
 /** The states that a stage expands in the first and in the second attempt. */
 const EXPANSIONS = [600, 6000];
 
-/** The searches without waypoints get this many more rounds, because a stale message or an entrance must come from somewhere. */
+/**
+ * The searches without waypoints get this many more rounds, because an earlier round must supply the stale messages,
+ * and the messages and values with which a node opens a round.
+ */
 const EXTRA_ROUNDS = [1, 2];
 
 const FEW_ROUNDS = { counts: [1, 2, 3], expansions: 300 };

@@ -4,8 +4,8 @@ import { RoundFields } from "../infer/round-fields.ts";
 import type { Frame } from "../renumbering/frame.ts";
 import { LAGGING } from "../renumbering/numbers.ts";
 import type { Case } from "../renumbering/patterns.ts";
-import { Entrances } from "./entrances.ts";
 import { LiveFields } from "./live-fields.ts";
+import { OpeningSteps } from "./opening-steps.ts";
 import type { Relaxation } from "./relaxation.ts";
 import { StaleAnswers } from "./stale-answers.ts";
 
@@ -21,7 +21,7 @@ export class Learner {
   /** Null if the spec declares its rounds. */
   readonly roundFields: RoundFields | null;
   readonly #frame: Frame;
-  readonly #entrances: Entrances;
+  readonly #openingSteps: OpeningSteps;
 
   constructor(frame: Frame, relaxation: Relaxation, start: Int32Array) {
     this.#frame = frame;
@@ -30,7 +30,7 @@ export class Learner {
     this.stale = new StaleAnswers(frame, relaxation);
     const { inferred } = relaxation;
     this.roundFields = inferred && new RoundFields(frame, inferred, () => relaxation.forgetNumbered());
-    this.#entrances = new Entrances(frame, relaxation, this.live);
+    this.#openingSteps = new OpeningSteps(frame, relaxation, this.live);
   }
 
   /** Throws an AssumptionChanged if the search must keep more. For a lagging node's own steps, give only those that enter a round. */
@@ -44,7 +44,7 @@ export class Learner {
     if (round !== LAGGING || !isOwnStep) live.noteRead(one.record, read);
     for (const { after, written } of outcomes) {
       const next = clock.ofRecord(after);
-      if (next > round && isOwnStep) this.#entrances.note(one, read);
+      if (next > round && isOwnStep) this.#openingSteps.note(one, read);
       // Such a delivery must have no effect, which depends on the old values.
       if (next === LAGGING) live.noteRead(one.record, unionOf(read, written));
       else if (next === round || round === LAGGING) live.noteStep(one.record, after, written);

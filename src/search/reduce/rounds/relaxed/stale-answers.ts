@@ -8,7 +8,7 @@ import type { Frame } from "../renumbering/frame.ts";
 import { ascending, ONLY_ORDER, OPEN } from "../renumbering/numbers.ts";
 import { type Case, Patterns } from "../renumbering/patterns.ts";
 import { LEAST_WIDE_GAP } from "../renumbering/test-numbers.ts";
-import { addRenamings } from "./entrances.ts";
+import { addRenamings } from "./opening-steps.ts";
 import type { Relaxation } from "./relaxation.ts";
 
 export class StaleAnswers {

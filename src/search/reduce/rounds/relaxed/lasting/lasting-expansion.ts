@@ -16,7 +16,7 @@ import { type NodeClosure, NodeClosures, type Offer } from "./node-closures.ts";
 import { NO_MAIL, Post, type Unpacked } from "./post.ts";
 
 export class LastingExpansion implements Expanding {
-  hasOmittedRival = false;
+  hasOmittedCompetingStep = false;
   readonly hasLocalSteps = true;
   readonly findings = new Set<string | Check>();
   /** For each of `findings`: records in which it was made, or from which its step starts. */
@@ -49,10 +49,10 @@ export class LastingExpansion implements Expanding {
     const box = this.post.unpacked(packed);
     const { records } = box;
     const isClosed = this.#rounds.isClosed(records);
-    this.hasOmittedRival = false;
+    this.hasOmittedCompetingStep = false;
     this.#current = records.slice();
     if (isClosed) this.states.checkForSteps(this.#current);
-    else if (steps !== "ofRivals") this.states.check(this.#current);
+    else if (steps !== "onlyCompeting") this.states.check(this.#current);
     const seeds = this.#rounds.closed(records, null);
     const end = steps === "ofFirstNode" ? FIRST_NODE + 1 : records.length;
     for (let component = FIRST_NODE; component < end; component++) {
@@ -61,8 +61,8 @@ export class LastingExpansion implements Expanding {
       if (!isClosed) this.#checkLocalMoves(closure, records);
       for (const offer of closure.offers) {
         const { isEntering } = offer.moves[0];
-        if (steps === "withoutRivals" && isEntering) this.hasOmittedRival = true;
-        else if (steps !== "ofRivals" || isEntering) seeds.push(...this.#take(offer, box));
+        if (steps === "exceptCompeting" && isEntering) this.hasOmittedCompetingStep = true;
+        else if (steps !== "onlyCompeting" || isEntering) seeds.push(...this.#take(offer, box));
       }
     }
     return seeds;

@@ -18,7 +18,7 @@ export interface Move {
   /** The writes without those to the network; null if the call has thrown. */
   readonly effect: Effect | null;
   readonly source: number;
-  /** The local state that the action has got. It differs from `source` in the fields that an entrance restores. */
+  /** The local state that the action has got. It differs from `source` in the fields that were restored (opening-steps.ts). */
   readonly given: number;
   readonly target: number;
   /** The list of the messages that it sends, without the answers that are always in flight. */

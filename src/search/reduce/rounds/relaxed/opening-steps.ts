@@ -14,7 +14,7 @@ import type { Case } from "../renumbering/patterns.ts";
 import type { LiveFields } from "./live-fields.ts";
 import type { Relaxation } from "./relaxation.ts";
 
-export class Entrances {
+export class OpeningSteps {
   readonly #frame: Frame;
   readonly #relaxation: Relaxation;
   readonly #live: LiveFields;
@@ -25,7 +25,10 @@ export class Entrances {
     this.#live = live;
   }
 
-  /** Notes a step into the next round, which has read these fields. Throws an AssumptionChanged if it needs a new entrance. */
+  /**
+   * Notes a step into the next round, which has read these fields. Throws an AssumptionChanged if the step needs a
+   * message or value that was not collected yet.
+   */
   note(one: Case, read: FieldMask): void {
     const { space, clock } = this.#frame;
     const { parts } = space.engine;
