@@ -19,6 +19,7 @@ import type { SearchResult } from "../../search/result.ts";
 import type { Observation } from "../../spec/notes.ts";
 import { refuseInMode } from "../combinations/refuse.ts";
 import { orElse, wrongOption } from "../errors.ts";
+import { pathAfterUpgrade } from "../packaged.ts";
 import { displayPath } from "../paths.ts";
 import { shellCommand, shellWord } from "../system/shell.ts";
 import { differenceFrom, readerOf, type SearchedSpec } from "./same-spec.ts";
@@ -49,7 +50,8 @@ export function writtenIn(directory: string, about: CheckpointAbout): Checkpoint
 export function aboutIn(directory: string, { about, engine }: Manifest): CheckpointAbout {
   const stored = about as CheckpointAbout;
   const { settings = "", environment = [], readers = [] }: Partial<CheckpointAbout> = stored;
-  return { ...stored, settings, environment, readers, engine, path: resolve(directory, stored.path) };
+  const path = pathAfterUpgrade(resolve(directory, stored.path));
+  return { ...stored, settings, environment, readers, engine, path };
 }
 
 export interface FoundCheckpoint {

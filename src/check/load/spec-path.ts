@@ -2,6 +2,7 @@
 import { extname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { EXIT, UserError } from "../errors.ts";
+import { pathAfterUpgrade } from "../packaged.ts";
 import { displayPath } from "../paths.ts";
 import { shellWord } from "../system/shell.ts";
 import { statOfInput } from "./stat.ts";
@@ -16,17 +17,7 @@ export function isScript(path: string): boolean {
 
 /** Returns the absolute path for a path or `file:` URL. Throws a UserError unless it names a spec file. */
 export function specPath(spec: string | URL): string {
-  const given = String(spec);
-  let path: string;
-  if (given.startsWith("file:")) {
-    try {
-      path = fileURLToPath(given);
-    } catch {
-      throw new UserError(EXIT.spec, `${given}: not a valid file URL`);
-    }
-  } else if (/^[a-z][a-z0-9+.-]+:\/\//i.test(given))
-    throw new UserError(EXIT.spec, `${given}: a spec must be a file path or a file: URL`);
-  else path = resolve(given);
+  const path = pathAfterUpgrade(absolutePath(String(spec)));
   const shown = displayPath(path);
   const stat = statOfInput(path);
   if (stat === undefined) throw new UserError(EXIT.spec, `${shown}: there is no such file`);
@@ -42,6 +33,19 @@ export function specPath(spec: string | URL): string {
       `${shown}: a spec must be a TypeScript, JavaScript or TLA+ file (${EXTENSIONS.join(", ")}, .tla)`,
     );
   return path;
+}
+
+function absolutePath(given: string): string {
+  if (given.startsWith("file:")) {
+    try {
+      return fileURLToPath(given);
+    } catch {
+      throw new UserError(EXIT.spec, `${given}: not a valid file URL`);
+    }
+  }
+  if (/^[a-z][a-z0-9+.-]+:\/\//i.test(given))
+    throw new UserError(EXIT.spec, `${given}: a spec must be a file path or a file: URL`);
+  return resolve(given);
 }
 
 /** Returns the files that an import of `path` may resolve to. An import may omit the extension, or say .js for .ts. */
