@@ -19,9 +19,9 @@ import type { SearchResult } from "../../search/result.ts";
 import type { Observation } from "../../spec/notes.ts";
 import { refuseInMode } from "../combinations/refuse.ts";
 import { orElse, wrongOption } from "../errors.ts";
-import { pathAfterUpgrade } from "../packaged.ts";
 import { displayPath } from "../paths.ts";
 import { shellCommand, shellWord } from "../system/shell.ts";
+import { resumedSpecPath } from "../versioned-paths.ts";
 import { differenceFrom, readerOf, type SearchedSpec } from "./same-spec.ts";
 import { otherSearches, ownDirectory, resumedDirectory } from "./versions.ts";
 
@@ -50,7 +50,7 @@ export function writtenIn(directory: string, about: CheckpointAbout): Checkpoint
 export function aboutIn(directory: string, { about, engine }: Manifest): CheckpointAbout {
   const stored = about as CheckpointAbout;
   const { settings = "", environment = [], readers = [] }: Partial<CheckpointAbout> = stored;
-  const path = pathAfterUpgrade(resolve(directory, stored.path));
+  const path = resumedSpecPath(resolve(directory, stored.path), stored.version);
   return { ...stored, settings, environment, readers, engine, path };
 }
 

@@ -2,9 +2,9 @@
 import { extname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { EXIT, UserError } from "../errors.ts";
-import { pathAfterUpgrade } from "../packaged.ts";
 import { displayPath } from "../paths.ts";
 import { shellWord } from "../system/shell.ts";
+import { pathAfterUpgrade } from "../versioned-paths.ts";
 import { statOfInput } from "./stat.ts";
 import { isTla } from "./tla-files.ts";
 
