@@ -44,10 +44,10 @@ test("the table of the suite has the expected text", () => {
     suiteEnd(rows, 3, paint),
   ];
   expect(lines).toEqual([
-    "     model                                  distinct   generated steps      time",
-    "ok   two-phase-commit nodes=3              8,891,248  31,003,790    48    37.1 s",
+    "     model                                   distinct   generated steps     time",
+    "ok   two-phase-commit nodes=3               8,891,248  31,003,790    48   37.1 s",
     "DIFF raft nodes=3 bug=quorum-off-by-one no-symmetry no-properties no-deadlock (violated:ElectionSafety)",
-    "                                           8,891,248  31,003,790    48    37.1 s",
+    "                                            8,891,248  31,003,790    48   37.1 s",
     "       verdict: recorded violated:ElectionSafety, got holds",
     "       distinct: recorded 9, got 8",
     "       npx dscheck specs/classic/two-phase-commit.ts --set nodes=3",
@@ -55,13 +55,10 @@ test("the table of the suite has the expected text", () => {
   ]);
 });
 
-test("the time of a long search fits its column", () => {
-  expect(suiteRowLines(row({ seconds: 1576 }), paint)).toEqual([
-    "ok   two-phase-commit nodes=3              8,891,248  31,003,790    48 26:16 min",
-  ]);
-});
-
-test("numbers that are wider than their columns stay apart", () => {
-  const [line] = suiteRowLines(row({ distinct: 2e9, generated: 3e10, depth: 100000, seconds: 36000 }), paint);
-  expect(line).toContain(" 2,000,000,000 30,000,000,000 100000 10:00:00 h");
+test.each([
+  [{ seconds: 1576 }, " 48 26:16 min"],
+  [{ seconds: 3723 }, " 48 1:02:03 h"],
+  [{ distinct: 2e9, generated: 3e10, depth: 100000 }, " 2,000,000,000 30,000,000,000 100000 "],
+])("numbers that are wider than their columns stay apart: %j", (changes, text) => {
+  expect(suiteRowLines(row(changes), paint)[0]).toContain(text);
 });

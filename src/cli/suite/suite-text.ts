@@ -4,7 +4,7 @@ import { duration, grouped, hang } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { SuiteRow } from "./suite.ts";
 
-const LABEL_COLUMNS = 36;
+const LABEL_COLUMNS = 37;
 const MARK_COLUMNS = 5;
 
 export function suiteHeader(): string {
@@ -55,5 +55,5 @@ function labelOf(row: SuiteRow): string {
 }
 
 function numbers(distinct: string, generated: string, steps: string, time: string): string {
-  return [distinct.padStart(11), generated.padStart(11), steps.padStart(5), time.padStart(9)].join(" ");
+  return [distinct.padStart(11), generated.padStart(11), steps.padStart(5), time.padStart(8)].join(" ");
 }
