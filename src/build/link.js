@@ -11,8 +11,11 @@ import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import { compileFunction } from "node:vm";
-import { PackedModule } from "./packed-module.js";
+import { nameOf, PackedModule } from "./packed-module.js";
 import { recompileEdits } from "./recompile.js";
+
+/** @typedef {ReadonlyMap<string, PackedModule>} Modules all modules, by their paths relative to dist */
+/** @typedef {{ start: number, end: number, replacement: string }} Edit */
 
 const LOADER = "chunks/load-chunk.js";
 
@@ -31,6 +34,10 @@ export function link(packed) {
   return linked;
 }
 
+/**
+ * @param {PackedModule} module
+ * @param {Modules} modules
+ */
 function entryOf(module, modules) {
   const loader = `./${posix.relative(posix.dirname(module.name), LOADER)}`;
   const packages = packagesOf(module, modules).flatMap((specifier, at) => [
@@ -40,6 +47,10 @@ function entryOf(module, modules) {
   return [`import * as $loader from ${quoted(loader)};`, ...packages, bodyOf(module, modules, [])].join("\n");
 }
 
+/**
+ * @param {PackedModule} module
+ * @param {Modules} modules
+ */
 function scriptOf(module, modules) {
   const body = bodyOf(module, modules, [
     ...module.exportLists.map((list) => replacing(list, "")),
@@ -54,7 +65,12 @@ function scriptOf(module, modules) {
   return script;
 }
 
-/** Returns the module's text with `edits`, and with calls of the loader instead of its imports. */
+/**
+ * Returns the module's text with `edits`, and with calls of the loader instead of its imports.
+ * @param {PackedModule} module
+ * @param {Modules} modules
+ * @param {readonly Edit[]} edits
+ */
 function bodyOf(module, modules, edits) {
   const imports = module.imports.map((node) => linkedImport(node, module, modules));
   const text = edited(module.text, [
@@ -69,19 +85,25 @@ function bodyOf(module, modules, edits) {
   return [...imports.map(({ declaration }) => declaration), text].join("\n");
 }
 
-/** Returns the declaration that replaces a static import at the top, the edits of the text, and the imported variables. */
+/**
+ * Returns the declaration that replaces a static import at the top, the edits of the text, and the imported variables.
+ * @param {import("acorn").ImportDeclaration} node
+ * @param {PackedModule} module
+ * @param {Modules} modules
+ */
 function linkedImport(node, module, modules) {
-  const specifier = node.source.value;
+  const specifier = nameOf(node.source);
   const chunk = chunkAt(specifier, module, modules);
   const namespace = `$import${module.imports.indexOf(node)}`;
   const constants = [`${namespace} = ${loadingOf(specifier, chunk)}`];
   const edits = [replacing(node, "")];
   const live = [];
-  for (const { type, local, imported } of node.specifiers) {
-    const name = imported?.name ?? "default";
+  for (const binding of node.specifiers) {
+    const { type, local } = binding;
+    const name = type === "ImportSpecifier" ? nameOf(binding.imported) : "default";
     const isWhole = type === "ImportNamespaceSpecifier" || (name === "default" && isBuiltin(specifier));
     const value = isWhole ? namespace : `${namespace}.${name}`;
-    if (!isWhole && chunk?.assigns(chunk.exports.get(name))) {
+    if (!isWhole && chunk?.exportsVariable(name)) {
       edits.push(...liveUses(local.name, value, module));
       live.push(local.name);
     } else constants.push(`${local.name} = ${value}`);
@@ -89,12 +111,21 @@ function linkedImport(node, module, modules) {
   return { declaration: `const ${constants.join(", ")};`, edits, live };
 }
 
+/**
+ * @param {string} specifier
+ * @param {PackedModule | null} chunk
+ */
 function loadingOf(specifier, chunk) {
   if (chunk !== null) return `$loader.load(${quoted(posix.basename(chunk.name))})`;
   return `$loader.${isBuiltin(specifier) ? "builtIn" : "packages.get"}(${quoted(specifier)})`;
 }
 
-/** Returns the edits that make each use of an imported variable read its current value. */
+/**
+ * Returns the edits that make each use of an imported variable read its current value.
+ * @param {string} local
+ * @param {string} value
+ * @param {PackedModule} module
+ */
 function liveUses(local, value, module) {
   if ([...module.exports.values()].includes(local))
     throw new Error(
@@ -103,8 +134,13 @@ function liveUses(local, value, module) {
   return module.usesOf(local).map((use) => replacing(use, use.isShorthand ? `${local}: ${value}` : value));
 }
 
+/**
+ * @param {import("acorn").ImportExpression} node
+ * @param {PackedModule} module
+ * @param {Modules} modules
+ */
 function lazyImportEdits(node, module, modules) {
-  const chunk = node.source.type === "Literal" ? chunkAt(node.source.value, module, modules) : null;
+  const chunk = node.source.type === "Literal" ? chunkAt(nameOf(node.source), module, modules) : null;
   if (chunk !== null) {
     const name = quoted(posix.basename(chunk.name));
     return [replacing(node, `$loader.loadLazily(${name}, ${quoted(packagesOf(chunk, modules))})`)];
@@ -113,31 +149,51 @@ function lazyImportEdits(node, module, modules) {
   return module.isChunk ? [replacing(keyword, "$loader.import")] : [];
 }
 
-/** Returns the chunk that a specifier in `module` names; null for a package, a built-in module or an entry point. */
+/**
+ * Returns the chunk that a specifier in `module` names; null for a package, a built-in module or an entry point.
+ * @param {string} specifier
+ * @param {PackedModule} module
+ * @param {Modules} modules
+ */
 function chunkAt(specifier, module, modules) {
   if (!specifier.startsWith(".")) return null;
   const target = modules.get(posix.join(posix.dirname(module.name), specifier));
+  if (target === undefined) throw new Error(`dist/${module.name} imports ${specifier}, which is not packed`);
   return target.isChunk ? target : null;
 }
 
-/** Returns the packages that a module imports statically, either itself or through chunks. */
+/**
+ * Returns the packages that a module imports statically, either itself or through chunks.
+ * @param {PackedModule} first
+ * @param {Modules} modules
+ */
 function packagesOf(first, modules) {
   const reached = new Set([first]);
   const packages = new Set();
   for (const module of reached)
     for (const { source } of module.imports) {
-      const chunk = chunkAt(source.value, module, modules);
+      const specifier = nameOf(source);
+      const chunk = chunkAt(specifier, module, modules);
       if (chunk !== null) reached.add(chunk);
-      else if (!isBuiltin(source.value)) packages.add(source.value);
+      else if (!isBuiltin(specifier)) packages.add(specifier);
     }
   return [...packages];
 }
 
+/**
+ * @param {{ start: number, end: number }} range
+ * @param {string} replacement
+ * @returns {Edit}
+ */
 function replacing({ start, end }, replacement) {
   return { start, end, replacement };
 }
 
-/** Applies edits that do not overlap. */
+/**
+ * Applies edits that do not overlap.
+ * @param {string} text
+ * @param {readonly Edit[]} edits
+ */
 function edited(text, edits) {
   let result = "";
   let at = 0;

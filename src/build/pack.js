@@ -39,6 +39,7 @@ for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" })) {
   for (const [, beside] of urls) entries.add(resolve(dirname(file), beside));
 }
 
+/** @type {import("esbuild").Plugin} */
 const packing = {
   name: "packing",
   setup({ onLoad, onResolve }) {
@@ -83,6 +84,7 @@ const { metafile } = await build({
   logLevel: "warning",
 });
 
+/** @type {[string, string][]} */
 const outputs = Object.keys(metafile.outputs).map((path) => [
   path.slice("dist/".length),
   withPreamble(withConstants(readFileSync(join(root, path), "utf8"))),
@@ -93,8 +95,10 @@ writeNpmIgnore(dist, [...entries]);
 /**
  * Turns the constants of the engine back into `const`, which speeds up the search loop. esbuild declares all top-level
  * variables with `var`, and V8 then loads their values at each use.
+ * @param {string} packed
  */
 function withConstants(packed) {
+  /** @param {string} text */
   const restored = (text) => text.replaceAll(/^var (?=[A-Z][A-Z\d_]+ = )/gm, "const ");
   const modules = packed.split(/^(?=\/\/ )/m);
   return modules
@@ -102,7 +106,10 @@ function withConstants(packed) {
     .join("");
 }
 
-/** Defines `packedUrl` and, only if needed because it is slow to create, the `require` that CommonJS packages call. */
+/**
+ * Defines `packedUrl` and, only if needed because it is slow to create, the `require` that CommonJS packages call.
+ * @param {string} packed
+ */
 function withPreamble(packed) {
   const requiring =
     'import { createRequire as packedRequire } from "node:module"; const require = packedRequire(packedUrl);';

@@ -9,6 +9,10 @@
  */
 export function recompileEdits(module, isVariable) {
   return module.recompileCalls.map(({ start, end, arguments: [first] }) => {
+    if (first.type !== "Identifier")
+      throw new Error(
+        `dist/${module.name} calls recompiled() with an expression; pass the name of a function`,
+      );
     const copied = new Set([first.name]);
     const shared = new Set();
     for (const name of copied)

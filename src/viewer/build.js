@@ -8,6 +8,7 @@ import { build } from "esbuild";
 // The scripts of the report page and of the `dscheck explore` page. Both pages use the same style sheet.
 const ENTRIES = ["viewer.tsx", "explore.tsx"];
 
+/** @param {string} path */
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 
 await build({
