@@ -95,15 +95,7 @@ describe("every case of the engine", () => {
       audit: false as const,
       crossCheck: false,
     };
-    let whole: Explored;
-    try {
-      whole = explore(model, options);
-    } catch (error) {
-      await expect(exploreOnCluster(model, options, WARM)).rejects.toThrow(
-        (error as Error).message.slice(0, 20),
-      );
-      return;
-    }
+    const whole = explore(model, options);
     expect(lasting(await exploreOnCluster(model, options, WARM))).toEqual(lasting(whole));
   });
 });

@@ -247,8 +247,16 @@ describe("different versions", () => {
 
   test("messages with their contents, and only of a type", () => {
     const ping = "test/fixtures/ping.ts";
-    const report = json([ping, ping, "--observe", "messages"]);
-    expect(report.same).toBe(true);
+    const text = readFileSync(ping, "utf8");
+    const marked = scratch.write("marked.ts", text.replace("to: from }", "to: from, mark: 1 }"));
+    const observing = (what: string) => json([ping, marked, "--nodes", "2", "--observe", what]);
+    expect(observing("messages").behaviours.newNotOld?.observed.at(-1)).toContain("Pong {mark: 1}");
+    expect(observing("messages:Pong").same).toBe(false);
+    expect(observing("messages:Ping").same).toBe(true);
+  });
+
+  test("refuses a type of message that neither version has", () => {
+    const ping = "test/fixtures/ping.ts";
     const { stderr, code } = diff([ping, ping, "--observe", "messages:Nonsense"]);
     expect([code, stderr]).toEqual([
       151,

@@ -178,8 +178,8 @@ describe("behaviours of random models", () => {
   test("a model has the behaviours of itself", () => {
     fc.assert(
       fc.property(table, fc.constantFrom(ACTIONS, SOME), (from, observer) => {
-        const system = behavioursOf(stepperOf(from), observer, STATES_MAX);
-        const { difference } = inclusionOf(system, system, 100_000);
+        const built = () => behavioursOf(stepperOf(from), observer, STATES_MAX);
+        const { difference } = inclusionOf(built(), built(), 100_000);
         expect(difference).toBeNull();
       }),
       { numRuns: 25, seed: SEED, endOnFailure: true },

@@ -71,12 +71,17 @@ const { expression } = fc.letrec<{ expression: string }>((tie) => {
 });
 
 test("a rewritten expression has the same value and the same lines", () => {
+  let throwCount = 0;
   const holds = fc.property(expression, (one) => {
     const code = `const result = ${one}; // end`;
     const made = rewritten(code);
+    // Some expressions read a member of undefined on purpose. Any other error would make the comparison meaningless.
+    expect(["SyntaxError", "ReferenceError"]).not.toContain(resultOf(code));
+    if (resultOf(code) === "TypeError") throwCount++;
     expect([resultOf(made), lastLine(made)]).toEqual([resultOf(code), lastLine(code)]);
   });
   fc.assert(holds, { seed: 1, numRuns: 400 });
+  expect(throwCount).toBeLessThan(200);
 });
 
 test.each([

@@ -34,7 +34,7 @@ test.each([
   ["delete all.pop()?.a; return Object.keys(first);", ["self"]],
   ["delete all?.[0].a; return Object.keys(first);", ["self"]],
   ["return (all.pop()?.self)();", 1],
-])("%s", (code, expected) => {
+])("watched code has the result and the side effects of the original: %s", (code, expected) => {
   expect(resultOf(code)).toEqual(expected);
 });
 

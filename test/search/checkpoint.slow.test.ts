@@ -12,7 +12,7 @@ import type { StoredSearch } from "../../src/search/checkpoint/checkpoint.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
-import cases, { CASE_NAMES } from "../fixtures/engine-cases.ts";
+import cases, { CASE_NAMES, REFUSALS } from "../fixtures/engine-cases.ts";
 import { declareTable } from "../fixtures/random-spec.ts";
 import { type Explored, explore, modelOf } from "../support/engine.ts";
 import { seedCount } from "../support/full.ts";
@@ -146,14 +146,11 @@ describe("every case of the engine", () => {
   test.each(CASE_NAMES.filter((name) => !impure.has(name)))("%s", (name) => {
     const model = cases.instantiate({ case: name, size: 3 });
     const options = { deadlock: false, keepGoing: true };
-    try {
-      explore(model, { ...options, depthMax: 12 });
-    } catch (error) {
-      // What breaks a rule is found whenever it is looked at again.
+    const refusal = REFUSALS[name];
+    if (refusal !== undefined) {
+      expect(() => explore(model, { ...options, depthMax: 12 })).toThrow(refusal);
       for (const depth of [0, 1, 2, 5])
-        expect(() => resumed(model, options, { depthMax: depth })).toThrow(
-          (error as Error).message.slice(0, 20),
-        );
+        expect(() => resumed(model, options, { depthMax: depth })).toThrow(refusal);
       return;
     }
     for (const depth of [0, 1, 2, 5])

@@ -182,7 +182,7 @@ describe("without the audit, it finds that m.ignore takes away a message which m
   });
 });
 
-test("it finds a violation that a search with a fault in its memory has passed over", () => {
+test("it finds a violation that the search missed because its cache gave a wrong answer", () => {
   expect(explore(counting()).violations).toMatchObject([{ property: "Small" }]);
   vi.spyOn(KeySet.prototype, "has").mockReturnValue(true);
   expect(explore(counting(), { crossCheck: false }).violations).toEqual([]);
@@ -191,7 +191,7 @@ test("it finds a violation that a search with a fault in its memory has passed o
   );
 });
 
-test("it finds messages that a search with a fault in its memory has taken for ignored", () => {
+test("it finds messages that the search dropped because its cache wrongly marked them as ignored", () => {
   const model = modelOf((m) => {
     const nodes = m.scalarset("node", 2);
     const done = m.perNode("done", nodes, false);

@@ -108,6 +108,7 @@ test.each<[string, number, Partial<SearchOptions>]>([
       spec.search({ ...options, workers, others: "ready" }, parameters),
     ),
   ]);
+  expect(alone!.failure).toBeNull();
   for (const result of joined) expect(lasting(result)).toEqual(lasting(alone!));
 });
 

@@ -53,7 +53,7 @@ describe("a follower whose write failed, and that must then truncate", () => {
     "ClientRequest(n3)",
   ];
 
-  test("fails the assertion of #450, not MALLORY's", () => {
+  test("fails only the assertion that a truncation starts at an entry on disk", () => {
     const set = { nodes: 5, writeError: 1, defect: "failed-write-kept" };
     expect(assertions(set, steps)).toEqual([NOT_WRITTEN]);
   });

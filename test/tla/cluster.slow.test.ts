@@ -40,27 +40,28 @@ function lasting({ violations, ...found }: Explored): unknown {
   return { generated, distinct, levels, properties, bounds, actions, specWarnings, failure, traces };
 }
 
-const outcomeOf = (search: () => Explored | Promise<Explored>): Promise<unknown> =>
-  (async () => search())().then(lasting, (error: Error) => error.message);
-
 const OPTIONS = { deadlock: false, audit: false as const, crossCheck: false };
 const TASKS = { partitions: 3, blockStates: 40, isWarm: false };
 
-test.each(Object.entries(CASES))("%s", async (_, one) => {
-  expect(lasting(await exploreOnCluster(modelOf(one), OPTIONS, TASKS))).toEqual(
-    lasting(explore(modelOf(one), OPTIONS)),
-  );
-});
+test.each(Object.entries(CASES))(
+  "a cluster gives the result of the search in memory for %s",
+  async (_, one) => {
+    expect(lasting(await exploreOnCluster(modelOf(one), OPTIONS, TASKS))).toEqual(
+      lasting(explore(modelOf(one), OPTIONS)),
+    );
+  },
+);
 
-test.each(Object.entries(MODELS))("%s", async (_, one) => {
+test.each(Object.entries(MODELS))("a cluster follows the rule of TLC: %s", async (_, one) => {
   const optionsFor = ({ frontEnd }: Model) => ({
     ...OPTIONS,
     symmetry: frontEnd!.findAsymmetry(null) === null,
   });
-  const onCluster = (model: Model) => exploreOnCluster(model, optionsFor(model), TASKS);
-  const inMemory = (model: Model) => explore(model, optionsFor(model));
-  expect(await outcomeOf(() => onCluster(modelOf(one)))).toEqual(
-    await outcomeOf(() => inMemory(modelOf(one))),
+  const [forCluster, forMemory] = [modelOf(one), modelOf(one)];
+  const expected = explore(forMemory, optionsFor(forMemory));
+  expect(expected.distinct).toBeGreaterThan(0);
+  expect(lasting(await exploreOnCluster(forCluster, optionsFor(forCluster), TASKS))).toEqual(
+    lasting(expected),
   );
 });
 

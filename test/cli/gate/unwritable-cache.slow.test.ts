@@ -30,5 +30,9 @@ test("the default cache gives a warning, and the checks run", () => {
 });
 
 test("a cache that the user has named is an error", () => {
-  expect(ci("--cache", "node_modules/.cache/own").code).toBe(EXIT.system);
+  const { code, stderr } = ci("--cache", "node_modules/.cache/own");
+  expect(stderr).toMatch(
+    /^dscheck: cannot write to the cache node_modules.\.cache.own.checkpoints: E[A-Z]+: /m,
+  );
+  expect(code).toBe(EXIT.system);
 });

@@ -8,10 +8,10 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { SearchResult } from "../../../src/search/result.ts";
-import cases, { CASE_NAMES } from "../../fixtures/engine-cases.ts";
+import cases, { CASE_NAMES, REFUSALS } from "../../fixtures/engine-cases.ts";
 import { declareTable } from "../../fixtures/random-spec.ts";
 import { searchableTable } from "../../support/all-outside.ts";
-import { type BundledSpec, bundled, type Explored, explore, modelOf } from "../../support/engine.ts";
+import { type BundledSpec, bundled, explore, modelOf } from "../../support/engine.ts";
 import { seedCount, smallOrLarge } from "../../support/full.ts";
 import { keeping, lasting, onDisk, resumedOnDisk } from "../../support/resumption.ts";
 
@@ -52,13 +52,13 @@ describe("every case of the engine", () => {
   test.each(CASE_NAMES.filter((name) => !impure.has(name)))("%s", (name) => {
     const model = cases.instantiate({ case: name, size: 3 });
     const options = { deadlock: false, keepGoing: true, crossCheck: false, depthMax: 12 };
-    let whole: Explored;
-    try {
-      whole = explore(model, options);
-    } catch (error) {
-      expect(() => onDisk(model, options, 2)).toThrow((error as Error).message.slice(0, 20));
+    const refusal = REFUSALS[name];
+    if (refusal !== undefined) {
+      expect(() => explore(model, options)).toThrow(refusal);
+      expect(() => onDisk(model, options, 2)).toThrow(refusal);
       return;
     }
+    const whole = explore(model, options);
     for (const statesInMemory of [1, 30])
       expect(lasting(onDisk(model, options, statesInMemory))).toEqual(lasting(whole));
   });
@@ -79,6 +79,7 @@ describe("in worker threads", () => {
   ])("%s of size %d, with %d states in memory", async (name, size, statesInMemory) => {
     const options = { deadlock: false, keepGoing: true, crossCheck: false };
     const whole = await spec.search(options, { case: name, size });
+    expect(whole.failure).toBeNull();
     for (const workers of [1, 2, 3]) {
       const directory = mkdtempSync(join(tmpdir(), "dscheck-disk-"));
       try {
