@@ -8,6 +8,8 @@ earlier levels, and writes the next. A level is valid once it is listed in `comm
 Each level is one Spark job on RDDs. Spark SQL would take longer to plan a level than most levels take to expand.
 """
 
+from __future__ import annotations
+
 import json
 import math
 import os
@@ -16,11 +18,17 @@ import sys
 import tarfile
 import tempfile
 import time
+from collections.abc import Iterable, Sequence
+from typing import Any
 
-from pyspark import SparkConf, SparkContext, SparkFiles
+from pyspark import RDD, SparkConf, SparkContext, SparkFiles
 from pyspark.sql import SparkSession
 
 import expanding
+from expanding import Frame, Json, Marked, ShuffledRow, StoredRow
+
+# An object in the Java process of Spark, which has no Python type.
+JavaObject = Any
 
 # A task expands at least this many states, if the level has them.
 EXPANDED_MIN = 256
@@ -37,12 +45,12 @@ IDLE_SECONDS = 120
 PARQUET_SCHEMA = "partition int, block binary"
 
 
-def partition_of(key):
+def partition_of(key: int) -> int:
     """Spark treats two RDDs as partitioned alike only if they were given the same function object."""
     return key
 
 
-def runs_of(level_count):
+def runs_of(level_count: int) -> list[range]:
     """Divides the first levels into a few ranges. Most of the ranges stay the same when a level is added."""
     runs, end, length = [], level_count, 1
     while end > 0:
@@ -55,7 +63,7 @@ def runs_of(level_count):
 
 
 class Driver:
-    def __init__(self, asked):
+    def __init__(self, asked: Json) -> None:
         # SparkConf has the settings of spark-submit only once Python is connected to Java.
         SparkContext._ensure_initialized()
         settings = SparkConf().setAppName(asked["name"])
@@ -64,12 +72,12 @@ class Driver:
         self.context = SparkContext.getOrCreate(settings)
         self.context.setLogLevel("ERROR")
         self.hadoop_path = self.context._jvm.org.apache.hadoop.fs.Path
-        self.idle_job = None
+        self.idle_job: JavaObject | None = None
         self.send_package(asked)
 
-    def send_package(self, asked):
+    def send_package(self, asked: Json) -> None:
         """Sends dscheck, unless an earlier command in this session has. Executors cannot replace it."""
-        archive = "%s-%s" % (expanding.PACKAGE, asked["build"])
+        archive = f"{expanding.PACKAGE}-{asked['build']}"
         sent = self.context._jsc.sc().listArchives().mkString(" ")
         if archive in sent:
             return
@@ -79,7 +87,7 @@ class Driver:
             self.context.addPyFile(module)
         self.send(archive, expanding.PACKAGE, asked["files"])
 
-    def send(self, name, directory, files):
+    def send(self, name: str, directory: str, files: Iterable[tuple[str, str]]) -> None:
         """Sends files as an archive. Every new executor fetches it, so it must exist until the session ends."""
         archive = os.path.join(tempfile.mkdtemp(dir=SparkFiles.getRootDirectory()), name + ".tar")
         with tarfile.open(archive, "w", format=tarfile.GNU_FORMAT) as tar:
@@ -87,34 +95,34 @@ class Driver:
                 tar.add(os.path.realpath(file), name_there)
         self.context.addArchive(archive + "#" + directory)
 
-    def use_storage(self, url):
+    def use_storage(self, url: str) -> None:
         self.storage = url.rstrip("/")
         self.file_system = self.files("").getFileSystem(self.context._jsc.hadoopConfiguration())
 
-    def open(self, asked):
+    def open(self, asked: Json) -> Json:
         """Starts or resumes a search."""
         self.search = asked["search"]
         self.send(self.search, self.search, asked["files"])
         self.use_storage(asked["storage"])
-        self.runs = {}
+        self.runs: dict[range, RDD[ShuffledRow]] = {}
         last = self.last_commit()
         # The first levels are in Parquet if the search began in format 1 (src/formats.ts).
-        self.parquet_levels = last.get("parquetLevels", last["depth"] + 1) if last else 0
+        self.parquet_levels: int = last.get("parquetLevels", last["depth"] + 1) if last else 0
         # Hadoop cannot read pickled rows from a path with one of these characters, so such a search stays in Parquet.
         self.needs_parquet = any(character in self.files("").toUri().getPath() for character in ":,")
         if self.needs_parquet and last and self.parquet_levels <= last["depth"]:
-            raise RuntimeError("cannot read the search in %s; move it to a path without : or ," % self.storage)
+            raise RuntimeError(f"cannot read the search in {self.storage}; move it to a path without : or ,")
         settings = {name: value for name, value in self.context.getConf().getAll() if name in asked["settings"]}
         return {"committed": last, "settings": settings}
 
-    def count_tasks(self):
+    def count_tasks(self) -> int:
         """Returns how many tasks the registered executors can run at a time. `defaultParallelism` is 2 without any."""
         context = self.context._jsc.sc()
         if context.isStopped():
             raise RuntimeError("the application has stopped; see the logs of the cluster")
         return context.maxNumConcurrentTasks(context.resourceProfileManager().defaultResourceProfile())
 
-    def demand(self, tasks):
+    def demand(self, tasks: int) -> None:
         """Keeps this many idle tasks submitted, so that dynamic allocation starts executors for them."""
         if self.idle_job is not None:
             self.idle_job.cancel(True)
@@ -122,30 +130,30 @@ class Driver:
         if tasks > 0:
             self.idle_job = self.context.parallelize([IDLE_SECONDS] * tasks, tasks).map(time.sleep)._jrdd.countAsync()
 
-    def path(self, depth):
-        return "%s/levels/%06d" % (self.storage, depth)
+    def path(self, depth: int) -> str:
+        return f"{self.storage}/levels/{depth:06d}"
 
-    def rows(self, depths):
+    def rows(self, depths: Sequence[int]) -> RDD[StoredRow]:
         """Returns the rows of some levels, as (partition, block)."""
         parquet = [self.path(depth) for depth in depths if depth < self.parquet_levels]
-        pickled = ["%06d" % depth for depth in depths if depth >= self.parquet_levels]
+        pickled = [f"{depth:06d}" for depth in depths if depth >= self.parquet_levels]
         found = []
         if parquet:
             table = SparkSession.builder.getOrCreate().read.schema(PARQUET_SCHEMA).parquet(*parquet)
             found.append(table.where("partition >= 0").rdd.map(lambda row: (row.partition, bytes(row.block))))
         if pickled:
-            found.append(self.context.pickleFile("%s/levels/{%s}" % (self.storage, ",".join(pickled)), 1))
+            found.append(self.context.pickleFile(self.storage + "/levels/{" + ",".join(pickled) + "}", 1))
         return found[0] if len(found) == 1 else self.context.union(found)
 
-    def write(self, rows, depth):
-        self.file_system.delete(self.files("levels/%06d" % depth), True)
+    def write(self, rows: RDD[StoredRow], depth: int) -> None:
+        self.file_system.delete(self.files(f"levels/{depth:06d}"), True)
         if self.needs_parquet:
             SparkSession.builder.getOrCreate().createDataFrame(rows, PARQUET_SCHEMA).write.parquet(self.path(depth))
             self.parquet_levels = depth + 1
         else:
             rows.saveAsPickleFile(self.path(depth), 1)
 
-    def last_commit(self):
+    def last_commit(self) -> Json | None:
         """Returns the commit of the deepest level, or None."""
         directory = self.files("committed")
         if not self.file_system.exists(directory):
@@ -154,39 +162,39 @@ class Driver:
         last = max(filter(str.isdigit, names), key=int, default=None)
         return None if last is None else self.read_commit(last)
 
-    def read_commit(self, name):
+    def read_commit(self, name: str) -> Json:
         stream = self.file_system.open(self.files("committed/" + name))
         try:
             return json.loads(self.context._jvm.org.apache.hadoop.io.IOUtils.readFullyToByteArray(stream))
         finally:
             stream.close()
 
-    def commit(self, what):
+    def commit(self, what: Json) -> None:
         """Writes the commit as one small file, atomically."""
-        name = "%06d" % what["depth"]
+        name = f"{what['depth']:06d}"
         unfinished, file = self.files("unfinished-" + name), self.files("committed/" + name)
         stream = self.file_system.create(unfinished, True)
         stream.write(json.dumps({**what, "parquetLevels": self.parquet_levels}).encode())
         stream.close()
         self.file_system.mkdirs(file.getParent())
         if not self.file_system.rename(unfinished, file):
-            raise RuntimeError("%s cannot be written" % file.toString())
+            raise RuntimeError(f"{file.toString()} cannot be written")
 
-    def files(self, name):
+    def files(self, name: str) -> JavaObject:
         return self.hadoop_path(self.storage + "/" + name)
 
-    def begin(self, blocks):
+    def begin(self, blocks: Iterable[StoredRow]) -> None:
         rows = list(blocks)
         self.write(self.context.parallelize(rows, max(1, len(rows))), 0)
 
-    def known(self, widths, partitions, read):
+    def known(self, widths: list[int], partitions: int, read: dict[range, RDD[StoredRow]]) -> list[RDD[ShuffledRow]]:
         """
         Returns the known states as a few partitioned RDDs. Spark keeps the shuffled rows of an RDD that is used again,
         and reads them from the storage again if their executor is lost. `read` has the rows of the runs already open.
         """
         search = self.search
 
-        def shuffled(run):
+        def shuffled(run: range) -> RDD[ShuffledRow]:
             rows = read[run] if run in read else self.rows(run)
             tasks = math.ceil(sum(widths[depth] for depth in run) / SHUFFLED_MIN)
             known = rows.coalesce(max(1, tasks)).mapPartitions(lambda some: expanding.as_known(search, some))
@@ -195,7 +203,7 @@ class Driver:
         self.runs = {run: self.runs[run] if run in self.runs else shuffled(run) for run in runs_of(len(widths))}
         return list(self.runs.values())
 
-    def expand(self, level, widths, partitions, stores):
+    def expand(self, level: Json, widths: list[int], partitions: int, stores: bool) -> Json:
         """Counts the successors of `level` that are in no level of `widths`. If `stores`, they become the next level."""
         depth, search = level["depth"], self.search
         run = range(depth, depth + 1)
@@ -220,14 +228,14 @@ class Driver:
         collected, summaries.value = summaries.value, {}
         return expanding.totals(collected, partitions)
 
-    def mark(self, level, target, above):
+    def mark(self, level: Json, target: int, above: list[Marked]) -> list[Marked]:
         search = self.search
         shared = self.context.broadcast(above)
         blocks = self.rows([level["depth"]]).values()
         return blocks.mapPartitions(lambda some: expanding.mark(search, some, level, target, shared.value)).collect()
 
 
-def parts_of(data, lengths):
+def parts_of(data: bytes, lengths: Iterable[int]) -> list[bytes]:
     """Splits `data` into consecutive pieces of these lengths."""
     parts = []
     for length in lengths:
@@ -236,7 +244,7 @@ def parts_of(data, lengths):
     return parts
 
 
-def answer(driver, asked, data):
+def answer(driver: Driver, asked: Json, data: bytes) -> Frame:
     """Executes a request. Returns the head and the bytes of the answer."""
     do = asked["do"]
     if do == "open":
@@ -253,7 +261,7 @@ def answer(driver, asked, data):
         driver.commit(asked["committed"])
         return {}, b""
     if do == "read-commit":
-        return driver.read_commit("%06d" % asked["depth"]), b""
+        return driver.read_commit(f"{asked['depth']:06d}"), b""
     if do == "read-initial":
         rows = driver.rows([0]).collect()
         head = {"partitions": [partition for partition, _ in rows], "lengths": [len(block) for _, block in rows]}
@@ -269,12 +277,13 @@ def answer(driver, asked, data):
     return {"lengths": [len(part) for part in parts]}, b"".join(parts)
 
 
-def serve(path):
+def serve(path: str) -> None:
     """Serves requests from the socket at `path`, in the current Spark session or a new one."""
     connection = socket.socket(socket.AF_UNIX)
     connection.connect(path)
     stream = connection.makefile("rwb")
     driver = None
+    head: Json
     try:
         for asked, data in iter(lambda: expanding.read_frame(stream), None):
             try:
@@ -283,7 +292,7 @@ def serve(path):
                     head, data = {}, b""
                 else:
                     head, data = answer(driver, asked, data)
-            except Exception as error:  # dscheck reports it to the user.
+            except Exception as error:  # noqa: BLE001 - dscheck reports it to the user.
                 head, data = {"error": str(error)}, b""
             expanding.write_frame(stream, head, data)
     finally:

@@ -6,6 +6,8 @@ Both sides write frames: two little-endian lengths, JSON, and bytes. The Node.js
 that neither side blocks on a full pipe.
 """
 
+from __future__ import annotations
+
 import gc
 import json
 import os
@@ -13,8 +15,26 @@ import struct
 import subprocess
 import sys
 import zipimport
+from collections.abc import Iterable, Iterator, Mapping
+from io import BufferedIOBase
+from typing import IO, Any
 
-from pyspark import AccumulatorParam, SparkFiles
+from pyspark import Accumulator, AccumulatorParam, SparkFiles
+
+# A JSON object. The TypeScript files in this folder declare its fields.
+Json = dict[str, Any]
+
+# The head and the bytes of a message.
+Frame = tuple[Json, bytes]
+
+# A partition, and a block of its states.
+StoredRow = tuple[int, bytes]
+
+# A partition, the kind of the row, and its bytes.
+ShuffledRow = tuple[int, tuple[int, bytes]]
+
+# The marks of a block's states, and the block.
+Marked = tuple[bytes, bytes]
 
 # The directory into which Spark unpacks dscheck. The files of each search are in a directory next to it.
 PACKAGE = "dscheck-package"
@@ -39,15 +59,15 @@ BLOCK_HEAD = struct.Struct("<Ii")
 class ByPartition(AccumulatorParam):
     """Collects one value for each partition. A repeated task replaces its value, so nothing is counted twice."""
 
-    def zero(self, value):
+    def zero(self, value: dict[int, Json]) -> dict[int, Json]:
         return {}
 
-    def addInPlace(self, collected, more):
+    def addInPlace(self, collected: dict[int, Json], more: dict[int, Json]) -> dict[int, Json]:
         collected.update(more)
         return collected
 
 
-def write_frame(stream, head, data=b""):
+def write_frame(stream: IO[bytes] | BufferedIOBase, head: Json, data: bytes = b"") -> None:
     text = json.dumps(head).encode()
     stream.write(LENGTHS.pack(len(text), len(data)))
     stream.write(text)
@@ -55,7 +75,7 @@ def write_frame(stream, head, data=b""):
     stream.flush()
 
 
-def read_frame(stream):
+def read_frame(stream: IO[bytes] | BufferedIOBase) -> Frame | None:
     """Returns the head and the bytes of the next frame, or None if the other side has ended."""
     lengths = stream.read(LENGTHS.size)
     if len(lengths) < LENGTHS.size:
@@ -64,11 +84,11 @@ def read_frame(stream):
     return json.loads(stream.read(text)), stream.read(data)
 
 
-_process = None
-_search = None
+_process: subprocess.Popen[bytes] | None = None
+_search: str | None = None
 
 
-def _end():
+def _end() -> None:
     global _process
     if _process is not None:
         _process.kill()
@@ -76,7 +96,7 @@ def _end():
         _process = None
 
 
-def _forget_archives():
+def _forget_archives() -> None:
     """
     Before each task Python looks for new modules and rereads the index of Spark's own archives, which takes longer than
     many tasks. An archive that is dropped from the cache is reopened only for an import. Archives that the user added
@@ -88,15 +108,15 @@ def _forget_archives():
             del sys.path_importer_cache[path]
 
 
-def _environment():
+def _environment() -> Mapping[str, str]:
     """Returns an environment that gives Node.js huge pages; see huge-pages.ts. Other C libraries ignore the setting."""
     given = os.environ.get("GLIBC_TUNABLES", "")
     if HUGE_PAGES in given:
         return os.environ
-    return {**os.environ, "GLIBC_TUNABLES": ("%s:%s=1" % (given, HUGE_PAGES)).lstrip(":")}
+    return {**os.environ, "GLIBC_TUNABLES": f"{given}:{HUGE_PAGES}=1".lstrip(":")}
 
 
-def _started(search):
+def _started(search: str) -> subprocess.Popen[bytes]:
     global _process, _search
     _forget_archives()
     has_ended = _process is not None and _process.poll() is not None
@@ -117,9 +137,10 @@ def _started(search):
     return _process
 
 
-def _answers(search, task, given):
+def _answers(search: str, task: Json, given: Iterator[Frame]) -> Iterator[Frame]:
     """Yields the answers to a task. `search` names the search's directory; `given` yields the input frames."""
     process = _started(search)
+    assert process.stdin is not None and process.stdout is not None
     is_done = False
     try:
         write_frame(process.stdin, task)
@@ -128,7 +149,7 @@ def _answers(search, task, given):
             if frame is None:
                 code = process.wait()
                 why = "Node.js cannot start there; see --node" if code == NOT_STARTED else "no error message"
-                raise RuntimeError("the dscheck process on a Spark executor exited with code %s: %s" % (code, why))
+                raise RuntimeError(f"the dscheck process on a Spark executor exited with code {code}: {why}")
             head, data = frame
             if "next" in head:
                 write_frame(process.stdin, *next(given, ({"end": True}, b"")))
@@ -143,7 +164,7 @@ def _answers(search, task, given):
             _end()
 
 
-def expand(search, blocks, level, partitions):
+def expand(search: str, blocks: Iterable[bytes], level: Json, partitions: int) -> Iterator[ShuffledRow]:
     """Yields blocks of successors keyed by partition, and a report with the counts."""
     task = {"do": "expand", "level": level, "partitions": partitions}
     for head, data in _answers(search, task, (({}, block) for block in blocks)):
@@ -155,7 +176,7 @@ def expand(search, blocks, level, partitions):
             yield head["partition"], (FOUND, data)
 
 
-def as_known(search, rows):
+def as_known(search: str, rows: Iterable[StoredRow]) -> Iterator[ShuffledRow]:
     """Yields the rows of a stored level as input for `merge`."""
     _forget_archives()
     for partition, block in rows:
@@ -165,11 +186,13 @@ def as_known(search, rows):
         yield partition, (KNOWN, block)
 
 
-def merge(search, partition, rows, summaries):
+def merge(
+    search: str, partition: int, rows: Iterable[ShuffledRow], summaries: Accumulator[dict[int, Json]]
+) -> Iterator[StoredRow]:
     """Yields a partition's rows of the next level: the successors not seen before. Adds its counts to `summaries`."""
-    summary = {"states": 0, "known": 0, "counted": [], "failed": False}
+    summary: Json = {"states": 0, "known": 0, "counted": [], "failed": False}
 
-    def given():
+    def given() -> Iterator[Frame]:
         for _, (kind, data) in rows:
             if kind == REPORT:
                 summary["counted"].append(json.loads(data))
@@ -188,7 +211,7 @@ def merge(search, partition, rows, summaries):
     summaries.add({partition: summary})
 
 
-def totals(summaries, partitions):
+def totals(summaries: dict[int, Json], partitions: int) -> Json:
     """Returns the counts of a level, given the summaries of `merge` by partition."""
     if len(summaries) != partitions:
         raise RuntimeError("the counts of a task were lost; run the same command again to resume")
@@ -202,10 +225,10 @@ def totals(summaries, partitions):
     }
 
 
-def mark(search, blocks, level, target, above):
+def mark(search: str, blocks: Iterable[bytes], level: Json, target: int, above: list[Marked]) -> Iterator[Marked]:
     """Yields a level's marks and states on shortest paths to a finding. `above` is the result for the next level."""
 
-    def given():
+    def given() -> Iterator[Frame]:
         for marks, block in above:
             yield {"marks": len(marks)}, marks + block
         yield {"end": True}, b""
