@@ -78,7 +78,7 @@ test("walks find a bug that the search does not reach, and sets of states check 
 test("a repair whose ordinary search stops is checked with sets of states", () => {
   expect(reportOf(counters(below(1)), `${FIXED} ${LARGE}`)).toMatchObject({
     repaired: true,
-    rows: [{ repair: { search: "reduced", earlierSearch: "ordinary" } }],
+    rows: [{ repair: { search: "reduced", earlierSearch: "ordinary" }, notChecked: { deadlocks: true } }],
   });
 });
 
@@ -94,10 +94,22 @@ test("a limit that leads to sets of states does not hide the deadlock of a repai
   });
 });
 
+test("a limit that leads to sets of states does not hide a liveness bug of a repair", () => {
+  const stalls = `const done = m.cell("done", false);
+    m.action("End", (s) => !p.fixed && s.set(done, true)); m.action("Idle", (s) => s);
+    m.fair("weak", "End"); m.eventually("Done", (s) => s.get(done));`;
+  expect(
+    reportOf(counters(below(1) + stalls), `${FIXED} --nodes 6 --max-nodes 6 --max-states 300 --reduce`),
+  ).toMatchObject({
+    repaired: false,
+    rows: [{ repair: { failure: { name: "Done" } } }],
+  });
+});
+
 test("a failure in a walk is no evidence for a repair with a lower bound", () => {
   expect(reportOf(counters(below(12)), `--set old:top=12 --simulate ${LARGE}`)).toMatchObject({
     repaired: null,
-    rows: [{ bug: { search: "walks" }, doubt: "top is 3 instead of 12" }],
+    rows: [{ bug: { search: "walks" }, doubt: expect.stringContaining("changed bound top (12 -> 3)") }],
   });
 });
 
@@ -151,10 +163,22 @@ export default defineSpec({
   },
 });`;
 
+/** The ordinary search of four terms has more states, and the searches of sets have fewer. */
+const STOPS = "--reduce --max-states 150";
+
 test.each([
   [`${FIXED} --set maxTerm=any`, true, { repair: { search: "any-rounds" } }],
-  [`${FIXED} --reduce`, true, { bug: { search: "reduced" }, repair: { search: "any-rounds" } }],
-  ["--set old:maxTerm=any --set new:maxTerm=0", null, { doubt: "only the repair limits the rounds" }],
+  [`${FIXED} --reduce`, true, { bug: { search: "reduced" }, repair: { search: "ordinary" } }],
+  [
+    `${FIXED} --set maxTerm=4 ${STOPS}`,
+    true,
+    { repair: { search: "any-rounds", earlierSearch: "ordinary" } },
+  ],
+  [
+    `${FIXED} --set old:maxTerm=any --set new:maxTerm=3`,
+    null,
+    { doubt: expect.stringContaining("changed bound maxTerm (any -> 3)") },
+  ],
 ])("any number of rounds: %s", (words, repaired, row) => {
   expect(reportOf(scratch.write("terms.ts", TERMS), `${words} --max-nodes 2`)).toMatchObject({
     repaired,
@@ -172,15 +196,41 @@ test("a pass for any number of rounds does not count if the bug's trace fails in
 });
 
 test.each([
-  ["a failure beyond the bound", "p.fixed && term < 3 ? s", 2, true],
+  ["a failure beyond the bound", "p.fixed && term < 5 ? s", 4, true],
   ["a pass that needs the missing bound", "p.fixed && me.term !== p.maxTerm ? s", 2, false],
   ["a failure in a round that any does not test", "p.fixed && me.term !== 8 ? s", 8, false],
-])("the bounded search decides for %s", (_, guard, maxTerm, repaired) => {
+])("a search of the bounded model decides for %s", (_, guard, maxTerm, repaired) => {
   const spec = scratch.write("bounded.ts", TERMS.replace("p.fixed ? s", guard));
-  expect(reportOf(spec, `${FIXED} --set maxTerm=${maxTerm} --reduce --max-nodes 2`)).toMatchObject({
+  const report = reportOf(spec, `${FIXED} --set maxTerm=${maxTerm} ${STOPS} --max-nodes 2`);
+  expect(report).toMatchObject({
     repaired,
-    rows: [{ repair: { search: "reduced" } }],
+    rows: [{ repair: { search: expect.stringMatching(/^(?!any)/) } }],
   });
+});
+
+test.each([
+  [
+    "reads its bound",
+    TERMS.replace("max: 12,", "max: 12, allowsAny: true,").replace(
+      "p.fixed ?",
+      "p.fixed && term <= p.maxTerm ?",
+    ),
+    { verdict: "holds-within", search: "reduced" },
+  ],
+  [
+    "reaches a goal only beyond its bound",
+    TERMS.replace(
+      "m.invariant(",
+      'm.reachable("Late", { i: nodes }, (s, { i }) => s.get(server, i).term > 4); $&',
+    ),
+    { verdict: "unreached", search: "reduced" },
+  ],
+])("any number of rounds does not stand in for a repair that %s", (_, text, repair) => {
+  const { rows } = reportOf(
+    scratch.write("reading.ts", text),
+    `${FIXED} --set maxTerm=4 ${STOPS} --max-nodes 2`,
+  );
+  expect(rows).toMatchObject([{ repair }]);
 });
 
 test("a spec that loops up to its bound is never declared with any number of rounds", () => {
@@ -188,9 +238,10 @@ test("a spec that loops up to its bound is never declared with any number of rou
     "const nodes",
     "const terms = []; for (let at = 0; at < p.maxTerm; at++) terms.push(at);\n$&",
   );
-  expect(reportOf(scratch.write("looping.ts", looping), `${FIXED} --reduce --max-nodes 2`).repaired).toBe(
-    true,
-  );
+  expect(
+    reportOf(scratch.write("looping.ts", looping), `${FIXED} --set maxTerm=4 ${STOPS} --max-nodes 2`)
+      .repaired,
+  ).toBe(true);
 });
 
 test("with four nodes, walks find the deadlock of a repair whose bug needed walks", () => {

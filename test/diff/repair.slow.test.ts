@@ -24,6 +24,7 @@ export default defineSpec({
   },
 });`;
 const BUG = scratch.write("bug.ts", SURVIVOR);
+const WEAKER = "the repair may be a weaker check: ";
 const FIXED = ["--set", "new:fixed=true"];
 
 function reportOf(...words: string[]): RepairReport {
@@ -65,35 +66,40 @@ test("a second file that repairs only the smallest model is refuted", () => {
 });
 
 test.each([
-  ["Kept is not checked", '"Kept", (s) => !s.get(lost)', '"Other", (s) => s.get(alive) >= 0'],
-  ["the code of Kept differs", "!s.get(lost)", "s.get(alive) >= 0"],
-  ["failures is 0 instead of 1", "p.failures)", "p.failures - 1)"],
-  [
-    "only the repair has the bound Many",
-    "m.invariant(",
-    'm.constraint("Many", (s) => s.get(alive) > 1); m.invariant(',
-  ],
-])("a pass is not counted if %s", (doubt, from, to) => {
+  ["removed property Kept", '"Kept", (s) => !s.get(lost)', '"Other", (s) => s.get(alive) >= 0'],
+  ["changed property Kept", "!s.get(lost)", "s.get(alive) >= 0"],
+  ["changed bound failures (1 -> 0)", "p.failures)", "p.failures - 1)"],
+  ["added constraint Many", "m.invariant(", 'm.constraint("Many", (s) => s.get(alive) > 1); m.invariant('],
+  ["added final state Done", /!p\.fixed\)\);/, 'false)); m.final("Done", () => true);'],
+])("a pass is not counted after this change: %s", (change, from, to) => {
+  const doubt = WEAKER + change;
   const repair = scratch.write("weaker.ts", SURVIVOR.replace(from, to));
   const report = reportOf("diff", BUG, repair, "--max-nodes", "2");
   expect(report).toMatchObject({ exitCode: 152, countedSizes: [], rows: [{ doubt }] });
 });
 
 test.each([
-  ["the code of Many differs", 'm.constraint("Many", (s) => s.get(alive) > 0);', "> 0)", "> 1)"],
+  ["changed constraint Many", 'm.constraint("Many", (s) => s.get(alive) > 0);', "> 0)", "> 1)"],
   [
-    "the code of Many differs",
+    "changed constraint Many (through few)",
     'const few = 0; m.constraint("Many", (s) => s.get(alive) > few);',
     "= 0",
     "= 1",
   ],
   [
-    "the repair has fewer assertions",
+    "changed action Look (fewer assertions)",
     'm.action("Look", (s) => { assert(s.get(alive) > 1, "many"); return s; });',
     /assert.*?;/,
     "",
   ],
-])("a pass is not counted if %s: %s", (doubt, code, from, to) => {
+  [
+    "removed action Look (fewer assertions)",
+    'm.action("Look", (s) => { assert(s.get(alive) > 1, "many"); return s; });',
+    /.*/,
+    "",
+  ],
+])("a pass is not counted after this edit: %s", (change, code, from, to) => {
+  const doubt = WEAKER + change;
   const base = code.includes("assert")
     ? SURVIVOR.replace("{ defineSpec", "{ assert, defineSpec").replace("!p.fixed", "false")
     : SURVIVOR;
@@ -124,11 +130,20 @@ test("a repair whose search stops is not counted", () => {
   expect([report.repaired, rowsOf(report)]).toEqual([null, [[2, {}, 2, "stopped"]]]);
 });
 
-test("four nodes are checked with --reduce, and with the selected property", () => {
-  const words = ["--set", "new:fencing=true", "--set", "clients=3", "--property", "NoStaleWrite"];
+test("a small model gets the ordinary search with four nodes too, and the verdict names what was left out", () => {
+  const words = [
+    "--set",
+    "new:fencing=true",
+    "--set",
+    "clients=4",
+    "--property",
+    "NoStaleWrite",
+    "--no-deadlock",
+  ];
   const { repaired, rows } = reportOf("diff", "specs/first/lock-service.ts", ...words, "--max-nodes", "4");
-  expect([repaired, ...rows.map(({ repair }) => repair!.isReduced)]).toEqual([true, false, true]);
-  expect(rows[1].repair!.command).toContain("--property NoStaleWrite --reduce");
+  expect([repaired, rows[0].repair!.search]).toEqual([true, "ordinary"]);
+  expect(rows[0].repair!.command).toContain("--property NoStaleWrite");
+  expect(rows[0].notChecked).toEqual({ properties: ["AllWritten"], deadlocks: true });
 });
 
 test("reproduce grows the model of a published bug", () => {

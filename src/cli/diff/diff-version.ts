@@ -82,6 +82,7 @@ export function versionThread(
     const rename = (one: unknown): unknown => {
       if (typeof one === "string") return one.replaceAll(directory, `${root.name}:`);
       if (typeof one !== "object" || one === null || ArrayBuffer.isView(one)) return one;
+      if (one instanceof Map) return new Map(rename([...one]) as [unknown, unknown][]);
       if (Array.isArray(one)) return one.map(rename);
       return Object.fromEntries(Object.entries(one).map(([key, member]) => [key, rename(member)]));
     };

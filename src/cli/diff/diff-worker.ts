@@ -17,8 +17,10 @@ import { behavioursOf, ENDED, replay, type TransitionSystem } from "../../diff/b
 import { declaredTexts, type SpecCode } from "../../diff/declared-texts.ts";
 import { modelObserver, type Observation } from "../../diff/observation.ts";
 import type { Reductions, Trial } from "../../diff/reductions/reductions-report.ts";
+import type { CutStep } from "../../diff/repair/cut-trace.ts";
 import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
 import { offForObserved } from "../../engine/ignore/ignore-off.ts";
+import type { Outline } from "../../gate/change/change.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import { firstPlan } from "../../plan/plan.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../search/attempt/in-thread.ts";
@@ -140,7 +142,10 @@ export function fit(
   return whyNotReduced(variant.model, { properties }) === null ? "reducible" : "ordinary";
 }
 
-/** Returns the parameter that may be "any"; null if there is none, or if the spec declares rounds that a bounded search uses. */
+/**
+ * Returns a parameter for which "any" gives a model that contains this one. Null if there is none, or if the spec declares
+ * rounds that a bounded search uses.
+ */
 export async function parameterOfRounds(
   given: GivenParameters,
   properties: PropertySelection,
@@ -151,9 +156,20 @@ export async function parameterOfRounds(
   const found = searchByRoundsIn(version.loaded!, { parameters, properties });
   dismissSpecError();
   // A higher bound includes rounds about which that search only makes an assumption.
-  return found?.kind === "any" && Number(parameters[found.parameter]) < TESTED_ROUNDS
-    ? found.parameter
-    : null;
+  if (found?.kind !== "any" || !(Number(parameters[found.parameter]) < TESTED_ROUNDS)) return null;
+  const { isOnlyLimit } = await import("../../diff/repair/only-limit.ts");
+  return isOnlyLimit(found.parameter, readPrinted(version.loaded!.bundle.file).text) ? found.parameter : null;
+}
+
+export async function outline(given: GivenParameters, properties: PropertySelection): Promise<Outline> {
+  const { outlineOf } = await import("../../gate/change/outline.ts");
+  return outlineOf(version.loaded!, variantOf(given)!.parameters, properties);
+}
+
+/** Returns the step of another version's failure that only a budget or bound blocks here, or null. */
+export async function cutStep(given: GivenParameters, failure: Violation): Promise<CutStep | null> {
+  const { cutStepOf } = await import("../../diff/repair/cut-trace.ts");
+  return cutStepOf(variantOf(given)!.model, failure);
 }
 
 /** Returns the values that a search gives to the parameters which have another default in a simulation. */

@@ -22,6 +22,8 @@ export interface RepairCheck {
     /** The length of the trace. Only the ordinary search finds a shortest one. */
     readonly steps: number;
   } | null;
+  /** The goals that no state reaches; absent unless the verdict is "unreached". */
+  readonly unreached?: readonly string[];
   /** The search that gave the verdict; absent in the reports of 0.7.0. */
   readonly search?: RepairSearch;
   /** A search that ran first, but stopped or refused the model; absent if there was none. */
@@ -50,6 +52,15 @@ export interface RepairRow {
   readonly doubt: string | null;
   /** The actions of the bug's trace that the repair never enables; absent if there are none, or if the repair did not pass. */
   readonly disabledActions?: readonly string[];
+  /** The properties, constraints and final states that read a parameter in which the versions differ; absent if there are none. */
+  readonly switchedChecks?: readonly string[];
+  /** What the pass of the repair does not cover; absent if the repair did not pass. */
+  readonly notChecked?: {
+    /** The properties of either version that no full search has checked in the repair. */
+    readonly properties: readonly string[];
+    /** Whether no full search has checked deadlocks. */
+    readonly deadlocks: boolean;
+  };
   /** Why a failure of the repair is no evidence against it; absent if it is, or if the repair did not fail. */
   readonly unrelated?: string;
 }

@@ -1,61 +1,19 @@
 /** The thread program that declares the models of checks, to compare them with those of another revision. */
-import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
+import { loadSpec } from "../../check/load/load-spec.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
-import { limitsOf } from "../../search/walks/variants.ts";
-import type { Spec } from "../../spec/define-spec.ts";
-import { ANY } from "../../spec/faults/amounts.ts";
-import { SEED } from "../../spec/model/front-end.ts";
-import type { Model } from "../../spec/model/model.ts";
-import { selectedAmong } from "../../spec/selection.ts";
 import { type CiCheck, optionsOf } from "../recorded-check.ts";
-import type { Outline, Setting } from "./change.ts";
-import { declarationsOf } from "./declarations.ts";
+import type { Outline } from "./change.ts";
+import { outlineOf } from "./outline.ts";
 
 /** All checks must have the same spec and the same other files. */
 export async function outlinesOf(checks: readonly CiCheck[]): Promise<Outline[]> {
   mute(true);
   const loaded = await loadSpec(checks[0].path, checks[0].files);
-  return checks.map((check) => outlineOf(check, loaded));
-}
-
-function outlineOf(check: CiCheck, loaded: LoadedFile): Outline {
-  const options = checkOptions(optionsOf(check), "program");
-  const values = loaded.resolve(givenParameters(loaded.spec, options));
-  const model = loaded.instantiate(values);
-  const parameters = Object.entries(values).filter(([name]) => name !== SEED);
-  return {
-    declarations: declarationsOf(loaded.bundle, model),
-    selected: selectedAmong(model.properties, options.search.properties).map(({ name }) => name),
-    parameters: new Map(parameters.map(([name, value]) => [name, settingOf(loaded.spec, name, value)])),
-    limits: new Map([...limitSettings(model), ...networkSettings(model)]),
-  };
-}
-
-function settingOf(spec: Spec, name: string, value: Setting["value"]): Setting {
-  const declared = spec.parameterNamed(name);
-  if (declared?.type !== "integer") return { kind: "parameter", value };
-  return {
-    kind: declared.fault ? "fault" : "bound",
-    value: value === ANY ? Number.POSITIVE_INFINITY : value,
-  };
-}
-
-function limitSettings(model: Model): Map<string, Setting> {
-  const faults = [...model.variables, ...model.unlimitedBudgets].filter(({ fault }) => fault);
-  const limits = [
-    ...limitsOf(model),
-    ...model.unlimitedBudgets.map(({ name }) => [name, Number.POSITIVE_INFINITY] as const),
-    ...model.idSets.map(({ name, size }) => [`number of ${name} ids`, size] as const),
-  ];
-  const kindOf = (name: string): Setting["kind"] =>
-    faults.some((one) => one.name === name) ? "fault" : "bound";
-  return new Map(limits.map(([name, value]) => [name, { kind: kindOf(name), value }]));
-}
-
-function networkSettings({ variables }: Model): [string, Setting][] {
-  return variables.flatMap(({ name, network }): [string, Setting][] =>
-    network === null ? [] : [[name, { kind: "network", value: network }]],
-  );
+  return checks.map((check) => {
+    const options = checkOptions(optionsOf(check), "program");
+    const values = loaded.resolve(givenParameters(loaded.spec, options));
+    return outlineOf(loaded, values, options.search.properties);
+  });
 }

@@ -1,4 +1,4 @@
-/** Compares the models that two revisions declare. */
+/** Compares the models that two versions declare. The gate and the check of a repair both use it to find a weaker check. */
 import { assertionCount } from "../../diff/declared-texts.ts";
 import { changedPairs, changeOf, type Pair } from "../../diff/paired.ts";
 import { listed } from "../../report/layout.ts";
@@ -12,13 +12,14 @@ export function declarationChanges(
   after: readonly Declaration[],
 ): (Difference & { readonly location: Place | null })[] {
   const oldActions = before.filter(({ kind }) => kind === "action").map(({ name }) => name);
+  const hasFewerAssertions = assertionTotal(after) < assertionTotal(before);
   return changedPairs([before, after], codeByName).map((pair) => {
     const { kind, name } = (pair.new ?? pair.old)!;
     const change = changeOf(pair, "changed");
     // A new action may be fair. Fairness of an old one is a new assumption.
     const isWeaker = WEAKENING[kind].includes(change) && (kind !== "fairness" || oldActions.includes(name));
     const location = after.find((one) => one.kind === kind && one.name === name)?.location ?? null;
-    const loss = kind === "action" ? lossOfAction(pair) : null;
+    const loss = kind === "action" ? lossOfAction(pair, hasFewerAssertions) : null;
     return {
       kind,
       name,
@@ -30,10 +31,20 @@ export function declarationChanges(
   });
 }
 
-/** Says how an edited action checks less or runs less often; null if its code shows neither. */
-function lossOfAction({ old, new: now }: Pair<Code>): string | null {
-  if (old === null || now === null) return null;
-  const [before, after] = [old, now].map(({ text, helpers }) => [text, ...Object.values(helpers)].join("\n"));
+/** Counts the assertions in all actions and their helpers. */
+function assertionTotal(declarations: readonly Declaration[]): number {
+  const actions = declarations.filter(({ kind }) => kind === "action");
+  const texts = new Set(actions.flatMap(({ text, helpers }) => [text, ...Object.values(helpers)]));
+  return assertionCount([...texts].join("\n"));
+}
+
+/** Says how an action checks less or runs less often; null if its code shows neither. */
+function lossOfAction({ old, new: now }: Pair<Code>, hasFewerAssertions: boolean): string | null {
+  // The assertions of a removed action are not lost if another action has got them, as after a renaming.
+  if (old === null || (now === null && !hasFewerAssertions)) return null;
+  const [before, after] = [old, now].map((code) =>
+    code === null ? "" : [code.text, ...Object.values(code.helpers)].join("\n"),
+  );
   if (assertionCount(after) < assertionCount(before)) return "fewer assertions";
   const limitCount = (code: string): number => new Set(code.match(/\.(?:spend|within)\([\w.]+/g)).size;
   return limitCount(after) > limitCount(before) ? "a further budget or bound" : null;

@@ -5,21 +5,41 @@
 import { isDeepStrictEqual } from "node:util";
 import { EXIT, UserError } from "../../../check/errors.ts";
 import { withoutShortcut } from "../../../check/shortcuts/switch-off.ts";
-import { disabledActions, doubtAbout } from "../../../diff/repair/doubt.ts";
 import { type RepairRow, type RepairTable, refutesRepair } from "../../../diff/repair/repair-report.ts";
-import { judgementOf } from "../../../report/conclusion.ts";
+import { conclusionOf, judgementOf } from "../../../report/conclusion.ts";
 import type { Note } from "../../../report/notes.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import type { Violation } from "../../../step/trace.ts";
 import type { Budget, Size } from "./dimensions.ts";
+import { doubtsAbout } from "./doubt.ts";
 import { checkBug, checkRepair, hasStopped, isOfSafety } from "./searches.ts";
-import { isSameFailure, whyGoalsUnrelated, whyUnrelated } from "./shared-failure.ts";
-import { bothAccept, type Changes, type CheckedSubject, type Pair, type Subject } from "./subject.ts";
+import {
+  isSameFailure,
+  type Relation,
+  searchFor,
+  whyGoalsUnrelated,
+  whyUnrelated,
+} from "./shared-failure.ts";
+import {
+  type BothChecked,
+  bothAccept,
+  type Changes,
+  type CheckedSubject,
+  type Pair,
+  type Subject,
+} from "./subject.ts";
 
 /** At one size, a budget rises by at most this much. */
 const RAISE_MAX = 3;
 
 export type RowListener = (row: RepairRow, sizeParameter: string) => Promise<void>;
+
+type OfRepair = Omit<RepairRow, "size" | "raised" | "bug">;
+
+interface Attributed {
+  readonly repair: CheckedSubject;
+  readonly unrelated: string | null;
+}
 
 export class Growth {
   /** The notes of the repair's checks. */
@@ -108,33 +128,56 @@ export class Growth {
     return bug;
   }
 
-  async #judgeRepair(
-    size: number,
-    raised: Changes,
-    bug: CheckedSubject,
-  ): Promise<Omit<RepairRow, "size" | "raised" | "bug">> {
-    const subject = await withShortcutsOf(bug, this.#pair.repair);
-    const repair = await checkRepair(subject, this.#changes(size, raised), bug);
-    this.notes.push(...(repair.run.notes ?? []));
-    const [remaining] = repair.result.violations;
-    const unrelated = remaining
-      ? await whyUnrelated(this.#pair, { bug, repair }, this.#mayBeOfBudgets(remaining, raised))
-      : Object.keys(raised).length > 0 && (await whyGoalsUnrelated(this.#pair, { bug, repair }));
-    if (unrelated) return { repair: repair.summary, doubt: null, unrelated };
+  async #judgeRepair(size: number, raised: Changes, bug: CheckedSubject): Promise<OfRepair> {
+    const changes = this.#changes(size, raised);
+    const pair = { ...this.#pair, repair: await withShortcutsOf(bug, this.#pair.repair) };
+    const checked = await checkRepair(pair.repair, changes, bug);
+    this.notes.push(...(checked.run.notes ?? []));
+    const { repair, unrelated } = await this.#attribute(pair, { bug, repair: checked }, raised);
+    if (unrelated !== null) return { repair: repair.summary, doubt: null, unrelated };
     this.#raised = raised;
     this.#failedBugs.push(bug);
-    const { isPass } = judgementOf(repair.result);
-    const doubt = isPass ? doubtAbout(bug, repair) : null;
-    const disabled = isPass ? disabledActions(bug, repair) : [];
-    return { repair: repair.summary, doubt, ...(disabled.length > 0 && { disabledActions: disabled }) };
+    if (!judgementOf(repair.result).isPass) return { repair: repair.summary, doubt: null };
+    const { doubt, disabledActions, switchedChecks } = await doubtsAbout(pair, changes, { bug, repair });
+    return {
+      repair: repair.summary,
+      doubt,
+      ...(disabledActions.length > 0 && { disabledActions }),
+      ...(switchedChecks.length > 0 && { switchedChecks }),
+      notChecked: notCheckedIn({ bug, repair }),
+    };
+  }
+
+  /** Returns the check that decides about the repair, and why its failure does not count, if it has one. */
+  async #attribute(pair: Pair, checks: BothChecked, raised: Changes): Promise<Attributed> {
+    const { bug, repair } = checks;
+    const [failure] = repair.result.violations;
+    if (failure === undefined) return { repair, unrelated: await whyGoalsUnrelated(pair, checks) };
+    const unrelated = await whyUnrelated(pair, checks, this.#relationOf(failure, bug, raised));
+    if (unrelated === null || isSameFailure(bug.failure!, failure)) return { repair, unrelated };
+    // The unrelated failure has ended the search, so the bug may still be there.
+    const hidden = await searchFor(bug.failure!, pair.repair, repair);
+    return hidden === null ? { repair, unrelated } : this.#attribute(pair, { bug, repair: hidden }, raised);
   }
 
   /** A failure that a smaller model has shown to be the bug counts. But further faults may stop any protocol's progress. */
-  #mayBeOfBudgets(failure: Violation, raised: Changes): boolean {
-    if (Object.keys(raised).length === 0) return false;
-    if (!this.#failedBugs.some((one) => isSameFailure(one.failure!, failure))) return true;
-    return !isOfSafety(failure) && !isDeepStrictEqual(raised, this.#raised);
+  #relationOf(failure: Violation, bug: CheckedSubject, raised: Changes): Relation {
+    const isKnown = this.#failedBugs.some((one) => isSameFailure(one.failure!, failure));
+    if (Object.keys(raised).length === 0)
+      return isKnown || isSameFailure(bug.failure!, failure) ? "the bug" : "another";
+    return isKnown && (isOfSafety(failure) || isDeepStrictEqual(raised, this.#raised))
+      ? "the bug"
+      : "maybe of budgets";
   }
+}
+
+/** A property that only the bug declares is not checked either. */
+function notCheckedIn({ bug, repair }: BothChecked): NonNullable<RepairRow["notChecked"]> {
+  const { properties, deadlocks } = conclusionOf(repair.run, repair.result).notChecked;
+  const removed = bug.run.declared.properties
+    .map(({ name }) => name)
+    .filter((name) => !repair.run.declared.properties.some((one) => one.name === name));
+  return { properties: [...properties, ...removed], deadlocks };
 }
 
 /** A stopped search does not show that the budgets are too low, and a larger model would stop too. */

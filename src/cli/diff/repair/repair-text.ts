@@ -11,6 +11,7 @@ import { hang, listed, plural } from "../../../report/layout.ts";
 import type { NotePolicy } from "../../../report/notes.ts";
 import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
+import { groups } from "../../../util/maps.ts";
 import { VERDICTS } from "../behaviour-diff-text.ts";
 
 interface Style {
@@ -59,7 +60,7 @@ export function rowText(row: RepairRow, sizeParameter: string, { paint, width }:
 function bugInWords(bug: RepairCheck): string {
   if (bug.verdict === "no-progress") return "makes no progress, which is no proof";
   if (bug.verdict === "stopped") return bug.search === "walks" ? "nothing found" : "stopped";
-  return failureOf(bug) ?? "does not fail";
+  return bug.failure === null ? "does not fail" : failureOf(bug)!;
 }
 
 function repairInWords({ repair, doubt, unrelated }: RepairRow): string {
@@ -76,7 +77,8 @@ function searchInWords({ search, earlierSearch }: RepairCheck): string {
   return isOnly ? last : `${last}; the ${SEARCHES[earlierSearch]} gave no verdict`;
 }
 
-function failureOf({ verdict, failure }: RepairCheck): string | null {
+function failureOf({ verdict, failure, unreached }: RepairCheck): string | null {
+  if (unreached !== undefined) return `did not reach ${listed(unreached)}`;
   if (failure === null) return null;
   return `${verdict === "deadlock" ? "deadlock" : `${failure.name} fails`} in ${plural(failure.steps, "step")}`;
 }
@@ -101,9 +103,13 @@ function verdictOf(report: RepairReport): string {
 function caveatsOf(report: RepairReport): string[] {
   const { repaired, rows, refusedSizes } = report;
   if (repaired === false) return [];
-  const passes = rows.filter(isCounted).map(({ repair }) => repair!);
-  const assumed = [...new Set(passes.flatMap((pass) => pass.assumed))];
-  const disabled = [...new Set(rows.filter(isCounted).flatMap((row) => row.disabledActions ?? []))];
+  const counted = rows.filter(isCounted);
+  const passes = counted.map(({ repair }) => repair!);
+  const inCounted = (namesOf: (row: RepairRow) => readonly string[] | undefined): string[] => [
+    ...new Set(counted.flatMap((row) => namesOf(row) ?? [])),
+  ];
+  const disabled = inCounted((row) => row.disabledActions);
+  const switched = inCounted((row) => row.switchedChecks);
   const texts: string[] = [];
   if (rows.some(({ unrelated }) => unrelated !== undefined))
     texts.push(
@@ -113,6 +119,10 @@ function caveatsOf(report: RepairReport): string[] {
     texts.push(
       `NEVER ENABLED in the repair: ${listed(disabled)}. Make sure that the repair does not just block the protocol.`,
     );
+  if (switched.length > 0)
+    texts.push(
+      `A parameter that differs between the versions is read by ${listed(switched)}. Make sure that the repair does not just check less.`,
+    );
   if (passes.some(({ waitingForFaults }) => waitingForFaults !== undefined))
     texts.push("In some states of the repair, only a fault is possible. These states may be deadlocks.");
   if (repaired === null && rows.some(({ repair }) => repair?.verdict === "stopped"))
@@ -120,10 +130,22 @@ function caveatsOf(report: RepairReport): string[] {
   if (repaired === null && rows.some(({ bug }) => bug.verdict === "stopped"))
     texts.push("To look further for the bug, raise the limit on time or states, or give higher budgets.");
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);
-  if (passes.some(({ isReduced }) => isReduced))
-    texts.push(
-      "The checks with --reduce or any number of rounds cover no deadlock and no temporal property.",
-    );
-  texts.push(...assumedInWords(assumed));
+  texts.push(...notCheckedInWords(report), ...assumedInWords(inCounted((row) => row.repair!.assumed)));
   return texts;
+}
+
+/** Returns a sentence for each group of sizes that leave the same checks out. */
+function notCheckedInWords(report: RepairReport): string[] {
+  const namesOf = ({ notChecked }: RepairRow): string[] => [
+    ...(notChecked?.properties ?? []),
+    ...(notChecked?.deadlocks ? ["deadlocks"] : []),
+  ];
+  const partial = report.rows.filter((row) => isCounted(row) && namesOf(row).length > 0);
+  return groups(partial, (row) => namesOf(row).join()).map((same) => {
+    const sizes = sizesInWords(
+      report,
+      same.map(({ size }) => size),
+    );
+    return `NOT CHECKED by a full search with ${sizes}: ${listed(namesOf(same[0]))}.`;
+  });
 }

@@ -1,6 +1,9 @@
 /**
- * Chooses the searches for the two versions in one model. Any real trace shows a bug, so its check may use walks. For a
- * repair, walks can only refute the pass of a full search.
+ * Chooses the searches for the two versions in one model. Any real trace shows a bug, so its check may use walks.
+ *
+ * The rule for a repair: it passes only if a plain check in this model would not fail. So the ordinary search runs first.
+ * If that stops, a search for safety alone stands in, but only if its model contains this one. Walks then spend a fixed
+ * amount of work on deadlocks and temporal properties. They can refute a repair, but never confirm it.
  */
 import { EXIT, UserError } from "../../../check/errors.ts";
 import { checkOptions } from "../../../check/options/options.ts";
@@ -16,10 +19,14 @@ import {
   type Subject,
   searchSubject,
   walkSubject,
+  withoutReduce,
 } from "./subject.ts";
 
-/** The budget of the walks that look for a deadlock of a repair. */
-const DEADLOCK_STATES = 30_000;
+/** The limit of the ordinary search for a repair whose model is known to be large. It takes a few seconds. */
+const ORDINARY_STATES = 200_000;
+
+/** The budget of the walks that look for a deadlock or a liveness bug of a repair. */
+const WALK_STATES = 30_000;
 
 /** Whether `--reduce` finds failures of this kind. */
 export function isOfSafety({ kind }: Violation): boolean {
@@ -61,36 +68,35 @@ export async function checkRepair(
   changes: Changes,
   bug: CheckedSubject,
 ): Promise<CheckedSubject> {
-  const fit = allowsReduce(bug) ? await fitOf(repair, changes) : "ordinary";
-  const searched = await searchRepair(repair, changes, bug, fit);
-  if (!judgementOf(searched.result).isPass) return searched;
+  const searched = await searchRepair(repair, changes, bug);
+  if (searched.summary.search !== "any-rounds" || !judgementOf(searched.result).isPass) return searched;
   // That search assumes that late rounds behave like early ones, and the bug may be that they do not.
-  const repeated = searched.summary.search === "any-rounds" && (await repeatTrace(repair, changes, bug));
-  if (repeated) return repeated;
-  const { reduce, skipIdle, deadlock } = repair.options;
-  const wantsDeadlocks = !reduce && !skipIdle && deadlock !== false;
-  const isForSize = fit === "reducible" || (fit === "reduced" && bug.summary.search === "walks");
-  if (!isForSize || !searched.summary.isReduced || !wantsDeadlocks) return searched;
-  // Only the size of the model has kept the search from checking deadlocks.
-  const walked = await walkSubject(repair, changes, { maxStates: DEADLOCK_STATES });
-  return walked.failure === null ? searched : walked;
+  return (await repeatTrace(repair, changes, bug)) ?? searched;
 }
 
-async function searchRepair(
-  repair: Subject,
-  changes: Changes,
-  bug: CheckedSubject,
-  fit: Awaited<ReturnType<typeof fitOf>>,
-): Promise<CheckedSubject> {
-  if (fit !== "reducible") return searchSubject(repair, changes, fit === "reduced");
-  // The ordinary search also checks deadlocks and temporal properties, so it runs first unless the model is known to be large.
-  if (repair.options.reduce || bug.summary.search === "walks") return searchSets(repair, changes);
-  const searched = await searchSubject(repair, changes, false);
-  return hasStopped(searched) ? after("ordinary", await searchSets(repair, changes)) : searched;
+async function searchRepair(repair: Subject, changes: Changes, bug: CheckedSubject): Promise<CheckedSubject> {
+  const fit = await fitOf(repair, changes);
+  const { reduce, maxStates = ORDINARY_STATES } = repair.options;
+  const mayReduce = reduce || (fit !== "ordinary" && allowsReduce(bug));
+  // If the user gives any number of rounds, the plain check covers only safety itself.
+  if (fit === "unlimited" || !mayReduce) return searchSubject(repair, changes, false);
+  const plain = withoutReduce(repair);
+  const isLarge = reduce || fit === "reduced" || bug.summary.search === "walks";
+  const limit = isLarge ? { maxStates: Math.min(Number(maxStates), ORDINARY_STATES) } : {};
+  const ordinary = await searchSubject({ ...plain, options: { ...plain.options, ...limit } }, changes, false);
+  if (!hasStopped(ordinary)) return ordinary;
+  const walked = await walkSubject(plain, changes, { maxStates: WALK_STATES });
+  if (walked.failure !== null) return after("ordinary", walked);
+  const ofAnyRounds = reachAllGoals(ordinary, walked) ? await passForAnyRounds(repair, changes) : null;
+  return after("ordinary", ofAnyRounds ?? (await searchSubject(repair, changes, true)));
 }
 
-async function searchSets(repair: Subject, changes: Changes): Promise<CheckedSubject> {
-  return (await passForAnyRounds(repair, changes)) ?? searchSubject(repair, changes, true);
+/** A larger model may reach a goal that this one misses, so only a search of this model is evidence for a goal. */
+function reachAllGoals(ordinary: CheckedSubject, walked: CheckedSubject): boolean {
+  const all = [...ordinary.result.properties, ...walked.result.properties];
+  return all
+    .filter(({ kind, verdict }) => kind === "reachable" && verdict !== "not-checked")
+    .every((goal) => all.some(({ name, verdict }) => name === goal.name && verdict === "reached"));
 }
 
 /** Some specs, such as the paper's Raft, end only without their bound. A pass covers the bound, but a failure may lie beyond it. */

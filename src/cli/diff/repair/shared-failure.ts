@@ -1,62 +1,71 @@
 /**
- * Decides whether the failure of a repair is unrelated to its bug. Such a model is no evidence against the repair. It is
- * never evidence for the repair either, because the unrelated failure may hide the bug, or be the bug after all.
+ * Decides whether the failure of a repair is unrelated to its bug.
+ *
+ * The rule: what the bug fails too is no evidence against the repair, whether it is a goal, another property or a deadlock.
+ * The exception is the bug itself, unless raised budgets or the packaged spec explain it. An unrelated failure is never
+ * evidence for the repair either, because it may hide the bug, or be the bug after all.
  */
 import { type Values, versionName } from "../../../check/compare/repair.ts";
 import { withSelection } from "../../../check/options/options.ts";
 import { isPackaged } from "../../../check/packaged.ts";
 import { withValues } from "../../../check/shortcuts/switch-off.ts";
-import type { SearchResult } from "../../../search/result.ts";
 import { isOfAction, isOfProperty, type Violation } from "../../../step/trace.ts";
-import { type CheckedSubject, HOOKS, type Pair, type Subject } from "./subject.ts";
+import { isOfSafety } from "./searches.ts";
+import {
+  type BothChecked,
+  type CheckedSubject,
+  HOOKS,
+  type Pair,
+  type Subject,
+  summarized,
+  unreachedIn,
+  withoutReduce,
+} from "./subject.ts";
 
-/** The checks of one model, in which both versions fail. */
-export interface BothFailed {
-  readonly bug: CheckedSubject;
-  readonly repair: CheckedSubject;
-}
+const OF_BOTH = "both versions have this failure";
 
-const OF_BUDGETS = "both versions have this failure with raised budgets";
+/** How a failure of the repair relates to the bug's failures in this model and in the smaller ones. */
+export type Relation = "the bug" | "maybe of budgets" | "another";
 
 export function isSameFailure(one: Violation, other: Violation): boolean {
   return one.kind === other.kind && one.property === other.property;
 }
 
-/** Returns why the repair's failure does not count, or null. `mayBeOfBudgets`: whether raised budgets could explain it. */
+/** Returns why the repair's violation does not count, or null. */
 export async function whyUnrelated(
   pair: Pair,
-  checks: BothFailed,
-  mayBeOfBudgets: boolean,
+  checks: BothChecked,
+  relation: Relation,
 ): Promise<string | null> {
   const { bug, repair } = checks;
   const [failure] = repair.result.violations;
   const packaged = await packagedWithFailure(pair, checks);
-  if (packaged === null && !mayBeOfBudgets) return null;
-  if (!isSameFailure(bug.result.violations[0], failure) && !(await hasFailure(pair.bug, bug, failure)))
+  if (packaged === null && relation === "the bug") return null;
+  if (!isSameFailure(bug.failure!, failure) && (await searchFor(failure, pair.bug, bug)) === null)
     return null;
-  return packaged === null ? OF_BUDGETS : `${versionName(packaged)} has this failure too`;
+  if (packaged !== null) return `${versionName(packaged)} has this failure too`;
+  return relation === "another" ? OF_BOTH : `${OF_BOTH} with raised budgets`;
 }
 
-/** Like `whyUnrelated`, for a repair that misses goals with raised budgets. The bug's violation has ended its own search too soon. */
+/** Like `whyUnrelated`, for a repair that misses goals. The bug's violation has ended its own search too soon. */
 export async function whyGoalsUnrelated(
   { bug: { thread, options } }: Pair,
-  { bug, repair }: BothFailed,
+  { bug, repair }: BothChecked,
 ): Promise<string | null> {
   const goals = unreachedIn(repair.result);
   if (goals.length === 0 || !(await thread.call("declares", bug.parameters, goals))) return null;
   const only = { ...withSelection(options, goals), deadlock: false };
   const { result } = await thread.check(bug.parameters, only, HOOKS);
-  return goals.every((goal) => unreachedIn(result).includes(goal)) ? OF_BUDGETS : null;
-}
-
-function unreachedIn({ verdict, properties }: SearchResult): string[] {
-  return verdict === "unreached"
-    ? properties.flatMap((one) => (one.verdict === "unreached" ? one.name : []))
-    : [];
+  const isMissed = (goal: string): boolean =>
+    result.properties.some(
+      ({ name, verdict }) => name === goal && !["reached", "not-checked"].includes(verdict),
+    );
+  // This search may have ended early, at a limit or at an error of the bug. Then nothing shows that the repair lost a goal.
+  return goals.every(isMissed) ? "neither did the check of the bug" : null;
 }
 
 /** Returns the parameters that select the packaged spec, if that spec has the repair's failure; else null. */
-async function packagedWithFailure(pair: Pair, { bug, repair }: BothFailed): Promise<Values | null> {
+async function packagedWithFailure(pair: Pair, { bug, repair }: BothChecked): Promise<Values | null> {
   const { thread } = pair.bug;
   const { changed, bug: seeded = "none" } = bug.run.parameters;
   const isSeeded = typeof seeded === "string" && seeded !== "none";
@@ -64,19 +73,20 @@ async function packagedWithFailure(pair: Pair, { bug, repair }: BothFailed): Pro
   const switches = { ...(changed === true && { changed: false }), ...(isSeeded && { bug: "none" }) };
   const [failure] = repair.result.violations;
   if (failure.kind !== "temporal") return thread.call("sameFailure", switches, bug.run, failure);
-  return (await hasFailure(pair.bug, bug, failure, switches)) ? switches : null;
+  return (await searchFor(failure, pair.bug, bug, switches)) === null ? null : switches;
 }
 
-/** Searches the model of an earlier check for one failure, which another may have hidden. */
-async function hasFailure(
-  { thread, options }: Subject,
-  { parameters, result }: CheckedSubject,
+/** Searches the model of an earlier check for one failure, which another may have hidden. Returns null if it finds none. */
+export async function searchFor(
   failure: Violation,
+  subject: Subject,
+  { parameters, result }: CheckedSubject,
   switches: Values = {},
-): Promise<boolean> {
+): Promise<CheckedSubject | null> {
+  const { thread, options } = isOfSafety(failure) ? subject : withoutReduce(subject);
   const given = withValues(parameters, switches);
   const properties = isOfProperty(failure, failure.property) ? [failure.property] : [];
-  if (!(await thread.call("declares", given, properties))) return false;
+  if (!(await thread.call("declares", given, properties))) return null;
   const only = {
     ...withSelection(options, properties),
     deadlock: failure.kind === "deadlock",
@@ -84,5 +94,10 @@ async function hasFailure(
     continue: result.violations.some(isOfAction),
   };
   const found = await thread.check(given, only, HOOKS);
-  return found.result.violations.some((one) => isSameFailure(one, failure));
+  const same = found.result.violations.find((one) => isSameFailure(one, failure));
+  if (same === undefined) return null;
+  return summarized(
+    { thread, parameters: given, options: only },
+    { ...found, result: { ...found.result, violations: [same] } },
+  );
 }

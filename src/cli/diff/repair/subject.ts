@@ -10,6 +10,7 @@ import type { RepairCheck, RepairSearch } from "../../../diff/repair/repair-repo
 import { assumptionsOf } from "../../../report/assumptions.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
 import { truncated } from "../../../report/layout.ts";
+import type { SearchResult } from "../../../search/result.ts";
 import type { Violation } from "../../../step/trace.ts";
 import type { CheckedVersion, VersionThread } from "../diff-version.ts";
 import type { GivenParameters } from "../diff-worker.ts";
@@ -39,6 +40,12 @@ export interface CheckedSubject extends CheckedVersion {
   readonly summary: RepairCheck & { readonly search: RepairSearch };
 }
 
+/** The checks of both versions in one model, in which the bug fails. */
+export interface BothChecked {
+  readonly bug: CheckedSubject;
+  readonly repair: CheckedSubject;
+}
+
 /** The report shows no trace, so a check need not compare one with a repair. */
 export const HOOKS: CommandHooks = { adjust: (all) => allowingReduce({ ...all, holding: null }) };
 
@@ -52,6 +59,12 @@ export function fitOf({ thread, parameters, options }: Subject, changes: Changes
 
 export async function bothAccept({ bug, repair }: Pair, changes: Changes): Promise<boolean> {
   return (await fitOf(bug, changes)) !== "refused" && (await fitOf(repair, changes)) !== "refused";
+}
+
+/** Returns the subject with the options of a plain check, which also covers deadlocks and temporal properties. */
+export function withoutReduce(subject: Subject): Subject {
+  const { reduce, ...options } = subject.options;
+  return { ...subject, options };
 }
 
 /** Runs an exhaustive search. `reduces` adds `--reduce` to the options. */
@@ -85,13 +98,20 @@ async function check(subject: Subject): Promise<CheckedSubject> {
     `Checking  ${commandOf(subject)}`,
     thread.check(parameters, { ...options, continue: false }, HOOKS),
   );
+  return summarized(subject, checked);
+}
+
+export function summarized(subject: Subject, checked: CheckedVersion): CheckedSubject {
+  const { thread, parameters, options } = subject;
   const { run, result } = checked;
   const [first = null] = result.violations;
   const failure = first?.kind === "no-progress" ? null : first;
   const repeat = failure === null ? undefined : result.simulation?.repeat;
+  const unreached = unreachedIn(result);
   const summary = {
     verdict: judgementOf(result).verdict,
     failure: failure && { name: failure.property, steps: failure.trace.length - 1 },
+    ...(unreached.length > 0 && { unreached }),
     search: searchOf(checked, options),
     isReduced: result.reduce?.applied === true,
     ...(result.waitingForFaults && { waitingForFaults: result.waitingForFaults }),
@@ -99,6 +119,13 @@ async function check(subject: Subject): Promise<CheckedSubject> {
     command: thread.source.root === null ? commandOf({ ...subject, options: { ...options, repeat } }) : null,
   };
   return { ...checked, parameters, failure, summary };
+}
+
+/** Returns the goals that a full search has not reached. */
+export function unreachedIn({ verdict, properties }: SearchResult): string[] {
+  return verdict === "unreached"
+    ? properties.flatMap((one) => (one.verdict === "unreached" ? one.name : []))
+    : [];
 }
 
 function commandOf({ thread, parameters, options }: Subject): string {

@@ -1,0 +1,126 @@
+/**
+ * Decides whether the pass of a repair says anything about its bug.
+ *
+ * The rule: a repair must not be a weaker check. It is weaker if the gate would mark the same edit as WEAKER, or if only a
+ * budget, a bound or a constraint blocks the bug's trace. The parameters that differ are the repair itself, so they count
+ * only through the limits that they set.
+ */
+import { checkOptions } from "../../../check/options/options.ts";
+import { withValues } from "../../../check/shortcuts/switch-off.ts";
+import type { Declaration, Difference, Outline } from "../../../gate/change/change.ts";
+import { declarationChanges, settingChanges } from "../../../gate/change/spec-changes.ts";
+import { isTemporal } from "../../../report/lasso.ts";
+import { listed } from "../../../report/layout.ts";
+import { isOfProperty } from "../../../step/trace.ts";
+import type { BothChecked, Changes, Pair, Subject } from "./subject.ts";
+
+export interface Doubts {
+  /** Why the pass is no evidence, or null. */
+  readonly doubt: string | null;
+  /** The actions of the bug's trace that the repair never enables. A wrong guard does that, but so may a correct one. */
+  readonly disabledActions: readonly string[];
+  /** The properties, constraints and final states whose own code reads a parameter in which the versions differ. */
+  readonly switchedChecks: readonly string[];
+}
+
+/** The bug has failed in the model of `changes`, and the repair has passed. */
+export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChecked): Promise<Doubts> {
+  const { bug, repair } = checks;
+  const [before, after] = [await outlineOf(pair.bug, changes), await outlineOf(pair.repair, changes)];
+  const weaker = weakeningOf(before, after, checks).filter((one) => isAsked(one, pair.bug, before, checks));
+  const taken = new Set(bug.failure!.trace.flatMap(({ actionName }) => actionName ?? []));
+  return {
+    doubt:
+      weaker.length > 0
+        ? `the repair may be a weaker check: ${listed(weaker.map(inWords))}`
+        : (otherModel(checks) ?? (await cutTrace(pair.repair, changes, checks))),
+    disabledActions: [...taken].filter((name) => repair.result.coverage.actions[name]?.enabled === 0),
+    switchedChecks: switchedChecks(before, after),
+  };
+}
+
+function outlineOf({ thread, parameters, options }: Subject, changes: Changes): Promise<Outline> {
+  const { properties } = checkOptions(options, "command").search;
+  return thread.call("outline", withValues(parameters, changes), properties);
+}
+
+function weakeningOf(before: Outline, after: Outline, { bug, repair }: BothChecked): Difference[] {
+  // The list of helpers depends on which declarations have run, so it may differ although no code was edited.
+  const isOneProgram = bug.code.hash === repair.code.hash;
+  const [older, newer] = [before, after].map(({ declarations }) =>
+    isOneProgram ? declarations.map(withoutHelpers) : declarations,
+  );
+  // A limit of "any" shows only as a parameter, because the model then has no bound.
+  const unlimited = (outline: Outline): Outline => ({
+    ...outline,
+    parameters: new Map(
+      [...outline.parameters].filter(
+        ([name]) => before.parameters.get(name)?.value === Number.POSITIVE_INFINITY,
+      ),
+    ),
+  });
+  const settings = settingChanges(unlimited(before), unlimited(after));
+  return [...declarationChanges(older, newer), ...settings].filter(({ isWeaker }) => isWeaker);
+}
+
+function withoutHelpers(declaration: Declaration): Declaration {
+  return { ...declaration, helpers: {} };
+}
+
+/** The verdict names the assumptions, and the checks that the user has left out. So their edits need no doubt. */
+function isAsked(
+  { kind, name }: Difference,
+  { options }: Subject,
+  { selected }: Outline,
+  { bug }: BothChecked,
+) {
+  if (kind === "assumption") return false;
+  if (kind === "property") return selected.includes(name);
+  if (kind === "final state") return options.deadlock !== false;
+  if (kind !== "fairness") return true;
+  return bug.run.declared.properties.some((one) => isTemporal(one.kind) && selected.includes(one.name));
+}
+
+function inWords({ change, kind, name, detail }: Difference): string {
+  return `${change} ${kind} ${name}${detail === "" ? "" : ` (${detail})`}`;
+}
+
+/** Returns how the searches show that the row has two models, or that the repair's pass does not cover the bug's failure. */
+function otherModel({ bug, repair }: BothChecked): string | null {
+  const resized = bug.run.declared.idSets.find(({ name, members }) =>
+    repair.run.declared.idSets.some((one) => one.name === name && one.members.length !== members.length),
+  );
+  if (resized !== undefined) return `the set ${resized.name} has another size`;
+  const added = repair.result.bounds.find(
+    ({ name, hit, limit }) => hit && limit !== 0 && !bug.result.bounds.some((one) => one.name === name),
+  );
+  if (added !== undefined) return `only the repair has the bound ${added.name}`;
+  const failure = bug.failure!;
+  const { kind, property } = failure;
+  if (kind === "deadlock") return repair.run.deadlockChecked ? null : "deadlocks are not checked";
+  if (kind === "property-error" && repair.summary.isReduced)
+    return `--reduce may miss an error in ${property}`;
+  if (!isOfProperty(failure, property)) return null;
+  const verdict = repair.result.properties.find(({ name }) => name === property)?.verdict;
+  if (verdict === "holds" || verdict === "reached") return null;
+  return `${property} is ${verdict === "vacuous" ? "vacuous" : "not checked"}`;
+}
+
+async function cutTrace({ thread, parameters }: Subject, changes: Changes, { bug }: BothChecked) {
+  const cut = await thread.call("cutStep", withValues(parameters, changes), bug.failure!);
+  return cut && `only a budget or bound blocks step ${cut.number} of the bug's trace, ${cut.text}`;
+}
+
+/** Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named. */
+function switchedChecks(before: Outline, after: Outline): string[] {
+  const differing = [...after.parameters]
+    .filter(([name, { value }]) => before.parameters.get(name)?.value !== value)
+    .map(([name]) => name);
+  const checks = after.declarations.filter(({ kind, name }) =>
+    kind === "property" ? after.selected.includes(name) : ["constraint", "final state"].includes(kind),
+  );
+  const reading = checks.filter(({ text }) =>
+    text.match(/(?<=\.)[\w$]+/g)?.some((field) => differing.includes(field)),
+  );
+  return [...new Set(reading.map(({ name }) => name))];
+}

@@ -1,0 +1,68 @@
+/**
+ * Follows the trace of a bug in its repair, to see what blocks it there. A guard may be a repair. A budget, a bound or a
+ * constraint only ends the search sooner. Runs in the thread of the repair.
+ */
+import { messagesFor } from "../../engine/evaluation/instances.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { actionText, argumentsOf } from "../../step/step-text.ts";
+import { type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
+import type { AttemptedStep, Violation } from "../../step/trace.ts";
+import { firstByKey } from "../../util/maps.ts";
+
+/** Several messages or outcomes may match a step. At most this many states continue. */
+const STATES_MAX = 200;
+
+export interface CutStep {
+  /** Counts from 1. */
+  readonly number: number;
+  readonly text: string;
+}
+
+/** The result of trying one step in some states. */
+interface Tried {
+  readonly successors: Successor[];
+  /** Whether a budget, a bound or a constraint refused the step in one of them. */
+  isCut: boolean;
+}
+
+/** Returns the first step that the model cannot take, if a budget, a bound or a constraint refuses it; else null. */
+export function cutStepOf(model: Model, { trace, failedStep }: Violation): CutStep | null {
+  const steps = [...trace.slice(1), ...(failedStep ? [failedStep] : [])];
+  // The trace may deliver a message that only the repair ignores. But on a FIFO link, a kept message may be in the way.
+  const [dropping, keeping] = [false, true].map((keepsIgnored) => new Stepper(model, { keepsIgnored }));
+  return follow(dropping, steps) ?? follow(keeping, steps);
+}
+
+function follow(stepper: Stepper, steps: readonly AttemptedStep[]): CutStep | null {
+  let states = stepper.initialStates();
+  for (const [at, step] of steps.entries()) {
+    const tried: Tried = { successors: [], isCut: false };
+    for (const state of states) tryStep(stepper, state, step, tried);
+    if (tried.successors.length === 0)
+      return tried.isCut ? { number: at + 1, text: String(step.action) } : null;
+    const next = closestTo(step, tried.successors).map(({ parts }) => parts);
+    states = firstByKey(next, (parts) => stepper.keyOf(parts)).slice(0, STATES_MAX);
+  }
+  return null;
+}
+
+function tryStep(stepper: Stepper, state: Parts, step: AttemptedStep, tried: Tried): void {
+  const isExpanded = stepper.isInside(state);
+  for (const instance of stepper.instances.filter(({ action }) => action.name === step.actionName))
+    for (const message of messagesFor(instance, readerOf(state))) {
+      const { successors, refused, cut } = stepper.expandBy(instance, message, state);
+      const matching = successors.filter(({ text }) => text === step.action);
+      if (isExpanded) tried.successors.push(...matching);
+      else tried.isCut ||= matching.length > 0;
+      tried.isCut ||= refused.some(({ argument }) => actionText(instance, argument) === step.action);
+      // `refused` omits faults, and the steps whose range a bound has cut.
+      tried.isCut ||= cut && refused.length === 0;
+    }
+}
+
+/** Prefers the same arguments. They may all differ, because a repair may change its messages. */
+function closestTo(step: AttemptedStep, successors: readonly Successor[]): readonly Successor[] {
+  const wanted = JSON.stringify(step.arguments);
+  const same = successors.filter((one) => JSON.stringify(argumentsOf(one.instance, one.argument)) === wanted);
+  return same.length > 0 ? same : successors;
+}
