@@ -10,7 +10,7 @@ inputs:
     description: The configuration file, relative to working-directory. The default is dscheck.config.ts.
     default: ""
   base:
-    description: The git revision to compare with. The default is the target branch of a pull request.
+    description: The git revision to compare with. The default is the target branch of a pull request or a merge queue.
     default: ""
   arguments:
     description: >-

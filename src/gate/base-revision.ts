@@ -3,28 +3,31 @@
  *
  * A check is unchanged if it has the same cache key (result-cache.ts) in the base. The key covers imported files too.
  * The check's expected counts, allowances and budgets are not in the key, and are compared separately. A spec always
- * counts as changed if it may read data files. So does a spec that imports an npm package, which git does not track.
- * The exception is dscheck itself, with its packaged specs.
+ * counts as changed if it may read data files. So does a spec that imports a package or another file that git does not
+ * track. The exception is dscheck itself, with its packaged specs.
  */
 import { existsSync } from "node:fs";
-import { dirname, join, relative, resolve } from "node:path";
+import { join, sep } from "node:path";
 import { UserError, wrongOption } from "../check/errors.ts";
+import { displayPath, pathInside, realPath } from "../check/paths.ts";
 import { removeDirectory, temporaryDirectory } from "../check/system/temporary-directory.ts";
 import {
   commitNamed,
   FULL_HISTORY,
-  fileAtRevision,
-  formerPath,
-  git,
-  NewFileError,
   pathInRepository,
   repositoryRoot,
   shallowHint,
   whyNoGit,
 } from "../command/git.ts";
+import { Checkout } from "../command/revision/checkout.ts";
+import { formerPath } from "../command/revision/former-path.ts";
+import { listed, plural } from "../report/layout.ts";
+import { type LoadedBase, loadBase } from "./change/base-config.ts";
+import { queuedFor } from "./change/github-event.ts";
+import { goneConfigs } from "./change/gone-configs.ts";
 import { mergeBaseWith } from "./change/merge-base.ts";
 import { type BaseConfig, type PathInBase, withPresentNames } from "./change/moves.ts";
-import { type LoadedConfig, readConfig } from "./load-config.ts";
+import type { LoadedConfig } from "./load-config.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import { type Key, keyOf } from "./result-cache.ts";
 
@@ -37,7 +40,7 @@ export interface Base {
   readonly checks: readonly CiCheck[];
   /** Null if the base cannot be read. */
   readonly config: BaseConfig | null;
-  /** Set if the configuration was added after the base. */
+  /** Set if the configuration was added after the base, and no other one is gone. */
   readonly hasNoGate?: true;
   isUnchanged(check: CiCheck, key: Key): Promise<boolean>;
   /** Whether the base checks the same spec with the same source, whatever the options are. */
@@ -45,10 +48,10 @@ export interface Base {
   dispose(): void;
 }
 
-/** Returns the target branch of the pull or merge request that the CI system is building; null if there is none. */
+/** Returns the target branch of the pull request, merge request or merge queue that CI is building; null if there is none. */
 export function baseOfEnvironment(environment: NodeJS.ProcessEnv): string | null {
   const { GITHUB_BASE_REF: github, CI_MERGE_REQUEST_TARGET_BRANCH_NAME: gitlab } = environment;
-  return github || gitlab || null;
+  return github || gitlab || queuedFor(environment);
 }
 
 /** Reads the base revision. A missing revision is an error if --base named it (`given`), and otherwise a warning. */
@@ -97,37 +100,64 @@ export async function readBase(
   const directory = temporaryDirectory("dscheck-base");
   const dispose = (): void => removeDirectory(directory);
   try {
-    const at = fileAtRevision(config.file, found, directory);
-    const read = await readConfig(at.path);
-    const renamed = withPresentNames(read, config, pathsIn(at.root, found, config.directory));
-    const { checks } = renamed;
-    const root = resolve(dirname(at.path), relative(config.directory, process.cwd()));
+    const top = realPath(repositoryRoot(config.directory)!);
+    const checkout = new Checkout(found, top, directory);
+    const gone = goneConfigs(checkout, config.file);
+    const file = checkout.find(config.file);
+    if (file === null) {
+      dispose();
+      const isNew = `${pathInRepository(config.file, top)} does not exist in ${revision}`;
+      if (gone.length === 0) return { ...unknown(isNew), hasNoGate: true };
+      return unknown(`${isNew}, and it may replace ${listed(gone)}, which this change removes`);
+    }
+    const loaded = await loadBase(checkout, file, config);
+    warnOfGenerated(loaded, top, warn);
+    const renamed = withPresentNames(loaded.config, config, pathsIn(checkout));
     return {
       revision,
-      commit: at.commit,
-      checks: read.checks,
-      config: renamed,
-      isUnchanged: async (check, key) => {
-        const then = checks.find((other) => other.signature === check.signature);
-        if (then === undefined || key.readsData || expectationsOf(then) !== expectationsOf(check))
-          return false;
-        return (await keyOf(then, root).catch(() => null))?.hash === key.hash;
-      },
-      hasSameSource: async (check, key) => {
-        const then = checks.find(({ spec, refines }) => spec === check.spec && refines === check.refines);
-        if (then === undefined) return false;
-        const moved = { ...check, path: then.path, files: then.files ?? {} };
-        return (await keyOf(moved, root).catch(() => null))?.hash === key.hash;
-      },
+      commit: found.slice(0, 10),
+      checks: loaded.config.checks,
+      config: { ...renamed, gone, inBase: loaded.inBase },
+      ...comparisons(renamed.checks, loaded),
       dispose,
     };
   } catch (error) {
     dispose();
-    if (error instanceof NewFileError && !hadConfig(found, config.directory))
-      return { ...unknown(error.message), hasNoGate: true };
-    if (error instanceof UserError) return unknown(error.message);
+    if (error instanceof UserError) return unknown(`cannot read ${revision}: ${error.message}`);
     throw error;
   }
+}
+
+/** `checks` are those of the base, with their present names. */
+function comparisons(
+  checks: readonly CiCheck[],
+  { directory, borrowed }: LoadedBase,
+): Pick<Base, "isUnchanged" | "hasSameSource"> {
+  const hasKey = async (check: CiCheck, { hash }: Key): Promise<boolean> =>
+    (await keyOf(check, directory).catch(() => null))?.hash === hash;
+  return {
+    isUnchanged: async (check, key) => {
+      const then = checks.find((other) => other.signature === check.signature);
+      if (then === undefined || key.readsData || expectationsOf(then) !== expectationsOf(check)) return false;
+      return borrowed.get(then.index)!.length === 0 && hasKey(then, key);
+    },
+    hasSameSource: async (check, key) => {
+      const then = checks.find(({ spec, refines }) => spec === check.spec && refines === check.refines);
+      return then !== undefined && hasKey({ ...check, path: then.path, files: then.files ?? {} }, key);
+    },
+  };
+}
+
+/** A generated file may be built from tracked files that have changed, and the comparison would not show that. */
+function warnOfGenerated({ borrowed }: LoadedBase, top: string, warn: (message: string) => void): void {
+  const [first, ...others] = [...new Set([...borrowed.values()].flat())].filter(
+    (file) => pathInside(top, file) !== null && !file.split(sep).includes("node_modules"),
+  );
+  if (first === undefined) return;
+  const more = others.length === 0 ? "" : ` and ${plural(others.length, "other imported file")}`;
+  warn(
+    `git does not track ${displayPath(first)}${more}, so dscheck cannot see a change there; import the tracked source instead`,
+  );
 }
 
 /** Serializes the settings of a check that are not in its key: expected counts, allowances and budgets. */
@@ -143,17 +173,10 @@ function expectationsOf({
   return JSON.stringify([Object.entries(counts).sort(), Object.entries(allow).sort(), limits]);
 }
 
-/** `checkout` has the files of `commit`, and `directory` lies in the working tree. */
-function pathsIn(checkout: string, commit: string, directory: string): PathInBase {
+function pathsIn({ commit, root, tree: { top } }: Checkout): PathInBase {
   return (path) => {
     if (!existsSync(path)) return null;
-    const top = repositoryRoot(directory)!;
     const former = formerPath(pathInRepository(path, top), commit, top);
-    return former === null ? null : join(checkout, former);
+    return former === null ? null : join(root, former);
   };
-}
-
-/** A new `dscheck.config.ts` may replace a `dscheck.config.js`, and is then no new gate. */
-function hadConfig(commit: string, directory: string): boolean {
-  return /^dscheck\.config\./m.test(git(["ls-tree", "--name-only", commit], directory) ?? "");
 }

@@ -28,11 +28,9 @@ import {
   toolHash,
 } from "../check/load/content-hash.ts";
 import { dataFiles } from "../check/load/data-files.ts";
-import { isTla } from "../check/load/tla-files.ts";
 import { pathInside, slashed } from "../check/paths.ts";
+import { mayReadData } from "../command/revision/run-time-reads.ts";
 import { FORMATS } from "../formats.ts";
-import { tokensOf } from "../guard/lint/syntax.ts";
-import { decoded } from "../report/decoded.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { removeFile, replaceFile } from "../search/system/files.ts";
 import type { CacheDirectory } from "./cache-directory.ts";
@@ -73,13 +71,6 @@ export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
   } finally {
     bundled.dispose();
   }
-}
-
-/** A wrong "yes" only repeats a check. So any use of a name counts, as in `m["implementation"]`. */
-function mayReadData(file: string): boolean {
-  const text = decoded(readFileSync(file));
-  if (isTla(file)) return /Deserialize|CSVRe/.test(text);
-  return text.includes("implementation") && tokensOf(text).some(({ value }) => value === "implementation");
 }
 
 /** Names a file. The installed dscheck's specs have the same name in the base revision, where they are outside `root`. */

@@ -107,6 +107,7 @@ export const OUTSIDE = {
   GITHUB_STEP_SUMMARY: "",
   GITHUB_OUTPUT: "",
   GITHUB_BASE_REF: "",
+  GITHUB_EVENT_NAME: "",
 };
 
 /** What is read of a SARIF document. */

@@ -95,6 +95,7 @@ export function runAction(inputs: Readonly<Record<string, string>>, job: Job): A
           GITHUB_ACTIONS: "true",
           GITHUB_WORKSPACE: directory,
           GITHUB_BASE_REF: baseRef,
+          GITHUB_EVENT_NAME: "",
           GITHUB_STEP_SUMMARY: file("summary"),
           GITHUB_OUTPUT: file("output"),
           GITHUB_ENV: file("env"),

@@ -94,12 +94,19 @@ export interface BundledFiles {
   readonly complete: boolean;
 }
 
-/** Returns the files in a spec's bundle, plus every path that a relative import could resolve to, even if missing. */
+/**
+ * Returns the files in a spec's bundle, plus every path that a relative import could resolve to, even if missing. If
+ * the spec does not compile, returns the files that were read, and those with an error, such as a package.json.
+ */
 export async function compiledFiles(path: string, entry: string | null): Promise<BundledFiles> {
   const found = new Set([path]);
-  const relativeImports: Plugin = {
-    name: "relative-imports",
-    setup({ onResolve }) {
+  const recorder: Plugin = {
+    name: "recorder",
+    setup({ onResolve, onLoad }) {
+      onLoad({ filter: /.*/, namespace: "file" }, ({ path }) => {
+        found.add(path);
+        return undefined;
+      });
       onResolve({ filter: /^\.{1,2}\// }, ({ path, resolveDir, kind }) => {
         if (kind !== "entry-point")
           for (const file of importCandidates(resolve(resolveDir, path))) found.add(file);
@@ -111,12 +118,14 @@ export async function compiledFiles(path: string, entry: string | null): Promise
     const { metafile } = await build({
       ...buildOptions(),
       write: false,
-      plugins: [entryIs(path, entry), relativeImports, ownPackages()],
+      plugins: [entryIs(path, entry), recorder, ownPackages()],
     });
     for (const file of filesOf(metafile)) found.add(file);
     return { files: [...found], complete: true };
-  } catch {
-    // Ignore the compile error here. It is reported later, when the spec is bundled for a run.
+  } catch (error) {
+    // The compile error is reported later, when the spec is bundled for a run.
+    for (const { location } of (error as Partial<BuildFailure>).errors ?? [])
+      if (location !== null) found.add(pathOfInput(location.file));
     return { files: [...found], complete: false };
   }
 }

@@ -10,9 +10,9 @@ import { displayPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import type { Arguments } from "../../command/arguments.ts";
-import { fileAtRevision } from "../../command/git.ts";
 import { notePolicyIn, resources } from "../../command/raw-options.ts";
 import { expectKinds, reportTargets, writeTexts } from "../../command/report-files.ts";
+import { specAtRevision } from "../../command/revision/old-spec.ts";
 import { jsonText, paint, print, width } from "../../command/terminal.ts";
 import {
   type DiffInput,
@@ -60,7 +60,7 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
     pairs: limitOf(given, "max-pairs", PAIRS_MAX),
   };
   const scratch = temporaryDirectory("dscheck-diff");
-  const sources = versionSources(given, scratch);
+  const sources = await versionSources(given, scratch);
   interruptible();
   const input = await compare(given, observation, limits, sources);
   removeDirectory(scratch);
@@ -77,7 +77,7 @@ async function checkRepair(given: Arguments, json: boolean): Promise<number> {
   const isOneFile = given.specs.length === 1 && !given.values.has("base");
   const specs = isOneFile ? [given.spec!, given.spec!] : given.specs;
   const exitCode = await repairCommand(given, json, {
-    sources: versionSources({ ...given, specs }, scratch),
+    sources: await versionSources({ ...given, specs }, scratch),
     async load([older, newer], options) {
       const parameters = sidesParameters(given, await declaringSide(older), await declaringSide(newer));
       return {
@@ -90,10 +90,10 @@ async function checkRepair(given: Arguments, json: boolean): Promise<number> {
   return exitCode;
 }
 
-function versionSources(
+async function versionSources(
   { specs, values }: Arguments,
   scratch: string,
-): readonly [VersionSource, VersionSource] {
+): Promise<readonly [VersionSource, VersionSource]> {
   const base = values.get("base")?.[0];
   const [first = "", second] = specs;
   if (base === undefined) {
@@ -106,7 +106,7 @@ function versionSources(
       `--base ${base} takes the old version from git, so diff accepts only one spec file; remove ${first}`,
     );
   const newer = fileSource("new", first);
-  const { path, root } = fileAtRevision(newer.path, base, scratch);
+  const { path, root } = await specAtRevision(newer.path, base, scratch);
   const name = path.slice(root.length + 1).replaceAll("\\", "/");
   return [{ side: "old", path, name: `${base}:${name}`, root: { path: root, name: base } }, newer];
 }

@@ -84,16 +84,18 @@ on:
     branches: ["**"]
   pull_request:
     types: [opened, synchronize, reopened, labeled, unlabeled]
+  merge_group:
 
 permissions:
   contents: read
 
 jobs:
   check:
-    # Check pull requests, and pushes to the default branch.
+    # Check pull requests, the merge queue, and pushes to the default branch.
     if: github.event_name != 'push' || github.ref_name == github.event.repository.default_branch
     # A skipped job counts as passed. With the event in the name, a skipped push cannot satisfy a required check.
-    name: ${name} on \${{ github.event_name }}
+    # A merge queue waits for the same required check as a pull request.
+    name: ${name} on \${{ github.event_name == 'merge_group' && 'pull_request' || github.event_name }}
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:

@@ -1,6 +1,7 @@
 /** Finds the branches of the specs that have changed since the base, and that no check has run. */
 import { dirname, resolve } from "node:path";
-import { formerPath, git, pathInRepository, repositoryRoot } from "../../command/git.ts";
+import { git, pathInRepository, repositoryRoot } from "../../command/git.ts";
+import { formerPath } from "../../command/revision/former-path.ts";
 import type { SpecBranch } from "../../report/formats/report-input.ts";
 import type { Place } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";

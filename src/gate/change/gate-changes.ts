@@ -2,6 +2,7 @@
  * Lists how a gate differs from that of the base revision. It declares the models of both revisions, but searches
  * neither. A spec is not even loaded if all its checks are unchanged.
  */
+import { isAbsolute } from "node:path";
 import { errorData } from "../../check/error-data.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { displayPath } from "../../check/paths.ts";
@@ -35,10 +36,10 @@ export async function gateChanges(
   const changes: Change[] = [];
   for (const own of groups(pairs, ({ old, now }) => (now ?? old)!.spec)) {
     const isSame = own.every(({ now }) => now !== null && unchanged.has(now.index));
-    if (!isSame) changes.push(...(await modelChanges(own)));
+    if (!isSame) changes.push(...(await modelChanges(own, base)));
   }
   changes.push(...pairs.flatMap((pair) => checkChanges(pair, top)));
-  for (const difference of [...scenarioChanges(base, config), ...movedFiles(base)])
+  for (const difference of [...scenarioChanges(base, config), ...movedFiles(base), ...removedConfigs(base)])
     changes.push({ ...difference, within: [], location: top });
   return groups(changes, ({ within: _within, location: _location, ...same }) => JSON.stringify(same))
     .map((same) => ({ ...same[0], within: same.flatMap(({ within }) => within) }))
@@ -89,14 +90,14 @@ function inCheck({ name, at }: CiCheck, differences: readonly Difference[]): Cha
 }
 
 /** Compares the models of the checks of one spec. A spec that only one revision checks has no changes of its own. */
-async function modelChanges(pairs: readonly CheckPair[]): Promise<Change[]> {
+async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Promise<Change[]> {
   const before = pairs.flatMap(({ old }) => old ?? []);
   const after = pairs.flatMap(({ now }) => now ?? []);
   if (before.length === 0 || after.length === 0) return [];
   const top = { file: displayPath(after[0].path), line: 1, column: 1 };
   let outlines: ReadonlyMap<CiCheck, Outline>;
   try {
-    outlines = await outlinesOf([...after, ...before]);
+    outlines = new Map([...(await outlinesOf(after)), ...(await base.inBase(() => outlinesOf(before)))]);
   } catch (error) {
     const detail = `NOT COMPARED: ${errorData(error).message}`;
     return [
@@ -136,11 +137,17 @@ async function outlinesOf(checks: readonly CiCheck[]): Promise<Map<CiCheck, Outl
 }
 
 function movedFiles({ moves }: BaseConfig): Difference[] {
-  return Array.from(moves, ([former, name]) => ({
+  // An absolute path differs only because the base has its own checkout.
+  const moved = [...moves].filter(([former]) => !isAbsolute(former));
+  return moved.map(([former, name]) => ({
     kind: "file",
     name,
     change: "changed",
     detail: `moved from ${former}`,
     isWeaker: false,
   }));
+}
+
+function removedConfigs({ gone }: BaseConfig): Difference[] {
+  return gone.map((name) => ({ kind: "configuration", name, change: "removed", detail: "", isWeaker: true }));
 }

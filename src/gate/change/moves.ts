@@ -2,15 +2,22 @@
 import { resolve } from "node:path";
 import { type LoadedConfig, signatureOf } from "../load-config.ts";
 import type { CiCheck } from "../recorded-check.ts";
+import type { InBase } from "./base-config.ts";
 
 /** Returns the path that a file of the working tree has in the checkout of the base; null if the base lacks it. */
 export type PathInBase = (path: string) => string | null;
 
 /** The names in this configuration are those of the working tree. Its paths still lead into the checkout of the base. */
-export interface BaseConfig extends LoadedConfig {
+export interface RenamedConfig extends LoadedConfig {
   /** The present name of each moved file, by its former name. */
   readonly moves: ReadonlyMap<string, string>;
   readonly pathInBase: PathInBase;
+}
+
+export interface BaseConfig extends RenamedConfig {
+  /** The other configurations of the base that no longer exist. */
+  readonly gone: readonly string[];
+  readonly inBase: InBase;
 }
 
 const FILE_FIELDS = ["spec", "config", "refines", "map"] as const;
@@ -19,7 +26,7 @@ export function withPresentNames(
   base: LoadedConfig,
   config: LoadedConfig,
   pathInBase: PathInBase,
-): BaseConfig {
+): RenamedConfig {
   const [before, after] = [pathsByName(base), pathsByName(config)];
   const gone = [...before].filter(([name]) => !after.has(name));
   const moves = new Map<string, string>();

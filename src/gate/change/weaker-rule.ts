@@ -1,17 +1,12 @@
-/** Decides whether a weaker gate fails the run. Labels come from GitHub's file of the event, so no shell ever reads one. */
-import { readFileSync } from "node:fs";
+/** Decides whether a weaker gate fails the run. */
 import { wrongOption } from "../../check/errors.ts";
 import type { Arguments } from "../../command/arguments.ts";
-import { attempt } from "../../command/files.ts";
+import { labelsIn } from "./github-event.ts";
 
 export interface WeakerRule {
   readonly fails: boolean;
   /** The label with which a pull request may weaken the gate; null if no label decides. */
   readonly label: string | null;
-}
-
-interface GithubEvent {
-  readonly pull_request?: { readonly labels?: readonly { readonly name: string }[] };
 }
 
 export function weakerRuleOf({ flags, values }: Arguments, environment: NodeJS.ProcessEnv): WeakerRule {
@@ -24,13 +19,7 @@ export function weakerRuleOf({ flags, values }: Arguments, environment: NodeJS.P
   if (label.trim() === "") throw wrongOption("--weaker-label needs the name of a label");
   const file = environment.GITHUB_EVENT_PATH;
   if (!file) throw wrongOption("--weaker-label works only in GitHub Actions; use --fail-on-weaker elsewhere");
-  const labels = attempt(`cannot read the labels of the pull request from ${file}`, () => labelsIn(file));
+  const labels = labelsIn(file);
   if (labels === null) return { fails: false, label: null };
   return { fails: !labels.includes(label.toLowerCase()), label };
-}
-
-/** Returns the labels in lower case, because GitHub ignores their case; null if the event has no pull request. */
-function labelsIn(file: string): string[] | null {
-  const { pull_request: request } = JSON.parse(readFileSync(file, "utf8")) as GithubEvent;
-  return request === undefined ? null : (request.labels ?? []).map(({ name }) => name.toLowerCase());
 }

@@ -1,0 +1,42 @@
+/**
+ * Finds the configurations that a change has removed.
+ *
+ * The rule: a configuration that the base had and that is now gone weakens the gate, unless dscheck has found where it
+ * moved. This holds for every project of the repository, because the gate of a removed project no longer runs.
+ */
+import { readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { orElse } from "../../check/errors.ts";
+import { isScript } from "../../check/load/spec-path.ts";
+import { gitOutput, pathInRepository } from "../../command/git.ts";
+import type { Checkout } from "../../command/revision/checkout.ts";
+import { deletedSince, formerPath } from "../../command/revision/former-path.ts";
+import { recordsOf } from "../../command/revision/repository.ts";
+
+const IMPORTS_DEFINE_CONFIG = /^import\s*\{[^}]*\bdefineConfig\b[^}]*\}\s*from\s*["']dscheck["']/m;
+
+/** Returns their paths, relative to the repository's root. `running` is the configuration of this run. */
+export function goneConfigs({ commit, tree: { top }, root }: Checkout, running: string): string[] {
+  const configsIn = (folder: string, names: readonly string[]): string[] =>
+    names.filter((name) => isConfig(join(folder, name), running));
+  const deleted = configsIn(root, deletedSince(commit, top));
+  if (deleted.length === 0) return [];
+  const present = [pathInRepository(running, top), ...configsIn(top, addedSince(commit, top))];
+  const moved = new Set(present.map((name) => formerPath(name, commit, top)));
+  return deleted.filter((name) => !moved.has(name));
+}
+
+/** In a partial clone the text may be unknown, so the name suffices. */
+function isConfig(file: string, running: string): boolean {
+  if (!isScript(file)) return false;
+  if (basename(file).startsWith("dscheck.config.") || basename(file) === basename(running)) return true;
+  return IMPORTS_DEFINE_CONFIG.test(orElse(() => readFileSync(file, "utf8"), ""));
+}
+
+/** Includes the files that are not staged yet. */
+function addedSince(commit: string, top: string): string[] {
+  return [
+    ["diff-index", "-z", "--cached", "--diff-filter=A", "--name-only", commit, "--"],
+    ["ls-files", "-z", "--others", "--exclude-standard"],
+  ].flatMap((words) => recordsOf(gitOutput(words, top)));
+}
