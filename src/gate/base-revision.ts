@@ -108,7 +108,7 @@ export async function readBase(
       dispose();
       const isNew = `${pathInRepository(config.file, top)} does not exist in ${revision}`;
       if (gone.length === 0) return { ...unknown(isNew), hasNoGate: true };
-      return unknown(`${isNew}, and it may replace ${listed(gone)}, which this change removes`);
+      return unknown(`${isNew}, and it may replace ${listed(gone)}`);
     }
     const loaded = await loadBase(checkout, file, config);
     warnOfGenerated(loaded, top, warn);
@@ -117,7 +117,7 @@ export async function readBase(
       revision,
       commit: found.slice(0, 10),
       checks: loaded.config.checks,
-      config: { ...renamed, gone, inBase: loaded.inBase },
+      config: { ...renamed, gone, workingDirectory: loaded.directory, inBase: loaded.inBase },
       ...comparisons(renamed.checks, loaded),
       dispose,
     };

@@ -109,5 +109,12 @@ test("the gate's workflow has no schedule, and runs again when a label changes",
   expect(parse(workflowText(project("."))).on).toEqual({
     push: { branches: ["**"] },
     pull_request: { types: ["opened", "synchronize", "reopened", "labeled", "unlabeled"] },
+    merge_group: null,
   });
+});
+
+test("a merge queue gets the check of a pull request, and a push gets another one", () => {
+  expect(parse(workflowText(project("."))).jobs.check.name).toMatch(
+    /^dscheck on \$\{\{ github.event_name == 'merge_group' && 'pull_request' \|\| github.event_name }}$/,
+  );
 });

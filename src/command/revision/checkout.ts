@@ -8,8 +8,8 @@
  * `prepare` enforces the rule. It asks the bundler for the files of a program, and completes the checkout until all of
  * them lie inside it. If that is impossible, it throws, so a program is never compared with itself.
  */
-import { existsSync, readlinkSync } from "node:fs";
-import { dirname, isAbsolute, join, resolve } from "node:path";
+import { existsSync, readFileSync, readlinkSync } from "node:fs";
+import { basename, dirname, isAbsolute, join, resolve } from "node:path";
 import { orElse, wrongOption } from "../../check/errors.ts";
 import { bundledFiles } from "../../check/load/bundle-spec.ts";
 import type { TlaFiles } from "../../check/load/tla-files.ts";
@@ -38,7 +38,7 @@ export class Checkout {
     this.tree = workingTreeAt(top);
     this.#mirror = new Mirror(join(directory, "base"), top);
     this.root = this.#mirror.imageOf(top);
-    this.#files = new TrackedFiles(commit, this.tree, this.#mirror, directory);
+    this.#files = new TrackedFiles(commit, this.tree, this.#mirror);
     const { links, deferred } = this.#files;
     // These decide where an import leads.
     this.#files.tryToLoad(this.#unskipped([...links, ...deferred.filter(isManifest)]));
@@ -46,18 +46,21 @@ export class Checkout {
     this.#mirror.makeFolder(top);
     for (const path of this.tree.untracked) this.#mirror.borrow(path);
     this.#redirectLinks();
+    this.#copyInTsconfigs();
     for (const [now, before] of this.#packages.moves()) this.#moveUntracked(now, before);
     this.#packages.offerIn(directory);
     this.#packages.redirect();
   }
 
-  /** Returns the place of a path in the checkout. A path that is already there stays as it is. */
+  /** Whether the revision has a file. `name` is relative to the root. */
+  tracks(name: string): boolean {
+    return this.#files.paths.has(join(this.tree.top, name));
+  }
+
+  /** Returns the place in the checkout for a path of the working tree. Any other path stays as it is. */
   placeOf(path: string): string {
-    if (this.#mirror.originalOf(path) !== null) return path;
-    const real = orElse(() => realPath(path), path);
-    const original = pathInside(this.tree.top, path) === null ? real : path;
-    this.#mirror.borrowOutside(original);
-    return this.#mirror.imageOf(original);
+    const isInTree = this.#mirror.originalOf(path) === null && pathInside(this.tree.top, path) !== null;
+    return isInTree ? this.#mirror.imageOf(path) : path;
   }
 
   /** Returns the place of a folder in the checkout, and makes it if the revision lacks it. */
@@ -91,7 +94,7 @@ export class Checkout {
 
   /**
    * Completes the checkout for the spec or configuration at `path`, or throws a UserError. Returns the files of the
-   * program that the revision does not have in that place, such as installed packages.
+   * program that the revision does not have, such as installed packages.
    */
   async prepare(path: string, files: TlaFiles = {}): Promise<string[]> {
     for (const folder of files.library ?? []) this.#complete(folder);
@@ -129,7 +132,7 @@ export class Checkout {
       throw wrongOption(
         `the old version imports ${displayPath(real)} from the working tree; import it by a relative path, or by the name of its package`,
       );
-    const original = this.#originalOf(real)!;
+    const original = this.#packages.beforeCopying(this.#originalOf(real)!);
     return this.#files.paths.has(original) ? null : original;
   }
 
@@ -158,6 +161,16 @@ export class Checkout {
       const target = resolve(dirname(link), written);
       const leavesTree = isAbsolute(written) || pathInside(this.tree.top, target) === null;
       if (leavesTree && this.#mirror.originalOf(target) === null) this.#mirror.link(link, target);
+    }
+  }
+
+  /** A tsconfig may extend a generated one, whose `paths` would otherwise lead into the working tree. */
+  #copyInTsconfigs(): void {
+    for (const path of this.#files.paths) {
+      if (!/^[jt]sconfig.*\.json$/.test(basename(path))) continue;
+      const text = orElse(() => readFileSync(this.#mirror.imageOf(path), "utf8"), "");
+      for (const [, name] of text.matchAll(/"(\.\.?\/[^"]*\.json)"/g))
+        this.#mirror.copyIn(resolve(dirname(path), name));
     }
   }
 

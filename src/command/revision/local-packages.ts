@@ -28,7 +28,8 @@ export class LocalPackages {
   readonly #files: TrackedFiles;
   readonly #before: Packages;
   readonly #now: Packages;
-  readonly #replacedCopies = new Set<string>();
+  /** The former folder of the source of each copy. */
+  readonly #replacedCopies = new Map<string, string>();
 
   constructor(mirror: Mirror, tree: WorkingTree, files: TrackedFiles) {
     this.#mirror = mirror;
@@ -60,6 +61,12 @@ export class LocalPackages {
   redirect(): void {
     const { newPackages } = this.#mirror;
     while (newPackages.length > 0) this.#redirectEntry(newPackages.shift()!);
+  }
+
+  /** Returns the path from which a package manager has copied a file. Any other path stays as it is. */
+  beforeCopying(path: string): string {
+    const copy = ancestorsOf(path).find((folder) => this.#replacedCopies.has(folder));
+    return copy === undefined ? path : join(this.#replacedCopies.get(copy)!, relative(copy, path));
   }
 
   #redirectEntry(entry: string): void {
@@ -109,10 +116,11 @@ export class LocalPackages {
 
   /** The copy stays in its place, because its own dependencies are installed for that place. */
   #replaceCopy(copy: string, source: string): void {
-    this.#replacedCopies.add(copy);
+    const former = this.#formerFolder(source);
+    this.#replacedCopies.set(copy, former);
     this.#mirror.copyIn(copy);
     for (const [, inside] of filesBelow(source, this.#tree.tracked)) this.#mirror.vacate(join(copy, inside));
-    for (const [path, inside] of filesBelow(this.#formerFolder(source), this.#files.paths))
+    for (const [path, inside] of filesBelow(former, this.#files.paths))
       this.#files.copy(path, join(copy, inside));
   }
 }

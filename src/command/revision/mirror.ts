@@ -142,7 +142,8 @@ export function makeLink(link: string, target: string, original: string): void {
   // Without a privilege, Windows makes links only to folders.
   const isCopied = process.platform === "win32" && isFile(original);
   if (!isCopied) symlinkSync(target, link, "junction");
-  else if (isFile(target)) copyFileSync(target, link);
+  // Another program may have locked the file. If an import needs it, the bundler reports that it is missing.
+  else orElse(() => copyFileSync(target, link), undefined);
 }
 
 export function isFile(path: string): boolean {

@@ -5,7 +5,6 @@
  * A file is *deferred* if git might have to download it: a partial clone lacks it, it has a filter such as Git LFS, or
  * its submodule lacks the commit. Until `load` is called for it, its image is a placeholder that no language can parse.
  */
-import { randomUUID } from "node:crypto";
 import { copyFileSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { EXIT, orElse, UserError } from "../../check/errors.ts";
@@ -42,12 +41,10 @@ export class TrackedFiles {
   readonly #copies = new Map<string, string>();
   readonly #mirror: Mirror;
   readonly #tree: WorkingTree;
-  readonly #scratch: string;
 
-  constructor(commit: string, tree: WorkingTree, mirror: Mirror, scratch: string) {
+  constructor(commit: string, tree: WorkingTree, mirror: Mirror) {
     this.#mirror = mirror;
     this.#tree = tree;
-    this.#scratch = scratch;
     this.#writeCommit(commit, tree.top, gitOutput(["rev-parse", "--absolute-git-dir"], tree.top).trim());
   }
 
@@ -80,7 +77,7 @@ export class TrackedFiles {
   }
 
   #writeCommit(commit: string, folder: string, repository: string): void {
-    const git = this.#gitFor(folder, repository);
+    const git = this.#gitFor(commit, folder, repository);
     const entries = entriesOfTree(git(["ls-tree", "-r", "-z", commit]));
     const missing = git(["rev-list", "--objects", "--quiet", "--missing=print", `${commit}^{tree}`]);
     const remote = new Set(missing.match(/(?<=^\?)\w+/gm));
@@ -118,11 +115,15 @@ export class TrackedFiles {
   }
 
   /** Git's working tree is the image of `folder`. */
-  #gitFor(folder: string, repository: string): Git {
+  #gitFor(commit: string, folder: string, repository: string): Git {
     const image = this.#mirror.imageOf(folder);
-    mkdirSync(image, { recursive: true });
-    const index = join(this.#scratch, `index-${randomUUID()}`);
+    const index = join(image, ".git", "index");
+    mkdirSync(dirname(index), { recursive: true });
     const environment = { GIT_DIR: repository, GIT_WORK_TREE: image, GIT_INDEX_FILE: index };
+    // A configuration may run git, for example to list its specs. These files make the image a linked worktree.
+    const common = gitOutput(["rev-parse", "--git-common-dir"], image, { environment }).trim();
+    writeFileSync(join(image, ".git", "commondir"), `${resolve(image, common)}\n`);
+    writeFileSync(join(image, ".git", "HEAD"), `${commit}\n`);
     const options = SETTINGS.flatMap((setting) => ["-c", setting]);
     return (words, input = "") => {
       // A remote may have a path that is relative to the real working tree.

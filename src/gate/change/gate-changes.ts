@@ -11,6 +11,7 @@ import { groups } from "../../util/maps.ts";
 import type { LoadedConfig } from "../load-config.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import type { Change, Difference, Outline } from "./change.ts";
+import { dataChanges } from "./data-changes.ts";
 import type { BaseConfig } from "./moves.ts";
 import { optionChanges } from "./option-changes.ts";
 import { scenarioChanges } from "./scenario-changes.ts";
@@ -108,6 +109,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
     checks.flatMap((one) => outlines.get(one)!.declarations),
   );
   const declared = declarationChanges(olds, news);
+  const data = await dataChanges(before[0], after[0], base);
   const reported = declared.flatMap(({ kind, change, name }) =>
     kind === "property" && change !== "changed" ? name : [],
   );
@@ -118,6 +120,7 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
   });
   return [
     ...declared.map((one) => ({ ...one, within: [top.file], location: one.location ?? top })),
+    ...data.map((one) => ({ ...one, within: [top.file], location: top })),
     ...ofChecks,
   ];
 }

@@ -5,9 +5,10 @@
  * moved. This holds for every project of the repository, because the gate of a removed project no longer runs.
  */
 import { readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, posix } from "node:path";
 import { orElse } from "../../check/errors.ts";
 import { isScript } from "../../check/load/spec-path.ts";
+import { namesIn } from "../../command/files.ts";
 import { gitOutput, pathInRepository } from "../../command/git.ts";
 import type { Checkout } from "../../command/revision/checkout.ts";
 import { deletedSince, formerPath } from "../../command/revision/former-path.ts";
@@ -16,20 +17,36 @@ import { recordsOf } from "../../command/revision/repository.ts";
 const IMPORTS_DEFINE_CONFIG = /^import\s*\{[^}]*\bdefineConfig\b[^}]*\}\s*from\s*["']dscheck["']/m;
 
 /** Returns their paths, relative to the repository's root. `running` is the configuration of this run. */
-export function goneConfigs({ commit, tree: { top }, root }: Checkout, running: string): string[] {
+export function goneConfigs(checkout: Checkout, running: string): string[] {
+  const { commit, root } = checkout;
+  const { top } = checkout.tree;
   const configsIn = (folder: string, names: readonly string[]): string[] =>
     names.filter((name) => isConfig(join(folder, name), running));
-  const deleted = configsIn(root, deletedSince(commit, top));
-  if (deleted.length === 0) return [];
-  const present = [pathInRepository(running, top), ...configsIn(top, addedSince(commit, top))];
+  const own = pathInRepository(running, top);
+  const lost = new Set([...configsIn(root, deletedSince(commit, top)), ...hiddenBy(own, checkout)]);
+  if (lost.size === 0) return [];
+  const present = [own, ...configsIn(top, addedSince(commit, top))];
   const moved = new Set(present.map((name) => formerPath(name, commit, top)));
-  return deleted.filter((name) => !moved.has(name));
+  return [...lost].filter((name) => !moved.has(name));
+}
+
+/** A new `dscheck.config.ts` takes the place of a `dscheck.config.js` beside it, even if that file stays. */
+function hiddenBy(config: string, checkout: Checkout): string[] {
+  if (checkout.tracks(config)) return [];
+  const folder = posix.dirname(config);
+  return namesIn(join(checkout.root, folder))
+    .map((name) => posix.join(folder, name))
+    .filter((name) => hasDefaultName(name) && checkout.tracks(name));
+}
+
+function hasDefaultName(file: string): boolean {
+  return /^dscheck\.config\.m?[jt]s$/.test(basename(file));
 }
 
 /** In a partial clone the text may be unknown, so the name suffices. */
 function isConfig(file: string, running: string): boolean {
   if (!isScript(file)) return false;
-  if (basename(file).startsWith("dscheck.config.") || basename(file) === basename(running)) return true;
+  if (hasDefaultName(file) || basename(file) === basename(running)) return true;
   return IMPORTS_DEFINE_CONFIG.test(orElse(() => readFileSync(file, "utf8"), ""));
 }
 

@@ -1,10 +1,12 @@
 /** How dscheck reads real git repositories: moved files, shallow clones, and the variables of hooks. */
-import { existsSync, mkdirSync, readFileSync, renameSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, renameSync } from "node:fs";
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { locationOf } from "../../../src/cli/init/location.ts";
-import { commitNamed, fileAtRevision, formerPath, git } from "../../../src/command/git.ts";
+import { commitNamed, git } from "../../../src/command/git.ts";
+import { formerPath } from "../../../src/command/revision/former-path.ts";
+import { specAtRevision } from "../../../src/command/revision/old-spec.ts";
 import { mergeBaseWith } from "../../../src/gate/change/merge-base.ts";
 import { NO_GIT } from "../../support/platform.ts";
 import { Scratch } from "../binary.ts";
@@ -57,12 +59,12 @@ test("a copy is a new file", () => {
   expect(formerPath("counter.ts", "HEAD", repository.directory)).toBeNull();
 });
 
-test("the checkout of a moved project has its packages", () => {
-  repository.git("mv", "specs", "models");
-  repository.write("models/node_modules/a.js", "");
-  const { path } = fileAtRevision(at("models/counter.ts"), "HEAD", scratch.directory);
-  expect(readFileSync(path, "utf8")).toBe(GOOD);
-  expect(existsSync(join(dirname(path), "node_modules/a.js"))).toBe(true);
+test("a project that moves with a similar one is recognized by its folder", () => {
+  for (const folder of ["a", "b"]) repository.write(`${folder}/counter.ts`, GOOD);
+  repository.commit("two projects");
+  repository.git("rm", "-r", "a", "b");
+  repository.write("services/b/counter.ts", GOOD);
+  expect(formerPath("services/b/counter.ts", "HEAD", repository.directory)).toBe("b/counter.ts");
 });
 
 test("a shallow clone gives the true merge base, or none", () => {
@@ -98,12 +100,13 @@ test("a merge of the base is compared with that base, before its commit and at d
   expect(mergeBaseWith(commit, shallowClone(1))).toEqual({ kind: "found", commit });
 });
 
-test("the variables of a hook do not move the root of the repository", () => {
+test("the variables of a hook do not move the root of the repository", async () => {
   const plain = locationOf(at("specs"));
   vi.stubEnv("GIT_DIR", at(".git"));
   vi.stubEnv("GIT_WORK_TREE", ".");
   expect(locationOf(at("specs"))).toEqual(plain);
-  expect(fileAtRevision(at("specs/counter.ts"), "HEAD", scratch.directory).path).toContain("specs");
+  const { path } = await specAtRevision(at("specs/counter.ts"), "HEAD", scratch.directory);
+  expect(path).toContain("specs");
 });
 
 test("a repository apart from its working tree is found by its variables", () => {
@@ -114,11 +117,9 @@ test("a repository apart from its working tree is found by its variables", () =>
   expect(git(["rev-parse", "--show-prefix"], at("specs"))).toBe("specs/");
 });
 
-test("a worktree inside the main one lends its checkout the packages of the main one", () => {
+test("a worktree inside the main one uses the packages of the main one", async () => {
   repository.write("node_modules/a.js", "");
   repository.git("worktree", "add", "trees/work");
-  const directory = join(scratch.directory, "checkout");
-  mkdirSync(directory);
-  fileAtRevision(at("trees/work/specs/counter.ts"), "HEAD", directory);
-  expect(existsSync(join(directory, "node_modules/a.js"))).toBe(true);
+  const { root } = await specAtRevision(at("trees/work/specs/counter.ts"), "HEAD", scratch.directory);
+  expect(existsSync(join(root, "../../node_modules/a.js"))).toBe(true);
 });
