@@ -27,7 +27,7 @@ function run(words: readonly string[], settings = {}) {
 }
 
 describe.skipIf(NO_SHELL_SCRIPTS)(".ci/run", () => {
-  test("the shards of the workflow each install, and together run every other command once", () => {
+  test("the shards of the workflow each install, and together run every other command of both tiers once", () => {
     const { strategy, steps } = parse(textOf(".github/workflows/ci.yml")).jobs.test;
     expect(Object.keys(strategy.matrix)).toEqual(["node", "shard"]);
     expect(steps.at(-1)).toEqual({ run: `.ci/run \${{ matrix.shard }}` });
@@ -39,7 +39,7 @@ describe.skipIf(NO_SHELL_SCRIPTS)(".ci/run", () => {
     const shards: string[] = strategy.matrix.shard;
     const slow = shards.filter((shard) => shard.startsWith("slow-"));
     expect(slow.length).toBeGreaterThan(1);
-    const expected = afterInstalling().flatMap((command) =>
+    const expected = afterInstalling("all").flatMap((command) =>
       command.includes("test:slow")
         ? slow.map((_, at) => `${command} --shard=${at + 1}/${slow.length}`)
         : command,
@@ -47,7 +47,32 @@ describe.skipIf(NO_SHELL_SCRIPTS)(".ci/run", () => {
     expect(shards.flatMap((shard) => afterInstalling(shard))).toEqual(expected);
   });
 
-  test.each([[[]], [["quick"]]])("with %j it ends at the first command that fails", (words) => {
+  test("the short tier filters only the slow tests and the smoke tests, and always runs the same commands", () => {
+    expect(run([]).commands).toEqual([
+      "npm ci",
+      "npm test",
+      "npm run --silent lint",
+      "chromium ",
+      "side-by-side npm run docs npm run types .ci/linters npm run test:browser -- --tags-filter=!costly",
+      "npm run --silent test:slow -- --tags-filter=!costly",
+      "node --single-threaded-gc test/specs/suite-sample.js --smoke",
+    ]);
+  });
+
+  test("both tiers together filter nothing", () => {
+    expect(run(["all"]).commands.join("\n")).not.toMatch(/tags-filter|smoke/);
+  });
+
+  test("keeps the time of each step in a file, also after a failure", () => {
+    run([], { FAILING: "run --silent lint" });
+    const times = readFileSync(join(scratch.directory, ".vitest/times.txt"), "utf8");
+    expect(times.match(/(?<=^ +\d+ s {2}== ).*/gm)?.slice(1)).toEqual([
+      "npm ci && npm test",
+      "formatting and lint: npm run lint",
+    ]);
+  });
+
+  test.each([[[]], [["all"]], [["quick"]]])("with %j it ends at the first command that fails", (words) => {
     expect(run(words, { FAILING: "test" })).toMatchObject({ status: 1, commands: ["npm ci", "npm test"] });
   });
 

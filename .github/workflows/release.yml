@@ -12,7 +12,7 @@ jobs:
   # All code of others, such as that of packages and tests, runs here and in the next job, without the right to publish.
   pack:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
       - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
@@ -20,7 +20,7 @@ jobs:
           node-version: "24"
           package-manager-cache: false
       - run: .ci/released "$GITHUB_REF_NAME"
-      - run: .ci/run
+      - run: .ci/run all
       # By "published" a dscheck knows that a registry has it; the registry compares the repository with this one.
       - run: |
           npm pkg set published=true --json

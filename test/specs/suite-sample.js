@@ -1,8 +1,9 @@
 /**
  * A sample of `dscheck suite`, for .ci/run; `.ci/full suite` runs all rows. It leaves out rows with many states. Of the
  * others it has a row for every sixth pair of a spec and an expected outcome, and all rows
- * whose numbers come from a publication, TLC or a formula.
+ * whose numbers come from a publication, TLC or a formula. With --smoke, it runs only every tenth row of that sample.
  */
+import { parseArgs } from "node:util";
 import { processorCount } from "../../dist/check/system/processors.js";
 import { allRows, runRows } from "./suite-rows.js";
 
@@ -15,7 +16,9 @@ const small = (await allRows()).filter(
 const kindOf = ({ spec, expect = "holds" }) => `${spec} ${expect}`;
 const isFirstOfKind = (row) => row === small.find((other) => kindOf(other) === kindOf(row));
 const sample = small.filter(isFirstOfKind).filter((_, at) => at % 6 === 0);
-const rows = small.filter((row) => INDEPENDENT.includes(row.origin) || sample.includes(row));
+const chosen = small.filter((row) => INDEPENDENT.includes(row.origin) || sample.includes(row));
+const { smoke } = parseArgs({ options: { smoke: { type: "boolean" } } }).values;
+const rows = smoke ? chosen.filter((_, at) => at % 10 === 0) : chosen;
 
 const doAllMatch = await runRows(rows, { resources: { workers: "1" }, together: processorCount() });
 if (rows.length === 0 || !doAllMatch) process.exitCode = 1;

@@ -1,20 +1,28 @@
 /**
  * A plugin for vitest that gives .ci/run the time of each test file, including its imports and hooks. When a file ends,
- * the plugin prints one line, and appends it to the file that DSCHECK_TEST_TIMES names. So a stopped run has times too.
+ * the plugin prints one line. It appends that line, and one for each test that ran, to the file that DSCHECK_TEST_TIMES
+ * names. So a stopped run has times too.
  */
 import { appendFileSync } from "node:fs";
 import { relative } from "node:path";
 import type { Plugin } from "vitest/config";
 import type { Reporter } from "vitest/node";
 
+function lineOf(milliseconds: number, name: string): string {
+  return `${(milliseconds / 1000).toFixed(1).padStart(7)} s  ${name.replaceAll(/\s+/g, " ")}\n`;
+}
+
 function reporterTo(log: string): Reporter {
   return {
     onTestModuleEnd(file) {
       const { setupDuration, collectDuration, duration } = file.diagnostic();
-      const seconds = (setupDuration + collectDuration + duration) / 1000;
-      const line = `${seconds.toFixed(1).padStart(7)} s  ${relative(process.cwd(), file.moduleId)}\n`;
-      process.stdout.write(line);
-      appendFileSync(log, line);
+      const name = relative(process.cwd(), file.moduleId);
+      const ofFile = lineOf(setupDuration + collectDuration + duration, name);
+      const ofTests = [...file.children.allTests()]
+        .filter((test) => test.result().state !== "skipped")
+        .map((test) => lineOf(test.diagnostic()?.duration ?? 0, `${name} > ${test.fullName}`));
+      process.stdout.write(ofFile);
+      appendFileSync(log, ofFile + ofTests.join(""));
     },
   };
 }

@@ -15,6 +15,7 @@ export function testConfig(test: TestUserConfig): ViteUserConfig {
     plugins: [plainExports, fileTimes, resume],
     resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
     test: {
+      tags: [{ name: "costly", description: "runs in .ci/run all, but not in .ci/run" }],
       // Otherwise each use of a name from immutable goes through a Proxy.
       deps: { interopDefault: false },
       setupFiles: [test.isolate === false ? "test/support/sharing/next-file.ts" : "test/support/patches.ts"],
