@@ -21,7 +21,7 @@ import { codeHash, environmentHashes, hashOf } from "../check/load/content-hash.
 import { checkOptions } from "../check/options/options.ts";
 import { displayPath } from "../check/paths.ts";
 import { type PresentSpec, presentSpec } from "../check/upgrade/evidence.ts";
-import { withRevisions } from "../check/upgrade/revisions.ts";
+import { withPresentPackage } from "../check/upgrade/revisions.ts";
 import { copyCheckpoint, whyOutdated } from "../check/upgrade/upgrade.ts";
 import { attempt } from "../command/files.ts";
 import { git } from "../command/git.ts";
@@ -95,11 +95,11 @@ export class CiCheckpoints {
     const now = await this.#presentSpec(check, resources);
     if (now === null) return null;
     const name = this.#nameOf(check, now.about);
-    await this.#settleOthers(check, now.about, name);
+    await this.#settleOthers(check, now, name);
     const named = join(this.#root, name);
     const release = this.#lock(check, named);
     if (release === null) return null;
-    this.#removeUnusable(check, ownDirectory(named), now.about);
+    this.#removeUnusable(check, ownDirectory(named), now);
     const directory = ownDirectory(named);
     if (isEmpty(directory)) this.#upgrade(check, directory, now);
     return {
@@ -125,8 +125,8 @@ export class CiCheckpoints {
     return now.about.readers.length > 0 ? null : now;
   }
 
-  #removeUnusable(check: CiCheck, directory: string, about: SearchedSpec): void {
-    const why = whyNot(directory, about);
+  #removeUnusable(check: CiCheck, directory: string, now: PresentSpec): void {
+    const why = whyNot(directory, now);
     if (why === null) return;
     this.#warn(restartMessage(check, directory, why));
     removeCheckpoint(directory);
@@ -176,13 +176,13 @@ export class CiCheckpoints {
    * Another build of dscheck may have stored the current search under a different name. Such a directory is not
    * removed, but renamed to `own`.
    */
-  async #settleOthers(check: CiCheck, about: SearchedSpec, own: string): Promise<void> {
+  async #settleOthers(check: CiCheck, now: PresentSpec, own: string): Promise<void> {
     const others = this.#names(this.#startOf(check)).filter((name) => name !== own);
     if (others.length === 0) return;
     const ofBase = await this.#nameOfBase(check);
     for (const name of others.filter((name) => name !== ofBase)) {
       const directory = ownDirectory(join(this.#root, name));
-      const why = whyNot(directory, about);
+      const why = whyNot(directory, now);
       if (why !== null || isEmpty(directory) || !this.#rename(name, own))
         this.#remove(name, restartMessage(check, directory, why ?? "is a duplicate"));
     }
@@ -256,12 +256,12 @@ function isEmpty(directory: string): boolean {
 }
 
 /** Returns why a checkpoint cannot be resumed, such as "is damaged"; null if it can, or if there is none. */
-function whyNot(directory: string, about: SearchedSpec): string | null {
+function whyNot(directory: string, now: PresentSpec): string | null {
   try {
     const manifest = readManifest(directory);
     if (manifest === null) return null;
     const found = { place: directory, manifest, about: aboutIn(directory, manifest) };
-    const why = differenceFrom(withRevisions(found, about).about, about)?.[0];
+    const why = differenceFrom(withPresentPackage(found, now).about, now.about)?.[0];
     return why ?? (damageIn(directory, manifest) === null ? null : "is damaged");
   } catch {
     return "cannot be read";
@@ -277,7 +277,7 @@ function takeOver(check: CiCheck, directory: string, own: string, today: Present
     // The search keeps the model of its release. But pinned counts are those of today's model.
     const now =
       Object.keys(check.counts ?? {}).length === 0 ? { ...today, about: { ...today.about, begunIn } } : today;
-    const why = whyOutdated(found, now) ?? whyNot(directory, now.about);
+    const why = whyOutdated(found, now) ?? whyNot(directory, now);
     if (why === null) copyCheckpoint(own, found, now.about);
     return why;
   } catch {

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { differenceFrom, type SearchedSpec } from "../check/checkpoints/same-spec.ts";
 import { correctionsSince } from "../check/upgrade/corrections.ts";
 import { evidenceFrom, type PresentSpec } from "../check/upgrade/evidence.ts";
-import { withRevisions } from "../check/upgrade/revisions.ts";
+import { withPresentPackage } from "../check/upgrade/revisions.ts";
 import { STATS } from "../engine/store/memory.ts";
 import { ENGINE, FORMATS } from "../formats.ts";
 import type { Observation } from "../spec/notes.ts";
@@ -45,7 +45,7 @@ export function ofOtherBuild({ about }: Committed, why: string): Obstacle {
 
 /** Returns null if the commit allows a resume. The search must also pass data-check.ts and repetition.ts. */
 export function obstacleTo(committed: Committed, now: PresentSearch): Obstacle | null {
-  const { about, progressed, format = 1, schema = now.schema } = withRevisions(committed, now.about);
+  const { about, progressed, format = 1, schema = now.schema } = withPresentPackage(committed, now);
   if (format > FORMATS.spark || about.engine > ENGINE)
     return ofOtherBuild(committed, "which is newer than this one");
   if (!(about.engine >= ENGINE_MIN))

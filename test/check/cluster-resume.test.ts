@@ -16,7 +16,7 @@ const [before, stored] = [4, 5].map((depth): Committed => {
 const { about, progressed } = stored;
 const model = raft.instantiate({ nodes: 3, values: 1, maxElections: 2, maxRestarts: 0 });
 const schema = coordinatorOf(model, DEFAULTS, reserveTables(model, 2 ** 28)).schema();
-const now = { about: { ...about, tool: "other", engine: ENGINE }, inputs: [], code: "", schema };
+const now = { about: { ...about, tool: "other", engine: ENGINE }, inputs: [], links: [], code: "", schema };
 
 test("a search resumes unless a correction may affect its spec", () => {
   expect(obstacleTo(stored, now)).toBeNull();

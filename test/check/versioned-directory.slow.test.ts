@@ -3,7 +3,6 @@ import { spawnSync } from "node:child_process";
 import { renameSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { pathAfterUpgrade, resumedSpecPath } from "../../src/check/versioned-paths.ts";
 import { cleanEnvironment, ROOT, Scratch } from "../cli/binary.ts";
 import { install } from "../support/install.mjs";
 
@@ -41,13 +40,4 @@ test("a file that neither version has is reported with the given path", () => {
   expect(run("2.0.0", fileOf("1.0.0", "specs/absent.ts")).stderr).toContain(
     "dscheck@1.0.0/node_modules/dscheck/specs/absent.ts: there is no such file",
   );
-});
-
-test("while the old version still exists, only its own checkpoints move to the new spec", () => {
-  const old = "node_modules/.pnpm/dscheck@file+dscheck.tgz/node_modules/dscheck";
-  scratch.write(`${old}/package.json`, '{ "version": "0.7.0" }');
-  const path = scratch.write(`${old}/${SPEC}`, "");
-  expect(resumedSpecPath(path, "0.7.0")).toBe(join(ROOT, SPEC));
-  expect(resumedSpecPath(path, "0.6.0")).toBe(path);
-  expect(pathAfterUpgrade(path)).toBe(path);
 });

@@ -47,6 +47,16 @@ test("a checkpoint keeps its model through two resumes", () => {
   expect(reportOf("resume", "kept")).toMatchObject(FINISHED);
 });
 
+test("a checkpoint of an installed release continues in a clone", () => {
+  cpSync(join(STORED, "kept"), join(scratch.directory, "for-clone"), { recursive: true });
+  const { stderr } = dscheck(
+    ["resume", "for-clone", "--max-states", "500", "--workers", "1"],
+    scratch.directory,
+  );
+  expect(stderr).toContain("the search continues");
+  expect(stderr).not.toContain("restarts");
+});
+
 test("a directory of --disk continues", () => {
   expect(reportOf("resume", "disk")).toMatchObject(FINISHED);
 });

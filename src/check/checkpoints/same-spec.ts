@@ -4,10 +4,7 @@
  * accepted, so an edit to a comment does not count as a change.
  */
 
-import { existsSync, readFileSync } from "node:fs";
-import { dirname, extname, join, relative } from "node:path";
 import { ENGINE } from "../../formats.ts";
-import { tokensOf } from "../../guard/lint/syntax.ts";
 import { IMPORT_DATA } from "../combinations/reasons.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import {
@@ -20,12 +17,13 @@ import {
   variablesRead,
 } from "../load/content-hash.ts";
 import { dataFiles } from "../load/data-files.ts";
-import { isTla, storedFiles } from "../load/tla-files.ts";
+import { storedFiles } from "../load/tla-files.ts";
 import { wordsFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { displayPath } from "../paths.ts";
 import { shellCommand } from "../system/shell.ts";
 import { packageVersion } from "../version.ts";
+import { contentOf, fileNamed, nameOf, settingsOf } from "./source-names.ts";
 
 /** The search that a stored result or checkpoint belongs to. */
 export interface SearchedSpec {
@@ -40,7 +38,7 @@ export interface SearchedSpec {
   readonly path: string;
   /** The hash of the bundle, without comments. */
   readonly code: string;
-  /** Source files, relative to the spec's directory, with their hashes. */
+  /** The source files, as source-names.ts names them, with their hashes. */
   readonly files: readonly (readonly [name: string, hash: string])[];
   /** The hash of the `tsconfig.json` files, and of the paths that imports resolve to. Empty if unknown. */
   readonly settings: string;
@@ -64,62 +62,19 @@ export async function searchedSpec(
     false,
   );
   if (options.expect !== null) words.push("--expect", options.expect.text);
-  const directory = dirname(path);
   return {
     version: packageVersion(),
     tool: toolHash(),
     engine: ENGINE,
     path,
     code: await codeHash(bundled),
-    files: bundled.inputs.map((file) => [nameFrom(directory, file), hashOf(contentOf(file))]),
-    settings: hashOf(JSON.stringify([linksOf(directory, bundled), compilerSettings(bundled)])),
+    files: bundled.inputs.map((file) => [nameOf(file, path), hashOf(contentOf(file))]),
+    settings: settingsOf(path, bundled),
     environment: environmentHashes(bundled),
     variablesRead: variablesRead(bundled),
-    readers: bundled.readers.map((file) => nameFrom(directory, file)),
+    readers: bundled.readers.map((file) => nameOf(file, path)),
     words,
   };
-}
-
-/** Returns a file's path relative to `directory`. For a file of a package, the path begins at `node_modules`. */
-function nameFrom(directory: string, file: string): string {
-  const name = relative(directory, file).replaceAll("\\", "/");
-  const inPackage = name.lastIndexOf("node_modules/");
-  return inPackage < 0 ? name : name.slice(inPackage);
-}
-
-const TEXTS = [".ts", ".mts", ".cts", ".js", ".mjs", ".cjs", ".json", ".tla", ".cfg", ".launch"];
-
-/** Reads a file for hashing. In code and JSON files, it normalizes line endings, because git may change them. */
-function contentOf(file: string): string | Uint8Array {
-  return TEXTS.includes(extname(file))
-    ? readFileSync(file, "utf8").replaceAll("\r\n", "\n")
-    : readFileSync(file);
-}
-
-function linksOf(directory: string, { links }: BundleFile): string[] {
-  return links.map(({ from, specifier, to }) =>
-    [nameFrom(directory, from), specifier, nameFrom(directory, to)].join(" "),
-  );
-}
-
-/** Returns the text of the `tsconfig.json` nearest to each source file. Follows `extends` if it is a relative path. */
-function compilerSettings({ inputs }: BundleFile): string[] {
-  const found = new Map<string, string>();
-  const add = (file: string): void => {
-    if (found.has(file) || !existsSync(file)) return;
-    const text = contentOf(file) as string;
-    found.set(file, text);
-    for (const base of basesOf(text).filter((path) => path.startsWith(".")))
-      add(join(dirname(file), extname(base) === ".json" ? base : `${base}.json`));
-  };
-  for (const input of inputs.some(isTla) ? [] : inputs) {
-    if (/[\\/]node_modules[\\/]/.test(input)) continue;
-    let directory = dirname(input);
-    while (!existsSync(join(directory, "tsconfig.json")) && directory !== dirname(directory))
-      directory = dirname(directory);
-    add(join(directory, "tsconfig.json"));
-  }
-  return [...found.values()].sort();
 }
 
 /** Returns null if a checkpoint can be resumed. Otherwise `what` completes the sentence "the checkpoint ...". */
@@ -158,7 +113,7 @@ export function changedFile(about: SearchedSpec, now: SearchedSpec): string | nu
     ...now.files.filter((file) => !before.has(file.join(" "))),
     ...about.files.filter((file) => !after.has(file.join(" "))),
   ];
-  if (changed !== undefined) return displayPath(join(dirname(now.path), changed[0]));
+  if (changed !== undefined) return displayPath(fileNamed(changed[0], now.path));
   return about.settings === "" || about.settings === now.settings
     ? null
     : "tsconfig.json or the target of an import";
@@ -168,16 +123,6 @@ export function changedFile(about: SearchedSpec, now: SearchedSpec): string | nu
 export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers">): string | null {
   const [first] = readers;
   if (first === undefined) return null;
-  const place = join(dirname(path), first);
+  const place = fileNamed(first, path);
   return `that may read files, and dscheck cannot detect changes to such files. The spec may read files because ${displayPath(place)} imports either a Node.js module for file or network access, or a path that is computed at run time`;
-}
-
-/** Returns the paths in the field `extends` of a `tsconfig.json`, which may have comments. */
-function basesOf(settings: string): string[] {
-  const tokens = tokensOf(settings);
-  const at = tokens.findIndex(({ value }, n) => value === "extends" && tokens[n + 1]?.label === ":");
-  if (at === -1) return [];
-  const rest = tokens.slice(at + 2);
-  const end = rest[0]?.label === "[" ? rest.findIndex(({ label }) => label === "]") : 1;
-  return rest.slice(0, end).flatMap(({ label, value }) => (label === "string" ? [String(value)] : []));
 }

@@ -19,6 +19,7 @@ export interface PresentSpec<About extends SearchedSpec = SearchedSpec> {
   readonly about: About;
   /** The paths of the spec's files. */
   readonly inputs: readonly string[];
+  readonly links: BundleFile["links"];
   /** The text of the bundle, before the lint rules edited it. */
   readonly code: string;
 }
@@ -26,9 +27,9 @@ export interface PresentSpec<About extends SearchedSpec = SearchedSpec> {
 /** Call it before the bundle is disposed. */
 export function presentSpec<About extends SearchedSpec>(
   about: About,
-  { file, inputs }: BundleFile,
+  { file, inputs, links }: BundleFile,
 ): PresentSpec<About> {
-  return { about, inputs, code: readPrinted(file).text };
+  return { about, inputs, links, code: readPrinted(file).text };
 }
 
 export interface Evidence {

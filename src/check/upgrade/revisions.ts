@@ -5,7 +5,9 @@
 import { readFileSync } from "node:fs";
 import type { SearchedSpec } from "../checkpoints/same-spec.ts";
 import { orElse } from "../errors.ts";
-import { inSpecs, isPackaged } from "../packaged.ts";
+import { inSpecs } from "../packaged.ts";
+import type { PresentSpec } from "./evidence.ts";
+import { withPresentNames } from "./former-names.ts";
 import { REVISED_FILES } from "./revised-files.ts";
 import { hashesOf, type Revision, revisionOf, textHashOf } from "./revision-rows.ts";
 
@@ -19,6 +21,14 @@ export interface InstalledFile {
 interface ImportedFile extends InstalledFile {
   readonly name: string;
   readonly hash: string;
+}
+
+/** Returns a checkpoint of another version as if it had been written with the running package. */
+export function withPresentPackage<Found extends { readonly about: SearchedSpec }>(
+  found: Found,
+  now: PresentSpec,
+): Found {
+  return withRevisions({ ...found, about: withPresentNames(found.about, now) }, now.about);
 }
 
 /** Returns a checkpoint of another version as if it had been written with the revised files of `now`. */
@@ -36,9 +46,7 @@ export function withRevisions<Found extends { readonly about: SearchedSpec }>(
   const revised = imported.filter(({ name, revision }) => replaces(revision, stored.get(name), engine));
   if (revised.length === 0) return found;
   const files = [...new Map([...stored, ...revised.map(({ name, hash }) => [name, hash] as const)])];
-  // In a clone of dscheck, `settings` also covers the imports between packaged files, which a revision may change.
-  const settings = isPackaged(now.path) ? now.settings : found.about.settings;
-  return { ...found, about: { ...found.about, files, settings } };
+  return { ...found, about: { ...found.about, files } };
 }
 
 function installedFiles(): InstalledFile[] {

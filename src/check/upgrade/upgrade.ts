@@ -24,14 +24,14 @@ import { EXIT, UserError } from "../errors.ts";
 import { shellCommand } from "../system/shell.ts";
 import { correctionsSince } from "./corrections.ts";
 import { evidenceOf, type PresentSpec } from "./evidence.ts";
-import { withRevisions } from "./revisions.ts";
+import { withPresentPackage } from "./revisions.ts";
 
 /**
  * Returns why a checkpoint of an earlier engine cannot be resumed, as a phrase that continues "the checkpoint". Returns
  * null if no later correction affects it. The caller must still compare the spec and the options.
  */
 export function whyOutdated(found: FoundCheckpoint, now: PresentSpec): string | null {
-  const { about } = withRevisions(found, now.about);
+  const { about } = withPresentPackage(found, now);
   if (about.engine >= ENGINE) return null;
   const changed = changedFile(about, now.about);
   const subjects = correctionsSince(about.engine, evidenceOf(found, now));
@@ -58,7 +58,7 @@ export function upgrade(
   found: FoundCheckpoint,
   now: PresentSpec<CheckpointAbout>,
 ): Upgraded {
-  const { place, manifest, about } = withRevisions(found, now.about);
+  const { place, manifest, about } = withPresentPackage(found, now);
   if (about.engine > ENGINE)
     throw new UserError(
       EXIT.option,
