@@ -1,8 +1,7 @@
 /**
  * `dscheck repl`: steps through a spec in the terminal. This file reads the input lines; session.ts executes them.
  *
- * If standard input is not a terminal, it is run as a script. Each line is echoed before its answer, and the first line
- * that fails ends the script with a non-zero exit code.
+ * If standard input is not a terminal, script.ts runs it.
  */
 
 import { createInterface, type Interface } from "node:readline";
@@ -11,20 +10,20 @@ import type { Arguments } from "../../command/arguments.ts";
 import { commandOptions } from "../../command/raw-options.ts";
 import { paint, printOn } from "../../command/terminal.ts";
 import { logLine } from "../../report/printable.ts";
-import { beginSession, type Session } from "./session.ts";
-
-const PROMPT = "> ";
+import type { Beginning } from "./repl-thread.ts";
+import { PROMPT, runScript } from "./script.ts";
+import { beginSession } from "./session.ts";
 
 export async function replCommand(given: Arguments): Promise<number> {
   const options = commandOptions(given);
   const at = given.values.get("at")?.[0] ?? null;
-  const walk = await beginSession({ file: given.spec!, options, at }, printOn);
-  const code = process.stdin.isTTY === true ? await converse(walk) : await runScript(walk);
-  await walk.end();
-  return code;
+  const run = process.stdin.isTTY === true ? converse : runScript;
+  await run({ file: given.spec!, options, at });
+  return EXIT.ok;
 }
 
-async function converse(walk: Session): Promise<number> {
+async function converse(beginning: Beginning): Promise<void> {
+  const walk = await beginSession(beginning, printOn);
   const lines = createInterface({
     input: process.stdin,
     output: process.stdout,
@@ -57,7 +56,7 @@ async function converse(walk: Session): Promise<number> {
     lines.prompt();
   }
   lines.close();
-  return EXIT.ok;
+  await walk.end();
 }
 
 /** Discards the line that is being typed, but leaves it visible on the screen. */
@@ -65,19 +64,4 @@ function clear(lines: Interface): void {
   process.stdout.write("\n");
   lines.write(null, { ctrl: true, name: "e" });
   lines.write(null, { ctrl: true, name: "u" });
-}
-
-async function runScript(walk: Session): Promise<number> {
-  let number = 0;
-  for await (const line of createInterface({ input: process.stdin })) {
-    number++;
-    await printOn(`${PROMPT}${line}\n`);
-    try {
-      if (!(await walk.run(line))) break;
-    } catch (error) {
-      if (!(error instanceof UserError)) throw error;
-      throw new UserError(error.code, `line ${number}: ${error.message}`);
-    }
-  }
-  return EXIT.ok;
 }

@@ -38,6 +38,8 @@ export interface Opened {
   readonly path: Path;
   /** The names that expressions can use. */
   readonly names: readonly string[];
+  /** The last release of each former model of the spec. */
+  readonly formerModels: readonly string[];
 }
 
 // The user's expressions can change anything.
@@ -92,6 +94,7 @@ function use(loaded: LoadedModel, path: Path): Opened {
       .map(([name, value]) => `${name}=${value}`),
     path,
     names: expressions.names(),
+    formerModels: [...loaded.model.formerModels],
   };
 }
 

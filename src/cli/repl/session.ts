@@ -13,6 +13,7 @@ import { paint, width } from "../../command/terminal.ts";
 import { linkText, type Path, type StateAnswer } from "../../explore/api.ts";
 import { plural } from "../../report/layout.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import { MODEL_OF } from "../../spec/variants/former-models.ts";
 import { COMMAND_NAMES, type CommandName, commandIn, helpLines, wrongLine } from "./commands.ts";
 import { replText } from "./repl-text.ts";
 import type { Beginning, Opened } from "./repl-thread.ts";
@@ -93,8 +94,7 @@ export class Session {
     try {
       const text = line.trim();
       if (text === "" || text.startsWith("//")) return true;
-      const actions = this.#opened.run.declared.actions.map(({ name }) => name);
-      const command = commandIn(text, [...this.#opened.names, ...actions]);
+      const command = this.#commandIn(text);
       if (command?.name === "quit") return false;
       if (command !== null) await this.#runCommand(command.name, command.rest);
       else if (!(await this.#takeStep(text))) await this.#evaluate(text);
@@ -106,6 +106,18 @@ export class Session {
     } finally {
       Atomics.store(this.#stop, 0, 0);
     }
+  }
+
+  /** The releases whose models could replace this one. There are none if a parameter has selected the model. */
+  get formerModels(): readonly string[] {
+    const { run, formerModels } = this.#opened;
+    return Object.hasOwn(run.parameters, MODEL_OF) ? [] : formerModels;
+  }
+
+  /** Executes `lines` without saving files, and then takes `step`. Returns false if that is no step. Throws like `run`. */
+  async takesAfter(lines: readonly string[], step: string): Promise<boolean> {
+    for (const line of lines) if (this.#commandIn(line.trim())?.name !== "save") await this.run(line);
+    return this.#takeStep(step.trim());
   }
 
   /** Returns the completions of a line in the form that readline expects. */
@@ -121,6 +133,11 @@ export class Session {
 
   async end(): Promise<void> {
     await this.#thread.end();
+  }
+
+  #commandIn(text: string) {
+    const actions = this.#opened.run.declared.actions.map(({ name }) => name);
+    return commandIn(text, [...this.#opened.names, ...actions]);
   }
 
   async #runCommand(name: Exclude<CommandName, "quit">, rest: string): Promise<void> {
