@@ -45,7 +45,7 @@
  * the objection as its error.
  */
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
-import type { Objection, SwitchedOffShortcut } from "./objection.ts";
+import { type Objection, type SwitchedOffShortcut, specErrorIn } from "./objection.ts";
 import { firstPlan, isForAnyRounds, isRefuting, type Plan, type Postponed, splitsOf } from "./plan.ts";
 
 export const REFUSED = "refused";
@@ -74,7 +74,8 @@ export function leadsToRefusal(plan: Plan, objection: Objection): boolean {
 /** Returns all attempts, up to the one that had this plan. */
 export function attemptsOf({ history, method }: Plan, objection: Objection | null): Plan["history"] {
   const brief = objection && { objection: { reason: objection.reason, because: objection.because } };
-  return [...history, { method, ...brief }];
+  const specError = objection && specErrorIn(objection);
+  return [...history, { method, ...brief, ...(specError && { specError }) }];
 }
 
 function changeFor(plan: Plan, objection: Objection): Change {

@@ -12,6 +12,14 @@ export class ObjectionError extends RuleError {
   }
 }
 
+/** Returns the error for an objection of `--reduce` whose attempt has met `cause`, which is certainly the spec's error. */
+export function withSpecError(objection: Objection, cause: Error): ObjectionError {
+  return new ObjectionError({
+    ...(objection as Objection & AboutSets),
+    specError: cause.message.split("\n", 1)[0],
+  });
+}
+
 /** Returns the objection that an error carries, if it has one of these reasons; else null. */
 export function objectionIn(error: unknown, reasons: readonly Reason[]): Objection | null {
   return error instanceof ObjectionError && reasons.includes(error.objection.reason) ? error.objection : null;

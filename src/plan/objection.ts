@@ -78,6 +78,16 @@ export interface AboutSets {
   readonly hasNoClock?: true;
   /** The names of the actions that are the cause. Walks aim at them. */
   readonly actions?: readonly string[];
+  /** Set if the attempt has also met an error that is certainly the spec's: an impurity, or an error in a reachable state. */
+  readonly specError?: string;
+}
+
+const OF_WRONG_SPEC: readonly Reason[] = ["broken-rule", "error", "asymmetric", "false-ignore"];
+
+/** Returns the error of the spec that an objection reports. Without one, it says only that a method does not suit the spec. */
+export function specErrorIn(objection: Objection): string | undefined {
+  if (OF_WRONG_SPEC.includes(objection.reason)) return objection.because;
+  return "specError" in objection ? objection.specError : undefined;
 }
 
 export const NOTHING_FOUND: Objection = { reason: "nothing-found", because: "it found no violation" };

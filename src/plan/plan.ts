@@ -84,6 +84,8 @@ export interface Attempt {
   readonly method: Method;
   /** Why this search could not give the verdict; absent if it could. */
   readonly objection?: { readonly reason: string; readonly because: string };
+  /** An error of the spec that this search has met, whether or not that is its objection. */
+  readonly specError?: string;
 }
 
 /** The first plan has every reduction that the user allows. */

@@ -142,9 +142,17 @@ export const IMPURITY = {
     "results for the same state; a property must not read time, Math.random, module variables or the order of unordered collections, and must compare records and collections with is(), not ===",
 } as const;
 
+/** The result of a function depends on more than its input. That is a mistake even if no behaviour has this input. */
+export class ImpurityError extends RuleError {}
+
+/** Whether an error is an ImpurityError, or restates one. */
+export function isImpurity(error: unknown): boolean {
+  return error instanceof ImpurityError || (error instanceof RuleError && isImpurity(error.cause));
+}
+
 /** Returns the error for an impure function. `name` is used in the message; `culprit` is its declared name. */
 export function impure(name: string, impurity: string, culprit: string | null): RuleError {
-  return new RuleError(`${name} gave different ${impurity}`, culprit);
+  return new ImpurityError(`${name} gave different ${impurity}`, culprit);
 }
 
 const specError = specScope.variable<RuleError | null>(null);

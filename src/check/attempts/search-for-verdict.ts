@@ -82,9 +82,10 @@ function secondsLeft(
   return Math.max(1, before.result.options.search.secondsMax! - before.result.found.seconds);
 }
 
-function inSource({ method, objection }: Attempt, bundled: Bundle): Attempt {
+function inSource({ method, objection, specError }: Attempt, bundled: Bundle): Attempt {
   return {
     method,
     ...(objection && { objection: { ...objection, because: bundled.rewrite(objection.because) } }),
+    ...(specError && { specError: bundled.rewrite(specError) }),
   };
 }

@@ -12,7 +12,7 @@ import { isImmutable } from "immutable";
 import { proxyOf } from "../../engine/evaluation/record-proxy.ts";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { isCompound, isObject } from "../../engine/identity/same.ts";
-import { RuleError } from "../../spec/errors.ts";
+import { ImpurityError } from "../../spec/errors.ts";
 import { Scoped } from "../../spec/scoped.ts";
 import { hasBundle } from "../../spec/source-facts.ts";
 import { State } from "../../spec/state/state.ts";
@@ -56,7 +56,7 @@ export function printed<T>(call: () => T): T {
 /** Returns a value that is used under a condition on a clock, or formatted with one. Refuses it if it has code. */
 export function plainData(value: unknown, isOwn: boolean): unknown {
   if ((currentAttempt() === null && !(isOwn && isLoading())) || isPlain(value)) return value;
-  throw new RuleError(
+  throw new ImpurityError(
     "uses a function, an iterator or an object with methods in a print that depends on a clock or a random number, so the print could have effects; build that text first, and print the string",
   );
 }
@@ -77,7 +77,7 @@ function isPlain(value: unknown, outer: readonly unknown[] = []): boolean {
 export function catchable(error: unknown, since: number): unknown {
   const isBuiltIn = [TypeError, RangeError, ReferenceError, SyntaxError].some((one) => error instanceof one);
   if (!isBuiltIn || prints.count === since || (currentAttempt() === null && !isLoading())) return error;
-  return new RuleError(
+  return new ImpurityError(
     `throws "${error}" inside a try that also prints a clock or a random number, so the error could depend on chance; avoid the error, or move that print`,
   );
 }
@@ -161,11 +161,11 @@ function refuse(call: string, trap: Method): void {
   const isDrawn = call === "Math.random()" && !frames.some((frame) => frame.includes("__require"));
   const callers = isDrawn ? frames : [caller];
   if (isEvaluating && !/[( ]node:/.test(caller))
-    throw new RuleError(
+    throw new ImpurityError(
       `calls ${call}, but the spec's functions must depend only on the state; return every possible outcome instead of a random one, and model time with a state variable or m.clock(). To print only sometimes, build the text before the condition`,
     );
   if (!isEvaluating && loading.some((isOwnFrame) => callers.some(isOwnFrame)))
-    throw new RuleError(
+    throw new ImpurityError(
       `calls ${call} while the spec is loading, so each run and each thread would check a different spec; use a parameter instead`,
     );
 }

@@ -6,6 +6,7 @@ import { ROOT } from "../binary.ts";
 import { queueRepository, unwrapped } from "./queue.ts";
 
 const PAXOS = readFileSync(join(ROOT, "specs/plain/paxos.ts"), "utf8");
+const IMPURE = readFileSync(join(ROOT, "test/fixtures/impure-in-third-round.ts"), "utf8");
 const parameters = { nodes: 2, ballots: "any" };
 const BUGGY = { parameters: { ...parameters, nodes: 3, bug: "votes-ignored" } };
 
@@ -42,6 +43,30 @@ test("a refusal leads to the bounded search", () => {
   const { code, log } = gate({}, PAXOS.replace(/fields: \["promised", /, "fields: ["));
   expect(log).toMatch(/FELL BACK .* cannot check any number of ballots/);
   expect(code).toBe(0);
+});
+
+test("an impure spec fails, even if the bounded search passes and is cached", () => {
+  const proof = { name: "any", spec: "impure.ts", parameters: { rounds: "any" }, fallback: { rounds: 2 } };
+  const repository = queueRepository([
+    { name: "bounded", spec: "impure.ts", parameters: { rounds: 2 } },
+    proof,
+  ]);
+  repository.write("impure.ts", IMPURE);
+  const { code, stdout } = repository.ci(["--workers", "1"]);
+  expect(unwrapped(stdout)).toMatch(/FAILED any .*Math\.random/);
+  expect(stdout).toContain("1 of 2 checks as expected");
+  expect(stdout).not.toMatch(/fell back/i);
+  expect(code).toBe(1);
+});
+
+test("an error that only real steps show prevents the fallback, and the log names it", () => {
+  const misusing = IMPURE.replace("Math.random() < 0.5", 'String(to) === ""').replace(
+    "round + 1",
+    "round + 2",
+  );
+  const { code, log } = gate({ parameters: { rounds: "any" }, fallback: { rounds: 2 } }, misusing);
+  expect(log).toMatch(/no fallback, because the spec has an error.*as a string/);
+  expect(code).toBe(1);
 });
 
 test("a violation in the bounded search fails the check", () => {

@@ -7,9 +7,9 @@ import { CapacityError } from "../../../engine/parts/capacity-error.ts";
 import { STOP } from "../../../engine/stop.ts";
 import { CONTROL } from "../../../engine/store/memory.ts";
 import { NOTHING_FOUND, type Reason } from "../../../plan/objection.ts";
-import { ObjectionError, objectionIn } from "../../../plan/objection-error.ts";
+import { ObjectionError, objectionIn, withSpecError } from "../../../plan/objection-error.ts";
 import type { Plan } from "../../../plan/plan.ts";
-import { SpecError } from "../../../spec/errors.ts";
+import { SpecError, UnsupportedError } from "../../../spec/errors.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { planOf } from "../../attempt/options.ts";
@@ -84,14 +84,16 @@ export class RefutingProgram {
     // The outcomes expect a level. It stays empty.
     control[CONTROL.levelCount] = 1;
     reporter.growing("the search of sets has no verdict so far, so dscheck now looks for a counterexample");
-    for (const search of this.#searches()) ignoringErrors(() => this.#collect(search));
+    const specError = this.#searches()
+      .map((search) => ignoringErrors(() => this.#collect(search)))
+      .find(isMistake);
     // From here on, a limit lets the worker finish its traces.
     control[CONTROL.explored] = 1;
     if (this.#found.size > 0 && control[CONTROL.interrupt] !== STOP.interrupt)
       ignoringErrors(() => this.#trace());
     control[CONTROL.stoppedBy] = control[CONTROL.interrupt];
     if (this.#traced.size === 0 && control[CONTROL.stoppedBy] === STOP.none)
-      throw new ObjectionError(NOTHING_FOUND);
+      throw specError ? withSpecError(NOTHING_FOUND, specError) : new ObjectionError(NOTHING_FOUND);
     context.enter(PHASE.end);
     reporter.outcomes(this.#outcomes());
   }
@@ -169,13 +171,25 @@ function failureInFewRounds(system: ModelSystem, mustStop: () => boolean): Path<
   return new RealSearch({ system, isGoal: () => false, mustStop }).inFewRounds();
 }
 
-/** Only a trace may replace the postponed objection. So an error of the spec, or a full table, only ends this work. */
-function ignoringErrors(work: () => void): void {
+/** The steps of these methods are real, so such an error shows that the spec is wrong. */
+function isMistake(error: Error | null): boolean {
+  return (
+    error instanceof SpecError && !(error instanceof ObjectionError || error instanceof UnsupportedError)
+  );
+}
+
+/**
+ * Only a trace may replace the postponed objection. So an error of the spec, or a full table, only ends this work. Returns
+ * that error, or null.
+ */
+function ignoringErrors(work: () => void): Error | null {
   try {
     work();
+    return null;
   } catch (error) {
     const isExpected = error instanceof SpecError || error instanceof CapacityError;
     if (!isExpected || objectionIn(error, ["needs-messages"]) !== null) throw error;
     dismissSpecError();
+    return error;
   }
 }
