@@ -75,6 +75,8 @@ export interface Outcomes extends StateCounts, CopiedFields {
   readonly hasRounds?: true;
   readonly relaxed?: RelaxedRounds;
   readonly hasFindings: boolean;
+  /** Whether the first finding is the error of an action. */
+  readonly isErrorFirst: boolean;
   readonly untraced?: readonly UntracedViolation[];
   readonly failure?: SearchFailure;
 }
@@ -170,6 +172,7 @@ export class ResultData {
       ties: { seen: space.canonicalizer.tiesSeen, tried: space.canonicalizer.ordersTried },
       isSampled: this.isSampled,
       hasFindings: findings.violations().length > 0,
+      isErrorFirst: findings.violations()[0]?.kind === "action-error",
       untraced: this.#untraced(),
       unshown: control[AUDIT.unshown] === 0 ? [] : reducedNetworks(model).map(({ name }) => name),
       ...(networks.length > 0 && { ignoreLearned: { networks, rounds, keptTypes } }),

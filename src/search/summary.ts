@@ -40,7 +40,8 @@ export function resultOf(
   options: SearchOptions,
   { seconds, peakBytes }: { readonly seconds: number; readonly peakBytes: number },
 ): SearchResult {
-  const { control, outcomes, violations, givenUp } = ended;
+  const { control, violations, givenUp } = ended;
+  const outcomes = ended.outcomes && withFirstViolation(ended.outcomes, violations);
   const failure = ended.failure ?? outcomes?.failure ?? null;
   const counted = outcomes ?? countedSoFar(ended);
   // Terminated workers have not finished the audit, so the search counts as stopped.
@@ -110,6 +111,24 @@ export function resultOf(
     failure,
     ...(sampled && { sampled }),
     ...(options.kind.name === "reduced" && countedAsSets(states, ended)),
+  };
+}
+
+/** The workers have not counted a violation that has taken the place of an error; see ordered/earlier-violation.ts. */
+function withFirstViolation(outcomes: Outcomes, [first]: readonly Violation[]): Outcomes {
+  if (!outcomes.isTla || !outcomes.isErrorFirst || (first?.kind !== "invariant" && first?.kind !== "step"))
+    return outcomes;
+  const { kind, property, trace } = first;
+  return {
+    ...outcomes,
+    // The state of the error is not fully expanded. With an empty queue, the report would claim to have seen all steps.
+    queued: Math.max(1, outcomes.queued),
+    properties: outcomes.properties.map((one) =>
+      one.name === property ? { ...one, verdict: "violated" } : one,
+    ),
+    untraced: (outcomes.untraced ?? []).filter(
+      (one) => one.kind !== kind || one.property !== property || one.steps !== trace.length - 1,
+    ),
   };
 }
 

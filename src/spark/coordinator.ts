@@ -10,6 +10,7 @@ import { BFS } from "../search/bfs/control.ts";
 import { initialStates, refuseAllOutside } from "../search/bfs/initial-states.ts";
 import { schemaOf } from "../search/checkpoint/checkpoint.ts";
 import { concluded } from "../search/ordered/conclusion.ts";
+import { orEarlierViolation } from "../search/ordered/earlier-violation.ts";
 import type { SearchOptions } from "../search/result.ts";
 import { type Outcomes, ResultData } from "../search/result-data.ts";
 import { explained } from "../search/trace/counterexample.ts";
@@ -121,7 +122,7 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
     }
     const marks = marked.flatMap((blocks) => blocks.flatMap((one) => [...one.marks]));
     tables.replaceAll(states);
-    const { violation, path } = explained(findings.violations()[target], {
+    const found = explained(findings.violations()[target], {
       ...engine,
       engine,
       initialStates: initialStates(engine),
@@ -132,6 +133,7 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
       isSampled: false,
       audit: null,
     });
+    const { violation, path } = orEarlierViolation(found, engine.model, options);
     const causes = path === null ? null : supposing(() => causesOf(new Stepper(engine.model), path));
     return causes === null ? violation : withCauses(violation, causes);
   }

@@ -4,6 +4,7 @@
  */
 
 import { EvaluationError, messageOf, SpecError } from "../spec/errors.ts";
+import { takesStepsBeforeError } from "../spec/model/ordered.ts";
 import { firstByKey } from "../util/maps.ts";
 import { differentInitialStates, differentStates, initialChoice, stepChoice } from "./choice.ts";
 import { type Failure, failedActions, failedProperties, type Path, reachedAt } from "./evaluate.ts";
@@ -137,14 +138,15 @@ export function runScenario(stepper: Stepper, scenario: Scenario, onState?: OnSt
   onState?.(parts, null);
   const trace: TraceStep[] = [{ ...traceStep(stepper, 0, null, parts), ...givenBefore(stepper, parts) }];
   for (const [at, wanted] of scenario.steps.entries()) {
-    const made = successorFor(stepper, parts, wanted, at + 1, recording);
-    expectSameStep(stepper, made);
+    // `look` has recorded the error of a later branch as a finding of the state before.
+    const made = beforeError(() => successorFor(stepper, parts, wanted, at + 1, recording));
+    beforeError(() => expectSameStep(stepper, made));
     parts = made.parts;
     states.push(parts);
     actions.push(made.instance.action.name);
     look(stepper.labelOf(made));
     onState?.(parts, made);
-    trace.push(traceStep(stepper, at + 1, made, parts));
+    trace.push(beforeError(() => traceStep(stepper, at + 1, made, parts)));
   }
   return {
     trace: withRelevance(trace, findings.find(({ step }) => step === trace.length - 1)?.reads ?? []),
@@ -153,6 +155,10 @@ export function runScenario(stepper: Stepper, scenario: Scenario, onState?: OnSt
     outside,
     differences: recording.differences,
   };
+}
+
+function beforeError<T>(run: () => T): T {
+  return takesStepsBeforeError.during(true, run);
 }
 
 /** Returns all failures at the end of a path: failed properties, actions that throw, and deadlock. */

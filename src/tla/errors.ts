@@ -66,6 +66,17 @@ export function isStackOverflow(thrown: unknown): boolean {
 /** The expression has a value, but dscheck cannot compute it. This is a refusal, not a spec error. */
 export class BeyondLimits extends NoValue {}
 
+/**
+ * An infinite set would have to be listed. TLC cannot do that either. So once the search has a state, this is an error of
+ * evaluation like any other, and gets a trace. Before that, it refuses the spec.
+ */
+export class InfiniteSet extends BeyondLimits {}
+
+/** Whether an error that was thrown during the search refuses the spec, instead of being a finding. */
+export function refusesSearch(error: NoValue): boolean {
+  return error instanceof BeyondLimits && !(error instanceof InfiniteSet);
+}
+
 export function fail(message: string): never {
   throw new NoValue(message);
 }

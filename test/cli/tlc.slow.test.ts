@@ -263,3 +263,25 @@ test.each([
   scratch.write("Unit.cfg", `CONSTANT On = FALSE ${config}`);
   expect(tlc("-workers 1 Unit").code).toBe(code);
 });
+
+test("a violation before the error of a later branch has a full report, and its trace replays", () => {
+  scratch.write(
+    "Branch.tla",
+    String.raw`---- MODULE Branch ----
+VARIABLE x
+Init == x = 0
+Next == x = 0 /\ (x' = 1 \/ x' = CHOOSE n \in {} : TRUE)
+Inv == x = 0
+====`,
+  );
+  scratch.write("Branch.cfg", "INIT Init NEXT Next INVARIANT Inv");
+  const run = (line: string) => dscheck(line.split(" "), scratch.directory);
+  expect(run("Branch.tla --workers 2 --report json=branch.json --report scenario=branch.yaml").code).toBe(12);
+  expect(JSON.parse(fileOf("branch.json"))).toMatchObject({
+    properties: [{ name: "Inv", verdict: "violated" }],
+    violations: [{ steps: 1, reads: [{}] }],
+    warnings: [],
+  });
+  for (const file of ["branch.json", "branch.yaml"])
+    expect(run(`replay ${file}`), file).toMatchObject({ code: 0, stdout: expect.stringContaining("Inv") });
+});

@@ -1,6 +1,8 @@
 /** Commands whose exit code differs on purpose from the one that a release gave. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { dscheck, Scratch, specText } from "../cli/binary.ts";
+import { dscheck, ROOT, Scratch, specText } from "../cli/binary.ts";
 
 interface Difference {
   readonly subject: string;
@@ -146,12 +148,60 @@ const SINCE_0_7_0: readonly Difference[] = [
   },
 ];
 
+/** Returns a TLA+ module whose first step is `next`, and its configuration. */
+function firstStep(next: string): Difference["files"] {
+  return {
+    "Step.tla": String.raw`---- MODULE Step ----
+EXTENDS Integers
+VARIABLE x
+Init == x = 0
+Next == x = 0 /\ (${next})
+Inv == x = 0
+====`,
+    "Step.cfg": "INIT Init NEXT Next INVARIANT Inv",
+  };
+}
+
+const SINCE_0_8_0: readonly Difference[] = [
+  {
+    subject: "an impure spec with a fallback",
+    files: {
+      "impure.ts": readFileSync(join(ROOT, "test/fixtures/impure-in-third-round.ts"), "utf8"),
+      "impure.config.ts": `import { defineConfig } from "dscheck";
+export default defineConfig({
+  checks: [{ spec: "impure.ts", parameters: { rounds: "any" }, fallback: { rounds: 2 } }],
+});`,
+    },
+    command: "ci --config impure.config.ts --no-cache --workers 1",
+    before: 0,
+    now: 1,
+    prints: "Math.random()",
+  },
+  {
+    subject: "a TLA+ action that enumerates an infinite set",
+    files: firstStep(String.raw`\E n \in Nat : x' = n`),
+    command: "tlc Step",
+    before: 150,
+    now: 75,
+    prints: "The behavior up to this point is",
+  },
+  {
+    subject: "a TLA+ action that violates an invariant before a later branch fails",
+    files: firstStep(String.raw`x' = 1 \/ x' = CHOOSE n \in {} : TRUE`),
+    command: "tlc Step",
+    before: 75,
+    now: 12,
+    prints: "Invariant Inv is violated",
+  },
+];
+
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-for (const { subject, files, command, before, now, prints, isSkipped } of SINCE_0_7_0)
-  test.skipIf(isSkipped)(`${subject} gives ${now}, where 0.7.0 gave ${before}`, () => {
-    for (const [name, text] of Object.entries(files)) scratch.write(name, text);
-    const { code, stdout, stderr } = dscheck(command.split(" "), scratch.directory);
-    expect([code, stdout + stderr]).toEqual([now, expect.stringContaining(prints)]);
-  });
+for (const [release, differences] of Object.entries({ "0.7.0": SINCE_0_7_0, "0.8.0": SINCE_0_8_0 }))
+  for (const { subject, files, command, before, now, prints, isSkipped } of differences)
+    test.skipIf(isSkipped)(`${subject} gives ${now}, where ${release} gave ${before}`, () => {
+      for (const [name, text] of Object.entries(files)) scratch.write(name, text);
+      const { code, stdout, stderr } = dscheck(command.split(" "), scratch.directory);
+      expect([code, stdout + stderr]).toEqual([now, expect.stringContaining(prints)]);
+    });

@@ -1,7 +1,7 @@
 /** Converts a finding of the ordered search into a Violation. */
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { OrderedFinding } from "../../spec/model/ordered.ts";
+import { type OrderedFinding, takesStepsBeforeError } from "../../spec/model/ordered.ts";
 import { failedProperties } from "../../step/evaluate.ts";
 import { NO_MESSAGES } from "../../step/step-text.ts";
 import { type Parts, Stepper } from "../../step/stepper.ts";
@@ -9,8 +9,13 @@ import type { TraceStep, Violation } from "../../step/trace.ts";
 import { traceStep, withRelevance } from "../../step/trace-step.ts";
 
 export function violationOf(model: Model, finding: OrderedFinding): Violation {
-  const plain = plainViolationOf(finding);
-  return { ...plain, ...supposing(() => retraced(new Stepper(model), plain.trace, plain.property)) };
+  return withReplay(model, plainViolationOf(finding));
+}
+
+/** Adds the data of a replay, if the trace can be replayed. */
+export function withReplay(model: Model, plain: Violation): Violation {
+  const replay = () => retraced(new Stepper(model), plain.trace, plain.property);
+  return { ...plain, ...supposing(() => takesStepsBeforeError.during(true, replay)) };
 }
 
 /** Converts a finding without evaluating the spec. */

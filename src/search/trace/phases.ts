@@ -12,6 +12,7 @@ import { initialStates } from "../bfs/initial-states.ts";
 import { rangeOf, takeLevel, takeRange } from "../bfs/levels.ts";
 import type { WorkerContext } from "../context.ts";
 import { finish } from "../finish.ts";
+import { orEarlierViolation } from "../ordered/earlier-violation.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { TRACE } from "./control.ts";
 import { explained, type TraceContext } from "./counterexample.ts";
@@ -88,7 +89,8 @@ function reportTarget(context: WorkerContext): void {
   const finding = targetOf(context);
   context.refresh();
   const place = context.control[TRACE.targetIndex];
-  const { violation, path } = explained(finding, traceContext(context));
+  const found = explained(finding, traceContext(context));
+  const { violation, path } = orEarlierViolation(found, context.engine.model, context.options);
   context.reporter.violation(place, violation);
   if (path !== null) context.failed.push({ place, path });
 }

@@ -3,6 +3,7 @@
 import { specScope } from "../../util/spec-scope.ts";
 import type { SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
+import { Scoped } from "../scoped.ts";
 import type { PropertyDefinition } from "./definitions.ts";
 import type { Call, GraphLasso, Shown } from "./formulas.ts";
 
@@ -36,6 +37,11 @@ export interface OfRun {
   search(options: OrderedOptions): OrderedResult;
   /** Begins the walks of one worker of `dscheck tlc -simulate`. See src/tla/tlc-walks. */
   walker(options: WalkOptions): Walking;
+  /** An action throws in the last of these states. Returns the violation that TLC's order finds there first, or null. */
+  violationBeforeError(
+    states: readonly (readonly unknown[])[],
+    properties: readonly PropertyDefinition[],
+  ): OrderedFinding | null;
   /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was satisfied. Returns null if it holds. */
   conclude(property: PropertyDefinition, counts: Counts): FailedCondition | null;
   /** Returns the value of the ALIAS for each state of a trace; an empty list if there is no ALIAS. */
@@ -126,6 +132,12 @@ export interface Walks {
 
 /** The value of TLCGet("config").worker. A thread that takes walks sets it before it loads the spec. */
 export const configured = specScope.object(() => ({ workers: 1 }));
+
+/**
+ * While this is true, a TLA+ action that throws has the successors of its earlier branches instead, if there are any. TLC's
+ * order reaches them before the error, so a trace may end with one. Only a replay sets it, and never a search.
+ */
+export const takesStepsBeforeError = new Scoped(false);
 
 export type CodedRegisters = readonly (readonly [key: string, value: string])[];
 

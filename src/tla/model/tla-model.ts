@@ -4,13 +4,13 @@ import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
 import type { View } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { OfRun } from "../../spec/model/ordered.ts";
+import { type OfRun, takesStepsBeforeError } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
 import { cached } from "../../util/maps.ts";
 import type { CompiledFormula } from "../compile/compiler.ts";
 import { Frame } from "../compile/frame.ts";
-import { attempt, BeyondLimits, FalseAssertion, type Place } from "../errors.ts";
+import { attempt, BeyondLimits, FalseAssertion, NoValue, type Place, refusesSearch } from "../errors.ts";
 import { type NamedTerm, type Program, searchedIn } from "../program.ts";
 import { type Access, accessing, joined, type Step, taken } from "../split/access.ts";
 import { Encoder } from "../split/encoder.ts";
@@ -70,7 +70,8 @@ export class TlaModel {
     if (level !== null) this.#layout.level = placing(level.location, () => model.cell("#level", 1));
     this.level = level && { ...level, at: this.#layout.level!.kind.firstSlot };
     this.#division = Division.of(program, this.#layout.splits, split);
-    model.initial((blank) => initialStates(this.#layout, blank, asserting(profile.initialStates)));
+    const starts = () => asserting(profile.initialStates, (error) => error instanceof BeyondLimits);
+    model.initial((blank) => initialStates(this.#layout, blank, starts()));
     for (const action of this.actions) placing(action.place, () => this.#action(action));
     for (const { name, term, place } of program.invariants) this.invariant(name, term, place);
     for (const constraint of program.constraints)
@@ -206,7 +207,11 @@ export class TlaModel {
       if (!isValid) return null;
       const stepsFrom = (access: Access): Step[] => {
         const steps: Step[] = [];
-        run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
+        try {
+          run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
+        } catch (error) {
+          if (!takesStepsBeforeError.value || !(error instanceof NoValue) || steps.length === 0) throw error;
+        }
         return steps;
       };
       const made = this.#evaluate(state, null, stepsFrom).map((step) => taken(this.#layout, state, step));
@@ -240,11 +245,11 @@ function choicesOf(pieces: readonly Piece[], shown: number): Value[] {
 }
 
 /** Calls `run`, and converts a failed Assert or an unsupported construct into the engine's error types. */
-function asserting<T>(run: () => T): T {
+function asserting<T>(run: () => T, isRefusal = refusesSearch): T {
   try {
     return run();
   } catch (error) {
-    if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
+    if (error instanceof NoValue && isRefusal(error)) throw new UnsupportedError(error.message, error.at);
     if (!(error instanceof FalseAssertion)) throw error;
     throw Object.assign(new AssertionFailure(error.message), { at: error.at });
   }

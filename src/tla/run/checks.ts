@@ -3,7 +3,7 @@ import { UnsupportedError } from "../../spec/errors.ts";
 import type { OrderedFinding, OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
 import type { CompiledFormula } from "../compile/compiler.ts";
 import { type Frame, NO_STATE } from "../compile/frame.ts";
-import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
+import { FalseAssertion, NoValue, refusesSearch } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { NamedTerm, Program } from "../program.ts";
 import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
@@ -161,7 +161,7 @@ export class Checks {
 
 /** Returns the message and location of a spec error. Rethrows any other error. */
 export function thrown(error: unknown): Pick<OrderedFinding, "message" | "location"> {
-  if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
   if (!(error instanceof NoValue)) throw error;
+  if (refusesSearch(error)) throw new UnsupportedError(error.message, error.at);
   return { message: error.message, location: error.at };
 }

@@ -10,6 +10,7 @@ import { type Use, useOf } from "../terms/effects.ts";
 import { expectSupported } from "../terms/supported.ts";
 import { merged } from "../tlc-walks/merge.ts";
 import { Walker } from "../tlc-walks/walker.ts";
+import { violationBeforeError } from "./before-error.ts";
 import { thrown } from "./checks.ts";
 import { searchInOrder } from "./ordered-search.ts";
 import { timesMet } from "./possible.ts";
@@ -35,6 +36,7 @@ export function declareRun(tla: TlaModel): OfRun {
     };
   }
   if (periodic !== null) expectSupported(periodic.term);
+  const valuesOf = (parts: readonly unknown[]) => tla.join((at) => parts[at]);
   return {
     order,
     level: tla.level,
@@ -47,6 +49,7 @@ export function declareRun(tla: TlaModel): OfRun {
         merge: (all) => merged(program, all, options.keepGoing),
       };
     },
+    violationBeforeError: (states, properties) => violationBeforeError(tla, states.map(valuesOf), properties),
     conclude({ name, role }, counts) {
       if (role === "possible")
         return timesMet(program, name) > 0
@@ -63,13 +66,7 @@ export function declareRun(tla: TlaModel): OfRun {
         return { message: `POSTCONDITION ${name} cannot be evaluated at line ${location?.line}: ${message}` };
       }
     },
-    aliases: (states) =>
-      program.alias === null
-        ? []
-        : aliasesOf(
-            program,
-            states.map((parts) => tla.join((at) => parts[at])),
-          ),
+    aliases: (states) => (program.alias === null ? [] : aliasesOf(program, states.map(valuesOf))),
   };
 }
 

@@ -2,7 +2,7 @@
 import { Scoped } from "../../spec/scoped.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { specScope } from "../../util/spec-scope.ts";
-import { BeyondLimits, NoValue } from "../errors.ts";
+import { BeyondLimits, InfiniteSet, NoValue } from "../errors.ts";
 import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { compare, isUntyped, search, setOf } from "./order.ts";
 import { Atom, FiniteSet, type Value } from "./value.ts";
@@ -47,7 +47,7 @@ export class DescribedSet extends LazySet {
 
   protected list(): FiniteSet {
     if (typeof this.listing !== "string") return this.listing();
-    throw new BeyondLimits(`enumerating ${this.listing} is not supported; use a finite set here`);
+    throw new InfiniteSet(`enumerating ${this.listing} is not supported; use a finite set here`);
   }
 }
 
