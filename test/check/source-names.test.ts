@@ -18,7 +18,7 @@ const define = join(ROOT, "specs/raft/define.ts");
 const sources = { inputs: [path, define], links: [{ from: path, specifier: SPECIFIER, to: define }] };
 
 function search(version: string, name: string, settings: string, hash = "same"): SearchedSpec {
-  const rest = { path, engine: 18, code: "", environment: [], readers: [], words: [] };
+  const rest = { path, engine: 18, code: version, environment: [], readers: [], words: [] };
   return {
     ...rest,
     version,
@@ -56,4 +56,10 @@ test("such a search still notices another text and other settings", () => {
     "specs/raft/define.ts",
   );
   expect(changeSince(search("0.8.0", IN_YARN, storedSettings(IN_YARN, ["{}"])))).toContain("tsconfig.json");
+});
+
+test("a search that a clone has stored continues with other settings if its bundle is the same", () => {
+  const stored = search("0.8.0", "../dscheck/specs/raft/define.ts", "with the clone's tsconfig.json");
+  expect(changeSince({ ...stored, code: now.code })).toBeNull();
+  expect(changeSince(stored)).toContain("tsconfig.json");
 });

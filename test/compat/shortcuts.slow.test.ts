@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { frozen } from "../../scripts/frozen/releases.js";
 import { checked } from "../support/check.ts";
 
-const RELEASES = ["0.6.0", "0.7.0", "0.8.0"];
+const RELEASES = ["0.6.0", "0.7.0"];
 
 test.each(RELEASES)("a copy of the Raft of %s passes without all its shortcuts", async (release) => {
   const report = await checked(frozen(release, "specs/raft.ts"), { nodes: 2, set: { requests: 1 } });

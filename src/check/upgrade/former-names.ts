@@ -8,7 +8,7 @@ import { isPackaged } from "../packaged.ts";
 import type { PresentSpec } from "./evidence.ts";
 
 export function withPresentNames(about: SearchedSpec, now: PresentSpec): SearchedSpec {
-  const { version, path, settings } = now.about;
+  const { version, path, settings, code } = now.about;
   if (about.version === version) return about;
   // Such a spec names its files by relative paths. In a clone, its settings are dscheck's own, which an upgrade may change.
   if (isPackaged(path)) return { ...about, settings };
@@ -18,10 +18,12 @@ export function withPresentNames(about: SearchedSpec, now: PresentSpec): Searche
   if (former === undefined) return about;
   const renamed = (name: string): string =>
     lost.includes(name) && name.startsWith(former) ? PACKAGED + name.slice(former.length) : name;
+  // The settings of a clone included dscheck's own, which an upgrade may change. With an equal bundle, they had no effect.
+  const hasSameSettings = about.code === code || about.settings === settingsOf(path, now, former);
   return {
     ...about,
     files: about.files.map(([name, hash]) => [renamed(name), hash]),
-    settings: about.settings === settingsOf(path, now, former) ? settings : about.settings,
+    settings: hasSameSettings ? settings : about.settings,
   };
 }
 
