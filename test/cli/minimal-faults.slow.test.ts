@@ -1,9 +1,14 @@
 /** `--minimal-faults`: the smallest combinations of faults that break a property, and no other. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { type Budgets, combinationsOf, minimalFaults } from "../../src/cli/check/minimal-faults.ts";
 import type { CheckReport } from "../../src/report/formats/json.ts";
-import { dscheck } from "./binary.ts";
+import { dscheck, ROOT, Scratch } from "./binary.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
 
 const isWithin = (few: Budgets, many: Budgets): boolean =>
   Object.entries(few).every(([name, count]) => count <= many[name]!);
@@ -74,6 +79,16 @@ test("a deadlock is reported if no property is declared", () => {
   const other = dscheck([spec, "--faults", "duplication=1", "--minimal-faults"]);
   expect(other).toMatchObject({ code: 0 });
   expect(other.stdout).toContain("No deadlock with any combination.");
+});
+
+test("--only guarantees counts no deadlocks, as --property does not", () => {
+  const guarantee = `m.invariant("AskedFirst", { i: nodes }, (s, { i }) => s.get(asked) || !s.get(served, i));
+    m.guarantees(["AskedFirst"]);`;
+  const text = readFileSync(join(ROOT, "test/fixtures/faults/minimal-faults.ts"), "utf8");
+  const spec = scratch.write("guarantee.ts", text.replace("m.final(", `${guarantee} $&`));
+  const { code, stdout } = dscheck([spec, "--faults", "loss=1", "--minimal-faults", "--only", "guarantees"]);
+  expect(stdout).toContain("AskedFirst");
+  expect(code).toBe(0);
 });
 
 test("a combination without a verdict ends it with the code of the error", () => {

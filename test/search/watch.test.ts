@@ -34,6 +34,24 @@ test("a search that is stopped while it builds a trace names the limit as its re
   expect(control[CONTROL.interrupt]).toBe(STOP.seconds);
 });
 
+test("a search whose time is declared up stops, and may take long to build its traces", () => {
+  vi.useFakeTimers();
+  const [control, giveUp] = [new Int32Array(CONTROL_WORDS), vi.fn()];
+  const hooks = { giveUp, useWorkers: vi.fn(), onMemory: vi.fn(), conclude: vi.fn() };
+  const watch = new Watch(
+    { control, calls: callMemory(1), ...hooks },
+    { ...DEFAULTS, memoryBytesMax: 2 ** 40 },
+    { isTimeUp: () => true },
+  );
+  vi.advanceTimersByTime(200);
+  expect(control[CONTROL.interrupt]).toBe(STOP.seconds);
+  control[CONTROL.explored] = 1;
+  control[CONTROL.phase] = PHASE.mark;
+  vi.advanceTimersByTime(5000);
+  watch.end();
+  expect(giveUp).not.toHaveBeenCalled();
+});
+
 test("one timer asks all workers for growing variables, and its intervals double", () => {
   vi.useFakeTimers();
   const control = new Int32Array(CONTROL_WORDS);

@@ -1,6 +1,7 @@
 /** A sample of test/nightly/mutants.test.ts, on smaller models. */
 import { expect, test } from "vitest";
-import { checkEdited } from "../support/mutants/edited-spec.ts";
+import { explore } from "../support/engine.ts";
+import { checkEdited, loadEdited } from "../support/mutants/edited-spec.ts";
 import { judge } from "../support/mutants/judge.ts";
 import { candidateKeepsVotes, RAFT, STAR, ZAB } from "../support/mutants/subjects.ts";
 
@@ -14,6 +15,13 @@ test.each([
   expect(await judge({ ...subject, values: { ...subject.values, ...values } }, mutant)).toMatchObject({
     outcome,
   });
+});
+
+test("a candidate that keeps its votes in a later term fails if the two shortcuts that hide that are off", async () => {
+  const spec = await loadEdited("raft.ts", candidateKeepsVotes());
+  const model = spec.instantiate(spec.resolve({ requests: 0, "shortcuts-off": "steps+vote-refusals" }));
+  const { violations } = explore(model, { audit: false, properties: ["ElectionSafety"] });
+  expect(violations).toMatchObject([{ property: "ElectionSafety" }]);
 });
 
 test("a candidate that keeps its votes in a later term fails, although two shortcuts each hide that", async () => {

@@ -79,6 +79,13 @@ test.each([
     { nodes: 2, requests: 0 },
     [],
   ],
+  [
+    "forgets its vote when it refuses outdated entries",
+    "return { me, answer: refusal(me, message) };",
+    'return { me: me.set("votedFor", null), answer: refusal(me, message) };',
+    { nodes: 2, unreduced: "all" },
+    [],
+  ],
 ])("a Raft that %s fails", async (_, before, after, set, shortcuts) => {
   const report = await checkEdited("raft.ts", edit("raft/protocol.ts", before, after), { set });
   expect(report.verdict).toBe("violated");
@@ -95,6 +102,13 @@ test.each([
   const report = await checked(scratch.write("variant.ts", variant));
   expect(report.verdict).toBe("violated");
   expect(switchedOff(report)).toEqual(["pre-votes"]);
+});
+
+test("a Zab server that looks again but keeps its leader fails, also without the shortcut forgetting", async () => {
+  const keeping = edit("zab/server.ts", "me.merge(LOOKING)", 'me.merge(LOOKING).set("leader", me.leader)');
+  const set = { nodes: 2, requests: 0, restart: 0, unreduced: "forgetting" };
+  const report = await checkEdited("zab.ts", keeping, { set });
+  expect(report.violations).toMatchObject([{ property: "FieldsOfRole" }]);
 });
 
 test.each(["raft", "zab", "zab-star", "paxos"])(

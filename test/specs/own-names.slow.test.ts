@@ -6,7 +6,7 @@ import { followerWrites } from "../../specs/raft/modules/follower-writes.ts";
 import { SWITCHES } from "../../specs/raft/modules/index.ts";
 import { isElected } from "../../specs/raft/protocol.ts";
 import { defineZab } from "../../specs/zab/define.ts";
-import { flag, type Model, type Spec } from "../../src/index.ts";
+import { defineSpec, flag, type Model, type Spec } from "../../src/index.ts";
 import { explore } from "../support/engine.ts";
 
 type Values = Readonly<Record<string, number | boolean | string>>;
@@ -106,6 +106,20 @@ describe("an own property with a packaged name", () => {
       "LeaderAppendOnly",
     ]);
     expect(namesOf(model.properties.filter(({ hidden }) => hidden))).toEqual(["ElectionSafety"]);
+  });
+
+  test("supports no shortcut if the packaged property is off", () => {
+    const spec = defineSpec({
+      name,
+      parameters: {},
+      model(m) {
+        const on = m.cell<boolean>("on", false);
+        m.action("Switch", (s) => s.set(on, !s.get(on)));
+        if (m.hasProperty("Lemma")) m.restsOn("merged", ["Lemma"]);
+        m.ownNames(() => m.invariant("Lemma", () => true));
+      },
+    });
+    expect(spec.instantiate({}).shortcutPremises).toEqual([]);
   });
 
   test("stays if the lemma is waived", () => {

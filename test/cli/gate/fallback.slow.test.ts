@@ -75,6 +75,14 @@ test("a violation in the bounded search fails the check", () => {
   expect(code).toBe(1);
 });
 
+test("a violation that is found before a refusal fails the check, although the fallback would pass", () => {
+  const refused = PAXOS.replace(/fields: \["promised", /, "fields: [");
+  const { code, log } = gate({ ...BUGGY, fallback: { ballots: 1 } }, refused);
+  expect(log).toContain("FAILED any violated");
+  expect(log).not.toMatch(/fell back/i);
+  expect(code).toBe(1);
+});
+
 test("without a fallback, the limit fails the check", () => {
   expect(gate({ reduce: true, maxStates: 1, fallback: undefined }).code).toBe(1);
 });
