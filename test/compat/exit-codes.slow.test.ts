@@ -162,7 +162,47 @@ Inv == x = 0
   };
 }
 
+/** The second write loses data. */
+const LOSES_DATA = `import { defineSpec } from "dscheck";
+export default defineSpec({
+  name: "loses-data",
+  parameters: {},
+  model(m) {
+    m.scalarset("node", 1);
+    const [count, lost, writes] = [m.cell("count", 0), m.cell("lost", false), m.budget("writes", 2)];
+    m.action("Write", (s) => s.spend(writes).set(count, s.get(count) + 1).set(lost, s.get(count) === 1));
+    m.invariant("Kept", (s) => !s.get(lost));
+    m.reachable("Written", (s) => s.get(count) > 0);
+  },
+});`;
+const KEEPS_DATA = LOSES_DATA.replace("s.get(count) === 1", "false");
+const DIFF = "diff bug.ts repair.ts --max-nodes 1 --workers 1";
+
 const SINCE_0_8_0: readonly Difference[] = [
+  {
+    subject: "a repair that removes a goal",
+    files: { "bug.ts": LOSES_DATA, "repair.ts": KEEPS_DATA.replace(/m\.reachable.*/, "") },
+    command: DIFF,
+    before: 0,
+    now: 152,
+    prints: "weaker check",
+  },
+  {
+    subject: "a repair that only spends its budget sooner",
+    files: { "bug.ts": LOSES_DATA, "repair.ts": LOSES_DATA.replace("spend(writes)", "spend(writes, 2)") },
+    command: DIFF,
+    before: 0,
+    now: 152,
+    prints: "only a budget or bound blocks",
+  },
+  {
+    subject: "a repair that misses a goal which the bug misses too",
+    files: { "bug.ts": LOSES_DATA.replace("> 0", "> 2"), "repair.ts": KEEPS_DATA.replace("> 0", "> 2") },
+    command: DIFF,
+    before: 1,
+    now: 152,
+    prints: "did not reach Written",
+  },
   {
     subject: "an impure spec with a fallback",
     files: {

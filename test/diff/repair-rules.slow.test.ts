@@ -47,6 +47,7 @@ test.each([
 
 test.each([
   ["a budget", "spend(writes)", "spend(writes, 2)"],
+  ["the budget of a renamed action", /"Write"(.*)spend\(writes\)/, '"Store"$1spend(writes, 2)'],
   ["a bound", "top, s.get(count) + 1", "top, s.get(count) + 3"],
 ])("a repair is undecided if only %s blocks the trace of the bug", (_, from, to) => {
   expect(diff(BUG, BUG.replace(from, to))).toEqual(saying(152, "blocks step 2 of the bug's trace, Write"));
@@ -59,8 +60,14 @@ test("an edit of a check that the user has left out is no doubt, and the verdict
   );
 });
 
-test("the verdict names a property that reads the switch of the repair", () => {
-  const switched = BUG.replace("!s.get(lost)", "p.fixed || !s.get(lost)");
+test.each([
+  ["itself", "p.fixed"],
+  ["through a helper", "isLenient"],
+])("the verdict names a property that reads the switch of the repair %s", (_, condition) => {
+  const switched = BUG.replace("!s.get(lost)", `${condition} || !s.get(lost)`).replace(
+    "m.scalarset",
+    "const isLenient = p.fixed; $&",
+  );
   expect(diff(switched, switched, "--set", "new:fixed=true")).toEqual(saying(0, "is read by Kept."));
 });
 
@@ -82,5 +89,25 @@ test("a shared failure does not hide that the repair only delays the bug", () =>
   const [bug, repair] = ["0", "2"].map((count) => BUG.replace("=== 1", `=== ${count}`));
   expect(diff(...withMore('m.invariant("Few", (s) => s.get(count) < 2);', bug, repair))).toEqual(
     saying(1, "repair Kept fails in 3 steps"),
+  );
+});
+
+test("a helper is not edited if only one version runs the declarations in it", () => {
+  const more = `function extend(isOn) { if (isOn) m.action("Idle", (s) => s); return false; }
+    m.invariant("Sane", (s) => s.get(count) >= 0 || extend(false));`;
+  const [bug, repair] = withMore(`${more} extend(ON);`);
+  expect(diff(bug.replace("ON", "true"), repair.replace("ON", "false"))).toEqual(saying(0, "REPAIRED"));
+});
+
+test("a deadlock that only walks find in both versions is no evidence against the repair", () => {
+  const long = 'const n = m.cell("n", 0); m.action("Tick", (s) => s.get(n) < 40 && s.set(n, s.get(n) + 1));';
+  const [bug, repair] = withMore(`${long} m.perNode("idle", nodes, 0);`).map((text) =>
+    text
+      .replace(/m\.final.*/, "")
+      .replace("m.scalarset", "const nodes = $&")
+      .replace("s.within(top, s.get(count) + 1)", "s.get(count) < 2"),
+  );
+  expect(diff(bug, repair, "--reduce", "--max-states", "20")).toEqual(
+    saying(152, "both versions have this failure"),
   );
 });

@@ -167,9 +167,13 @@ export async function outline(given: GivenParameters, properties: PropertySelect
 }
 
 /** Returns the step of another version's failure that only a budget or bound blocks here, or null. */
-export async function cutStep(given: GivenParameters, failure: Violation): Promise<CutStep | null> {
+export async function cutStep(
+  given: GivenParameters,
+  failure: Violation,
+  oldActions: readonly string[],
+): Promise<CutStep | null> {
   const { cutStepOf } = await import("../../diff/repair/cut-trace.ts");
-  return cutStepOf(variantOf(given)!.model, failure);
+  return cutStepOf(variantOf(given)!.model, failure, oldActions);
 }
 
 /** Returns the values that a search gives to the parameters which have another default in a simulation. */

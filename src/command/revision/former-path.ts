@@ -2,11 +2,12 @@
 import { join, posix } from "node:path";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { git, gitOutput } from "../git.ts";
-import { entriesOfIndex, entriesOfTree, entryAt, recordsOf, SUBMODULE } from "./repository.ts";
+import { type Entry, entriesOfIndex, entriesOfTree, entryAt, recordsOf, SUBMODULE } from "./repository.ts";
 
 /**
  * Returns null if the file is new. A moved file was one of the deleted files, which the first of these tests selects:
  * - only this one has the same name, in a folder of the same name;
+ * - among several of the same name, the folder of this one had the most files that the new folder has too;
  * - git finds it similar;
  * - only this one has the same name.
  */
@@ -19,6 +20,7 @@ export function formerPath(path: string, commit: string, top: string): string | 
   const namesakes = deleted.filter((one) => posix.basename(one) === posix.basename(path));
   return (
     withSameFolders(path, namesakes) ??
+    withSameNeighbours(path, namesakes, commit, top) ??
     similarAmong(deleted, path, commit, top) ??
     (namesakes.length === 1 ? namesakes[0] : null)
   );
@@ -42,6 +44,43 @@ function withSameFolders(path: string, namesakes: readonly string[]): string | n
     if (found.length > 0) return found.length === 1 ? found[0] : null;
   }
   return null;
+}
+
+/** Projects from one pattern have equal configurations, so only their other files tell them apart. */
+function withSameNeighbours(
+  path: string,
+  namesakes: readonly string[],
+  commit: string,
+  top: string,
+): string | null {
+  if (namesakes.length < 2) return null;
+  const [before, now] = [entriesOfTree(gitOutput(["ls-tree", "-r", "-z", commit], top)), entriesOfIndex(top)];
+  const closestTo = (file: string): string[] => {
+    const present = new Set(filesBeside(file, now));
+    const counts = namesakes.map(
+      (one) => filesBeside(one, before).filter((entry) => present.has(entry)).length,
+    );
+    return namesakes.filter((_, at) => counts[at] > 0 && counts[at] === Math.max(...counts));
+  };
+  const closest = closestTo(path);
+  if (new Set(closest.map((one) => filesBeside(one, before).join())).size !== 1) return null;
+  // Equal folders are interchangeable. The new files take them in turn, so that none of them counts as removed.
+  const rivals = now
+    .map(({ name }) => name)
+    .filter(
+      (name) => posix.basename(name) === posix.basename(path) && !before.some((old) => old.name === name),
+    )
+    .filter((name) => closestTo(name).join() === closest.join());
+  // A file that is not staged is no rival.
+  return closest[Math.max(0, rivals.indexOf(path)) % closest.length];
+}
+
+/** Returns the hash and the relative path of each file in the folder of `file`, and below it. */
+function filesBeside(file: string, entries: readonly Entry[]): string[] {
+  const folder = file.slice(0, -posix.basename(file).length);
+  return entries.flatMap(({ name, hash }) =>
+    name.startsWith(folder) ? `${hash} ${name.slice(folder.length)}` : [],
+  );
 }
 
 function similarAmong(deleted: readonly string[], path: string, commit: string, top: string): string | null {

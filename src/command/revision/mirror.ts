@@ -58,6 +58,8 @@ export class Mirror {
   /** Borrows a file or folder. An image that already exists stays, but a folder gets the entries that it lacks. */
   borrow(path: string): void {
     if (path === this.#top || this.#visited.has(path)) return;
+    // While its folder is a borrowed link, a path is there already. It is borrowed once that folder is copied in.
+    if (ancestorsOf(dirname(path)).some((folder) => this.#borrowed.has(folder))) return;
     this.#visited.add(path);
     const original = entryAt(path);
     if (original === undefined || !this.makeFolder(dirname(path))) return;

@@ -4,8 +4,8 @@
  */
 import { messagesFor } from "../../engine/evaluation/instances.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { actionText, argumentsOf } from "../../step/step-text.ts";
-import { type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
+import { argumentsOf, callText } from "../../step/step-text.ts";
+import { type Parts, type Refused, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
 import type { AttemptedStep, Violation } from "../../step/trace.ts";
 import { firstByKey } from "../../util/maps.ts";
 
@@ -25,15 +25,39 @@ interface Tried {
   isCut: boolean;
 }
 
-/** Returns the first step that the model cannot take, if a budget, a bound or a constraint refuses it; else null. */
-export function cutStepOf(model: Model, { trace, failedStep }: Violation): CutStep | null {
-  const steps = [...trace.slice(1), ...(failedStep ? [failedStep] : [])];
+/** A step of the bug's trace, in the names of the repair. */
+interface Wanted extends AttemptedStep {
+  /** The actions that may take it. */
+  readonly actions: readonly string[];
+  /** The text that follows the action's name, such as `(n1)`. */
+  readonly call: string;
+}
+
+/**
+ * Returns the first step that the model cannot take, if a budget, a bound or a constraint refuses it; else null.
+ * `oldActions` are those of the bug. If one of them is gone, any new action may be the same under another name.
+ */
+export function cutStepOf(
+  model: Model,
+  { trace, failedStep }: Violation,
+  oldActions: readonly string[],
+): CutStep | null {
+  const present = model.actions.map(({ name }) => name);
+  const added = present.filter((name) => !oldActions.includes(name));
+  const steps = [...trace.slice(1), ...(failedStep ? [failedStep] : [])].map((step): Wanted => {
+    const name = String(step.actionName);
+    return {
+      ...step,
+      actions: present.includes(name) ? [name] : added,
+      call: String(step.action).slice(name.length),
+    };
+  });
   // The trace may deliver a message that only the repair ignores. But on a FIFO link, a kept message may be in the way.
   const [dropping, keeping] = [false, true].map((keepsIgnored) => new Stepper(model, { keepsIgnored }));
   return follow(dropping, steps) ?? follow(keeping, steps);
 }
 
-function follow(stepper: Stepper, steps: readonly AttemptedStep[]): CutStep | null {
+function follow(stepper: Stepper, steps: readonly Wanted[]): CutStep | null {
   let states = stepper.initialStates();
   for (const [at, step] of steps.entries()) {
     const tried: Tried = { successors: [], isCut: false };
@@ -46,15 +70,16 @@ function follow(stepper: Stepper, steps: readonly AttemptedStep[]): CutStep | nu
   return null;
 }
 
-function tryStep(stepper: Stepper, state: Parts, step: AttemptedStep, tried: Tried): void {
+function tryStep(stepper: Stepper, state: Parts, step: Wanted, tried: Tried): void {
   const isExpanded = stepper.isInside(state);
-  for (const instance of stepper.instances.filter(({ action }) => action.name === step.actionName))
+  for (const instance of stepper.instances.filter(({ action }) => step.actions.includes(action.name)))
     for (const message of messagesFor(instance, readerOf(state))) {
       const { successors, refused, cut } = stepper.expandBy(instance, message, state);
-      const matching = successors.filter(({ text }) => text === step.action);
+      const isWanted = ({ argument }: Refused): boolean => callText(instance, argument) === step.call;
+      const matching = successors.filter(isWanted);
       if (isExpanded) tried.successors.push(...matching);
       else tried.isCut ||= matching.length > 0;
-      tried.isCut ||= refused.some(({ argument }) => actionText(instance, argument) === step.action);
+      tried.isCut ||= refused.some(isWanted);
       // `refused` omits faults, and the steps whose range a bound has cut.
       tried.isCut ||= cut && refused.length === 0;
     }

@@ -44,6 +44,18 @@ async function rulesInBase(file = at("lock/spec.ts"), revision = "HEAD"): Promis
   return [...text.matchAll(/the (\w+) rule/g)].map(([, word]) => word).join();
 }
 
+test.each(["in a parent folder", "behind a link"])(
+  "the base finds a package outside the working tree, %s",
+  async (place) => {
+    write({ "lock/spec.ts": from("@team/rules") });
+    repository.commit("third-party package");
+    const modules = place === "behind a link" ? "../cache/node_modules" : "../node_modules";
+    write({ [`${modules}/@team/rules/package.json`]: manifest(), [`${modules}/@team/rules/index.ts`]: NEW });
+    if (place === "behind a link") link("node_modules", modules);
+    expect(await rulesInBase()).toBe("new");
+  },
+);
+
 describe("in a workspace", () => {
   beforeEach(() => {
     write({ "lock/spec.ts": from("@team/rules"), "rules/package.json": manifest(), "rules/index.ts": OLD });

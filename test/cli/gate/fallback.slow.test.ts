@@ -69,6 +69,18 @@ test("an error that only real steps show prevents the fallback, and the log name
   expect(code).toBe(1);
 });
 
+test.each(["s.left(rounds) > 0 && s", "s.spend(rounds, p.rounds)"])(
+  "a correct spec falls back if only any number of rounds causes its error: %s",
+  (step) => {
+    const counting = IMPURE.replace("Math.random() < 0.5", "false").replace(
+      "m.receive(",
+      `m.action("Count", (s) => ${step}); $&`,
+    );
+    const { code, log } = gate({ parameters: { rounds: "any" }, fallback: { rounds: 2 } }, counting);
+    expect([code, log]).toEqual([0, expect.stringContaining("FELL BACK")]);
+  },
+);
+
 test("a violation in the bounded search fails the check", () => {
   const { code, log } = gate({ ...BUGGY, reduce: true, maxStates: 1 });
   expect(log).toMatch(/FAILED any violated.*FELL BACK/);

@@ -59,6 +59,22 @@ test("a copy is a new file", () => {
   expect(formerPath("counter.ts", "HEAD", repository.directory)).toBeNull();
 });
 
+test.each([
+  ["differ", ["lock", "queue"], ["b", "a"]],
+  ["are equal too", ["same", "same"], ["a", "b"]],
+])("two equal files that move are paired one to one if their neighbours %s", (_, notes, formers) => {
+  for (const [at, folder] of ["a", "b"].entries()) {
+    repository.write(`${folder}/counter.ts`, GOOD);
+    repository.write(`${folder}/notes.txt`, notes[at]);
+  }
+  repository.commit("two projects");
+  repository.git("mv", "a", "second");
+  repository.git("mv", "b", "first");
+  expect(
+    ["first", "second"].map((now) => formerPath(`${now}/counter.ts`, "HEAD", repository.directory)),
+  ).toEqual(formers.map((folder) => `${folder}/counter.ts`));
+});
+
 test("a project that moves with a similar one is recognized by its folder", () => {
   for (const folder of ["a", "b"]) repository.write(`${folder}/counter.ts`, GOOD);
   repository.commit("two projects");

@@ -14,12 +14,15 @@ import { listed } from "../../../report/layout.ts";
 import { isOfProperty } from "../../../step/trace.ts";
 import type { BothChecked, Changes, Pair, Subject } from "./subject.ts";
 
+/** A row names at most this many weakening edits. */
+const NAMED_MAX = 5;
+
 export interface Doubts {
   /** Why the pass is no evidence, or null. */
   readonly doubt: string | null;
   /** The actions of the bug's trace that the repair never enables. A wrong guard does that, but so may a correct one. */
   readonly disabledActions: readonly string[];
-  /** The properties, constraints and final states whose own code reads a parameter in which the versions differ. */
+  /** The properties, constraints and final states whose code reads a parameter in which the versions differ. */
   readonly switchedChecks: readonly string[];
 }
 
@@ -27,12 +30,12 @@ export interface Doubts {
 export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChecked): Promise<Doubts> {
   const { bug, repair } = checks;
   const [before, after] = [await outlineOf(pair.bug, changes), await outlineOf(pair.repair, changes)];
-  const weaker = weakeningOf(before, after, checks).filter((one) => isAsked(one, pair.bug, before, checks));
+  const weaker = weakeningOf(before, after).filter((one) => isAsked(one, pair.bug, before, checks));
   const taken = new Set(bug.failure!.trace.flatMap(({ actionName }) => actionName ?? []));
   return {
     doubt:
       weaker.length > 0
-        ? `the repair may be a weaker check: ${listed(weaker.map(inWords))}`
+        ? `the repair may be a weaker check: ${listed(firstFew(weaker.map(inWords)))}`
         : (otherModel(checks) ?? (await cutTrace(pair.repair, changes, checks))),
     disabledActions: [...taken].filter((name) => repair.result.coverage.actions[name]?.enabled === 0),
     switchedChecks: switchedChecks(before, after),
@@ -44,12 +47,7 @@ function outlineOf({ thread, parameters, options }: Subject, changes: Changes): 
   return thread.call("outline", withValues(parameters, changes), properties);
 }
 
-function weakeningOf(before: Outline, after: Outline, { bug, repair }: BothChecked): Difference[] {
-  // The list of helpers depends on which declarations have run, so it may differ although no code was edited.
-  const isOneProgram = bug.code.hash === repair.code.hash;
-  const [older, newer] = [before, after].map(({ declarations }) =>
-    isOneProgram ? declarations.map(withoutHelpers) : declarations,
-  );
+function weakeningOf(before: Outline, after: Outline): Difference[] {
   // A limit of "any" shows only as a parameter, because the model then has no bound.
   const unlimited = (outline: Outline): Outline => ({
     ...outline,
@@ -60,11 +58,9 @@ function weakeningOf(before: Outline, after: Outline, { bug, repair }: BothCheck
     ),
   });
   const settings = settingChanges(unlimited(before), unlimited(after));
-  return [...declarationChanges(older, newer), ...settings].filter(({ isWeaker }) => isWeaker);
-}
-
-function withoutHelpers(declaration: Declaration): Declaration {
-  return { ...declaration, helpers: {} };
+  return [...declarationChanges(before.declarations, after.declarations), ...settings].filter(
+    ({ isWeaker }) => isWeaker,
+  );
 }
 
 /** The verdict names the assumptions, and the checks that the user has left out. So their edits need no doubt. */
@@ -79,6 +75,11 @@ function isAsked(
   if (kind === "final state") return options.deadlock !== false;
   if (kind !== "fairness") return true;
   return bug.run.declared.properties.some((one) => isTemporal(one.kind) && selected.includes(one.name));
+}
+
+function firstFew(texts: readonly string[]): readonly string[] {
+  const rest = texts.length - NAMED_MAX;
+  return rest > 1 ? [...texts.slice(0, NAMED_MAX), `${rest} more`] : texts;
 }
 
 function inWords({ change, kind, name, detail }: Difference): string {
@@ -107,7 +108,8 @@ function otherModel({ bug, repair }: BothChecked): string | null {
 }
 
 async function cutTrace({ thread, parameters }: Subject, changes: Changes, { bug }: BothChecked) {
-  const cut = await thread.call("cutStep", withValues(parameters, changes), bug.failure!);
+  const actions = bug.run.declared.actions.map(({ name }) => name);
+  const cut = await thread.call("cutStep", withValues(parameters, changes), bug.failure!, actions);
   return cut && `only a budget or bound blocks step ${cut.number} of the bug's trace, ${cut.text}`;
 }
 
@@ -119,8 +121,17 @@ function switchedChecks(before: Outline, after: Outline): string[] {
   const checks = after.declarations.filter(({ kind, name }) =>
     kind === "property" ? after.selected.includes(name) : ["constraint", "final state"].includes(kind),
   );
-  const reading = checks.filter(({ text }) =>
-    text.match(/(?<=\.)[\w$]+/g)?.some((field) => differing.includes(field)),
-  );
+  const reading = checks.filter((check) => wordsOf(check).some((word) => differing.includes(word)));
   return [...new Set(reading.map(({ name }) => name))];
+}
+
+/**
+ * Returns the names in a declaration, and the fields that the helpers among them read. Helpers are found by name, so their
+ * variables and their own helpers would include much unrelated code.
+ */
+function wordsOf({ text, helpers }: Declaration): string[] {
+  const words = text.replace(/"(?:[^"\\]|\\.)*"/g, "").match(/[\w$]+/g) ?? [];
+  return words.flatMap((word) =>
+    Object.hasOwn(helpers, word) ? (helpers[word].match(/(?<=\.)[\w$]+/g) ?? []) : word,
+  );
 }

@@ -115,6 +115,10 @@ function caveatsOf(report: RepairReport): string[] {
     texts.push(
       "A failure that both versions share was not counted. If it is the bug, the repair is wrong. Otherwise leave it out with --property or --no-deadlock of dscheck diff.",
     );
+  if (repaired === null && rows.some(({ doubt }) => doubt !== null))
+    texts.push(
+      "A pass was not counted, because that check may miss the bug. If the repair needs more of a budget or bound, raise it for both versions. If it must edit a property or m.final, leave that out with --property or --no-deadlock of dscheck diff.",
+    );
   if (disabled.length > 0)
     texts.push(
       `NEVER ENABLED in the repair: ${listed(disabled)}. Make sure that the repair does not just block the protocol.`,

@@ -25,8 +25,8 @@ import {
 /** The limit of the ordinary search for a repair whose model is known to be large. It takes a few seconds. */
 const ORDINARY_STATES = 200_000;
 
-/** The budget of the walks that look for a deadlock or a liveness bug of a repair. */
-const WALK_STATES = 30_000;
+/** The budget of the walks that follow a stopped search of a repair, or for a shared failure. */
+export const WALK_STATES = 30_000;
 
 /** Whether `--reduce` finds failures of this kind. */
 export function isOfSafety({ kind }: Violation): boolean {

@@ -10,7 +10,7 @@ import { withSelection } from "../../../check/options/options.ts";
 import { isPackaged } from "../../../check/packaged.ts";
 import { withValues } from "../../../check/shortcuts/switch-off.ts";
 import { isOfAction, isOfProperty, type Violation } from "../../../step/trace.ts";
-import { isOfSafety } from "./searches.ts";
+import { hasStopped, isOfSafety, WALK_STATES } from "./searches.ts";
 import {
   type BothChecked,
   type CheckedSubject,
@@ -19,6 +19,7 @@ import {
   type Subject,
   summarized,
   unreachedIn,
+  walkSubject,
   withoutReduce,
 } from "./subject.ts";
 
@@ -93,11 +94,13 @@ export async function searchFor(
     // No option switches an assertion off.
     continue: result.violations.some(isOfAction),
   };
-  const found = await thread.check(given, only, HOOKS);
+  const searched = { thread, parameters: given, options: only };
+  const full = summarized(searched, await thread.check(given, only, HOOKS));
+  // Walks may have found the failure in the other version, beyond the reach of a full search.
+  const found = hasStopped(full) ? await walkSubject(searched, {}, { maxStates: WALK_STATES }) : full;
   const same = found.result.violations.find((one) => isSameFailure(one, failure));
   if (same === undefined) return null;
-  return summarized(
-    { thread, parameters: given, options: only },
-    { ...found, result: { ...found.result, violations: [same] } },
-  );
+  return found === full
+    ? summarized(searched, { ...full, result: { ...full.result, violations: [same] } })
+    : found;
 }

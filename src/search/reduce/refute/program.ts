@@ -171,11 +171,13 @@ function failureInFewRounds(system: ModelSystem, mustStop: () => boolean): Path<
   return new RealSearch({ system, isGoal: () => false, mustStop }).inFewRounds();
 }
 
-/** The steps of these methods are real, so such an error shows that the spec is wrong. */
+/** A parameter that is "any" has the value Infinity. A correct spec may get an error about such a value, or about that word. */
+const OF_NO_LIMIT = /\bInfinity\b|\bNaN\b|"any"/;
+
+/** The steps of these methods are real, so such an error shows that the spec is wrong with some finite bound too. */
 function isMistake(error: Error | null): boolean {
-  return (
-    error instanceof SpecError && !(error instanceof ObjectionError || error instanceof UnsupportedError)
-  );
+  if (!(error instanceof SpecError) || OF_NO_LIMIT.test(error.message)) return false;
+  return !(error instanceof ObjectionError || error instanceof UnsupportedError);
 }
 
 /**
