@@ -56,7 +56,7 @@ test("the most used functions have an example", () => {
   expect(MOST_USED.filter((name) => !subjects.includes(name))).toEqual([]);
 });
 
-test("every example compiles", () => {
+test("every example compiles", { tags: "costly" }, () => {
   expect(typeErrorsOf(published)).toBe("");
 });
 

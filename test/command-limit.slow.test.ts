@@ -7,7 +7,7 @@ import { cleanEnvironment, ROOT, Scratch, specText } from "./cli/binary.ts";
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-test("a hung command is killed and named, in a warm process and in a new one", () => {
+test("a hung command is killed and named, in a warm process and in a new one", { tags: "costly" }, () => {
   const before = "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);";
   const spec = scratch.write("endless.ts", specText({ before }));
   const config = join(ROOT, "test/fixtures/hung-commands/vitest.config.ts");

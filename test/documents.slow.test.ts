@@ -38,7 +38,7 @@ const MARK = /^<!-- [a-z-]+ -->$/m;
 
 describe.each(
   pages.filter(({ name, text }) => !OTHERS.includes(name) && (SAMPLE.test(text) || MARK.test(text))),
-)("$name", ({ file, text }) => {
+)("$name", { tags: "costly" }, ({ file, text }) => {
   const project = new DocumentProject(text);
   afterAll(() => project.remove());
 
@@ -62,13 +62,18 @@ describe.each(
   );
 });
 
-test("the variant in specs/zab/README.md is accepted by the compiler", ({ onTestFinished }) => {
+test("the variant in specs/zab/README.md is accepted by the compiler", { tags: "costly" }, ({
+  onTestFinished,
+}) => {
   const project = new DocumentProject(pageOf("specs/zab/README.md").text);
   onTestFinished(() => project.remove());
   expect(project.compile()).toBe("");
 });
 
-test("reproduce shows the four runs of mallory-11 in at most 200 lines", { timeout: SEARCHES_MS }, () => {
+test("reproduce shows the four runs of mallory-11 in at most 200 lines", {
+  tags: "costly",
+  timeout: SEARCHES_MS,
+}, () => {
   const { stdout } = sampleInRoot(["reproduce", "mallory-11"]);
   expect(stdout.match(/^Verdict {3}VIOLATED/gm)).toHaveLength(4);
   expect(stdout.replaceAll(/\s+/g, " ")).toMatch(

@@ -133,7 +133,9 @@ test("the tarball holds the command, the specs, the documents and package.json, 
   ]);
 });
 
-test("the variant of Raft that docs/protocols/RAFT.md shows imports the packaged modules, and fails", () => {
+test("the variant of Raft that docs/protocols/RAFT.md shows imports the packaged modules, and fails", {
+  tags: "costly",
+}, () => {
   const [, variant] = /```ts file=\S+\n(.*?)```/s.exec(
     readFileSync(join(ROOT, "docs/protocols/RAFT.md"), "utf8"),
   )!;
@@ -142,7 +144,7 @@ test("the variant of Raft that docs/protocols/RAFT.md shows imports the packaged
   expect(stdout + stderr).toMatch(/VIOLATED: .*NoStaleRead/);
 });
 
-test("it checks a spec in TLA+", () => {
+test("it checks a spec in TLA+", { tags: "costly" }, () => {
   const { stdout, stderr } = ran(join(project, "node_modules/.bin/dscheck"), [
     "node_modules/dscheck/examples/tla/Lock.tla",
     "--quiet",
@@ -206,7 +208,7 @@ test("the example that builds drivers finds its modules", () => {
   expect([status, stderr]).toEqual([151, expect.stringMatching(/^usage: /)]);
 });
 
-test("it holds the trace viewer, which a report of the installed command embeds", () => {
+test("it holds the trace viewer, which a report of the installed command embeds", { tags: "costly" }, () => {
   expect(packed).toEqual(expect.arrayContaining(BUNDLED));
   const command = join(project, "node_modules/.bin/dscheck");
   const { status } = ran(command, [
@@ -228,7 +230,7 @@ test("installing it installs nothing that only its development needs", () => {
   expect(installed).toEqual([]);
 });
 
-test("its types compile without skipLibCheck, and reject wrong code", () => {
+test("its types compile without skipLibCheck, and reject wrong code", { tags: "costly" }, () => {
   const { status, stdout } = ran(process.execPath, [...COMPILER, "-p", "."]);
   expect(stdout).toBe("");
   expect(status).toBe(0);

@@ -99,7 +99,7 @@ test.each([
   [RECIPES, recipes],
 ])(
   "signatures, outputs and counts in %s are those of this version",
-  { timeout: SEARCHES_MS },
+  { tags: "costly", timeout: SEARCHES_MS },
   async (file, page) => {
     const fresh = project.withOutput(withSignatures(page));
     await expect(withCosts(fresh)).toMatchFileSnapshot(file);
@@ -128,7 +128,7 @@ describe("nothing is left out", () => {
 });
 
 describe("its examples", () => {
-  test("compile, as do its files", { timeout: 120_000 }, () => {
+  test("compile, as do its files", { tags: "costly", timeout: 120_000 }, () => {
     expect(project.compile()).toBe("");
   });
 
@@ -141,7 +141,7 @@ describe("its examples", () => {
     expect(idle.map(([name]) => name)).toEqual([]);
   });
 
-  test("of tests pass", () => {
+  test("of tests pass", { tags: "costly" }, () => {
     const { status, output } = project.test();
     expect(status, output).toBe(0);
     expect(output).toMatch(/2 passed/);

@@ -60,7 +60,7 @@ test("distinct states are those of the check, or of all models of the suite", ()
   expect(distinctIn('{ "models": 2, "rows": [{ "distinct": 5 }, { "distinct": 7 }] }')).toBe(12);
 });
 
-test("CPU time includes the threads of a grandchild process", async () => {
+test("CPU time includes the threads of a grandchild process", { tags: "costly" }, async () => {
   const busy = `const { Worker } = require("node:worker_threads");
     new Worker("while (process.cpuUsage().user < 400_000);", { eval: true });`;
   const parent = `console.log("out"); require("node:child_process").spawnSync(process.execPath, ["-e", ${JSON.stringify(busy)}]);

@@ -27,7 +27,7 @@ test.each([
   ["zab-no-rejoin", "3", "mistake | check 3: violated"],
   ["zab-established-on-one-ack", "5", "mistake | check 5: violated"],
   ["zab-accepts-old-epoch", "6", "mistake | check 6: violated"],
-])("%s with the checks %s: %s", { timeout: 300_000 }, (name, checks, cells) => {
+])("%s with the checks %s: %s", { tags: "costly", timeout: 300_000 }, (name, checks, cells) => {
   const words = ["--only", `^${name}$`, "--checks", checks, "--workers", "1"];
   const { code, stdout } = runModule("bench/gate.js", words);
   expect(stdout).toContain(`| ${name} | ${cells}`);

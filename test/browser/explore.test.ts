@@ -141,7 +141,7 @@ describe("picking steps", () => {
   });
 });
 
-describe("a violation", () => {
+describe("a violation", { tags: "costly" }, () => {
   test("is searched for, and jumped to", async () => {
     const page = await open(dieHard.url);
     await page.getByRole("button", { name: "Search for violations" }).click();
@@ -172,7 +172,7 @@ describe("a violation", () => {
   });
 });
 
-describe("sharing a path", () => {
+describe("sharing a path", { tags: "costly" }, () => {
   test("a copied link opens it in another browser, and in another server after --at", async () => {
     const page = await open(dieHard.url);
     await pick(page, 1, "FillSmall");
@@ -224,7 +224,7 @@ export default defineSpec({
 });
 `;
 
-describe("changes while the page is open", () => {
+describe("changes while the page is open", { tags: "costly" }, () => {
   test("the page offers to reload a saved spec, and keeps the valid part of the path", async () => {
     const file = scratch.write("counter.ts", counter(9));
     const running = await explore([file]);
@@ -253,6 +253,7 @@ describe("changes while the page is open", () => {
 
 test.each(["light", "dark"] as const)(
   "the page is accessible without sight or a mouse, %s",
+  { tags: "costly" },
   async (scheme) => {
     const page = await open(`${dieHard.url}#0.1.5.2.5.1.5`);
     await page.emulateMedia({ colorScheme: scheme });

@@ -1,4 +1,5 @@
 /** No label of the diagram overlaps a message line, a mark or another label, as the browser draws them. */
+// @module-tag costly
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -140,7 +140,7 @@ describe("going through the steps", () => {
   });
 });
 
-describe("the address", () => {
+describe("the address", { tags: "costly" }, () => {
   test("is empty at first, and the page opens at the failure", async () => {
     expect(await stepOf(await open("small.html"))).toBe(40);
   });
@@ -164,7 +164,7 @@ describe("the address", () => {
   });
 });
 
-describe("what a step shows", () => {
+describe("what a step shows", { tags: "costly" }, () => {
   test("what it changed, before and after, and the messages", async () => {
     const page = await open("raft.html", "#v=1&s=1");
     const state = page.locator(".state");
@@ -266,7 +266,7 @@ describe("the explanation of the failure", () => {
   });
 });
 
-describe("another run in the same page", () => {
+describe("another run in the same page", { tags: "costly" }, () => {
   test("from a file that is chosen or dropped, and back", async () => {
     const page = await open("small.html");
     await page.setInputFiles("input[type=file]", join(directory, "raft.json"));
@@ -298,7 +298,7 @@ describe("another run in the same page", () => {
   });
 });
 
-describe("hiding", () => {
+describe("hiding", { tags: "costly" }, () => {
   test("all but the steps that the property depends on", async () => {
     const page = await open("small.html", "#v=1&s=20");
     await page.keyboard.press("r");
@@ -322,7 +322,7 @@ describe("hiding", () => {
   });
 });
 
-describe("the page", () => {
+describe("the page", { tags: "costly" }, () => {
   test("names the spec, the verdict and the command, and copies the command", async () => {
     const page = await open("raft.html", "", { permissions: ["clipboard-read", "clipboard-write"] });
     expect(await page.getByRole("heading", { level: 1 }).innerText()).toContain("raft");
@@ -386,7 +386,7 @@ describe("the page", () => {
   });
 });
 
-describe("accessibility", () => {
+describe("accessibility", { tags: "costly" }, () => {
   interface Finding {
     readonly id: string;
     readonly nodes: readonly { readonly html: string; readonly failureSummary: string }[];
@@ -424,7 +424,7 @@ describe("accessibility", () => {
   });
 });
 
-describe("an infinite behaviour", () => {
+describe("an infinite behaviour", { tags: "costly" }, () => {
   test("continues at the beginning of its loop, to which a line leads back", async () => {
     const page = await open("loop.html");
     expect(await announced(page)).toContain("Then back to the state after step 30.");
@@ -456,7 +456,7 @@ describe("an infinite behaviour", () => {
   });
 });
 
-describe("two thousand steps", () => {
+describe("two thousand steps", { tags: "costly" }, () => {
   test("the page holds only the steps that are in sight", async () => {
     const page = await open("long.html", "#v=1&s=1000");
     expect(await stepOf(page)).toBe(1000);
@@ -479,7 +479,9 @@ describe("two thousand steps", () => {
   });
 });
 
-test("a violation of linearizability has a timeline of the operations, whose steps are links", async () => {
+test("a violation of linearizability has a timeline of the operations, whose steps are links", {
+  tags: "costly",
+}, async () => {
   const page = await open("abd.html");
   const bars = page.locator(".timeline code");
   expect(await bars.allTextContents()).toEqual([
@@ -497,7 +499,9 @@ test("a violation of linearizability has a timeline of the operations, whose ste
   expect(await page.locator("#app").textContent()).not.toContain("candidates");
 });
 
-test("the steps of m.startAfter unfold, and the other steps keep their numbers and links", async () => {
+test("the steps of m.startAfter unfold, and the other steps keep their numbers and links", {
+  tags: "costly",
+}, async () => {
   const spec = join(directory, "given.ts");
   writeFileSync(
     spec,

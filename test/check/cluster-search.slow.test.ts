@@ -61,6 +61,7 @@ test.each(["invariant", "budget", "step"] as const)(
 );
 
 test("random specs agree, with and without symmetry and --continue", {
+  tags: "costly",
   timeout: 600_000,
 }, async () => {
   await fc.assert(

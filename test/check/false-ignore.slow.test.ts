@@ -40,7 +40,7 @@ describe("a violation that the false test hides", () => {
     expect(dscheck(["replay", scenario]).stdout).toContain("FewCounted");
   });
 
-  test("is shown by a simulation, whose command repeats it", async () => {
+  test("is shown by a simulation, whose command repeats it", { tags: "costly" }, async () => {
     const report = await checked(SPEC, { ...SIMULATION, set: { allowed: 3 } });
     expect(foundIn(report)).toEqual([12, "FewCounted after 10"]);
     const again = dscheck([...report.command!.split(" ").slice(2), "--workers", "1", "--format", "json"]);

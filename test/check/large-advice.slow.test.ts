@@ -14,7 +14,9 @@ function reportAt(states: number, file: string): string {
   return stdout.replaceAll(/\s+/g, " ");
 }
 
-test("a spec whose rounds need a bound gets --reduce, and m.ignore if that saves states", () => {
+test("a spec whose rounds need a bound gets --reduce, and m.ignore if that saves states", {
+  tags: "costly",
+}, () => {
   const text = reportAt(120_000, "examples/paper/vr.ts");
   expect(text).toContain("often far smaller: npx dscheck examples/paper/vr.ts --reduce ");
   expect(text).toContain("Add m.ignore(net)");

@@ -142,7 +142,7 @@ describe("temporary files", () => {
     expect(left()).toEqual([".keep"]);
   });
 
-  test("are removed after a violation and after errors", () => {
+  test("are removed after a violation and after errors", { tags: "costly" }, () => {
     run("test/fixtures/counters.ts", "--set", "bug=invariant");
     run("test/fixtures/counters.ts", "--nodes", "0");
     run(scratch.write("throws.ts", "throw new Error('no');\nexport default 1;\n"));

@@ -34,7 +34,9 @@ const lock = defineSpec({
 
 const spec = lock as unknown as Spec;
 
-test("a trace that spends seven coins shrinks to the three that the failure needs", () => {
+test("a trace that spends seven coins shrinks to the three that the failure needs", {
+  tags: "costly",
+}, () => {
   const [violation] = explore(spec.instantiate({ coins: 7, least: 7 }), { deadlock: false }).violations;
   expect(violation!.trace).toHaveLength(1 + 7 + 12);
   const parameters = { coins: 7, least: 0 };

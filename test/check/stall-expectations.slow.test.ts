@@ -37,10 +37,14 @@ const simulated = (options: CheckOptions) =>
 test.each([
   ["no-progress:Elected", 0],
   ["no-progress:Counted", 1],
-])("a proof of the stall of Elected gives --expect %s the exit code %i", async (outcome, exitCode) => {
-  const report = await simulated({ set: { givesUp: true }, requireProgress: true, expect: outcome });
-  expect(report).toMatchObject({ exitCode, violations: [{ kind: "temporal", property: "Elected" }] });
-});
+])(
+  "a proof of the stall of Elected gives --expect %s the exit code %i",
+  { tags: "costly" },
+  async (outcome, exitCode) => {
+    const report = await simulated({ set: { givesUp: true }, requireProgress: true, expect: outcome });
+    expect(report).toMatchObject({ exitCode, violations: [{ kind: "temporal", property: "Elected" }] });
+  },
+);
 
 test("the stall of a guarantee fails --only guarantees, as it fails --property", async () => {
   expect(await simulated({ only: "guarantees" })).toMatchObject({

@@ -2,6 +2,7 @@
  * A test cannot make glibc lose a wake-up. These tests show that each process gives the thread pool the jobs that would end
  * such a wait, while another thread loads the spec.
  */
+// @module-tag costly
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -32,19 +32,23 @@ describe("a larger cluster", () => {
   test.each([
     ["p.quorum", "quorum", [2, 3, 4, 5]],
     ["p.f + 1", "f", [1, 2, 3]],
-  ])("with the fixed quorum %s passes, and the walks scale it", async (needed, parameter, tried) => {
-    expect(await simulated(election(needed))).toMatchObject({
-      exitCode: 0,
-      parameters: { servers: 3 },
-      violations: [],
-      simulation: {
-        explained: [
-          { failure: "OneLeader", cause: "fixed-quorum", needs: [parameter], parameters: { servers: 4 } },
-        ],
-        varied: { servers: [3, 4, 5, 7], [parameter]: tried },
-      },
-    });
-  });
+  ])(
+    "with the fixed quorum %s passes, and the walks scale it",
+    { tags: "costly" },
+    async (needed, parameter, tried) => {
+      expect(await simulated(election(needed))).toMatchObject({
+        exitCode: 0,
+        parameters: { servers: 3 },
+        violations: [],
+        simulation: {
+          explained: [
+            { failure: "OneLeader", cause: "fixed-quorum", needs: [parameter], parameters: { servers: 4 } },
+          ],
+          varied: { servers: [3, 4, 5, 7], [parameter]: tried },
+        },
+      });
+    },
+  );
 
   test.each<[string, string, CheckOptions]>([
     ["the computed quorum is wrong", "Math.ceil(p.servers / 2)", {}],
@@ -55,7 +59,7 @@ describe("a larger cluster", () => {
     expect((await simulated(election(needed), options)).verdict).toBe("violated");
   });
 
-  test("passes a strict gate with a warning, whose command shows the failure", () => {
+  test("passes a strict gate with a warning, whose command shows the failure", { tags: "costly" }, () => {
     scratch.write("spec.ts", election("p.quorum"));
     const config = { strict: true, types: "off", checks: [{ spec: "spec.ts", ...GATE }] };
     scratch.write(

@@ -168,7 +168,7 @@ describe("a search that stops at a limit names the shortcuts that are off", () =
     return smallerIn(run(["variant.ts", "--max-states", "5"]).stdout);
   }
 
-  test("of a Raft variant, with the remedy keeps", () => {
+  test("of a Raft variant, with the remedy keeps", { tags: "costly" }, () => {
     const change = "{ rules: (old) => ({ appended: (...given) => old.appended(...given) }) }";
     expect(stoppedVariant("Raft", `{ name: "variant", change: ${change} }`)).toContain(
       'The shortcuts "sending", "heartbeats", "steps" and "entries" are off, which adds states. To switch "heartbeats", "steps" and "entries" on, list those that stay sound in `keeps` of the feature variant',

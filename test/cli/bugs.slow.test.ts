@@ -82,7 +82,7 @@ describe("dscheck bugs", () => {
 });
 
 describe("dscheck reproduce", () => {
-  test("shows the trace of each run, and that the repair holds", () => {
+  test("shows the trace of each run, and that the repair holds", { tags: "costly" }, () => {
     const scratch = new Scratch();
     const page = join(scratch.directory, "bug.html");
     try {

@@ -228,7 +228,7 @@ test("help and version", () => {
 });
 
 describe("sizes", () => {
-  test("values of a megabyte do not fill a worker's heap, however many there are", () => {
+  test("values of a megabyte do not fill a worker's heap, however many there are", { tags: "costly" }, () => {
     const spec = scratch.write(
       "long.ts",
       `import { defineSpec } from "dscheck";

@@ -80,7 +80,7 @@ function told(stdout: string, report: string): unknown {
 
 const PATHS = { whole: join(scratch.directory, "whole.json"), parts: join(scratch.directory, "parts.json") };
 
-describe("a search that is killed at any moment", () => {
+describe("a search that is killed at any moment", { tags: "costly" }, () => {
   test.each([
     ["holds", ["classic/raft-standard.ts", "--set", "maxElections=1", "--no-symmetry"], 0],
     ["finds a violation", ["classic/raft-standard.ts", "--nodes", "2", ...FORGETFUL], 12],
@@ -242,7 +242,9 @@ describe("the command", () => {
     expect(resumed.code).toBe(0);
   });
 
-  test("refuses to continue if the spec reads an environment variable that has changed", () => {
+  test("refuses to continue if the spec reads an environment variable that has changed", {
+    tags: "costly",
+  }, () => {
     scratch.write(
       "spec.ts",
       COUNTER.replace(
@@ -296,7 +298,9 @@ describe("the command", () => {
     expect(resumed.stderr).toContain("the checkpoint in kept belongs to a spec that may read files");
   });
 
-  test("refuses to continue twice at the same time, and continues when the first was killed", async () => {
+  test("refuses to continue twice at the same time, and continues when the first was killed", {
+    tags: "costly",
+  }, async () => {
     const large = [join(ROOT_SPECS, "classic/raft-standard.ts"), "--set", "maxElections=3", "--no-symmetry"];
     expect(run(...large, "--checkpoint", "kept", "--max-states", "1000").code).toBe(152);
     const first = spawn(process.execPath, [BINARY, "resume", "kept"], {
@@ -358,7 +362,7 @@ describe("the command", () => {
   });
 });
 
-test("a program saves a search, and resumes it with the same options", () => {
+test("a program saves a search, and resumes it with the same options", { tags: "costly" }, () => {
   scratch.write("counter.ts", COUNTER);
   const program = scratch.write(
     "program.mjs",
@@ -381,7 +385,9 @@ console.log(JSON.stringify([first.verdict, other, last.verdict, last.states.dist
   expect(existsSync(kept)).toBe(false);
 });
 
-test("a search with --disk has a cross-check while its states are in memory, and one without says so", () => {
+test("a search with --disk has a cross-check while its states are in memory, and one without says so", {
+  tags: "costly",
+}, () => {
   const words = [join(ROOT_SPECS, "classic/two-phase-commit.ts"), "--no-symmetry", "--nodes"];
   expect(dscheck([...words, "2", "--disk", kept, "--verbose"]).stdout).toContain(
     "cross-checked all 56 states (safety only); no difference",

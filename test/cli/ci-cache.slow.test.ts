@@ -34,7 +34,9 @@ describe("the action, more than once in a workflow", () => {
     return runs[0].automationDetails.id;
   };
 
-  test("each job of a matrix has its own cache, reports and category, and the first has the default names", () => {
+  test("each job of a matrix has its own cache, reports and category, and the first has the default names", {
+    tags: "costly",
+  }, () => {
     const found = [0, 1, 2].map((index) => {
       const ran = runAction({ "upload-sarif": "true" }, { directory, index });
       return [...wordsOf(ran), category("dscheck-report/results.sarif")];
@@ -47,7 +49,7 @@ describe("the action, more than once in a workflow", () => {
     ]);
   });
 
-  test("two configurations in one job have separate ones too", () => {
+  test("two configurations in one job have separate ones too", { tags: "costly" }, () => {
     const environment = {};
     const found = ["", "specs/dscheck.config.ts"].map((file) => {
       const ran = runAction({ config: file }, { directory, environment });
@@ -78,7 +80,7 @@ describe("the action, more than once in a workflow", () => {
     expect(category("dscheck-report/results.sarif")).toBe("consensus/");
   });
 
-  test("a directory that the user has given is the cache, and GitHub keeps none", () => {
+  test("a directory that the user has given is the cache, and GitHub keeps none", { tags: "costly" }, () => {
     const ran = runAction({ cache: "false", arguments: "--cache kept" }, { directory });
     expect(ran).toMatchObject({ code: 0, stderr: "" });
     expect(readdirSync(join(directory, "kept"))).toHaveLength(2);
@@ -90,7 +92,9 @@ describe("the action, more than once in a workflow", () => {
     expect(runAction(inputs, { directory }).stdout).toBe("run ci --fail-fast --cache kept *\n");
   });
 
-  test("findings are uploaded only if every check has finished, because missing ones would count as repaired", () => {
+  test("findings are uploaded only if every check has finished, because missing ones would count as repaired", {
+    tags: "costly",
+  }, () => {
     const bad = '{ spec: "specs/bad.ts" },';
     repository.write("dscheck.config.ts", config("").replace("checks: [", `checks: [${bad}`));
     const uploads = (words: string): boolean => {
@@ -105,7 +109,9 @@ describe("the action, more than once in a workflow", () => {
   });
 });
 
-test("the action uploads the reports of finished simulations that failed, also from outside its directory", () => {
+test("the action uploads the reports of finished simulations that failed, also from outside its directory", {
+  tags: "costly",
+}, () => {
   const repository = new Repository(scratch, "outside");
   const { directory } = repository;
   repository.write("specs/bad.ts", BAD);
@@ -136,7 +142,7 @@ describe("the cache of results", () => {
   const cached = (words: readonly string[] = []): boolean[] =>
     repository.checks(words).map((one) => one.cached);
 
-  test("gives the same result for an unchanged check", () => {
+  test("gives the same result for an unchanged check", { tags: "costly" }, () => {
     const first = repository.checks();
     expect(first.map((one) => one.cached)).toEqual([false, false]);
     const second = repository.checks();
@@ -155,7 +161,9 @@ describe("the cache of results", () => {
     expect(cached()).toEqual([true, true]);
   });
 
-  test("is not used if the spec reads a changed environment variable, or may read files", () => {
+  test("is not used if the spec reads a changed environment variable, or may read files", {
+    tags: "costly",
+  }, () => {
     repository.write("specs/limits.ts", "export const LIMIT = Number(process.env.LIMIT ?? 2);\n");
     const verdicts = (environment: NodeJS.ProcessEnv): unknown[] => {
       const { stdout } = repository.ci(["--format", "json"], environment);
@@ -196,7 +204,7 @@ describe("the cache of results", () => {
     'import { env } from "node:process";\nexport const LIMIT = "MY_" + NAME in env ? 1 : 2;',
     'export const LIMIT = Object.keys(process.env).includes("MY_" + NAME) ? 1 : 2;',
   ];
-  test.each(READS)("sees a variable with a computed name: %s", (code) => {
+  test.each(READS)("sees a variable with a computed name: %s", { tags: "costly" }, (code) => {
     repository.write("specs/limits.ts", `const NAME = "limit".toUpperCase();\n${code}\n`);
     const verdict = (environment: NodeJS.ProcessEnv): unknown[] => {
       const { checks } = JSON.parse(repository.ci(["--format", "json"], environment).stdout) as {
@@ -210,7 +218,7 @@ describe("the cache of results", () => {
     repository.write("specs/limits.ts", "export const LIMIT = 3;\n");
   });
 
-  test("is not used by another version or build of dscheck", () => {
+  test("is not used by another version or build of dscheck", { tags: "costly" }, () => {
     const copy = join(scratch.directory, "copy");
     for (const name of ["bin", "dist", "package.json"])
       cpSync(join(ROOT, name), join(copy, name), { recursive: true });
@@ -283,6 +291,7 @@ test.each([
   ["elsewhere", () => BINARY],
 ])(
   "a spec that imports dscheck/specs runs, and is unchanged since the base, with dscheck %s",
+  { tags: "costly" },
   (place, commandFor) => {
     const repository = new Repository(scratch, place);
     repository.write("specs/mutex.ts", 'export { default } from "dscheck/specs/classic/one-bit-mutex.ts";');
@@ -334,7 +343,7 @@ describe("with a base", () => {
     repository.write("dscheck.config.ts", config(""));
   });
 
-  test("changed counts, allowances or budgets make --changed-only run the check", () => {
+  test("changed counts, allowances or budgets make --changed-only run the check", { tags: "costly" }, () => {
     const words = ["--base", "main", "--changed-only", "--no-cache"];
     repository.write("dscheck.config.ts", config("").replace("distinct: 2", "distinct: 3"));
     expect(repository.ci(words)).toMatchObject({

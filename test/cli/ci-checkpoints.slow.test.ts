@@ -2,6 +2,7 @@
  * `dscheck ci` with a budget that is too small for a check: the next run goes on with it, from the cache, and ends with what
  * one run would have found. What has changed in between is never answered by the search from before.
  */
+// @module-tag costly
 import { spawn, spawnSync } from "node:child_process";
 import {
   existsSync,

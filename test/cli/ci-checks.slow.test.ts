@@ -12,7 +12,7 @@ afterAll(() => scratch.remove());
 describe("a run", () => {
   const repository = new Repository(scratch, "runs");
 
-  test("continues after a check that fails, unless --fail-fast is given", () => {
+  test("continues after a check that fails, unless --fail-fast is given", { tags: "costly" }, () => {
     repository.write("dscheck.config.ts", config("").replace("distinct: 2", "distinct: 3"));
     const all = repository.ci();
     expect(all.code).toBe(1);
@@ -54,7 +54,7 @@ describe("a run", () => {
     repository.write("specs/counter.ts", GOOD);
   });
 
-  test("a broken spec that several checks use has one annotation and one finding", () => {
+  test("a broken spec that several checks use has one annotation and one finding", { tags: "costly" }, () => {
     const checks = `{ spec: "specs/counter.ts", parameters: { most: 1 } }, { spec: "specs/counter.ts", audit: false },`;
     repository.write("dscheck.config.ts", config("").replace("],", `${checks}],`));
     for (const broken of [
@@ -79,7 +79,9 @@ describe("a run", () => {
     expect(repository.ci().stdout).toMatch(/^2 checks in dscheck\.config\.ts\nok {6}specs\/light\.ts +holds/);
   });
 
-  test("an interrupt gives 130, and the log names the checks that did not run", async () => {
+  test("an interrupt gives 130, and the log names the checks that did not run", {
+    tags: "costly",
+  }, async () => {
     repository.write(
       "specs/counter.ts",
       GOOD.replace("s.get(count) < p.most", "true").replace("<= LIMIT", ">= 0"),

@@ -13,7 +13,7 @@ afterAll(() => scratch.remove());
 const at = (...names: string[]): string => join(scratch.directory, ...names);
 const run = (...words: string[]): Ran => inNewProcess(words, scratch.directory);
 
-test("init writes a project into a new directory, and says what comes next", () => {
+test("init writes a project into a new directory, and says what comes next", { tags: "costly" }, () => {
   const { code, stdout, stderr } = run("init", "new project");
   expect([code, stderr]).toEqual([0, ""]);
   expect(stdout).toBe(`Wrote

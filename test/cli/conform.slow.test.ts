@@ -374,7 +374,7 @@ test("--merge names the machine with the wrong message before one that waits, an
   ]);
 });
 
-test("--max-seconds ends a function that never returns", () => {
+test("--max-seconds ends a function that never returns", { tags: "costly" }, () => {
   scratch.write("endless.ts", mapText("time() { for (;;); },"));
   expect(conform("good.log --map endless.ts --max-seconds 0.1").code).toBe(152);
 });

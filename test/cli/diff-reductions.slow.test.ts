@@ -72,7 +72,7 @@ test.each([
   });
 });
 
-test("a violation that `keeps` hides is shown with the edit that reveals it", () => {
+test("a violation that `keeps` hides is shown with the edit that reveals it", { tags: "costly" }, () => {
   const countsRefusals = `settles: (me, { cause }) =>
     cause?.type === "RequestVoteResponse" && me.role === "candidate" ? me.set("votesGranted", me.votesGranted.add(cause.from)) : me`;
   const { code, text } = run("diff", variant(countsRefusals), "--reductions");
@@ -81,7 +81,7 @@ test("a violation that `keeps` hides is shown with the edit that reveals it", ()
   expect(text).toContain("write `refusals: false` in `keeps` of the feature mine.");
 });
 
-test("the error of a wrongly kept `ignored` names `keeps` and the rule", () => {
+test("the error of a wrongly kept `ignored` names `keeps` and the rule", { tags: "costly" }, () => {
   const votesLate = `rules: (old) => ({ mayVoteFor: (me, to) => me.votedFor === me.id ? me.role === "follower" : old.mayVoteFor(me, to) })`;
   const { code, text } = run(variant(votesLate), "--faults", "stepDown=1", "--property", "LogMatching");
   expect(code).toBe(78);

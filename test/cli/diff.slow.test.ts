@@ -314,7 +314,9 @@ export default defineSpec({
     });
   });
 
-  test("a seeded bug of Raft: the shortest behaviour ends with the second vote of one server in one term", () => {
+  test("a seeded bug of Raft: the shortest behaviour ends with the second vote of one server in one term", {
+    tags: "costly",
+  }, () => {
     const raft = "specs/raft.ts";
     // The bug lifts what is said of ignored messages: with all of them, the votes are the same.
     const same = [

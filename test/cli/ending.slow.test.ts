@@ -29,12 +29,12 @@ describe("when standard output has no reader", () => {
     expect(shell(`$DSCHECK ${words} 2> ${scratch.directory}/err | true`)).toMatchObject({ code });
   });
 
-  test("a command with further output ends as if by SIGPIPE", () => {
+  test("a command with further output ends as if by SIGPIPE", { tags: "costly" }, () => {
     expect(shell("$DSCHECK suite | head -1")).toEqual({ code: 141, stderr: "" });
   });
 });
 
-test("an exit during a compilation leaves nothing on standard error", () => {
+test("an exit during a compilation leaves nothing on standard error", { tags: "costly" }, () => {
   // esbuild reports a deadlock only if its ping, sent after a second, is unanswered too.
   const program = scratch.write(
     "exits-compiling.mjs",
@@ -49,13 +49,17 @@ setImmediate(() => {
   expect({ status, stderr }).toEqual({ status: 3, stderr: "" });
 });
 
-test.skipIf(!existsSync("/dev/full"))("a report that cannot be printed is no result", () => {
-  for (const words of [DIE_HARD, `${DIE_HARD} --format json`, "--help"])
-    expect(shell(`$DSCHECK ${words} > /dev/full`)).toEqual({
-      code: 153,
-      stderr: "dscheck: cannot write to standard output: ENOSPC: no space left on device, write\n",
-    });
-});
+test.skipIf(!existsSync("/dev/full"))(
+  "a report that cannot be printed is no result",
+  { tags: "costly" },
+  () => {
+    for (const words of [DIE_HARD, `${DIE_HARD} --format json`, "--help"])
+      expect(shell(`$DSCHECK ${words} > /dev/full`)).toEqual({
+        code: 153,
+        stderr: "dscheck: cannot write to standard output: ENOSPC: no space left on device, write\n",
+      });
+  },
+);
 
 describe("a spec that ends the process", () => {
   test.each([

@@ -60,26 +60,26 @@ test("the usual cause stays if the correct version cannot be declared", () => {
   expect(found.story).not.toContain("comparison");
 });
 
-test("a correct version that never returns does not block the verdict", () => {
+test("a correct version that never returns does not block the verdict", { tags: "costly" }, () => {
   const found = seeded('while (p.bug === "none");');
   expect(found).toEqual(USUAL);
   expect(found.story).toContain("The comparison with the correct version failed: it took more than 10 s.");
 });
 
-test("a reduction that Raft's bug switches off is not taken for the difference", () => {
+test("a reduction that Raft's bug switches off is not taken for the difference", { tags: "costly" }, () => {
   const { story } = explained("specs/raft.ts", "--set", "bug=log-not-persisted", "--set", "restart=1");
   expect(story).toMatch(
     /^Step 5, Restart\(n\d\), is the first .* keeps server\[n\d\]\.log at .* this one removes/,
   );
 });
 
-test("a variant is compared with changed=false", () => {
+test("a variant is compared with changed=false", { tags: "costly" }, () => {
   expect(explained("specs/raft/reports/et-7331.ts").story).toContain(
     "differs from the spec with changed=false.",
   );
 });
 
-test("reproduce compares with the recorded repair", () => {
+test("reproduce compares with the recorded repair", { tags: "costly" }, () => {
   const { code, stdout } = dscheck(["reproduce", "lease", "--workers", "1"]);
   expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
     /Cause Step \d+, \S+ is the first that differs from the spec with /,
@@ -121,12 +121,12 @@ test("ci --base compares with the base, and keeps the comparison out of the cach
 
 const RAFT = readFileSync(new URL("../../specs/plain/raft.ts", import.meta.url), "utf8");
 
-test("ci --base compares a spec that learns which messages to ignore", () => {
+test("ci --base compares a spec that learns which messages to ignore", { tags: "costly" }, () => {
   const summary = changedProject(RAFT, RAFT.replace(" || !isUpToDate", ""), { parameters: { learn: true } });
   expect(summary("--base", "HEAD")).toMatch(/Step 8, HandleRequestVote\(\S+\), is the first that differs/);
 });
 
-test("ci --base compares at the number of nodes that vary has chosen", () => {
+test("ci --base compares at the number of nodes that vary has chosen", { tags: "costly" }, () => {
   const summary = changedProject(RAFT, RAFT.replaceAll("nodes.majority", "2"), {
     parameters: { requests: 0 },
     properties: ["ElectionSafety"],
@@ -137,7 +137,7 @@ test("ci --base compares at the number of nodes that vary has chosen", () => {
   expect(summary("--base", "HEAD")).toMatch(/HandleRequestVoteResponse\(\S+\), is the first that differs/);
 });
 
-test("a variant is not blamed for a failure that the packaged spec has too", () => {
+test("a variant is not blamed for a failure that the packaged spec has too", { tags: "costly" }, () => {
   const { code, differsAt, story } = explained("test/fixtures/inherited-failure.ts");
   expect([code, differsAt]).toEqual([12, undefined]);
   expect(story).toMatch(/^This failure does not need .* changed=false, requests=1 has it too/);

@@ -30,7 +30,7 @@ test("check() gives the result that it gives with reduce: true", async () => {
   expect(await checked(PAXOS, OPTIONS)).toMatchObject({ verdict: "holds", reduce, properties });
 });
 
-test("the report of a violation does not name --reduce", () => {
+test("the report of a violation does not name --reduce", { tags: "costly" }, () => {
   const { code, stdout } = run(["--set", "bug=votes-ignored"]);
   expect(code).toBe(EXIT.invariant);
   expect(stdout).toMatch(/^Command .*=any/m);

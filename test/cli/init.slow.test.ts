@@ -86,77 +86,75 @@ function commit(directory: string): void {
 
 const QUIET = ["--prefer-offline", "--no-audit", "--no-fund"];
 
-test(
-  "the new project installs, compiles and passes its checks, also in a clone",
-  () => {
-    const project = at("project");
-    expect(dscheck(["init", "project"], scratch.directory).code).toBe(0);
-    expect(ran(project, "npm", "install", ...QUIET)).toMatchObject({ code: 0, stderr: "" });
-    expect(ran(project, process.execPath, ...COMPILER, "-p", ".")).toEqual({
-      code: 0,
-      stdout: "",
-      stderr: "",
-    });
-    const check = ran(project, "npx", "--no-install", "dscheck", "specs/lock-service.ts");
-    expect(check.stdout).toContain("Verdict   VIOLATED: step property NoStaleWrite after 7 steps.");
-    expect(check.code).toBe(13);
-    const config = read("project/dscheck.config.ts");
-    expect(config).toContain("maxStates: 100000");
-    scratch.write("project/dscheck.config.ts", config.replace("100000", `${seedCount(2000, 100_000)}`));
-    const ci = ran(project, "npm", "run", "check");
-    expect(ci.stdout).toContain("4 of 4 checks as expected");
-    expect(ci.code).toBe(0);
+test("the new project installs, compiles and passes its checks, also in a clone", {
+  tags: "costly",
+  timeout: INSTALL_MS,
+}, () => {
+  const project = at("project");
+  expect(dscheck(["init", "project"], scratch.directory).code).toBe(0);
+  expect(ran(project, "npm", "install", ...QUIET)).toMatchObject({ code: 0, stderr: "" });
+  expect(ran(project, process.execPath, ...COMPILER, "-p", ".")).toEqual({
+    code: 0,
+    stdout: "",
+    stderr: "",
+  });
+  const check = ran(project, "npx", "--no-install", "dscheck", "specs/lock-service.ts");
+  expect(check.stdout).toContain("Verdict   VIOLATED: step property NoStaleWrite after 7 steps.");
+  expect(check.code).toBe(13);
+  const config = read("project/dscheck.config.ts");
+  expect(config).toContain("maxStates: 100000");
+  scratch.write("project/dscheck.config.ts", config.replace("100000", `${seedCount(2000, 100_000)}`));
+  const ci = ran(project, "npm", "run", "check");
+  expect(ci.stdout).toContain("4 of 4 checks as expected");
+  expect(ci.code).toBe(0);
 
-    // What the run leaves is ignored, and nothing else is: dscheck-report, node_modules.
-    commit(project);
-    expect(ran(project, "git", "ls-files").stdout.trim().split("\n").sort()).toEqual(
-      [...WRITTEN, "package-lock.json"].sort(),
-    );
-    // Another machine has what was committed, and nothing that lies beside it here.
-    expect(ran(scratch.directory, "git", "clone", "-q", "project", "elsewhere/project").code).toBe(0);
-    rmSync(project, { recursive: true });
-    const clone = at("elsewhere/project");
-    expect(ran(clone, "npm", "ci", ...QUIET)).toMatchObject({ code: 0, stderr: "" });
-    scratch.write(
-      "elsewhere/project/dscheck.config.ts",
-      read("elsewhere/project/dscheck.config.ts").replace('expect: "violated:NoStaleWrite"', ""),
-    );
-    const red = ran(clone, "npx", "--no-install", "dscheck", "ci");
-    expect(red.stdout).toContain("3 of 4 checks as expected, 1 failed");
-    expect(red.code).toBe(1);
-  },
-  INSTALL_MS,
-);
+  // What the run leaves is ignored, and nothing else is: dscheck-report, node_modules.
+  commit(project);
+  expect(ran(project, "git", "ls-files").stdout.trim().split("\n").sort()).toEqual(
+    [...WRITTEN, "package-lock.json"].sort(),
+  );
+  // Another machine has what was committed, and nothing that lies beside it here.
+  expect(ran(scratch.directory, "git", "clone", "-q", "project", "elsewhere/project").code).toBe(0);
+  rmSync(project, { recursive: true });
+  const clone = at("elsewhere/project");
+  expect(ran(clone, "npm", "ci", ...QUIET)).toMatchObject({ code: 0, stderr: "" });
+  scratch.write(
+    "elsewhere/project/dscheck.config.ts",
+    read("elsewhere/project/dscheck.config.ts").replace('expect: "violated:NoStaleWrite"', ""),
+  );
+  const red = ran(clone, "npx", "--no-install", "dscheck", "ci");
+  expect(red.stdout).toContain("3 of 4 checks as expected, 1 failed");
+  expect(red.code).toBe(1);
+});
 
-test(
-  "init packs the installed package, so that the project also works on another machine",
-  () => {
-    cpSync(TARBALL, at("dscheck-0.9.0.tgz"));
-    const project = at("project");
-    mkdirSync(project);
-    expect(ran(project, "npm", "install", ...QUIET, "../dscheck-0.9.0.tgz").code).toBe(0);
+test("init packs the installed package, so that the project also works on another machine", {
+  tags: "costly",
+  timeout: INSTALL_MS,
+}, () => {
+  cpSync(TARBALL, at("dscheck-0.9.0.tgz"));
+  const project = at("project");
+  mkdirSync(project);
+  expect(ran(project, "npm", "install", ...QUIET, "../dscheck-0.9.0.tgz").code).toBe(0);
 
-    const { code, stdout } = ran(project, "npx", "--no-install", "dscheck", "init");
-    expect(code).toBe(0);
-    expect(stdout).toContain(`Already present (not changed)
+  const { code, stdout } = ran(project, "npx", "--no-install", "dscheck", "init");
+  expect(code).toBe(0);
+  expect(stdout).toContain(`Already present (not changed)
   package.json  installs dscheck from ../dscheck-0.9.0.tgz, which is outside the
                 project, so other machines cannot install it; the npm command
                 below fixes this
 `);
-    // toEqual would take many seconds to compare these megabytes.
-    expect(readFileSync(join(project, PACKED)).equals(readFileSync(at("dscheck-0.9.0.tgz")))).toBe(true);
-    const command = `npm install --save-dev dscheck@file:${PACKED}`;
-    expect(stdout).toContain(`\n  ${command}\n`);
+  // toEqual would take many seconds to compare these megabytes.
+  expect(readFileSync(join(project, PACKED)).equals(readFileSync(at("dscheck-0.9.0.tgz")))).toBe(true);
+  const command = `npm install --save-dev dscheck@file:${PACKED}`;
+  expect(stdout).toContain(`\n  ${command}\n`);
 
-    rmSync(at("dscheck-0.9.0.tgz"));
-    expect(ran(project, "npm", ...command.split(" ").slice(1), ...QUIET).code).toBe(0);
-    expect(ran(project, "npm", "ci", ...QUIET).code).toBe(0);
-    const again = ran(project, "npx", "--no-install", "dscheck", "init").stdout;
-    expect(again).toMatch(/package\.json +no change needed/);
-    expect(again).not.toContain("npm install");
-  },
-  INSTALL_MS,
-);
+  rmSync(at("dscheck-0.9.0.tgz"));
+  expect(ran(project, "npm", ...command.split(" ").slice(1), ...QUIET).code).toBe(0);
+  expect(ran(project, "npm", "ci", ...QUIET).code).toBe(0);
+  const again = ran(project, "npx", "--no-install", "dscheck", "init").stdout;
+  expect(again).toMatch(/package\.json +no change needed/);
+  expect(again).not.toContain("npm install");
+});
 
 test("an existing file is unchanged, and init prints what it lacks", () => {
   const present = {
@@ -236,7 +234,7 @@ test("a copy of another dscheck is reported, and a lost one is written again", (
   expect(existsSync(at(PACKED))).toBe(true);
 });
 
-test("init writes nothing if npm is missing", () => {
+test("init writes nothing if npm is missing", { tags: "costly" }, () => {
   expect(dscheck(["init", "project"], scratch.directory, { PATH: scratch.directory })).toEqual({
     code: 153,
     stdout: "",

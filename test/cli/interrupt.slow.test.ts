@@ -78,7 +78,9 @@ test("the first interrupt prints the summary so far", async () => {
   expect(readdirSync(temporary)).toEqual([".keep"]);
 });
 
-test("a closed terminal ends the search and saves it, although the output has no reader", async () => {
+test("a closed terminal ends the search and saves it, although the output has no reader", {
+  tags: "costly",
+}, async () => {
   const kept = join(scratch.directory, "kept");
   // 10^12 states, and no module that may read files, which --checkpoint refuses.
   const endless = text("")
@@ -96,7 +98,7 @@ test("a closed terminal ends the search and saves it, although the output has no
   expect(readdirSync(kept)).toContain("checkpoint.json");
 });
 
-test("an interrupted search also prints JSON", async () => {
+test("an interrupted search also prints JSON", { tags: "costly" }, async () => {
   const { code, stdout } = await signalled([large, "--format", "json"], ["SIGINT"]);
   expect(JSON.parse(stdout)).toMatchObject({
     verdict: "stopped",
@@ -106,11 +108,11 @@ test("an interrupted search also prints JSON", async () => {
   expect(code).toBe(130);
 });
 
-test("an interrupt overrides --expect", async () => {
+test("an interrupt overrides --expect", { tags: "costly" }, async () => {
   expect((await signalled([large, "--expect", "stopped"], ["SIGINT"])).code).toBe(130);
 });
 
-test("a signal that arrives twice at once, as from timeout, counts once", async () => {
+test("a signal that arrives twice at once, as from timeout, counts once", { tags: "costly" }, async () => {
   const { code, stdout } = await signalled([large], ["SIGTERM", "SIGTERM"], 5);
   expect(stdout).toMatch(/\nVerdict +INTERRUPTED: no verdict\.(\n| Still growing: )/);
   expect(code).toBe(130);
@@ -123,7 +125,7 @@ test("the second interrupt ends the process at once", async () => {
   expect(readdirSync(temporary)).toEqual([".keep"]);
 });
 
-test("SIGTERM ends the search like Ctrl-C, with the summary", async () => {
+test("SIGTERM ends the search like Ctrl-C, with the summary", { tags: "costly" }, async () => {
   const { code, stdout } = await signalled([large], ["SIGTERM"]);
   expect(stdout).toMatch(/\nVerdict +INTERRUPTED: no verdict\.(\n| Still growing: )/);
   expect(code).toBe(130);
@@ -158,7 +160,7 @@ describe.skipIf(NO_SIGNALS)("once the search has ended", () => {
     expect(readdirSync(temporary)).toEqual([".keep"]);
   });
 
-  test("an earlier interrupt ends a report that never ends", () => {
+  test("an earlier interrupt ends a report that never ends", { tags: "costly" }, () => {
     const program = scratch.write(
       "endless-report.mjs",
       `import { interrupted, interruptible, stopHandlingInterrupts } from ${JSON.stringify(pathToFileURL(join(ROOT, "dist/check/system/interrupt.js")))};

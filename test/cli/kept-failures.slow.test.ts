@@ -73,13 +73,15 @@ function expectRepeats(command: string): void {
   expect(simulation?.isNotRepeated).toBeUndefined();
 }
 
-test("a driver that dies during shrinking leaves the trace and the error", async () => {
+test("a driver that dies during shrinking leaves the trace and the error", { tags: "costly" }, async () => {
   const { report } = await run(["library.ts", "--simulate"], "dies", "walks");
   expect(report).toMatchObject({ exitCode: 78, violations: [{ property: "Few" }] });
   expectRepeats(report.command);
 });
 
-test("a signal during shrinking leaves the property and a key, even if the driver hangs", async () => {
+test("a signal during shrinking leaves the property and a key, even if the driver hangs", {
+  tags: "costly",
+}, async () => {
   const { report, stderr } = await run(["library.ts", "--simulate"], "hangs", "walks");
   expect(report).toMatchObject({ exitCode: 130, unconfirmed: ["Few"], simulation: { repeat: "n0" } });
   expect(stderr).toContain(`Few failed; to repeat that: ${report.command}`);
@@ -91,12 +93,16 @@ test.each([
   ["a simulation", "hangs", 130],
   ["an exhaustive search", "dies", 78],
   ["an exhaustive search", "hangs", 130],
-] as const)("%s keeps its failure if the driver that confirms it %s", async (kind, how, exitCode) => {
-  const words = kind === "a simulation" ? ["--simulate", "--continue"] : [];
-  const { report } = await run(["library.ts", ...words], how, "new processes");
-  expect(report).toMatchObject({ exitCode, unconfirmed: ["Few"] });
-  expectRepeats(report.command.replace(" --continue", ""));
-});
+] as const)(
+  "%s keeps its failure if the driver that confirms it %s",
+  { tags: "costly" },
+  async (kind, how, exitCode) => {
+    const words = kind === "a simulation" ? ["--simulate", "--continue"] : [];
+    const { report } = await run(["library.ts", ...words], how, "new processes");
+    expect(report).toMatchObject({ exitCode, unconfirmed: ["Few"] });
+    expectRepeats(report.command.replace(" --continue", ""));
+  },
+);
 
 test("an action whose driver dies is an error, and no finding", () => {
   const { stdout } = dscheck(["library.ts", ...FORMAT], scratch.directory, { LIMIT, DIES_AT_INPUT: "1" });
@@ -104,7 +110,7 @@ test("an action whose driver dies is an error, and no finding", () => {
   expect([exitCode, unconfirmed]).toEqual([78, undefined]);
 });
 
-test("an interrupted ci reports the failure of its simulation", async () => {
+test("an interrupted ci reports the failure of its simulation", { tags: "costly" }, async () => {
   const checks = [{ spec: "library.ts", simulate: true }];
   const config = `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`;
   scratch.write("dscheck.config.ts", config);

@@ -15,7 +15,9 @@ const check = (form: string, ...words: string[]) =>
   dscheck(["test/fixtures/learned-ignore.ts", "--set", `form=${form}`, ...words]);
 const inOneLine = (text: string): string => text.replaceAll(/\s+/g, " ");
 
-test("the text report says how many attempts were needed, and the graph says that it keeps the messages", () => {
+test("the text report says how many attempts were needed, and the graph says that it keeps the messages", {
+  tags: "costly",
+}, () => {
   const { stdout, stderr } = check("chain", "--dump-graph", join(scratch.directory, "graph.dot"));
   expect(inOneLine(stdout)).toContain("learned m.ignore on net, in 4 attempts; it never drops A on net");
   expect(stderr).toContain("keeps the messages that m.ignore(net) drops");
@@ -40,7 +42,7 @@ test("an attempt that a wrong drop makes endless is refuted before its end", () 
   expect([verdict, states.distinct]).toEqual(["holds", 5]);
 });
 
-test("a checkpoint of a later attempt resumes in that attempt", () => {
+test("a checkpoint of a later attempt resumes in that attempt", { tags: "costly" }, () => {
   const directory = join(scratch.directory, "checkpoint");
   const stopped = JSON.parse(
     check("chain", "--format=json", "--checkpoint", directory, "--max-states", "20").stdout,
@@ -66,7 +68,7 @@ test("a search that grows too large suggests m.ignore only for the networks that
 });
 
 // These tests are last, because a process may be unable to start another once it has reserved memory for a search.
-test("three workers learn the same as one", async () => {
+test("three workers learn the same as one", { tags: "costly" }, async () => {
   const spec = await bundledText(withAndWithoutLearning(writtenSpec(14), 14).learning);
   const properties = ["Inv0", "Inv1", "Reach0"];
   const search = async (workers: number) => {
@@ -83,7 +85,7 @@ test("three workers learn the same as one", async () => {
   }
 });
 
-test("an endless attempt is also refuted when its states are on disk", async () => {
+test("an endless attempt is also refuted when its states are on disk", { tags: "costly" }, async () => {
   const spec = await bundled("learned-ignore");
   const checkpoint = { ...keeping(20_000), directory: mkdtempSync(join(scratch.directory, "disk-")) };
   try {

@@ -55,7 +55,7 @@ test("finds all minimal combinations that violate each property, and checks noth
   );
 });
 
-test("finds the minimal faults of a seeded bug of Raft", () => {
+test("finds the minimal faults of a seeded bug of Raft", { tags: "costly" }, () => {
   const bug = ["--set", "bug=vote-not-persisted", "--set", "requests=0", "--property", "ElectionSafety"];
   const { code, stdout } = dscheck([
     "specs/raft.ts",

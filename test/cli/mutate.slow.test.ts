@@ -122,7 +122,9 @@ describe("as JSON", () => {
   });
 });
 
-test("reports a change that leads to other states, even if their number is the same", () => {
+test("reports a change that leads to other states, even if their number is the same", {
+  tags: "costly",
+}, () => {
   // A transfer. No property says that no money is lost, or made.
   scratch.write(
     "bank.ts",
@@ -164,7 +166,9 @@ export default defineSpec({
   `);
 });
 
-test("changes that never end, or lead to ever more states, are undecided, and the others continue", () => {
+test("changes that never end, or lead to ever more states, are undecided, and the others continue", {
+  tags: "costly",
+}, () => {
   scratch.write(
     "counter.ts",
     `import { defineSpec } from "dscheck";

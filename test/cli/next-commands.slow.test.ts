@@ -41,7 +41,7 @@ test("the simulation after --skip-idle looks for no deadlock, and both commands 
   expect(simulate).toMatch(/ --no-deadlock .*--types off --strict --simulate$/);
 });
 
-test("a saved search with a driver is resumed", () => {
+test("a saved search with a driver is resumed", { tags: "costly" }, () => {
   const directory = join(scratch.write("library/.keep", ""), "../saved");
   const spec = ["examples/drivers/promises/spec.ts", "--set", "race=false"];
   const [, longer] = nextCommands(...spec, "--checkpoint", directory, "--max-states", "100");

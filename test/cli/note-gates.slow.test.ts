@@ -108,7 +108,9 @@ test("each call of replay() returns its notes", async () => {
   expect([failed.exitCode, failed.failed, idsOf(failed)]).toEqual([150, [], IDS]);
 });
 
-test("a note that is allowed in an action still fails a check in an invariant", async () => {
+test("a note that is allowed in an action still fails a check in an invariant", {
+  tags: "costly",
+}, async () => {
   const report = await check(SPEC, { workers: 2, types: "off", strict: true, allowNotes: IDS.slice(1) });
   expect([report.exitCode, idsOf(report)]).toEqual([150, [IDS[0]]]);
 });

@@ -124,7 +124,7 @@ test("a step that a bound blocks is named, and the counterexample can be replaye
   }
 });
 
-test("ci caches a refinement until the abstract spec or the map changes", () => {
+test("ci caches a refinement until the abstract spec or the map changes", { tags: "costly" }, () => {
   scratch.write(
     "ci/dscheck.config.ts",
     `import { defineConfig } from "dscheck";

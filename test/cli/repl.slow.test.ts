@@ -134,7 +134,7 @@ describe("steps", () => {
     expect(ten).toContain("\nReached: Ten\n");
   });
 
-  test("that are disabled or ambiguous give an error of one line", () => {
+  test("that are disabled or ambiguous give an error of one line", { tags: "costly" }, () => {
     expect(failure(["small.ts"], ["Draw"])).toMatch(
       /^Draw is ambiguous; type a step number: 2 \(Draw outcome 1\) or 3 \(Draw outcome 2\)$/,
     );
@@ -227,7 +227,7 @@ describe("until", () => {
     ]);
   });
 
-  test("reports an unreachable condition, a limit, and an invalid result", () => {
+  test("reports an unreachable condition, a limit, and an invalid result", { tags: "costly" }, () => {
     expect(failure([DIE_HARD], ["until big === 6"])).toBe(
       "the expression is false in every state that is reachable from here (16 states)",
     );
@@ -241,7 +241,7 @@ describe("until", () => {
 });
 
 describe("saving and loading paths", () => {
-  test("a saved path is replayed, and begins a session", () => {
+  test("a saved path is replayed, and begins a session", { tags: "costly" }, () => {
     const [, , saved] = answers(
       [DIE_HARD],
       ["FillBig", "BigToSmall", "save two.yaml", "until big === 4", "save four.yaml"],
@@ -253,7 +253,7 @@ describe("saving and loading paths", () => {
     expect(answers(["two.yaml"], ["big"])).toEqual(["2"]);
   });
 
-  test("a counterexample and a link can each begin a session", () => {
+  test("a counterexample and a link can each begin a session", { tags: "costly" }, () => {
     scratch.write("report.json", dscheck([DIE_HARD, "--format", "json"], scratch.directory).stdout);
     expect(answers(["report.json"], ["big", "back", "big"])).toMatchObject(["4", expect.anything(), "5"]);
     const [, link] = answers([DIE_HARD], ["FillBig", "link"]) as [string, string];
@@ -297,7 +297,7 @@ test("a variable hides the short form of a command, and its full name before an 
   expect([afterBack, afterShortBack]).toEqual(["true", "false"]);
 });
 
-describe("code that never returns", () => {
+describe("code that never returns", { tags: "costly" }, () => {
   const isEnded =
     /^interrupted.*; your steps are kept, but the values that you stored with NAME = EXPRESSION are lost$/;
 

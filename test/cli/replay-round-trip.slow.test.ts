@@ -70,44 +70,48 @@ function toldOf({ kind, property, instance, message, trace, reads }: ReportedVio
 
 const cases = [...sweepOf(6, recorded), ...others];
 
-describe.each(cases)("$spec $parameters", ({ spec, parameters, properties, symmetry }) => {
-  test("gives the same trace from JSON, from ITF and from a scenario", async () => {
-    const checked = await runCheck(
-      join(ROOT, spec),
-      {
-        set: parameters,
-        workers: 1,
-        // The audit would take most of the time, and only the trace matters here.
-        audit: false,
-        ...(properties === null ? {} : { properties }),
-        ...(symmetry ? {} : { symmetry }),
-      },
-      "program",
-    );
-    const { report, result, run } = checked;
-    expect(report.violations.length).toBeGreaterThan(0);
-    const violation = result.violations[0]!;
-    const path = `./${relative(scratch.directory, join(ROOT, spec))}`;
-    const written = async (kind: string): Promise<string> => {
-      const known = REPORT_KINDS[kind]!;
-      if (known.of !== "trace") throw new Error(`${kind} is no kind of trace`);
-      return known.write(checked, violation, path);
-    };
-    expect(run.file).toBe(spec);
-    const requests = [
-      readTrace("report.json", JSON.parse(JSON.stringify(report)), null),
-      readTrace("trace.itf.json", JSON.parse(await written("itf")), null),
-      readScenario(join(scratch.directory, "trace.yaml"), await written("scenario")),
-    ];
-    for (const request of requests) {
-      const again = await runReplay({ ...request, fullStates: false }, {}, "command");
-      // The steps of a run that goes on for ever show no failure.
-      if (violation.kind === "temporal") expect(again.report.expected).toBeNull();
-      else expect(again.report.expected).toMatchObject({ met: true, why: null });
-      const told = toldOf(report.violations[0]!);
-      expect(toldOf(again.input.report.violations[0]!)).toEqual(
-        violation.kind === "temporal" ? { ...told, kind: "scenario", property: "", instance: "" } : told,
+describe.each(cases)(
+  "$spec $parameters",
+  { tags: "costly" },
+  ({ spec, parameters, properties, symmetry }) => {
+    test("gives the same trace from JSON, from ITF and from a scenario", async () => {
+      const checked = await runCheck(
+        join(ROOT, spec),
+        {
+          set: parameters,
+          workers: 1,
+          // The audit would take most of the time, and only the trace matters here.
+          audit: false,
+          ...(properties === null ? {} : { properties }),
+          ...(symmetry ? {} : { symmetry }),
+        },
+        "program",
       );
-    }
-  });
-});
+      const { report, result, run } = checked;
+      expect(report.violations.length).toBeGreaterThan(0);
+      const violation = result.violations[0]!;
+      const path = `./${relative(scratch.directory, join(ROOT, spec))}`;
+      const written = async (kind: string): Promise<string> => {
+        const known = REPORT_KINDS[kind]!;
+        if (known.of !== "trace") throw new Error(`${kind} is no kind of trace`);
+        return known.write(checked, violation, path);
+      };
+      expect(run.file).toBe(spec);
+      const requests = [
+        readTrace("report.json", JSON.parse(JSON.stringify(report)), null),
+        readTrace("trace.itf.json", JSON.parse(await written("itf")), null),
+        readScenario(join(scratch.directory, "trace.yaml"), await written("scenario")),
+      ];
+      for (const request of requests) {
+        const again = await runReplay({ ...request, fullStates: false }, {}, "command");
+        // The steps of a run that goes on for ever show no failure.
+        if (violation.kind === "temporal") expect(again.report.expected).toBeNull();
+        else expect(again.report.expected).toMatchObject({ met: true, why: null });
+        const told = toldOf(report.violations[0]!);
+        expect(toldOf(again.input.report.violations[0]!)).toEqual(
+          violation.kind === "temporal" ? { ...told, kind: "scenario", property: "", instance: "" } : told,
+        );
+      }
+    });
+  },
+);

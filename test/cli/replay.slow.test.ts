@@ -132,7 +132,7 @@ describe("reports of a trace", () => {
     expect(run("replay", "out/four.yaml").stdout).toContain("Claim     violated:AtMostLimit: met");
   });
 
-  test("the test passes while the bug is there, and fails when it is gone", () => {
+  test("the test passes while the bug is there, and fails when it is gone", { tags: "costly" }, () => {
     for (const name of ["dscheck", "vitest"]) {
       const target = name === "dscheck" ? ROOT : join(ROOT, "node_modules", name);
       mkdirSync(join(scratch.directory, "node_modules"), { recursive: true });

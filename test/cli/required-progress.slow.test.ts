@@ -46,7 +46,9 @@ test.each(["--require-progress", "--property Natural --property Starts --propert
   },
 );
 
-test("if only some runs fail beyond a bound, the verdict and the gate say that a stall may be hidden", () => {
+test("if only some runs fail beyond a bound, the verdict and the gate say that a stall may be hidden", {
+  tags: "costly",
+}, () => {
   const model = `${ASSERTS_BOUND} m.eventually("Done", (s) => s.get(count) > 3 && s.get(pad) < 50);`;
   const { code, stdout } = run(model, `--require-progress ${GATE}`);
   expect(stdout.replace(/\s+/g, " ")).toContain("A stall of Done may be hidden");
@@ -87,27 +89,31 @@ test("a stall is dropped if a short search shows that the property holds", () =>
   });
 });
 
-test("a counterexample of the short search replaces the stall, also when the key repeats it", () => {
+test("a counterexample of the short search replaces the stall, also when the key repeats it", {
+  tags: "costly",
+}, () => {
   const model = `${slow("1300")} m.eventually("Done", (s) => s.get(count) === 1400);`;
   const report = reportOf(model, "--require-progress --max-depth 10 --max-states 200");
   expect(report).toMatchObject({ exitCode: 13, violations: [{ kind: "temporal", steps: 1300 }] });
   expect(reportOf(model, `--repeat ${report.simulation.repeat}`).exitCode).toBe(13);
 });
 
-test("the short search does not follow a narrow model to any depth", () => {
+test("the short search does not follow a narrow model to any depth", { tags: "costly" }, () => {
   const model = `m.action("Count", (s) => s.get(count) < 5000 && s.update(count, (n) => n + 1));
     m.fair("weak", "Count");
     m.eventually("Done", (s) => s.get(count) < 0);`;
   expect(reportOf(model, "--require-progress --max-depth 10 --max-states 200").verdict).toBe("no-progress");
 });
 
-test("a stall that is refuted for three nodes is still reported for four", () => {
+test("a stall that is refuted for three nodes is still reported for four", { tags: "costly" }, () => {
   const model = `${slow("(p.nodes === 3 ? 1400 : -1)")} m.eventually("Done", (s) => s.get(count) === 1400 && p.nodes === 3);`;
   const report = reportOf(model, "--nodes 4 --vary --require-progress --max-depth 10 --max-states 200");
   expect(report).toMatchObject({ exitCode: 17, parameters: { nodes: 4 } });
 });
 
-test("a function that takes exponential time beyond the bounds only ends the fair runs", () => {
+test("a function that takes exponential time beyond the bounds only ends the fair runs", {
+  tags: "costly",
+}, () => {
   const model = `${WIDE}
     const rounds = m.budget("rounds", 8);
     const paths = (depth) => (depth === 0 ? 1 : paths(depth - 1) + paths(depth - 1));

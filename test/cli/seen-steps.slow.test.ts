@@ -21,7 +21,7 @@ test("a report and a scenario replay the step with the violating argument", () =
   expect(dscheck(["replay", scratch.write("harmless.yaml", harmless)]).code).toBe(0);
 });
 
-test("random walks find a violation that is too deep for the first search", () => {
+test("random walks find a violation that is too deep for the first search", { tags: "costly" }, () => {
   const deep = ["--nodes", "6", "--set", "late=50"];
   const { stdout, code } = dscheck([
     SPEC,

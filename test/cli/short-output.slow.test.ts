@@ -15,7 +15,7 @@ describe("a pass", () => {
     ["specs/raft.ts", "--nodes", "3"],
     ["specs/zab.ts"],
     ["specs/first/lock-service.ts", "--set", "fencing=true"],
-  ])("of %s takes at most 18 lines", (...words) => {
+  ])("of %s takes at most 18 lines", { tags: "costly" }, (...words) => {
     const { code, stdout } = dscheck(words);
     expect(code).toBe(0);
     expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(18);
@@ -55,7 +55,9 @@ describe("a pass", () => {
 describe("a failure", () => {
   const dqlite = "specs/dqlite.ts --nodes 5 --set snapshots=0 --set defect=failed-write-kept --no-properties";
 
-  test("of 13 steps takes at most 68 lines, and ends with the cause and the verdict", () => {
+  test("of 13 steps takes at most 68 lines, and ends with the cause and the verdict", {
+    tags: "costly",
+  }, () => {
     const { stdout } = dscheck([...dqlite.split(" "), "--faults", "restart=0,writeError=1"]);
     expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(68);
     expect(labelsOf(stdout)).toEqual(["States", "Command", "Cause", "Verdict"]);
@@ -125,7 +127,7 @@ describe("reproduce", () => {
     expect(linesOf(stdout).at(-1)).toBe("To see 2 more runs: npx dscheck reproduce rd-9688 --all");
   });
 
-  test("shows every run with --all, and in JSON", () => {
+  test("shows every run with --all, and in JSON", { tags: "costly" }, () => {
     expect(dscheck(["reproduce", "rd-9688", "--all"]).stdout.match(/^Verdict/gm)).toHaveLength(4);
     expect(JSON.parse(dscheck(["reproduce", "rd-9688", "--format", "json"]).stdout).runs).toHaveLength(4);
   });

@@ -39,7 +39,9 @@ const lock = (property: string) =>
 const VARYING = { simulate: true, vary: true, deadlock: false, maxStates: 500 };
 const VARY = ["--simulate", "--vary", "--no-deadlock", "--max-states", "500"];
 
-test("--vary finds a bug in a neighbour after a huge one, and both printed commands show it", async () => {
+test("--vary finds a bug in a neighbour after a huge one, and both printed commands show it", {
+  tags: "costly",
+}, async () => {
   const report = await checked(lock(`m.invariant("Shut", (s) => s.get(right) < 14);`), VARYING);
   expect(report.violations).toMatchObject([{ property: "Shut", steps: 14 }]);
   const { neighbours, exhaustive } = report.simulation!;
@@ -52,7 +54,9 @@ test("--vary finds a bug in a neighbour after a huge one, and both printed comma
   expect(reportOfCommand(exhaustive!.command).violations).toMatchObject([{ property: "Shut", steps: 14 }]);
 });
 
-test("--vary finds a lasso in a neighbour, and keeps an unspent parameter that the property needs", async () => {
+test("--vary finds a lasso in a neighbour, and keeps an unspent parameter that the property needs", {
+  tags: "costly",
+}, async () => {
   const file = lock(
     `m.fair("weak", "Try"); m.leadsTo("Shuts", (s) => p.wide > 0 && s.get(right) === 14, (s) => s.get(right) < 14);`,
   );
@@ -64,7 +68,9 @@ test("--vary finds a lasso in a neighbour, and keeps an unspent parameter that t
   ]);
 });
 
-test("the report says which neighbours were searched completely, with any number of workers", async () => {
+test("the report says which neighbours were searched completely, with any number of workers", {
+  tags: "costly",
+}, async () => {
   const file = lock(`m.invariant("Shut", (s) => s.get(right) < 15);`);
   const { neighbours, walks, steps } = (await checked(file, { ...VARYING, workers: 3 })).simulation!;
   expect(walks + steps).toBeGreaterThanOrEqual(500);
@@ -90,7 +96,9 @@ const shortcut = written(
   m.invariant("Low", (s) => s.get(at) < (s.get(right) === 12 ? 3 : 7));`,
 );
 
-test("the printed search has fewer nodes and a lower bound than the trace needs", async () => {
+test("the printed search has fewer nodes and a lower bound than the trace needs", {
+  tags: "costly",
+}, async () => {
   const { exhaustive } = (await checked(shortcut, { simulate: true, nodes: 5, maxStates: 2000 })).simulation!;
   expect(exhaustive).toMatchObject({ parameters: { nodes: 3, most: 3 }, ofTrace: { nodes: 5, most: 7 } });
   expect(reportOfCommand(exhaustive!.command).violations).toMatchObject([{ property: "Low", steps: 15 }]);
@@ -109,7 +117,9 @@ test("an interrupt during the search for lower bounds keeps the violation", asyn
   expect(report).toMatchObject({ verdict: "violated", violations: [{ property: "Low" }] });
 });
 
-test("the printed search is a neighbour of the defaults, although the walk needs more nodes and no try", async () => {
+test("the printed search is a neighbour of the defaults, although the walk needs more nodes and no try", {
+  tags: "costly",
+}, async () => {
   const file = written(
     "crowd",
     "nodes: count(3), tries: count(1)",
@@ -127,7 +137,7 @@ test("the printed search is a neighbour of the defaults, although the walk needs
   expect(reportOfCommand(exhaustive!.command).violations).toMatchObject([{ property: "Shut", steps: 14 }]);
 });
 
-test("the report says that the search for lower bounds was cut short", () => {
+test("the report says that the search for lower bounds was cut short", { tags: "costly" }, () => {
   // Each of the 26 budgets takes one search.
   const names = [..."abcdefghijklmnopqrstuvwxyz"];
   const file = written(

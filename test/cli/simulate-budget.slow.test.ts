@@ -37,20 +37,26 @@ const counters = written(
 test.each([
   ["nothing is found", "99", 0],
   ["a walk fails", "19", 1],
-])("a budget gives the same counts with one and three workers if %s", async (_, most, exitCode) => {
-  const countsWith = async (workers: number) => {
-    const report = await simulated(counters, { set: { most }, workers });
-    const { lastNew, ...simulation } = report.simulation!;
-    return { exitCode: report.exitCode, states: report.states, violations: report.violations, simulation };
-  };
-  const one = await countsWith(1);
-  const three = await countsWith(3);
-  expect(one.exitCode).toBe(exitCode);
-  expect(one.simulation.walks).toBeGreaterThan(1);
-  expect(three).toEqual(one);
-});
+])(
+  "a budget gives the same counts with one and three workers if %s",
+  { tags: "costly" },
+  async (_, most, exitCode) => {
+    const countsWith = async (workers: number) => {
+      const report = await simulated(counters, { set: { most }, workers });
+      const { lastNew, ...simulation } = report.simulation!;
+      return { exitCode: report.exitCode, states: report.states, violations: report.violations, simulation };
+    };
+    const one = await countsWith(1);
+    const three = await countsWith(3);
+    expect(one.exitCode).toBe(exitCode);
+    expect(one.simulation.walks).toBeGreaterThan(1);
+    expect(three).toEqual(one);
+  },
+);
 
-test("ci takes a budget of states, and fails a simulation that checks no selected property", () => {
+test("ci takes a budget of states, and fails a simulation that checks no selected property", {
+  tags: "costly",
+}, () => {
   const check = { spec: "counters.ts", simulate: true, maxStates: 300 };
   const checks = ["Low", "Finishes", "Overspent"].map((name) => ({ ...check, properties: [name] }));
   const config = `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`;
@@ -62,7 +68,9 @@ test("ci takes a budget of states, and fails a simulation that checks no selecte
   expect(code).toBe(1);
 });
 
-test("the time limit of ci does not let a simulation pass before its budget is spent", () => {
+test("the time limit of ci does not let a simulation pass before its budget is spent", {
+  tags: "costly",
+}, () => {
   const checks = [{ spec: "counters.ts", simulate: true, maxStates: 1e12, properties: ["Low"] }];
   const config = `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`;
   scratch.write("dscheck.config.ts", config);
@@ -71,7 +79,9 @@ test("the time limit of ci does not let a simulation pass before its budget is s
   expect(code).toBe(1);
 });
 
-test("--vary skips budgets that m.startAfter exceeds, and the printed search finds the violation", async () => {
+test("--vary skips budgets that m.startAfter exceeds, and the printed search finds the violation", {
+  tags: "costly",
+}, async () => {
   const file = written(
     "prefix",
     "maxElections: count(2), requests: count(2)",
@@ -99,7 +109,9 @@ const atEnd = (kept: number) =>
     m.invariant("AllKept", (s) => s.left(requests) > 0 || s.get(log).size === p.requests);`,
   );
 
-test("--vary also walks on the given budgets, which a walk is long enough to spend", async () => {
+test("--vary also walks on the given budgets, which a walk is long enough to spend", {
+  tags: "costly",
+}, async () => {
   const { parameters, violations } = await simulated(atEnd(16), { vary: true, maxDepth: 30 });
   expect(violations).toMatchObject([{ property: "AllKept", steps: 17 }]);
   expect(parameters).toEqual({ requests: 17 });
@@ -128,7 +140,7 @@ const ignoring = (remembered: number) =>
     m.invariant("AtMostOnce", (s) => s.get(applied) <= p.requests - s.left(requests));`,
   );
 
-test("some walks keep the messages that a wrong m.ignore test drops", async () => {
+test("some walks keep the messages that a wrong m.ignore test drops", { tags: "costly" }, async () => {
   const report = await simulated(ignoring(4), { vary: true });
   expect(report.violations).toMatchObject([{ property: "AtMostOnce" }]);
   expect(report.simulation!.keepsIgnored).toBe(true);
@@ -142,7 +154,7 @@ test("a simulation that finds nothing names m.ignore as an assumption", () => {
   );
 });
 
-test("a key that release 0.4.0 printed gives its violation", () => {
+test("a key that release 0.4.0 printed gives its violation", { tags: "costly" }, () => {
   const words = "specs/raft.ts --nodes 5 --set bug=vote-granted-twice --property ElectionSafety --simulate";
   const { violations, simulation } = reportOf([...words.split(" "), "--repeat", "w0.1.3.c.a.v.15.m.17.k.x"]);
   expect(violations).toMatchObject([{ property: "ElectionSafety", steps: 10 }]);

@@ -26,7 +26,9 @@ function simulated(config: string, options: CheckOptions = {}): Promise<CheckRep
   return checked(file, { simulate: true, maxStates: 1000, ...options });
 }
 
-test("--continue finds each violation, and its key repeats all of them with more workers", async () => {
+test("--continue finds each violation, and its key repeats all of them with more workers", {
+  tags: "costly",
+}, async () => {
   const config = "INVARIANTS NoneFull FewFull";
   const report = await simulated(config, { continue: true });
   expect(report.exitCode).toBe(12);

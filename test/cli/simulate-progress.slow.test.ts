@@ -60,15 +60,21 @@ const repeated = (command: string, ...more: string[]) =>
 test.each([
   ["stops", 0],
   ["spins", 2],
-])("a system that %s is a violation, which its command repeats", async (defect, loopLength) => {
-  const report = await simulated(defect, { maxStates: 30000 });
-  const [{ kind, steps, loopTo }] = report.violations;
-  expect([report.verdict, report.exitCode, kind]).toEqual(["violated", 13, "temporal"]);
-  expect([loopTo, steps - loopTo!]).toEqual([8, loopLength]);
-  expect(repeated(report.command!).violations).toEqual(report.violations);
-});
+])(
+  "a system that %s is a violation, which its command repeats",
+  { tags: "costly" },
+  async (defect, loopLength) => {
+    const report = await simulated(defect, { maxStates: 30000 });
+    const [{ kind, steps, loopTo }] = report.violations;
+    expect([report.verdict, report.exitCode, kind]).toEqual(["violated", 13, "temporal"]);
+    expect([loopTo, steps - loopTo!]).toEqual([8, loopLength]);
+    expect(repeated(report.command!).violations).toEqual(report.violations);
+  },
+);
 
-test("a system that retries up to a bound makes no progress, and is not called violated", () => {
+test("a system that retries up to a bound makes no progress, and is not called violated", {
+  tags: "costly",
+}, () => {
   const scenario = `${scratch.directory}/stall.yaml`;
   const words = "--set defect=retries --simulate --max-states 3000 --property Done".split(" ");
   const report = reportOf([spec, ...words, ...QUICK, "--report", `scenario=${scenario}`]);
@@ -85,7 +91,9 @@ test("a system that retries up to a bound makes no progress, and is not called v
   expect(repeated(report.command, "--expect", "violated").exitCode).toBe(1);
 });
 
-test("without a selection, no progress is reported but passes, with any number of workers", async () => {
+test("without a selection, no progress is reported but passes, with any number of workers", {
+  tags: "costly",
+}, async () => {
   const one = await simulated("retries", { expect: "nothing-found" });
   const three = await simulated("retries", { expect: "nothing-found", workers: 3 });
   expect(one).toMatchObject({
@@ -99,7 +107,7 @@ test("without a selection, no progress is reported but passes, with any number o
   expect(repeated(one.noProgress![0].command)).toMatchObject({ exitCode: 17, violations: [{ steps: 8 }] });
 });
 
-test("a stall hides no violation of an invariant", async () => {
+test("a stall hides no violation of an invariant", { tags: "costly" }, async () => {
   const options = { set: { most: 19 }, maxStates: 20000 };
   expect(await simulated("begins", options)).toMatchObject({
     exitCode: 12,
@@ -115,7 +123,9 @@ test("a temporal property that throws in a walk is an error", async () => {
   expect(await simulated("throws")).toMatchObject({ exitCode: 77, violations: [{ kind: "property-error" }] });
 });
 
-test("slow progress raises no alarm, changes no walk, and takes a bounded share of the steps", async () => {
+test("slow progress raises no alarm, changes no walk, and takes a bounded share of the steps", {
+  tags: "costly",
+}, async () => {
   const slow = { set: { work: 900 }, maxStates: 12000 };
   const report = await simulated("none", { ...slow, requireProgress: true, expect: "nothing-found" });
   const without = await simulated("none", { ...slow, properties: ["Low"] });
@@ -126,7 +136,7 @@ test("slow progress raises no alarm, changes no walk, and takes a bounded share 
   expect(report.simulation!.progress!.steps).toBeLessThan(report.simulation!.steps / 2);
 });
 
-test("ci fails a stall only with requireProgress", () => {
+test("ci fails a stall only with requireProgress", { tags: "costly" }, () => {
   const check = { spec: "stuck.ts", parameters: { defect: "retries" }, simulate: true, maxStates: 3000 };
   const checks = [check, { ...check, parameters: { defect: "retries", maxTries: 3 }, requireProgress: true }];
   const config = `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`;
@@ -138,7 +148,9 @@ test("ci fails a stall only with requireProgress", () => {
   expect(code).toBe(1);
 });
 
-test("walks look beyond the bounds of a model that a search has left undecided", async () => {
+test("walks look beyond the bounds of a model that a search has left undecided", {
+  tags: "costly",
+}, async () => {
   const report = await checked("bench/find/specs/ibft-305.ts", { simulate: true, properties: ["Decides"] });
   expect(report.verdict).toBe("no-progress");
 });

@@ -31,7 +31,7 @@ test("a counterexample has no needless step, and the same seed finds it again", 
   expect(found("2")).toBe(text.replace("1 worker;", "2 workers;"));
 });
 
-test("a model that a sample covers completely gets a verdict", () => {
+test("a model that a sample covers completely gets a verdict", { tags: "costly" }, () => {
   const { code, stdout } = dscheck([large(6), "--simulate"]);
   expect(stdout).toContain("HOLDS: every property holds in every reachable state");
   expect(stdout).toContain("7,776 distinct, 0 queued");
@@ -54,6 +54,7 @@ test.each([
 });
 
 test("--vary finds figure 8 beyond the default budgets, and its command gives the same trace", {
+  tags: "costly",
   timeout: 400_000,
 }, () => {
   const words =

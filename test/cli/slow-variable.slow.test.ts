@@ -21,7 +21,7 @@ function reportOf(model: string, distinct = "22,500", ...words: string[]): strin
   return stdout;
 }
 
-test("the report names a cell that is new in every state, and what to do", () => {
+test("the report names a cell that is new in every state, and what to do", { tags: "costly" }, () => {
   expect(
     reportOf(`const all = m.cell("all", List([0, 0]));
     m.action("Up", { i: [0, 1] }, (s, { i }) => s.update(all, (both) => both.update(i, next)));`),
@@ -35,7 +35,7 @@ test("it names none where the same state has several variables", () => {
   ).not.toContain("Next");
 });
 
-test("it names such a variable of a node, too", () => {
+test("it names such a variable of a node, too", { tags: "costly" }, () => {
   expect(
     reportOf(`const nodes = m.scalarset("node", 1);
     const own = m.perNode("own", nodes, List([0, 0]));
@@ -43,7 +43,9 @@ test("it names such a variable of a node, too", () => {
   ).toMatch(/^Next +own has too many distinct values(?!.*m\.perNode).*Reset\s+each/ms);
 });
 
-test("it names the functions that go through all of a split Set, until they ask for one member", () => {
+test("it names the functions that go through all of a split Set, until they ask for one member", {
+  tags: "costly",
+}, () => {
   const subsets = (isSent: string): string => `const sent = m.cell("sent", Set());
     const isSent = (s, n) => ${isSent};
     m.action("Send", { n: Range(0, 13) }, (s, { n }) => s.update(sent, (all) => all.add(value({ n }))));
@@ -57,7 +59,7 @@ test("it names the functions that go through all of a split Set, until they ask 
   expect(repaired).not.toContain("Next");
 });
 
-test("it names a split Set whose members name no nodes", () => {
+test("it names a split Set whose members name no nodes", { tags: "costly" }, () => {
   expect(
     reportOf(
       `const sent = m.cell("sent", Set());

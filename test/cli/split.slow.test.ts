@@ -26,7 +26,9 @@ function run(...words: string[]): string {
   return (stdout + stderr).replaceAll(/\s+/g, " ");
 }
 
-test("a comparison by identity has the search repeated on whole values, which find the violation", () => {
+test("a comparison by identity has the search repeated on whole values, which find the violation", {
+  tags: "costly",
+}, () => {
   const report = run(
     specWith(
       `m.invariant("Lacks", (s) => s.get(sent).size < 5 || s.get(sent).delete(message(12)) !== s.get(sent));
@@ -39,13 +41,13 @@ test("a comparison by identity has the search repeated on whole values, which fi
   );
 });
 
-test("a variable stays whole if a later value does not fit", () => {
+test("a variable stays whole if a later value does not fit", { tags: "costly" }, () => {
   const report = run(specWith(`m.action("End", (s) => s.get(sent)?.size === 11 && s.set(sent, null));`));
   expect(report).toContain("2,049 distinct");
   expect(report).not.toContain("stored key by key");
 });
 
-test("a split search continues from its checkpoint", () => {
+test("a split search continues from its checkpoint", { tags: "costly" }, () => {
   const file = specWith("");
   const checkpoint = ["--checkpoint", join(dirname(file), "checkpoint")];
   expect(run(file, ...checkpoint, "--max-states", "1000")).toMatch(/sent: stored key by key.*STOPPED/);
@@ -54,7 +56,9 @@ test("a split search continues from its checkpoint", () => {
   expect(report).not.toContain("the search restarts");
 });
 
-test("a search that was stopped before its variables were split splits them when it is resumed", () => {
+test("a search that was stopped before its variables were split splits them when it is resumed", {
+  tags: "costly",
+}, () => {
   const file = specWith("");
   const directory = join(dirname(file), "early");
   expect(run(file, "--checkpoint", directory, "--max-states", "10")).not.toContain("stored key by key");
@@ -63,7 +67,9 @@ test("a search that was stopped before its variables were split splits them when
   );
 });
 
-test("a resumed search does not split again after that has failed, or with --no-split", () => {
+test("a resumed search does not split again after that has failed, or with --no-split", {
+  tags: "costly",
+}, () => {
   const file = specWith(
     `m.invariant("Same", (s) => s.get(sent).size < 5 || s.get(sent).delete(message(12)) === s.get(sent));`,
   );
@@ -79,7 +85,7 @@ test("a resumed search does not split again after that has failed, or with --no-
   }
 });
 
-test("a filter that counts its calls is given all members", () => {
+test("a filter that counts its calls is given all members", { tags: "costly" }, () => {
   const report = run(
     specWith(`const out = m.cell("out", 0);
     const ofSix = (s) => { let n = 0; return s.get(sent).filter(() => ++n > 0).filter(() => n === 6); };
@@ -101,7 +107,7 @@ test("a filter that keeps members in a mutable Set is given all members", () => 
   expect(report).toMatch(/VIOLATED.*Unseen/);
 });
 
-test("--no-split keeps a Set whole, with the same counts", () => {
+test("--no-split keeps a Set whole, with the same counts", { tags: "costly" }, () => {
   const report = run(specWith(""), "--no-split");
   expect(report).toContain("22,529 generated, 2,048 distinct");
   expect(report).not.toContain("stored key by key");
@@ -120,7 +126,7 @@ test.each([
   ["a record that holds it", 'Map().update(1, Box({ of: all }), (box) => box.set("of", same))'],
   ["the function update()", "update(Map(), 1, all, () => same)"],
   ["the function updateIn()", "updateIn(Map(), [1], all, () => same)"],
-])("a default value that comes back through %s stays out of the Map", (_, updated) => {
+])("a default value that comes back through %s stays out of the Map", { tags: "costly" }, (_, updated) => {
   const report = run(
     specWith(`const Box = Record({ of: null }, "Box");
     const keeps = (all, same = all.delete(12)) => ${updated}.has(1);
@@ -130,7 +136,9 @@ test.each([
   expect(report).toMatch(/returns an equal value.*VIOLATED.*Kept/);
 });
 
-test("a step that adds more members than an effect has room for is made on whole values", () => {
+test("a step that adds more members than an effect has room for is made on whole values", {
+  tags: "costly",
+}, () => {
   const report = run(
     specWith(`const more = Range(11, 33000).map(message);
     m.action("Flood", (s) => s.get(sent).size === 11 && s.update(sent, (all) => all.union(more)));
@@ -140,7 +148,9 @@ test("a step that adds more members than an effect has room for is made on whole
   expect(report).toMatch(/changes more than 32767 members.*VIOLATED.*Few/);
 });
 
-test("a history does not fail the search in a step for one member, where the action throws for another", () => {
+test("a history does not fail the search in a step for one member, where the action throws for another", {
+  tags: "costly",
+}, () => {
   const report = run(
     specWith(`const log = m.history("log", 0, () => { throw new Error("in the history"); });
     m.action("Take", { x: sent }, (s, { x }) => {

@@ -35,13 +35,17 @@ function commandAfter(spec: string, directory = ROOT): string | undefined {
   return / {2}To check (?!again).*?(npx [^\n]*)/ms.exec(stdout)?.[1];
 }
 
-test.for(strongestChecks())("a pass leads to the README's command for $spec", ({ after, spec }) => {
-  const command = commandAfter(`specs/${after[0]}`);
-  expect(command).toContain(spec);
-  expect(readFileSync(join(ROOT, "README.md"), "utf8").split("\n")).toContain(command);
-});
+test.for(strongestChecks())(
+  "a pass leads to the README's command for $spec",
+  { tags: "costly" },
+  ({ after, spec }) => {
+    const command = commandAfter(`specs/${after[0]}`);
+    expect(command).toContain(spec);
+    expect(readFileSync(join(ROOT, "README.md"), "utf8").split("\n")).toContain(command);
+  },
+);
 
-test("the command names the packaged file from another directory", () => {
+test("the command names the packaged file from another directory", { tags: "costly" }, () => {
   expect(commandAfter(inSpecs("plain/zab.ts"), scratch.directory)).toContain(
     slashed(inSpecs("plain/zab-star.ts")),
   );

@@ -91,11 +91,14 @@ describe("a report that differs from its row", () => {
 });
 
 // .ci/run has a sample of the small rows, with one worker each.
-test("rows of specs with a word in their name are as recorded, with two workers each", () => {
+test("rows of specs with a word in their name are as recorded, with two workers each", {
+  tags: "costly",
+  timeout: 600_000,
+}, () => {
   const { code, stdout, stderr } = dscheck(["suite", "classic", "two-phase", "--workers", "2"]);
   expect(stderr).toBe("");
   expect(stdout).toMatch(/^ok +two-phase-commit nodes=3 no-symmetry +288 +1,146 +10 /m);
   expect(stdout).not.toMatch(/^DIFF/m);
   expect(stdout).toMatch(/\n5 of 5 models match their recorded results\n$/);
   expect(code).toBe(0);
-}, 600_000);
+});

@@ -73,21 +73,21 @@ test.each([
   expect(simulate("-depth 5", definitions, config).code).toBe(code);
 });
 
-test("a violation is reported although another worker is stuck", () => {
+test("a violation is reported although another worker is stuck", { tags: "costly" }, () => {
   const stuck = String.raw`${STEP} /\ (Me = 0 => ~\E a, b, c \in 1..9999 : a + b + c = x)`;
   const ran = simulate("-Dtlc2.TLC.stopAfter=8", `${stuck}\nSmall == x < 3`, "INVARIANT Small");
   expect(ran.stdout).toContain("Error: Invariant Small is violated.");
   expect(ran.code).toBe(12);
 });
 
-test("a worker sees the registers of another during its walks", () => {
+test("a worker sees the registers of another during its walks", { tags: "costly" }, () => {
   const definitions = String.raw`ASSUME TLCSet(1, 0)
 ${STEP} /\ TLCSet(1, Me + 1)
 Unseen == Me = 1 => TLCGet("all")[1] # <<1, 2>>`;
   expect(simulate("-depth 5", definitions, "INVARIANT Unseen").code).toBe(12);
 });
 
-test("the postcondition is evaluated at the time limit", () => {
+test("the postcondition is evaluated at the time limit", { tags: "costly" }, () => {
   const ran = simulate(
     "-Dtlc2.TLC.stopAfter=6",
     `${STEP}\nAfter == TLCGet("stats").traces = 0`,
@@ -96,7 +96,7 @@ test("the postcondition is evaluated at the time limit", () => {
   expect(ran.stdout).toContain("POSTCONDITION After is false");
 });
 
-test("workers draw different values, and the same seed repeats them", () => {
+test("workers draw different values, and the same seed repeats them", { tags: "costly" }, () => {
   const definitions = String.raw`Next == \E n \in 1..999 : x' = <<n, RandomElement(1..9999)>>`;
   const drawn = (): string[][] => {
     simulate("num=1,file=d -depth 1", definitions);

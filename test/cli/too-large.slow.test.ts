@@ -28,7 +28,7 @@ function ci(checks: readonly object[], ...words: string[]) {
 
 const COUNTER = { spec: "specs/counter.ts", simulate: true };
 
-test("a simulation that finds nothing passes, and no report says that it holds", () => {
+test("a simulation that finds nothing passes, and no report says that it holds", { tags: "costly" }, () => {
   const { code, stdout, stderr } = ci([
     COUNTER,
     { spec: "tree.ts", simulate: true, seed: 7, maxStates: 500 },

@@ -106,7 +106,7 @@ async function runUntilLimit(words: readonly string[]): Promise<Ended> {
   }
 }
 
-describe("--max-seconds ends a run in", () => {
+describe("--max-seconds ends a run in", { tags: "costly" }, () => {
   test.each(ENDLESS)("%s", async (name, text) => {
     const path = scratch.write(`${name.replaceAll(/\W/g, "")}.ts`, text);
     const { code, stdout } = await runUntilLimit([path, "--workers", "2", "--format", "json"]);
@@ -119,7 +119,7 @@ describe("--max-seconds ends a run in", () => {
   });
 });
 
-test("the counts so far are reported", async () => {
+test("the counts so far are reported", { tags: "costly" }, async () => {
   const { stdout } = await runUntilLimit(["action.ts"]);
   expect(stdout.replaceAll(/\n? +/g, " ")).toContain(
     `\nVerdict STOPPED at --max-seconds ${limitSeconds}: no verdict, because action Loop did not return.\n`,
@@ -127,7 +127,7 @@ test("the counts so far are reported", async () => {
   expect(stdout).toMatch(/\nStates +1 generated, 1 distinct, 1 queued;/);
 });
 
-describe.each<NodeJS.Signals>(["SIGINT", "SIGTERM"])("%s ends", (signal) => {
+describe.each<NodeJS.Signals>(["SIGINT", "SIGTERM"])("%s ends", { tags: "costly" }, (signal) => {
   test.each([
     ["a check that loads", ["model.ts"], "model()"],
     ["a check that searches", ["action.ts"], "action Loop"],
@@ -169,7 +169,10 @@ test("no temporary file is left", () => {
   expect(readdirSync(temporary)).toEqual([".keep"]);
 });
 
-test("the search for causes ends a second after a limit, and the report says so", () => {
+test("the search for causes ends a second after a limit, and the report says so", {
+  tags: "costly",
+  timeout: 60_000,
+}, () => {
   // In states that are not reachable, as they are tried for causes, the actions take long.
   scratch.write(
     "causes.ts",
@@ -207,4 +210,4 @@ export default defineSpec({
   expect(violations[0].causes).toBeUndefined();
   // Alone they would take minutes.
   expect(time.wallSeconds).toBeLessThan(30);
-}, 60_000);
+});

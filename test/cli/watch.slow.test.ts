@@ -141,7 +141,9 @@ test("a file that a spec in TLA+ reads is watched, also while it is missing", as
   expect(await it.printed("HOLDS")).toContain("data.json changed");
 });
 
-test("each save gives the report and one line of differences; errors are a line; Ctrl-C ends with 0", async () => {
+test("each save gives the report and one line of differences; errors are a line; Ctrl-C ends with 0", {
+  tags: "costly",
+}, async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(3) });
   const first = await it.printed("(Ctrl-C to stop)");
   expect(first).toContain("Verdict   HOLDS: every property holds in every reachable state");
@@ -174,7 +176,9 @@ dscheck: lib/last.ts:1:21: Unexpected ";"
   expect(it.temporaryFiles).toEqual([]);
 });
 
-test("files that are replaced by renaming, removed, and made again are still watched; so are new imports", async () => {
+test("files that are replaced by renaming, removed, and made again are still watched; so are new imports", {
+  tags: "costly",
+}, async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(3) }, "--quiet");
   await it.printed("(Ctrl-C to stop)");
   for (const last of [2, 1]) {
@@ -192,7 +196,9 @@ test("files that are replaced by renaming, removed, and made again are still wat
   expect(await it.printed("Changed: ")).toContain("depth 4 -> 3;");
 });
 
-test("reports added and removed properties and actions, and actions that an edit has disabled", async () => {
+test("reports added and removed properties and actions, and actions that an edit has disabled", {
+  tags: "costly",
+}, async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(8) }, "--quiet", "--continue");
   await it.printed("(Ctrl-C to stop)");
   it.save("lib/last.ts", lastIs(6));
@@ -203,7 +209,7 @@ test("reports added and removed properties and actions, and actions that an edit
   expect(told).toContain("BelowTen none -> holds\n");
 });
 
-test("a save during a run ends that run and starts again", async () => {
+test("a save during a run ends that run and starts again", { tags: "costly" }, async () => {
   const it = watch({ "counter.ts": ENDLESS }, "--no-audit");
   await new Promise((resolve) => setTimeout(resolve, 1500));
   it.save("counter.ts", spec());
@@ -220,7 +226,9 @@ test("a save during a run ends that run and starts again", async () => {
   expect(it.temporaryFiles).toEqual([]);
 });
 
-test("a spec that does not load at first, or never finishes loading, is watched until it does", async () => {
+test("a spec that does not load at first, or never finishes loading, is watched until it does", {
+  tags: "costly",
+}, async () => {
   const it = watch({ "counter.ts": "export default 1;\n" });
   await it.printed("dscheck: counter.ts: the default export is not a spec");
   await it.printed("Watching counter.ts (Ctrl-C to stop)");
@@ -250,7 +258,7 @@ test("options that are about one run's files or exit code are refused, as are wr
   scratch.remove();
 });
 
-test("a partly written file does not end the watch", async () => {
+test("a partly written file does not end the watch", { tags: "costly" }, async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(3) }, "--quiet");
   await it.printed("(Ctrl-C to stop)");
   writeFileSync(it.path("lib/last.ts"), "");

@@ -453,7 +453,7 @@ describe("errors as JSON", () => {
   });
 });
 
-test("a limit on the address space that is too low for the search", () => {
+test("a limit on the address space that is too low for the search", { tags: "costly" }, () => {
   // As batch systems have it, in KiB.
   const script = 'ulimit -v 12000000; exec "$@"';
   const words = ["-c", script, "bash", process.execPath, BINARY, TEN, "--max-memory"];
@@ -467,7 +467,7 @@ test("a limit on the address space that is too low for the search", () => {
   expect(run("1GiB").status).toBe(0);
 });
 
-test("a spec that exhausts the heap of Node.js, which is at least --max-memory", () => {
+test("a spec that exhausts the heap of Node.js, which is at least --max-memory", { tags: "costly" }, () => {
   const growing = specText({
     before: "const kept: number[][] = [];",
     model: `m.action("Grow", {}, () => {

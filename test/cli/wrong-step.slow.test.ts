@@ -55,7 +55,7 @@ test.each([
   ["vote-not-persisted", ["--set", "restart=1", "--property", "ElectionSafety"], /Restart\(/],
   ["log-not-checked-on-vote", [], /HandleRequestVote\(/],
   ["commit-beyond-match", ["--property", "StateMachineSafety"], /HandleHeartbeat\(/],
-])("the seeded bug %s is named in five lines", (bug, words, action) => {
+])("the seeded bug %s is named in five lines", { tags: "costly" }, (bug, words, action) => {
   const { marked, steps, story } = explained(["specs/raft.ts", "--set", `bug=${bug}`, ...words]);
   expect(marked.join()).toMatch(action);
   expect(marked.length).toBeLessThanOrEqual(steps / 2);
@@ -63,7 +63,9 @@ test.each([
   expect(story.length).toBeLessThanOrEqual(5 * 70);
 });
 
-test("a wrong step is marked in 90 % of some quick seeded bugs, and at most half of the steps are", () => {
+test("a wrong step is marked in 90 % of some quick seeded bugs, and at most half of the steps are", {
+  tags: "costly",
+}, () => {
   const only =
     "raft.ts bug=(vote-granted|log-not|stale-app|prev-not|truncate|commit-bey)|zab.ts bug=(own|promise|answer)";
   const { code, stdout, stderr } = runModule("bench/causes.js", ["--only", ` (${only})`]);

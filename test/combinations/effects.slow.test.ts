@@ -170,7 +170,7 @@ async function isShown(
   return shown;
 }
 
-test.each(COMMAND_MODES)("each feature that %s accepts has an effect", async (mode) => {
+test.each(COMMAND_MODES)("each feature that %s accepts has an effect", { tags: "costly" }, async (mode) => {
   const ignored: string[] = [];
   for (const [feature, cell] of cellsOf(mode)) {
     if (!isAccepted(cell) || !isWorded(feature) || IMPLIED.includes(`${mode} ${feature}`)) continue;

@@ -56,7 +56,7 @@ function linesOf(mode: CommandMode, feature: Feature): string[][] {
   return spec === undefined || isUnfit ? [] : [lineOf(spec, mode)];
 }
 
-test.each(COMMAND_MODES)("%s accepts and refuses what its row says", async (mode) => {
+test.each(COMMAND_MODES)("%s accepts and refuses what its row says", { tags: "costly" }, async (mode) => {
   const wrong: string[] = [];
   const messages: string[] = [];
   for (const [feature, cell] of cellsOf(mode)) {

@@ -9,13 +9,16 @@ import { dscheck, Scratch } from "../cli/binary.ts";
 import { CORRECTIONS } from "./corrections.ts";
 import { COMPILING_MS, compile, HERE, outcomeOf, recorded } from "./programs.ts";
 
-test("programs of earlier releases compile with today's types", { timeout: COMPILING_MS }, () => {
+test("programs of earlier releases compile with today's types", {
+  tags: "costly",
+  timeout: COMPILING_MS,
+}, () => {
   // tsconfig.json includes every release that is unpacked.
   for (const version of FROZEN_VERSIONS) frozen(version);
   expect(compile(HERE)).toBe("");
 });
 
-describe("programs of earlier releases have the outcome that these gave", () => {
+describe("programs of earlier releases have the outcome that these gave", { tags: "costly" }, () => {
   // The reports are a few lines on the modules, so modules.slow.test.ts runs them.
   const programs = recorded.filter(({ program }) => !program.includes("/reports/"));
   test.each(programs)("$program", async ({ program, set = {}, ...outcome }) => {
@@ -24,7 +27,7 @@ describe("programs of earlier releases have the outcome that these gave", () => 
   });
 });
 
-test("the project from init of the first release has its recorded results", () => {
+test("the project from init of the first release has its recorded results", { tags: "costly" }, () => {
   const scratch = new Scratch();
   try {
     scratch.write("dscheck.config.ts", readFileSync(frozen("0.1.0-pre.1/init/dscheck.config.ts"), "utf8"));

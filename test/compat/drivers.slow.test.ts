@@ -42,7 +42,7 @@ async function expectViolationInWalk(DRIVER: string) {
   return report;
 }
 
-describe("a driver process of 0.3.0", () => {
+describe("a driver process of 0.3.0", { tags: "costly" }, () => {
   test.runIf(HAS_PYTHON)("may use the streams of asyncio", async () => {
     await expectViolationInWalk("python3 asyncio-driver.py");
   });
@@ -71,12 +71,13 @@ describe("a driver process of 0.3.0", () => {
   });
 });
 
-test("a driver process of 0.4.0 may rely on walks needing no digest", async () => {
+test("a driver process of 0.4.0 may rely on walks needing no digest", { tags: "costly" }, async () => {
   await expectViolationInWalk("node hello-driver.mjs needs");
 });
 
 test.each([{}, { expect: "nothing-found" } as const])(
   "as in 0.4.0, --simulate --max-states %j takes a sample of a tiny library, which then holds",
+  { tags: "costly" },
   async (more) => {
     expect(await check("digits.ts", { simulate: true, maxStates: 1000, ...more })).toMatchObject({
       exitCode: 0,

@@ -42,7 +42,7 @@ function reportOf(...words: string[]) {
 
 const FINISHED = { exitCode: 0, parameters: FORMER, states: { distinct: 843 } };
 
-test("a checkpoint keeps its model through two resumes", () => {
+test("a checkpoint keeps its model through two resumes", { tags: "costly" }, () => {
   expect(reportOf("resume", "kept", "--max-states", "500").command).toContain("--set model-of=0.6.0");
   expect(reportOf("resume", "kept")).toMatchObject(FINISHED);
 });
@@ -57,11 +57,11 @@ test("a checkpoint of an installed release continues in a clone", () => {
   expect(stderr).not.toContain("restarts");
 });
 
-test("a directory of --disk continues", () => {
+test("a directory of --disk continues", { tags: "costly" }, () => {
   expect(reportOf("resume", "disk")).toMatchObject(FINISHED);
 });
 
-test("an unfinished search in the cache of the gate continues", () => {
+test("an unfinished search in the cache of the gate continues", { tags: "costly" }, () => {
   const name = ["gate.ts", "inv-term.ts", "code"].map((text) => hashOf(text).slice(0, 16)).join("-");
   // 0.6.0 wrote this checkpoint with --expect holds, as its gate does.
   cpSync(join(STORED, "expecting"), join(scratch.directory, "cache/checkpoints", name), { recursive: true });
@@ -78,27 +78,31 @@ test("an unfinished search in the cache of the gate continues", () => {
 });
 
 // 0.6.0 wrote spark.json through its mock of Spark, with --max-states 4.
-test.skipIf(NO_SPARK)("a search on Spark keeps its model through two resumes", async () => {
-  const storage = storageIn(readFileSync(join(STORED, "spark.json"), "utf8"));
-  const user = { directory: scratch.directory, environment: {} };
-  const resumed = async (...words: string[]) => {
-    const ran = await onMockSpark(
-      ["inv-term.ts", "--format", "json", ...words],
-      storage,
-      { user, executor: user },
-      command,
-    );
-    return JSON.parse(ran.stdout);
-  };
-  expect(await resumed("--max-states", "20")).toMatchObject({
-    error: null,
-    exitCode: 152,
-    parameters: FORMER,
-  });
-  expect(await resumed()).toMatchObject(FINISHED);
-});
+test.skipIf(NO_SPARK)(
+  "a search on Spark keeps its model through two resumes",
+  { tags: "costly" },
+  async () => {
+    const storage = storageIn(readFileSync(join(STORED, "spark.json"), "utf8"));
+    const user = { directory: scratch.directory, environment: {} };
+    const resumed = async (...words: string[]) => {
+      const ran = await onMockSpark(
+        ["inv-term.ts", "--format", "json", ...words],
+        storage,
+        { user, executor: user },
+        command,
+      );
+      return JSON.parse(ran.stdout);
+    };
+    expect(await resumed("--max-states", "20")).toMatchObject({
+      error: null,
+      exitCode: 152,
+      parameters: FORMER,
+    });
+    expect(await resumed()).toMatchObject(FINISHED);
+  },
+);
 
-test("a gate may allow a merged action, but no unknown one", () => {
+test("a gate may allow a merged action, but no unknown one", { tags: "costly" }, () => {
   const neverEnabled = ["ClientRequest", "SendAppendEntries", "HandleAppendEntries", "AdvanceCommit"];
   const gate = (...checks: object[]) => {
     const config = { checks: checks.map((one) => ({ spec: "inv-term.ts", ...one })) };
@@ -113,7 +117,7 @@ test("a gate may allow a merged action, but no unknown one", () => {
   expect(gate({ allow: { neverEnabled: ["SendEntries"] } }).stderr).toContain("no action named SendEntries");
 });
 
-test("a walk key leads to its violation", () => {
+test("a walk key leads to its violation", { tags: "costly" }, () => {
   const key = "w0.0.3.8.10.a.p.h";
   const report = reportOf("watching.ts", "--simulate", "--seed", "1", "--max-states", "1", "--repeat", key);
   expect(report).toMatchObject({ exitCode: 12, parameters: FORMER, violations: [{ steps: 7 }] });
@@ -126,6 +130,7 @@ const expect = (got) => ({ toEqual: (wanted) => assert.deepEqual(got, wanted), t
 
 test.each(["0.6.0", "0.7.0"])(
   "a generated test of %s passes, although its steps fit both models",
+  { tags: "costly" },
   (release) => {
     const text = readFileSync(join(STORED, `generated-${release}.ts`), "utf8");
     const file = scratch.write("generated.mjs", text.replace(/^import .* "vitest";$/m, AS_VITEST));
@@ -133,7 +138,7 @@ test.each(["0.6.0", "0.7.0"])(
   },
 );
 
-test("a scenario names its former model, and keeps it if the spec refuses a step", () => {
+test("a scenario names its former model, and keeps it if the spec refuses a step", { tags: "costly" }, () => {
   const replayed = (...words: string[]) => dscheck(["replay", "watching.yaml", ...words], VARIANTS);
   expect(replayed().stdout).toContain("the model that the spec had in dscheck 0.6.0");
   expect(replayed("--set", "requests=0")).toMatchObject({
@@ -142,7 +147,9 @@ test("a scenario names its former model, and keeps it if the spec refuses a step
   });
 });
 
-test("a new search has the model of 0.7.0, unless model-of names an earlier release", () => {
+test("a new search has the model of 0.7.0, unless model-of names an earlier release", {
+  tags: "costly",
+}, () => {
   const spec = defineRaft({
     name: "mine",
     defaults: { nodes: 2 },

@@ -2,6 +2,7 @@
  * The top-level specs of earlier releases on today's modules, such as specs/raft/cluster.ts. They stand for the specs of users,
  * who import these modules and get the new ones with an upgrade.
  */
+// @module-tag costly
 import { cpSync, existsSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

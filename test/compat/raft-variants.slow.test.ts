@@ -23,12 +23,14 @@ test.each(["truncating.json", "truncating.yaml"])(
   },
 );
 
-test("a new trace of that variant has the step, and replays too", () => {
+test("a new trace of that variant has the step, and replays too", { tags: "costly" }, () => {
   expect(dscheck(["truncating.ts", "--report", "scenario=new.yaml"], scratch.directory).code).toBe(13);
   expect(replayed("new.yaml")).toEqual({ code: 0, isMet: true, sends: true });
 });
 
-test("a gate without requests passes, although SendAppendEntries is never enabled", () => {
+test("a gate without requests passes, although SendAppendEntries is never enabled", {
+  tags: "costly",
+}, () => {
   expect(dscheck(["ci", "--config", "hearing.config.ts"], scratch.directory).code).toBe(0);
 });
 

@@ -5,11 +5,15 @@ import { checked } from "../support/check.ts";
 
 const RELEASES = ["0.6.0", "0.7.0"];
 
-test.each(RELEASES)("a copy of the Raft of %s passes without all its shortcuts", async (release) => {
-  const report = await checked(frozen(release, "specs/raft.ts"), { nodes: 2, set: { requests: 1 } });
-  expect(report.shortcuts).toMatchObject({
-    switchedOff: [],
-    untested: [],
-    jointTests: [{ isComplete: true }],
-  });
-});
+test.each(RELEASES)(
+  "a copy of the Raft of %s passes without all its shortcuts",
+  { tags: "costly" },
+  async (release) => {
+    const report = await checked(frozen(release, "specs/raft.ts"), { nodes: 2, set: { requests: 1 } });
+    expect(report.shortcuts).toMatchObject({
+      switchedOff: [],
+      untested: [],
+      jointTests: [{ isComplete: true }],
+    });
+  },
+);

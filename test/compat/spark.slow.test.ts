@@ -77,7 +77,7 @@ describe.skipIf(NO_SPARK)("a spec that reads data", () => {
     expect(await run("from-file.ts", empty(), { here: 2 })).toMatchObject(holds(2));
   });
 
-  test("continues only with the same file", async () => {
+  test("continues only with the same file", { tags: "costly" }, async () => {
     const storage = empty();
     expect(await run("from-file.ts --max-states 3", storage, { here: 5 })).toMatchObject({ code: 152 });
     expect(await run("from-file.ts", storage, { here: 6 })).toMatchObject(
@@ -94,11 +94,17 @@ describe.skipIf(NO_SPARK)("a spec that reads data", () => {
   test.each([
     ["the file size.txt", 'import fs from "node:fs";', 'Number(fs.readFileSync("size.txt", "utf8"))'],
     ["the environment variable SIZE", "", 'Number(process.env["size".toUpperCase()])'],
-  ])("may read %s in an action, if the executor has the same", async (data, header, size) => {
-    const spec = counter(header, size);
-    expect(await run(spec, empty(), { here: 3, there: 3 })).toMatchObject(holds(3));
-    expect(await run(spec, empty(), { here: 3, there: 2 })).toMatchObject(refused(`${data} is not the same`));
-  });
+  ])(
+    "may read %s in an action, if the executor has the same",
+    { tags: "costly" },
+    async (data, header, size) => {
+      const spec = counter(header, size);
+      expect(await run(spec, empty(), { here: 3, there: 3 })).toMatchObject(holds(3));
+      expect(await run(spec, empty(), { here: 3, there: 2 })).toMatchObject(
+        refused(`${data} is not the same`),
+      );
+    },
+  );
 
   test("gets a note if dscheck cannot compare the data", async () => {
     const spec = counter('import fs from "node:fs"; const size = fs.statSync("size.txt").size;', "size");
@@ -120,17 +126,23 @@ describe.skipIf(NO_SPARK)("a stored search", () => {
     ["fbedefea", 3],
     ["fbedefea", 1],
     ["c6424319", 3],
-  ])("of %s with %i levels continues if its variable is unchanged", async (release, levelCount) => {
-    const storage = stored(`${release}-from-variable`, levelCount);
-    expect(await run("from-variable.ts", storage, { here: 4 })).toMatchObject(holds(4));
-  });
+  ])(
+    "of %s with %i levels continues if its variable is unchanged",
+    { tags: "costly" },
+    async (release, levelCount) => {
+      const storage = stored(`${release}-from-variable`, levelCount);
+      expect(await run("from-variable.ts", storage, { here: 4 })).toMatchObject(holds(4));
+    },
+  );
 
   test("is refused if its variable has changed", async () => {
     const storage = stored("fbedefea-from-variable");
     expect(await run("from-variable.ts", storage, { here: 5 })).toMatchObject(refused("SIZE changed"));
   });
 
-  test("of 0.3.0 that read a file continues with a note, which later commands keep", async () => {
+  test("of 0.3.0 that read a file continues with a note, which later commands keep", {
+    tags: "costly",
+  }, async () => {
     const storage = stored("fbedefea-from-file");
     const notes = ["spark-data:stored"];
     expect(await run("from-file.ts --max-states 10", storage, { here: 12 })).toMatchObject({
@@ -149,7 +161,7 @@ describe.skipIf(NO_SPARK)("a stored search", () => {
     expect(storage).toEqual(stored("fbedefea-from-file"));
   });
 
-  test("remembers which functions its executors have called", async () => {
+  test("remembers which functions its executors have called", { tags: "costly" }, async () => {
     const spec = counter(
       "",
       "(n === 0 ? early() : 5)",
@@ -161,7 +173,7 @@ describe.skipIf(NO_SPARK)("a stored search", () => {
     expect(await run(spec, storage, { here: 1 })).toMatchObject(holds(5, ["unused:never at 4"]));
   });
 
-  test("keeps the notes of its executors", async () => {
+  test("keeps the notes of its executors", { tags: "costly" }, async () => {
     user.write("Key.cfg", "INIT Init NEXT Next");
     user.write(
       "Key.tla",

@@ -115,7 +115,9 @@ test.each<[string, CheckOptions]>([
   expect((await failureOf(options)).message.split("\n")[0]).toContain(reason);
 });
 
-test("a violation shows its trace, and a debugger stops once in each step and in the property", async () => {
+test("a violation shows its trace, and a debugger stops once in each step and in the property", {
+  tags: "costly",
+}, async () => {
   const { message, stack } = await failureOf({ set: { limit: 2 }, faults: { restart: 1 } });
   expect(message).toMatch(/^Invariant Short\(n1\) is violated after 2 steps \(.*spec.ts:22\)\n/);
   expect(message).toContain("2  Add(n1, 1)");
@@ -129,13 +131,17 @@ test("a violation shows its trace, and a debugger stops once in each step and in
   expect(readdirSync(project.directory)).toEqual(["spec.ts"]);
 });
 
-test("a check prints the command that replays its failure under the debugger", async () => {
+test("a check prints the command that replays its failure under the debugger", {
+  tags: "costly",
+}, async () => {
   const { stdout } = dscheck(["spec.ts", "--set", "limit=1", "--workers", "1"], project.directory);
   expect(stdout).toContain(`\nDebug     npx dscheck ${REPLAY.join(" ")}\n`);
   expect(await pausesOf("me.log.size")).toMatchObject([{ value: 0 }, { value: 1 }]);
 });
 
-test("a throw in a simulation shows the spec's frames, and a debugger stops in the call that throws", async () => {
+test("a throw in a simulation shows the spec's frames, and a debugger stops in the call that throws", {
+  tags: "costly",
+}, async () => {
   const { message } = await failureOf({ set: { throwAt: 1 }, simulate: true });
   expect(message).toMatch(/spec.ts:19\s+demand\(me.log.size/);
   expect(dscheck(["replay", "spec.ts"], project.directory).stdout).toContain(`innermost call first:

@@ -49,7 +49,7 @@ function stepperOf(from: Table): Stepper {
 }
 
 describe("cached steps", () => {
-  test("give the Stepper's successors, in its order, in every state", () => {
+  test("give the Stepper's successors, in its order, in every state", { tags: "costly" }, () => {
     let states = 0;
     fc.assert(
       fc.property(table, (from) => {
@@ -136,44 +136,48 @@ describe("behaviours of random models", () => {
   test.each([
     ["actions", ACTIONS],
     ["some of the actions", SOME],
-  ])("%s: each difference that brute force finds is found, with at most its length", (_, observer) => {
-    let [found, same] = [0, 0];
-    fc.assert(
-      fc.property(pair, fc.boolean(), ({ whole, less }, swapped) => {
-        const [first, second] = [stepperOf(whole), stepperOf(less)];
-        const [a, b] = swapped ? [second, first] : [first, second];
-        const systems = [a, b].map((stepper) => behavioursOf(stepper, observer, STATES_MAX));
-        fc.pre(
-          systems.every(({ expandedCount, stateCount }) => expandedCount === stateCount && stateCount < 60),
-        );
-        const [ofA, ofB] = withCommonLabels(systems[0]!, systems[1]!);
-        const { difference, undecided } = inclusionOf(ofA, ofB, 100_000);
-        expect(undecided).toBeNull();
-        const lengthMax = 3;
-        const [wordsA, wordsB] = [wordsOf(a, observer, lengthMax), wordsOf(b, observer, lengthMax)];
-        const missing = [...wordsA].filter((word) => !wordsB.has(word));
-        const shortest = Math.min(...missing.map((word) => word.split("|").length));
-        if (difference === null || difference.word.length > lengthMax) {
-          same++;
-          expect(missing).toEqual([]);
-          return;
-        }
-        found++;
-        expect(difference.word).toHaveLength(shortest);
-        expect(missing).toContain(difference.word.map((label) => ofA.labels[label]).join("|"));
-        const { initial, successors } = replay(a, ofA, difference.path);
-        const observed = successors.map((one, at) =>
-          observer.step(successors[at - 1]?.parts ?? initial, one),
-        );
-        expect(observed.filter((text) => text !== "").join("|")).toBe(
-          difference.word.map((label) => ofA.labels[label]).join("|"),
-        );
-      }),
-      { numRuns: 25, seed: SEED, endOnFailure: true },
-    );
-    expect(found).toBeGreaterThan(3);
-    expect(same).toBeGreaterThan(3);
-  });
+  ])(
+    "%s: each difference that brute force finds is found, with at most its length",
+    { tags: "costly" },
+    (_, observer) => {
+      let [found, same] = [0, 0];
+      fc.assert(
+        fc.property(pair, fc.boolean(), ({ whole, less }, swapped) => {
+          const [first, second] = [stepperOf(whole), stepperOf(less)];
+          const [a, b] = swapped ? [second, first] : [first, second];
+          const systems = [a, b].map((stepper) => behavioursOf(stepper, observer, STATES_MAX));
+          fc.pre(
+            systems.every(({ expandedCount, stateCount }) => expandedCount === stateCount && stateCount < 60),
+          );
+          const [ofA, ofB] = withCommonLabels(systems[0]!, systems[1]!);
+          const { difference, undecided } = inclusionOf(ofA, ofB, 100_000);
+          expect(undecided).toBeNull();
+          const lengthMax = 3;
+          const [wordsA, wordsB] = [wordsOf(a, observer, lengthMax), wordsOf(b, observer, lengthMax)];
+          const missing = [...wordsA].filter((word) => !wordsB.has(word));
+          const shortest = Math.min(...missing.map((word) => word.split("|").length));
+          if (difference === null || difference.word.length > lengthMax) {
+            same++;
+            expect(missing).toEqual([]);
+            return;
+          }
+          found++;
+          expect(difference.word).toHaveLength(shortest);
+          expect(missing).toContain(difference.word.map((label) => ofA.labels[label]).join("|"));
+          const { initial, successors } = replay(a, ofA, difference.path);
+          const observed = successors.map((one, at) =>
+            observer.step(successors[at - 1]?.parts ?? initial, one),
+          );
+          expect(observed.filter((text) => text !== "").join("|")).toBe(
+            difference.word.map((label) => ofA.labels[label]).join("|"),
+          );
+        }),
+        { numRuns: 25, seed: SEED, endOnFailure: true },
+      );
+      expect(found).toBeGreaterThan(3);
+      expect(same).toBeGreaterThan(3);
+    },
+  );
 
   test("a model has the behaviours of itself", () => {
     fc.assert(

@@ -84,7 +84,7 @@ const pair = fc.integer({ min: 2, max: 6 }).chain((stateCount) =>
 );
 
 describe("inclusion", () => {
-  test("finds a shortest word exactly when brute force finds one", () => {
+  test("finds a shortest word exactly when brute force finds one", { tags: "costly" }, () => {
     let found = 0;
     fc.assert(
       fc.property(pair, fc.boolean(), ({ stateCount, ...both }, swapped) => {

@@ -68,21 +68,25 @@ test.each([
   expect(report.rows[1].bug.command).toMatch(/top=3 --simulate --repeat/);
 });
 
-test("walks find a bug that the search does not reach, and sets of states check its repair", () => {
+test("walks find a bug that the search does not reach, and sets of states check its repair", {
+  tags: "costly",
+}, () => {
   expect(reportOf(counters(below(12)), `${FIXED} --set top=12 ${LARGE}`)).toMatchObject({
     repaired: true,
     rows: [{ bug: { search: "walks", earlierSearch: "ordinary" }, repair: { search: "reduced" } }],
   });
 });
 
-test("a repair whose ordinary search stops is checked with sets of states", () => {
+test("a repair whose ordinary search stops is checked with sets of states", { tags: "costly" }, () => {
   expect(reportOf(counters(below(1)), `${FIXED} ${LARGE}`)).toMatchObject({
     repaired: true,
     rows: [{ repair: { search: "reduced", earlierSearch: "ordinary" }, notChecked: { deadlocks: true } }],
   });
 });
 
-test("a limit that leads to sets of states does not hide the deadlock of a repair", () => {
+test("a limit that leads to sets of states does not hide the deadlock of a repair", {
+  tags: "costly",
+}, () => {
   const spec = counters(below(1));
   scratch.write(
     "counters.ts",
@@ -106,7 +110,7 @@ test("a limit that leads to sets of states does not hide a liveness bug of a rep
   });
 });
 
-test("a failure in a walk is no evidence for a repair with a lower bound", () => {
+test("a failure in a walk is no evidence for a repair with a lower bound", { tags: "costly" }, () => {
   expect(reportOf(counters(below(12)), `--set old:top=12 --simulate ${LARGE}`)).toMatchObject({
     repaired: null,
     rows: [{ bug: { search: "walks" }, doubt: expect.stringContaining("changed bound top (12 -> 3)") }],
@@ -179,14 +183,16 @@ test.each([
     null,
     { doubt: expect.stringContaining("changed bound maxTerm (any -> 3)") },
   ],
-])("any number of rounds: %s", (words, repaired, row) => {
+])("any number of rounds: %s", { tags: "costly" }, (words, repaired, row) => {
   expect(reportOf(scratch.write("terms.ts", TERMS), `${words} --max-nodes 2`)).toMatchObject({
     repaired,
     rows: [row],
   });
 });
 
-test("a pass for any number of rounds does not count if the bug's trace fails in the repair too", () => {
+test("a pass for any number of rounds does not count if the bug's trace fails in the repair too", {
+  tags: "costly",
+}, () => {
   const late = TERMS.replace("p.fixed ? s", "term !== 10 ? s");
   const words = `${FIXED} --set maxTerm=any --simulate --max-nodes 2`;
   expect(reportOf(scratch.write("late.ts", late), words)).toMatchObject({
@@ -244,7 +250,9 @@ test("a spec that loops up to its bound is never declared with any number of rou
   ).toBe(true);
 });
 
-test("with four nodes, walks find the deadlock of a repair whose bug needed walks", () => {
+test("with four nodes, walks find the deadlock of a repair whose bug needed walks", {
+  tags: "costly",
+}, () => {
   const stuck = TERMS.replace('"node", 2', '"node", 4')
     .replace("p.fixed ? s", "term < 10 ? s")
     .replace("return s.within", "return !p.fixed && s.within");
@@ -258,6 +266,7 @@ test("with four nodes, walks find the deadlock of a repair whose bug needed walk
 
 test.skipIf(process.platform === "win32")(
   "a pipe gets each row at once, and an interrupt keeps it",
+  { tags: "costly" },
   async () => {
     const spec = counters(`${below(1)} if (p.nodes > 2) { ${ENDLESS} }`);
     const file = join(scratch.directory, "interrupted.json");

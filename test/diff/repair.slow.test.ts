@@ -37,7 +37,9 @@ function reportOf(...words: string[]): RepairReport {
 const rowsOf = ({ rows }: RepairReport) =>
   rows.map(({ size, raised, bug, repair }) => [size, raised, bug.failure?.steps, repair?.verdict]);
 
-test("budgets rise until the bug fails again, and a size without a failure is not counted", () => {
+test("budgets rise until the bug fails again, and a size without a failure is not counted", {
+  tags: "costly",
+}, () => {
   const report = reportOf("diff", BUG, ...FIXED, "--max-nodes", "5");
   expect(rowsOf(report)).toEqual([
     [2, {}, 2, "holds-within"],
@@ -146,7 +148,7 @@ test("a small model gets the ordinary search with four nodes too, and the verdic
   expect(rows[0].notChecked).toEqual({ properties: ["AllWritten"], deadlocks: true });
 });
 
-test("reproduce grows the model of a published bug", () => {
+test("reproduce grows the model of a published bug", { tags: "costly" }, () => {
   expect(reportOf("reproduce", "kafka-14617", "--max-nodes", "3")).toMatchObject({
     exitCode: 0,
     countedSizes: [2, 3],
@@ -167,7 +169,7 @@ test.each([
   expect(dscheck(words)).toMatchObject({ code: 151, stderr: expect.stringContaining(message) });
 });
 
-test("a spec with a fixed number of nodes is checked at that size only", () => {
+test("a spec with a fixed number of nodes is checked at that size only", { tags: "costly" }, () => {
   const report = reportOf("reproduce", "epaxos-20", "--max-nodes", "4");
   expect(report).toMatchObject({ exitCode: 0, countedSizes: [3], refusedSizes: [4] });
 });
@@ -178,7 +180,9 @@ function stopping(loses: string, serves = "s.get(alive) > 0"): string {
   return scratch.write("stopping.ts", SURVIVOR.replace("s.set(lost, s.get(alive) === 1 && !p.fixed)", serve));
 }
 
-test("a deadlock that a raised budget causes in both versions is no evidence, and the next size drops that budget", () => {
+test("a deadlock that a raised budget causes in both versions is no evidence, and the next size drops that budget", {
+  tags: "costly",
+}, () => {
   const report = reportOf("diff", stopping("p.nodes > 2 && !p.fixed"), ...FIXED, "--max-nodes", "3");
   expect(rowsOf(report)).toEqual([
     [2, {}, undefined, undefined],
@@ -198,7 +202,7 @@ test.each([
   expect(reportOf("diff", stopping(loses, serves), ...FIXED, "--max-nodes", "2").exitCode).toBe(code);
 });
 
-test("a failure of the packaged spec does not refute the repair of a variant", () => {
+test("a failure of the packaged spec does not refute the repair of a variant", { tags: "costly" }, () => {
   const report = reportOf("diff", "test/fixtures/inherited-failure.ts", ...FIXED, "--max-nodes", "3");
   expect(report).toMatchObject({
     exitCode: 152,
@@ -222,7 +226,7 @@ test.each([
 test.each([
   [152, "false"],
   [1, "!p.fixed"],
-])("a repair gets %i if a raised budget makes it expect the goal %s", (code, goal) => {
+])("a repair gets %i if a raised budget makes it expect the goal %s", { tags: "costly" }, (code, goal) => {
   const text = SURVIVOR.replace(
     "m.invariant(",
     `m.reachable("Goal", () => ${goal}, { expected: p.failures > 1 }); $&`,

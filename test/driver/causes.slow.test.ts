@@ -41,16 +41,20 @@ const GAP = "SmallGap at Write with Snapshot";
 test.each([
   [1, 1],
   [2, 2],
-])("two bugs of one property get the same two names with seed %s and %s workers", async (seed, workers) => {
-  const report = await reportOf("trunc,snapshot", { seed, workers });
-  expect(rowsOf(report)).toEqual([`new: ${SNAPSHOT}`, `new: ${TRUNC}`]);
-  expect(report.violations.map(({ steps }) => steps)).toEqual([7, 8]);
-  const confirmedAt = report.findings!.map(({ seconds }) => seconds);
-  expect(confirmedAt).toEqual(confirmedAt.filter((seconds) => seconds > 0).sort((a, b) => a - b));
-  expect(report.exitCode).toBe(12);
-});
+])(
+  "two bugs of one property get the same two names with seed %s and %s workers",
+  { tags: "costly" },
+  async (seed, workers) => {
+    const report = await reportOf("trunc,snapshot", { seed, workers });
+    expect(rowsOf(report)).toEqual([`new: ${SNAPSHOT}`, `new: ${TRUNC}`]);
+    expect(report.violations.map(({ steps }) => steps)).toEqual([7, 8]);
+    const confirmedAt = report.findings!.map(({ seconds }) => seconds);
+    expect(confirmedAt).toEqual(confirmedAt.filter((seconds) => seconds > 0).sort((a, b) => a - b));
+    expect(report.exitCode).toBe(12);
+  },
+);
 
-test("two bugs that fail one assertion get two names", async () => {
+test("two bugs that fail one assertion get two names", { tags: "costly" }, async () => {
   const report = await reportOf("trunc,snapshot", { set: { asserts: true } });
   expect(rowsOf(report)).toEqual([
     "new: Deliver (the store is damaged) at DIFF with Snapshot",
@@ -97,7 +101,7 @@ test.each([
   ["loss", ["new: NoLoss at Compact"]],
   ["assertion", ["new: Read (two leaders)"]],
   ["typo", [expect.stringMatching(/^new: Read \(Cannot read/)]],
-])("frequent known findings do not hide the deeper bug '%s'", async (deep, fresh) => {
+])("frequent known findings do not hide the deeper bug '%s'", { tags: "costly" }, async (deep, fresh) => {
   const report = await checked(masked, {
     simulate: true,
     maxStates: 3000,
@@ -171,7 +175,7 @@ test.each([
     /^NoLoss at Compact after/,
   ],
   ["the same crash at another step", "oldCrash", "newCrash", [`${CRASH} at Sync`], /^NoCrash .* at Compact$/],
-])("known findings do not hide %s", async (_, old, fresh, names, name) => {
+])("known findings do not hide %s", { tags: "costly" }, async (_, old, fresh, names, name) => {
   const options = { known: names, expect: "nothing-found" };
   const accepted = await layeredReport(old, options);
   expect([accepted.exitCode, accepted.unmatchedKnown]).toEqual([0, undefined]);
@@ -183,14 +187,16 @@ test.each([
   });
 });
 
-test("the verdict names the harm of a known warning, and entries from a file lose their white space", () => {
+test("the verdict names the harm of a known warning, and entries from a file lose their white space", {
+  tags: "costly",
+}, () => {
   const words = ["--set", "warns=true", ...known("\ufeffNoGap (after a snapshot)\r")];
   const text = run("skips", ...words).stdout.replace(/\s+/g, " ");
   expect(text).toMatch(/1 new finding: "SmallGap at Write with Snapshot after NoGap \(after a snapshot\)"/);
   expect(text).not.toContain("NOT MET");
 });
 
-test("the report and the command of a warning repeat it", async () => {
+test("the report and the command of a warning repeat it", { tags: "costly" }, async () => {
   const report = await layeredReport("warn");
   expect(rowsOf(report)).toEqual([`warning: ${LAZY}`]);
   const replayed = dscheck(["replay", scratch.write("warning.json", JSON.stringify(report))]);
@@ -200,7 +206,9 @@ test("the report and the command of a warning repeat it", async () => {
   expect(JSON.parse(again.stdout)).toMatchObject({ findings: [{ name: LAZY }], simulation: { walks: 0 } });
 });
 
-test("a failure that needs more than another of its step is listed under it, and keeps its name and trace", async () => {
+test("a failure that needs more than another of its step is listed under it, and keeps its name and trace", {
+  tags: "costly",
+}, async () => {
   const report = await reportOf("late,snapshot");
   const names = ["TotalOrder at DIFF", SNAPSHOT];
   expect(report.findings).toMatchObject([{ name: names[0], names }]);
@@ -209,18 +217,18 @@ test("a failure that needs more than another of its step is listed under it, and
   expect([accepted.exitCode, accepted.violations.length]).toEqual([12, 1]);
 });
 
-test("the name of a direct property has no earlier actions", async () => {
+test("the name of a direct property has no earlier actions", { tags: "costly" }, async () => {
   expect(rowsOf(await reportOf("snapshot", { set: { direct: "TotalOrder" } }))).toEqual([
     "new: TotalOrder at DIFF",
   ]);
 });
 
-test("a misspelt name in the option direct gets a note", async () => {
+test("a misspelt name in the option direct gets a note", { tags: "costly" }, async () => {
   const { notes } = await reportOf("", { set: { direct: "TotalOder" } });
   expect(notes).toMatchObject([{ kind: "misspelt", name: "TotalOder", location: { file: SPEC } }]);
 });
 
-test("the number of a walk repeats a known finding", async () => {
+test("the number of a walk repeats a known finding", { tags: "costly" }, async () => {
   const report = await layeredReport("oldLoss", {
     known: ["NoLoss at *"],
     repeat: "n0,n1,n2,n3",
@@ -229,13 +237,13 @@ test("the number of a walk repeats a known finding", async () => {
   expect([report.exitCode, rowsOf(report)]).toEqual([0, ["known: NoLoss at Sync"]]);
 });
 
-test("with a time limit and two workers, each bug still has one report", async () => {
+test("with a time limit and two workers, each bug still has one report", { tags: "costly" }, async () => {
   const report = await reportOf("trunc,snapshot", { maxSeconds: 600, workers: 2 });
   expect(rowsOf(report)).toEqual([`new: ${SNAPSHOT}`, `new: ${TRUNC}`]);
   expect([report.exitCode, report.violations.length]).toEqual([12, 2]);
 });
 
-test("a known warning does not cover the violations that follow it", async () => {
+test("a known warning does not cover the violations that follow it", { tags: "costly" }, async () => {
   const warning = "NoGap (after a snapshot)";
   const report = await reportOf("skips", {
     set: { warns: true },
@@ -245,13 +253,17 @@ test("a known warning does not cover the violations that follow it", async () =>
   expect(report.violations.map(({ property }) => property)).toEqual(["NoLoss"]);
 });
 
-test("a known finding does not hide a bug of the same property and step that needs less", async () => {
+test("a known finding does not hide a bug of the same property and step that needs less", {
+  tags: "costly",
+}, async () => {
   const report = await reportOf("diff,snapshot", { known: [SNAPSHOT] });
   expect(rowsOf(report)).toEqual(["new: TotalOrder at DIFF"]);
   expect([report.exitCode, report.unmatchedKnown]).toEqual([12, [SNAPSHOT]]);
 });
 
-test("one bug that violates two properties is one finding, and a known violation does not cover the other", async () => {
+test("one bug that violates two properties is one finding, and a known violation does not cover the other", {
+  tags: "costly",
+}, async () => {
   const report = await reportOf("skips", { known: [GAP] });
   expect(report.findings).toMatchObject([
     {
@@ -264,7 +276,9 @@ test("one bug that violates two properties is one finding, and a known violation
   expect(report.violations.map(({ property }) => property)).toEqual(["NoLoss"]);
 });
 
-test("a harm is named after the warning in its trace, and its command gives the same name", async () => {
+test("a harm is named after the warning in its trace, and its command gives the same name", {
+  tags: "costly",
+}, async () => {
   const report = await reportOf("skips", { set: { warns: true } });
   const finding = { name: "NoGap (after a snapshot)", status: "new" };
   expect(report.findings).toMatchObject([{ ...finding, violates: ["SmallGap", "NoLoss"] }]);
@@ -272,7 +286,9 @@ test("a harm is named after the warning in its trace, and its command gives the 
   expect(JSON.parse(again.stdout).findings).toMatchObject([finding]);
 });
 
-test("a run with only known findings passes, names them in other formats too, and writes their scenarios", () => {
+test("a run with only known findings passes, names them in other formats too, and writes their scenarios", {
+  tags: "costly",
+}, () => {
   const file = (name: string): string => join(scratch.directory, name);
   const kinds = ["scenario", "junit", "markdown", "sarif"];
   const reports = kinds.flatMap((kind) => ["--report", `${kind}=${file(`out.${kind}`)}`]);
@@ -291,7 +307,7 @@ test("a run with only known findings passes, names them in other formats too, an
   expect(dscheck(["replay", scenario]).code).toBe(0);
 });
 
-test("ci fails only the check with a new finding", () => {
+test("ci fails only the check with a new finding", { tags: "costly" }, () => {
   const check = {
     spec: join(ROOT, SPEC),
     simulate: true,

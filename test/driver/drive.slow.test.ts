@@ -46,13 +46,13 @@ test("a script has the kind of each fault, and the step whose assertion fails", 
   });
 });
 
-test("the faulty library reproduces the failure, from a script or a JSON report", () => {
+test("the faulty library reproduces the failure, from a script or a JSON report", { tags: "costly" }, () => {
   const saved = scratch.write("saved.jsonl", `\ufeff${linesOf(SCRIPT).join("\r\n\r\n")}`);
   for (const trace of [saved, REPORT])
     expect(drive(trace, "forgets")).toEqual([12, "REPRODUCED at step 7 of 7: two nodes lead."]);
 });
 
-test("the correct library cannot follow, or takes all steps", () => {
+test("the correct library cannot follow, or takes all steps", { tags: "costly" }, () => {
   expect(drive(SCRIPT, "none")).toEqual([
     16,
     expect.stringMatching(/^CANNOT FOLLOW at step \d of 7: n\d has sent no Grant/),
@@ -60,7 +60,7 @@ test("the correct library cannot follow, or takes all steps", () => {
   expect(drive(CRASH, "none")).toEqual([0, "NOT REPRODUCED: the library took all steps, and did not fail."]);
 });
 
-test("a crash reproduces the failure only if the map expects its text", () => {
+test("a crash reproduces the failure only if the map expects its text", { tags: "costly" }, () => {
   expect(drive(CRASH, "panics")).toEqual([
     12,
     expect.stringContaining("step 3 of 3: the library aborted at n1"),
@@ -76,14 +76,18 @@ test("a crash reproduces the failure only if the map expects its text", () => {
   ]);
 });
 
-test.skipIf(IS_WINDOWS)("a driver that hangs is an error, and is killed with its children", async () => {
-  const environment = { PIDS: scratch.write("pids", ""), SECONDS_MAX: "5" };
-  expect(drive(SCRIPT, "hangs", { environment, run: inNewProcess })).toEqual([
-    78,
-    expect.stringContaining("gave no answer for 5 s"),
-  ]);
-  await expect.poll(() => stillRunning(environment.PIDS), { timeout: 30_000 }).toEqual([]);
-});
+test.skipIf(IS_WINDOWS)(
+  "a driver that hangs is an error, and is killed with its children",
+  { tags: "costly" },
+  async () => {
+    const environment = { PIDS: scratch.write("pids", ""), SECONDS_MAX: "5" };
+    expect(drive(SCRIPT, "hangs", { environment, run: inNewProcess })).toEqual([
+      78,
+      expect.stringContaining("gave no answer for 5 s"),
+    ]);
+    await expect.poll(() => stillRunning(environment.PIDS), { timeout: 30_000 }).toEqual([]);
+  },
+);
 
 test("each driver process gets an empty scratch directory of its own, which is removed", () => {
   const environment = { SCRATCHES: scratch.write("scratches", "") };
@@ -107,7 +111,7 @@ test("a map can drop a message, and can read what a step of the trace sends and 
   expect(drive(SCRIPT, "none", { map })).toEqual([16, "CANNOT FOLLOW at step 1 of 7: 2,1,1 true."]);
 });
 
-test("an incomplete map or a truncated script is refused", () => {
+test("an incomplete map or a truncated script is refused", { tags: "costly" }, () => {
   const map = (name: string, text: string) => ({ map: scratch.write(name, `export default ${text};`) });
   const actions = "actions: { Timeout: null, Deliver: null, Restart: null }";
   expect(drive(SCRIPT, "none", map("a.ts", "{ actions: { Timeout: null } }"))).toEqual([
@@ -138,7 +142,9 @@ test("reproduce --real names a missing toolchain, and the bugs that have drivers
   );
 });
 
-test("a driver that answers too early is refused, and a try in the map cannot hide a driver's end", () => {
+test("a driver that answers too early is refused, and a try in the map cannot hide a driver's end", {
+  tags: "costly",
+}, () => {
   expect(drive(SCRIPT, "early")).toEqual([78, expect.stringContaining("answered too early")]);
   const map = scratch.write(
     "catching.ts",

@@ -91,7 +91,7 @@ describe("a planted bug", () => {
       "LeaderCompleteness",
       { bug: "overlaps-changes", set: "nodes=3 elections=2 removals=2", after: DEPOSED },
     ],
-  ])("violates %s (case %#)", async (property, given) => {
+  ])("violates %s (case %#)", { tags: "costly" }, async (property, given) => {
     const report = await reportOf(given, { properties: [property], expect: `violated:${property}` });
     expect(report).toMatchObject(PASSES);
   });
@@ -106,7 +106,7 @@ describe("a planted bug", () => {
   });
 });
 
-describe("a correct library", () => {
+describe("a correct library", { tags: "costly" }, () => {
   test.each<[string]>([
     ["removals=1 restart=1 writes=0"],
     ["crashAfter=1 reads=1"],
@@ -139,7 +139,7 @@ describe("a correct library", () => {
   });
 });
 
-describe("a write that is reported just before a crash in the same step", () => {
+describe("a write that is reported just before a crash in the same step", { tags: "costly" }, () => {
   test("must survive", async () => {
     const report = await reportOf({ bug: "reports-before-disk", set: "nodes=1 crashAfter=1" });
     expect(report).toMatchObject(LOSES_A_WRITE);
@@ -154,7 +154,7 @@ describe("a write that is reported just before a crash in the same step", () => 
 describe("the entries that are read just before a crash in the same step", () => {
   const set = "nodes=1 crashAfter=1 reads=1";
 
-  test("must survive", async () => {
+  test("must survive", { tags: "costly" }, async () => {
     const report = await reportOf({ bug: "reads-before-disk", set });
     expect(report).toMatchObject(LOSES_A_WRITE);
   });
@@ -171,7 +171,7 @@ describe("the entries that are read just before a crash in the same step", () =>
 });
 
 describe("the command", () => {
-  test("names the properties, goals and budgets that tested nothing", () => {
+  test("names the properties, goals and budgets that tested nothing", { tags: "costly" }, () => {
     const hello = '{"inputs":["start","timeout","propose","forget"]}';
     const { text } = command(`shows-little '${hello}'`, "restart=3", "--no-audit");
     for (const name of ["MatchGrows", "NextAboveMatch", "ReportsCommittedWrites"])
@@ -180,11 +180,14 @@ describe("the command", () => {
     expect(text).toContain("the budgets that no input can spend do not matter (restart=3)");
   });
 
-  test("calls no property vacuous if the driver shows everything", () => {
+  test("calls no property vacuous if the driver shows everything", { tags: "costly" }, () => {
     expect(command("none", "", "--no-audit").text).toMatch(/^(?!.*vacuous).*13 more properties hold/);
   });
 
-  test("saves a walk as a scenario that says which message of a link arrives", () => {
+  test("saves a walk as a scenario that says which message of a link arrives", {
+    tags: "costly",
+    timeout: 180_000,
+  }, () => {
     const scenario = join(scratch.directory, "reordered.yaml");
     const words = [...SIMULATE, "--seed", "1", "--report", `scenario=${scenario}`];
     expect(command("lowers-match", "progress=0 crashAfter=0", ...words).text).toMatch(
@@ -193,9 +196,12 @@ describe("the command", () => {
     const replay = (...more: string[]) => dscheck(["replay", scenario, ...more], FIXTURES);
     expect(replay()).toMatchObject({ code: 0, stderr: "" });
     expect(replay("--set", "driver=node full-raft-driver.mjs none").code).toBe(1);
-  }, 180_000);
+  });
 
-  test("reports a warning without failing, and prints a command that fails for it", () => {
+  test("reports a warning without failing, and prints a command that fails for it", {
+    tags: "costly",
+    timeout: 180_000,
+  }, () => {
     const set = "without=Linearizable";
     const walks = [...SIMULATE, "--seed", "1", "--max-states", "300"];
     const { code, text } = command("reads-locally", `nodes=3 ${set}`, ...walks, "--expect", "nothing-found");
@@ -206,9 +212,11 @@ describe("the command", () => {
     expect(command("reads-locally", `nodes=3 ${set}`, ...again).text).toContain(
       "VIOLATED: step property ReadHasQuorum",
     );
-  }, 180_000);
+  });
 
-  test("gives a search that checks no warning the same states with warnings=1, and a trace that replays", () => {
+  test("gives a search that checks no warning the same states with warnings=1, and a trace that replays", {
+    tags: "costly",
+  }, () => {
     const report = join(scratch.directory, "unwatched.json");
     const statesWith = (set: string, ...words: string[]) =>
       /States .*? distinct/.exec(
@@ -220,7 +228,7 @@ describe("the command", () => {
     expect(replayed.stdout).toContain("warnings.ElectedByMajority");
   });
 
-  test("does not blame the library for the term of a corrupted disk", () => {
+  test("does not blame the library for the term of a corrupted disk", { tags: "costly" }, () => {
     const words = ["--property", "TermGrows", "--no-audit"];
     const { code, text } = command(
       `needs-no-start '{"inputs":["timeout","forget","restart"]}'`,
@@ -230,7 +238,7 @@ describe("the command", () => {
     expect(code, text).toBe(0);
   });
 
-  test("does not report an earlier crash as a failure of Progress", () => {
+  test("does not report an earlier crash as a failure of Progress", { tags: "costly" }, () => {
     const given = { bug: "throws-at-transfer", set: "transfers=1 writes=0 progress=1" };
     const { text } = search(
       { ...given, after: [...SETTLED, "Transfer(n1, n2)", "Deliver(n1->n2)"] },
@@ -240,14 +248,17 @@ describe("the command", () => {
     expect(text).not.toContain("Progress is violated");
   });
 
-  test("prints spent budgets with which a search finds the violation", () => {
+  test("prints spent budgets with which a search finds the violation", { tags: "costly" }, () => {
     const { text } = command("keeps-next", "", ...SIMULATE, "--seed", "1");
     const spent = /The failure needs (.*?)[;.]/.exec(text)![1].replaceAll(",", "");
     expect(spent).toContain("timers=0");
     expect(command("keeps-next", spent).text).toContain("VIOLATED: invariant NextAboveMatch");
   });
 
-  test("keeps the budget that the shape of a trace needs in the command of the exhaustive search", () => {
+  test("keeps the budget that the shape of a trace needs in the command of the exhaustive search", {
+    tags: "costly",
+    timeout: 180_000,
+  }, () => {
     const { stdout } = dscheck(
       [
         ...[
@@ -271,15 +282,17 @@ describe("the command", () => {
     );
     expect(stdout).toContain('"2 voters and 1 learner"');
     expect(stdout).toMatch(/--set additions=1 .*--set shapes=1/);
-  }, 180_000);
+  });
 
-  test("reports each failed property with --continue", () => {
+  test("reports each failed property with --continue", { tags: "costly" }, () => {
     const { text } = command("appends-twice,reports-early", "", "--continue", "--no-audit");
     expect(text).toContain("CommitsWritesOnce(n1) is violated");
     expect(text).toContain("ReportsCommittedWrites is violated");
   });
 
-  test("runs the driver in the current directory, and says which node is stuck and what was tried", () => {
+  test("runs the driver in the current directory, and says which node is stuck and what was tried", {
+    tags: "costly",
+  }, () => {
     const { code, text } = command("never-reconnects", "restart=1 progress=1", "--no-audit");
     expect(code, text).toBe(12);
     expect(text).toContain("no leader is elected");

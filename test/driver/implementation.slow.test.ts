@@ -5,7 +5,9 @@ import { checked } from "../support/check.ts";
 const SPEC = "test/driver/fixtures/election.ts";
 const check = (set: Record<string, string>) => checked(SPEC, { set, faults: { restart: 1 }, workers: 2 });
 
-test("a driver process and a driver function reach the states of the model, also with restarts", async () => {
+test("a driver process and a driver function reach the states of the model, also with restarts", {
+  tags: "costly",
+}, async () => {
   const model = await check({ as: "model" });
   const real = [await check({ as: "process" }), await check({ as: "function" })];
   expect(model.verdict).toBe("holds-within");

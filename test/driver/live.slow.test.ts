@@ -15,7 +15,9 @@ function check(flaw: string, options: CheckOptions): Promise<CheckReport> {
   return checked(SPEC, { ...options, set: { flaw, ...options.set } });
 }
 
-test("a step of a walk costs about one command, even after a budget is spent", async () => {
+test("a step of a walk costs about one command, even after a budget is spent", {
+  tags: "costly",
+}, async () => {
   const LOG = scratch.write("commands", "");
   vi.stubEnv("LOG", LOG);
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -26,7 +28,9 @@ test("a step of a walk costs about one command, even after a budget is spent", a
   expect(commands.length / simulation.steps).toBeLessThan(1.2);
 });
 
-test("a sample of the levels is left out only if walks have found many views, and HOLDS is not needed", async () => {
+test("a sample of the levels is left out only if walks have found many views, and HOLDS is not needed", {
+  tags: "costly",
+}, async () => {
   const spec = scratch.write(
     "digits.ts",
     `import { defineSpec, integer } from "dscheck";
@@ -54,7 +58,7 @@ test("a sample of the levels is left out only if walks have found many views, an
 test.each([
   ["is cut short", 5],
   ["is taken in full if the cut step misleads", 7],
-])("in shrinking, a step with thousands of commands %s", async (_, writes) => {
+])("in shrinking, a step with thousands of commands %s", { tags: "costly" }, async (_, writes) => {
   const log = scratch.write("costly-steps", "");
   const spec = scratch.write(
     "spinning.ts",
@@ -90,12 +94,14 @@ test.each([
   expect(cutSteps).toBeGreaterThan(0);
 });
 
-test("a slow answer of a driver at the time limit is no error", async () => {
+test("a slow answer of a driver at the time limit is no error", { tags: "costly" }, async () => {
   const { error, stopped } = await check("slow", { simulate: true, maxSeconds: 3 });
   expect([error, stopped!.unended]).toEqual([null, undefined]);
 });
 
-test("a failing walk is shrunk, and its scenario fails until the library is repaired", () => {
+test("a failing walk is shrunk, and its scenario fails until the library is repaired", {
+  tags: "costly",
+}, () => {
   const scenario = join(scratch.directory, "overflow.yaml");
   const words = ["--set", "flaw=overflows", "--simulate", "--report", `scenario=${scenario}`];
   const { violations } = JSON.parse(dscheck([...CHECK, ...words, "--format", "json"]).stdout);
@@ -104,12 +110,12 @@ test("a failing walk is shrunk, and its scenario fails until the library is repa
   expect(dscheck(["replay", scenario, "--set", "flaw=none"]).code).toBe(1);
 });
 
-test("a step property sees the arguments of a walk's steps", async () => {
+test("a step property sees the arguments of a walk's steps", { tags: "costly" }, async () => {
   const { violations } = await check("none", { set: { watched: 20 }, simulate: true, maxStates: 2000 });
   expect(violations).toMatchObject([{ kind: "step", property: "FewTicks", steps: 20 }]);
 });
 
-test("--continue reports each different crash once", async () => {
+test("--continue reports each different crash once", { tags: "costly" }, async () => {
   const { violations } = await check("panics", { simulate: true, continue: true, maxStates: 1000 });
   expect(violations).toMatchObject([
     { property: "NoCrash", steps: 2, message: "the library crashed: poked at 1" },
@@ -117,7 +123,7 @@ test("--continue reports each different crash once", async () => {
   ]);
 });
 
-test("--continue keeps its violations if the driver ends later", async () => {
+test("--continue keeps its violations if the driver ends later", { tags: "costly" }, async () => {
   const { exitCode, error, violations } = await check("panics-then-ends", { simulate: true, continue: true });
   expect([exitCode, error?.message]).toEqual([78, expect.stringContaining("out of ticks")]);
   expect(violations).toMatchObject([{ property: "NoCrash", steps: 2 }]);
@@ -149,7 +155,7 @@ for (const [flaw, message] of [
   ["hangs", /gave no answer for 4 s/],
   ["live", /Tick failed in a random walk, but step 25, Tick, differed in another driver process/],
 ] as const)
-  test(`walks refuse a driver with the flaw "${flaw}"`, async () => {
+  test(`walks refuse a driver with the flaw "${flaw}"`, { tags: "costly" }, async () => {
     const { exitCode, error } = await check(flaw, { simulate: true });
     expect([exitCode, error?.message]).toEqual([78, expect.stringMatching(message)]);
   });

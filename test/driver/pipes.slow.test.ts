@@ -47,7 +47,7 @@ test("an error quotes a log line in JSON, and not the answer that follows it", (
 test.runIf(process.platform === "linux").each([
   ["linux", "named pipe"],
   ["darwin", "socket"],
-])("on %s a driver in a walk writes to a %s", (platform, expected) => {
+])("on %s a driver in a walk writes to a %s", { tags: "costly" }, (platform, expected) => {
   // The main thread keeps the true platform, by which esbuild finds its program.
   const preload = scratch.write(
     `as-${platform}.cjs`,
@@ -68,7 +68,7 @@ test.runIf(process.platform === "linux").each([
   expect(new Set(readFileSync(`${file}.kinds`, "utf8").trim().split("\n"))).toEqual(new Set([expected]));
 });
 
-describe.runIf(process.platform === "linux")("no process is left under a wrapper", () => {
+describe.runIf(process.platform === "linux")("no process is left under a wrapper", { tags: "costly" }, () => {
   test.each([
     ["with its own session, if the driver ends with its input", "setsid -w", ""],
     [

@@ -27,7 +27,7 @@ test.each<[string, CheckOptions, string]>([
   ["commits-at-restart", { faults: { restart: 1 } }, "violated:LeaderCompleteness"],
   ["none", { nodes: 2, set: { reads: 1 } }, "violated:Linearizable"],
   ["none", { faults: { restart: 1 } }, "holds"],
-])("%s, %j: %s", async (bug, options, outcome) => {
+])("%s, %j: %s", { tags: "costly" }, async (bug, options, outcome) => {
   const spec = scratch.write(
     "raft.ts",
     `import { defineSpec } from "dscheck";

@@ -19,7 +19,9 @@ const check = (options: CheckOptions) => checked(SPEC, { workers: 2, ...options 
 const forgetting = (as: string) => check({ set: { as, flaw: "forgets" }, faults: { restart: 1 } });
 
 describe("counterexamples", () => {
-  test("have the model's length, show views but no digests or wires, and can be replayed", async () => {
+  test("have the model's length, show views but no digests or wires, and can be replayed", {
+    tags: "costly",
+  }, async () => {
     const [model, real] = [await forgetting("model"), await forgetting("process")];
     expect([real.exitCode, real.violations[0].steps]).toEqual([12, model.violations[0].steps]);
     expect(real.violations[0].trace[0].state).toHaveProperty(
@@ -69,7 +71,7 @@ describe("counterexamples", () => {
   });
 });
 
-test("the verdict says that it rests on digests, and whether they were audited", () => {
+test("the verdict says that it rests on digests, and whether they were audited", { tags: "costly" }, () => {
   const said = (...words: string[]) =>
     dscheck([SPEC, "--set", "timeouts=1", ...words]).stdout.replace(/\s+/g, " ");
   expect(said("--set", "flaw=crlf")).toContain(
@@ -151,7 +153,9 @@ describe.skipIf(IS_WINDOWS)("a driver that fails gives one error, and leaves no 
   });
 });
 
-test("a search resumes from a checkpoint with the same counts, unless the library has changed", async () => {
+test("a search resumes from a checkpoint with the same counts, unless the library has changed", {
+  tags: "costly",
+}, async () => {
   cpSync(FIXTURES, join(scratch.directory, "own"), { recursive: true });
   const run = (...words: string[]) => dscheck([...words, "--format", "json"], scratch.directory);
   const words = ["own/election.ts", "--faults", "restart=1", "--workers", "2"];
@@ -166,7 +170,9 @@ test("a search resumes from a checkpoint with the same counts, unless the librar
   expect(JSON.parse(run("resume", "again").stdout).error.message).toMatch(/no longer gives the answers/);
 });
 
-test("ci runs a driver process every time, and caches the result of a driver function", () => {
+test("ci runs a driver process every time, and caches the result of a driver function", {
+  tags: "costly",
+}, () => {
   const repository = new Repository(scratch, "cached");
   cpSync(FIXTURES, repository.directory, { recursive: true });
   const checks = ["function", "process"].map((as) => ({

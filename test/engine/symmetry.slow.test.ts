@@ -255,7 +255,7 @@ describe("as many states as there are structures up to renaming", () => {
     },
   );
 
-  test("3 values that belong to any of 4 nodes: 87 (OEIS A028657)", () => {
+  test("3 values that belong to any of 4 nodes: 87 (OEIS A028657)", { tags: "costly" }, () => {
     const model = modelWith(4, 3, function* (nodes, values) {
       for (const owners of each(3, subsets(4))) yield [{ owners }, nodes, values];
     });

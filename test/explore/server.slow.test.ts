@@ -276,7 +276,9 @@ export default defineSpec({
 });
 `;
 
-test("a stopped search reports the violation that it had found, however long its trace takes", async () => {
+test("a stopped search reports the violation that it had found, however long its trace takes", {
+  tags: "costly",
+}, async () => {
   const slow = await explore([scratch.write("slow.ts", SLOW_COUNTER), "--workers", "1"]);
   await post("api/search", "", slow);
   const depth = async () => {
@@ -293,7 +295,9 @@ test("a stopped search reports the violation that it had found, however long its
 });
 
 describe("the command", () => {
-  test("prints the address, and Ctrl-C ends it with code 0, also during a search", async () => {
+  test("prints the address, and Ctrl-C ends it with code 0, also during a search", {
+    tags: "costly",
+  }, async () => {
     const raft = await explore(["specs/raft.ts", "--nodes", "5", "--workers", "1"]);
     expect(raft.stdout()).toMatch(
       /^raft is at http:\/\/127\.0\.0\.1:\d+\/[0-9a-f]{32}\/\nPress Ctrl-C to stop\.\n$/,

@@ -201,11 +201,15 @@ const CASES = FORMS.flatMap(([expression, answer], form) =>
   })),
 );
 
-test.each(CASES)("$expression gives $answer (in an action: $acts)", async ({ answer, form, acts }) => {
-  const { failure, violations } = await spec.search({ deadlock: false }, { form, acts });
-  if (typeof answer === "string") expect(failure?.message).toContain(answer);
-  else expect([failure, violations.length]).toEqual([null, Number(answer)]);
-});
+test.each(CASES)(
+  "$expression gives $answer (in an action: $acts)",
+  { tags: "costly" },
+  async ({ answer, form, acts }) => {
+    const { failure, violations } = await spec.search({ deadlock: false }, { form, acts });
+    if (typeof answer === "string") expect(failure?.message).toContain(answer);
+    else expect([failure, violations.length]).toEqual([null, Number(answer)]);
+  },
+);
 
 async function searched(body: string) {
   const own = await bundledText(`import { defineSpec, same, value } from "dscheck";

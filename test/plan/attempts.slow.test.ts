@@ -68,7 +68,7 @@ async function attemptsOf({ name, text, cfg, options }: Case): Promise<string> {
   );
 }
 
-test("each case leads to the recorded searches", { timeout: 600_000 }, async () => {
+test("each case leads to the recorded searches", { tags: "costly", timeout: 600_000 }, async () => {
   const texts = [];
   for (const one of CASES) texts.push(await attemptsOf(one));
   await expect(texts.join("\n")).toMatchFileSnapshot("attempts.txt");

@@ -130,7 +130,7 @@ describe("any text", () => {
       }),
     ));
 
-  test("leaves the diagram readable, as names, actions, values and messages", () =>
+  test("leaves the diagram readable, as names, actions, values and messages", { tags: "costly" }, () =>
     fc.assert(
       fc.asyncProperty(anyText, async (text) => {
         const name = text === "" ? "n1" : text;
@@ -150,14 +150,17 @@ describe("any text", () => {
         ).toBe("sequence");
       }),
       { examples: [["end"], ["a;b#c"], ["wrap: x"], ["$$x$$"], ["p0->>p1: x"], ["note over p0"], ["%% x"]] },
-    ));
+    ),
+  );
 });
 
 describe("long traces", () => {
   const long = (steps: number, content = "x"): ReportInput =>
     input({ ...VIOLATED, violations: [violation({ trace: longTrace(steps, content) })] });
 
-  test("are cut in the middle where the summary would be too large, which it says", () => {
+  test("are cut in the middle where the summary would be too large, which it says", {
+    tags: "costly",
+  }, () => {
     const text = markdownReport(long(20_000));
     expect(Buffer.byteLength(text)).toBeLessThan(1024 * 1024);
     expect(Buffer.byteLength(text)).toBeGreaterThan(SUMMARY_BYTES_MAX / 2);
@@ -178,7 +181,7 @@ describe("long traces", () => {
     expect(text).toContain("… (");
   });
 
-  test("of many counterexamples share the room", () => {
+  test("of many counterexamples share the room", { tags: "costly" }, () => {
     const many = Array.from({ length: 40 }, () => violation({ trace: longTrace(2_000) }));
     const text = markdownReport(input({ ...VIOLATED, violations: many }));
     expect(Buffer.byteLength(text)).toBeLessThan(1024 * 1024);

@@ -390,7 +390,7 @@ describe("a function that depends on the order in which a set was filled, late",
   });
 });
 
-describe("the error does not depend on the order in which the workers evaluate", () => {
+describe("the error does not depend on the order in which the workers evaluate", { tags: "costly" }, () => {
   const spec = (declare: string): string => `
     import { defineSpec } from "dscheck";
     export default defineSpec({ name: "late", parameters: {}, model(m) {
@@ -454,7 +454,7 @@ test("a spec that numbers interchangeable ids is audited completely", () => {
   expect(ranked(() => null)).toBe(false);
 });
 
-test("a full audit finds what is wrong for one value of a thousand", () => {
+test("a full audit finds what is wrong for one value of a thousand", { tags: "costly" }, () => {
   const declare =
     (wrong: number) =>
     (m: Model): void => {

@@ -130,7 +130,7 @@ function verdictOf(model: Model): string | null {
   }
 }
 
-test("random claims are refused, or change no verdict", () => {
+test("random claims are refused, or change no verdict", { tags: "costly" }, () => {
   const counts = { refused: 0, accepted: 0 };
   const wrong: unknown[] = [];
   for (let seed = 0; seed < 60; seed++) {

@@ -153,7 +153,7 @@ test.each([
   expect(() => explore(modelOf(declare))).toThrow(message);
 });
 
-test("random specs have the same findings with and without it", () => {
+test("random specs have the same findings with and without it", { tags: "costly" }, () => {
   const rounds = [12, 7, 11, 14].map(
     (seed) => compareLearned(writtenSpec(seed), seed)!.ignoreLearned?.rounds,
   );

@@ -25,6 +25,7 @@ function referenceRun(model: Model, depthMax: number | null): ReferenceResult {
 }
 
 test("agrees with the reference search on counts by depth, violations and reachability", {
+  tags: "costly",
   timeout: TIMEOUT_MS,
 }, () => {
   fc.assert(

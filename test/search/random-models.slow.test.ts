@@ -6,6 +6,7 @@
  * are forgotten all the time. More of both with DSCHECK_RANDOM=1000 (specs of the first kind; a tenth of the
  * second), another seed with DSCHECK_SEED.
  */
+// @module-tag costly
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";

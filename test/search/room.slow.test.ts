@@ -6,7 +6,7 @@ import { type BundledSpec, bundledText, explore, memoryFor, modelOf } from "../s
 const range = (count: number): number[] => Array.from({ length: count }, (_, n) => n);
 
 describe("initial states", () => {
-  test("may exceed the first size of the state table", () => {
+  test("may exceed the first size of the state table", { tags: "costly" }, () => {
     const model = modelOf((m) => {
       const cells = range(9).map((n) => m.cell(`cell${n}`, 0));
       for (const cell of cells) m.initial((s) => range(4).map((n) => s.set(cell, n)));
@@ -22,7 +22,9 @@ describe("initial states", () => {
     expect(explore(model, { deadlock: false })).toMatchObject({ distinct: 70_000 });
   });
 
-  test("may exceed the limit on a function's arguments, also if a trace chooses among them", () => {
+  test("may exceed the limit on a function's arguments, also if a trace chooses among them", {
+    tags: "costly",
+  }, () => {
     const model = modelOf((m) => {
       const cell = m.cell("cell", 0);
       m.initial((s) => [range(130_000).map((n) => s.set(cell, n))] as never);
@@ -34,7 +36,7 @@ describe("initial states", () => {
   });
 });
 
-describe("successors", () => {
+describe("successors", { tags: "costly" }, () => {
   let wide: BundledSpec;
   beforeAll(async () => {
     wide = await bundledText(`

@@ -29,6 +29,7 @@ function oracleOf(text: string): Oracle {
 }
 
 test("a sample finds only real violations, and a complete sample finds all of them", {
+  tags: "costly",
   timeout: TIMEOUT_MS,
 }, () => {
   const seen = { sampled: 0, violated: 0 };
@@ -54,7 +55,10 @@ test("a sample finds only real violations, and a complete sample finds all of th
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
 });
 
-test("any number of workers leaves out the same states", { timeout: TIMEOUT_MS }, async () => {
+test("any number of workers leaves out the same states", {
+  tags: "costly",
+  timeout: TIMEOUT_MS,
+}, async () => {
   await fc.assert(
     fc.asyncProperty(table, fc.nat(), async (made, seed) => {
       const text = JSON.stringify(made);

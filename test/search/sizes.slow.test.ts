@@ -180,7 +180,7 @@ describe("the successors of one state", () => {
   const search = (choices: number) =>
     exploreIn(choosing(choices), ({ effects }) => ({ effects: effects.subarray(0, 4 * SCRATCH_WORDS) }));
 
-  test("may exceed a worker's own memory", () => {
+  test("may exceed a worker's own memory", { tags: "costly" }, () => {
     expect(search(4000)).toMatchObject({ distinct: 4, generated: 1 + 3 + 4 * 4000 });
   });
 
@@ -245,7 +245,7 @@ describe("actions", () => {
     return model.seal();
   }
 
-  test("may number 65,536, and the last of them is distinguished from the others", () => {
+  test("may number 65,536, and the last of them is distinguished from the others", { tags: "costly" }, () => {
     const { actions } = explore(withActions(65_536), { audit: false, deadlock: false });
     const enabled = Object.entries(actions).filter(([, { enabled }]) => enabled > 0);
     expect(enabled).toEqual([["Last", { enabled: 1, generated: 1 }]]);

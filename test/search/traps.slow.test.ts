@@ -396,7 +396,9 @@ describe("effects", () => {
     expect(explore(model, { deadlock: false }).levels).toEqual([1, 2, 2]);
   });
 
-  test("an action may change hundreds of parts at once, read or not, alone in their words or not", () => {
+  test("an action may change hundreds of parts at once, read or not, alone in their words or not", {
+    tags: "costly",
+  }, () => {
     for (const isRead of [true, false])
       for (const every of [1, 7]) {
         const model = modelOf((m) => {

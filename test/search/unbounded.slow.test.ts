@@ -108,7 +108,9 @@ describe("no growth is reported", () => {
   });
 });
 
-test("the reported growth is in the message, and is the same for any number of workers", async () => {
+test("the reported growth is in the message, and is the same for any number of workers", {
+  tags: "costly",
+}, async () => {
   const spec = await bundledText(`
     import { defineSpec } from "dscheck";
     export default defineSpec({

@@ -38,6 +38,7 @@ function violationsOf(model: Model) {
 }
 
 test("walks fail exactly in the small specs that have a violation, and are the same on another engine", {
+  tags: "costly",
   timeout: 900_000,
 }, () => {
   let holdingCount = 0;

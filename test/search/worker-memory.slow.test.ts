@@ -27,12 +27,12 @@ function check(text: string, ...words: string[]) {
   return JSON.parse(dscheck([spec, "--workers", "32", "--format", "json", ...words]).stdout);
 }
 
-test("a search starts no worker that does not fit", () => {
+test("a search starts no worker that does not fit", { tags: "costly" }, () => {
   const report = check(counters({ last: 44, top: ballast(200) }), "--max-memory", "560MiB");
   expect(report).toMatchObject({ exitCode: 0, states: { distinct: 44 ** 4 } });
 });
 
-test("nor do random walks", () => {
+test("nor do random walks", { tags: "costly" }, () => {
   const limits = ["--max-memory", "640MiB", "--max-states", "20000"];
   const { stopped, simulation } = check(counters({ top: ballast(100) }), "--simulate", ...limits);
   expect(stopped.by).not.toBe("memory");
@@ -54,7 +54,9 @@ test("a stop at the memory limit names --workers only if several workers ran", a
   spec.dispose();
 });
 
-test("a later worker that is still loading at a limit is not reported as stuck", async () => {
+test("a later worker that is still loading at a limit is not reported as stuck", {
+  tags: "costly",
+}, async () => {
   const top = `import { workerData } from "node:worker_threads";
     if (workerData.job.worker > 0) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);`;
   const spec = await bundledText(counters({ top }));
@@ -68,7 +70,9 @@ test("a later worker that is still loading at a limit is not reported as stuck",
   expect([stopped?.by, stopped?.unended]).toEqual(["interrupt", undefined]);
 });
 
-test("workers leave random walks when memory becomes scarce, and the first one continues", async () => {
+test("workers leave random walks when memory becomes scarce, and the first one continues", {
+  tags: "costly",
+}, async () => {
   const exits = scratch.write("exits", "");
   const top = `import { appendFileSync } from "node:fs";
     process.on("exit", () => appendFileSync(${JSON.stringify(exits)}, "x"));`;

@@ -30,7 +30,7 @@ async function searched(
   return results[0]!;
 }
 
-describe("every number of workers", () => {
+describe("every number of workers", { tags: "costly" }, () => {
   test("finds the same when an action turns out to read more than it did", async () => {
     const result = await searched("late-read", 3, { deadlock: false }, [1, 2, 4, 4, 4, 4]);
     expect(result.levels).toEqual([350, 350, 350]);
@@ -100,17 +100,21 @@ test.each<[string, number, Partial<SearchOptions>]>([
   ["one-cell", 16, { deadlock: false }],
   ["growth", 300, { deadlock: false }],
   ["many-paths", 3, { keepGoing: true }],
-])("workers that join in the middle of %s change nothing", async (name, size, options) => {
-  const parameters = { case: name, size };
-  const [alone, ...joined] = await Promise.all([
-    spec.search({ ...options, workers: 1 }, parameters),
-    ...smallOrLarge([2, 4], [2, 4, 4]).map((workers) =>
-      spec.search({ ...options, workers, others: "ready" }, parameters),
-    ),
-  ]);
-  expect(alone!.failure).toBeNull();
-  for (const result of joined) expect(lasting(result)).toEqual(lasting(alone!));
-});
+])(
+  "workers that join in the middle of %s change nothing",
+  { tags: "costly" },
+  async (name, size, options) => {
+    const parameters = { case: name, size };
+    const [alone, ...joined] = await Promise.all([
+      spec.search({ ...options, workers: 1 }, parameters),
+      ...smallOrLarge([2, 4], [2, 4, 4]).map((workers) =>
+        spec.search({ ...options, workers, others: "ready" }, parameters),
+      ),
+    ]);
+    expect(alone!.failure).toBeNull();
+    for (const result of joined) expect(lasting(result)).toEqual(lasting(alone!));
+  },
+);
 
 describe("a spec that breaks a rule", () => {
   test.each([
@@ -224,7 +228,9 @@ test("an unhandled rejection is thrown, because it says nothing about the model"
 });
 
 describe("limits", () => {
-  test("a search that stops at a depth says what it has seen, the same for every number of workers", async () => {
+  test("a search that stops at a depth says what it has seen, the same for every number of workers", {
+    tags: "costly",
+  }, async () => {
     const result = await searched("growth", 70, { depthMax: 5 });
     expect(result.verdict).toBe("stopped");
     expect(result.stopped?.by).toBe("depth");
@@ -232,7 +238,9 @@ describe("limits", () => {
     expect(result.states).toMatchObject({ distinct: 18, queued: 4, depth: 5 });
   });
 
-  test("a violation is a verdict although the search would have stopped at that depth", async () => {
+  test("a violation is a verdict although the search would have stopped at that depth", {
+    tags: "costly",
+  }, async () => {
     const result = await searched("many-paths", 2, { depthMax: 1 });
     expect(result.verdict).toBe("violated");
     expect(result.violations.map(({ property }) => property)).toEqual(["NoFall"]);

@@ -14,7 +14,10 @@ import { writtenSpec } from "../support/written/written-spec.ts";
 const FIRST = 1;
 const COUNT = 20;
 
-test("searches of written specs find what the oracles find", { timeout: 1_800_000 }, async () => {
+test("searches of written specs find what the oracles find", {
+  tags: "costly",
+  timeout: 1_800_000,
+}, async () => {
   const { searched, refused, verdicts, ignoreOffReasons, reducedCount } = await sampled(
     FIRST,
     (count) => count < COUNT,
@@ -37,7 +40,9 @@ test("a disagreement is reported with only the lines that it needs, and their de
   expect(shortened(text, shows)).toBe("const b = 2;\nrun({\n  b,\n});");
 });
 
-test("threads agree on a spec whose m.ignore test is found to be false only after the first violation", async () => {
+test("threads agree on a spec whose m.ignore test is found to be false only after the first violation", {
+  tags: "costly",
+}, async () => {
   const text = writtenSpec(416_340_720);
   const options = { keepGoing: true, depthMax: 4 };
   expect(() => explore(modelOfText(text), options)).toThrow(

@@ -88,7 +88,7 @@ test("the scenario of a revealed violation replays", () => {
   expect([code, dscheck(["replay", scenario]).code]).toEqual([12, 0]);
 });
 
-test("a checkpoint of the repeated search continues without the shortcut", () => {
+test("a checkpoint of the repeated search continues without the shortcut", { tags: "costly" }, () => {
   const directory = join(scratch.directory, "saved");
   const spec = counters('m.invariant("NotLast", (s) => !nodes.every((i) => s.get(count, i) === 99));');
   // The model has 1,275 states with the shortcut, and 5,050 without it.
@@ -114,7 +114,9 @@ test("the graph has the states of a revealed violation", () => {
   expect(readFileSync(graph, "utf8")).toContain("shortcuts-off=odd-values");
 });
 
-test("diff compares both versions without a shortcut that hides a violation in one", () => {
+test("diff compares both versions without a shortcut that hides a violation in one", {
+  tags: "costly",
+}, () => {
   const old = counters(NOT_THREE);
   const repaired = readFileSync(old, "utf8").replace("(s.get(count, i) + step)", "(s.get(count, i) + 2)");
   const { code, stdout } = dscheck(["diff", old, scratch.write("repaired.ts", repaired)]);
@@ -124,12 +126,12 @@ test("diff compares both versions without a shortcut that hides a violation in o
   expect(stdout).toContain("old 36 states");
 });
 
-test("a hidden violation ends a search that is far too large", async () => {
+test("a hidden violation ends a search that is far too large", { tags: "costly" }, async () => {
   const report = await checked(counters(NOT_THREE), { nodes: 6, set: { size: 1000 } });
   expect(report).toMatchObject({ exitCode: 12, parameters: { nodes: 6, "shortcuts-off": "odd-values" } });
 });
 
-test("a large search that passes has its shortcuts tested", async () => {
+test("a large search that passes has its shortcuts tested", { tags: "costly" }, async () => {
   const report = await checked(
     counters('m.invariant("Small", { i: nodes }, (s, { i }) => s.get(count, i) >= 0);'),
     { nodes: 3, set: { size: 250 } },

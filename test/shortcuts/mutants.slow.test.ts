@@ -10,7 +10,7 @@ test.each([
   ["Math.min(leaderCommit, lastNew) -> lastNew", "fails", RAFT, {}],
   ["epoch > me.acceptedEpoch -> epoch >= me.acceptedEpoch", "survives", ZAB, { disconnect: 0 }],
   ["epoch < me.acceptedEpoch -> false", "fails", STAR, {}],
-])("the mutant %s: %s", async (edit, outcome, subject, values) => {
+])("the mutant %s: %s", { tags: "costly" }, async (edit, outcome, subject, values) => {
   const mutant = subject.mutants().find(({ name }) => name.endsWith(edit))!;
   expect(await judge({ ...subject, values: { ...subject.values, ...values } }, mutant)).toMatchObject({
     outcome,

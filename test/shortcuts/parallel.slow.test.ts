@@ -77,27 +77,31 @@ test.each([
   expect(threadsWithin(workers, gibibytes * 2 ** 30)).toBe(threads);
 });
 
-test.runIf(process.platform === "linux")("under ulimit -v, four workers test every shortcut", () => {
-  const model = `const areOn = [..."abcdef"].map((name) => m.reduces(name, true));
+test.runIf(process.platform === "linux")(
+  "under ulimit -v, four workers test every shortcut",
+  { tags: "costly" },
+  () => {
+    const model = `const areOn = [..."abcdef"].map((name) => m.reduces(name, true));
     const size = areOn.includes(false) ? 3000 : 3;
     const count = m.cell("count", 0);
     m.action("Add", (s) => s.set(count, (s.get(count) + 1) % size));
     m.invariant("Natural", (s) => s.get(count) >= 0);`;
-  const file = scratch.write("limited.ts", specText({ model }));
-  const command = [
-    process.execPath,
-    BINARY,
-    file,
-    "--workers",
-    "4",
-    "--max-memory",
-    "4GiB",
-    "--format",
-    "json",
-  ];
-  const script = `ulimit -v ${24 * 2 ** 20}; exec "$@"`;
-  const { shortcuts } = JSON.parse(
-    execFileSync("sh", ["-c", script, "sh", ...command], { encoding: "utf8" }),
-  );
-  expect([shortcuts.tests.length, shortcuts.untested]).toEqual([6, []]);
-});
+    const file = scratch.write("limited.ts", specText({ model }));
+    const command = [
+      process.execPath,
+      BINARY,
+      file,
+      "--workers",
+      "4",
+      "--max-memory",
+      "4GiB",
+      "--format",
+      "json",
+    ];
+    const script = `ulimit -v ${24 * 2 ** 20}; exec "$@"`;
+    const { shortcuts } = JSON.parse(
+      execFileSync("sh", ["-c", script, "sh", ...command], { encoding: "utf8" }),
+    );
+    expect([shortcuts.tests.length, shortcuts.untested]).toEqual([6, []]);
+  },
+);

@@ -184,7 +184,9 @@ test("a shortcut that replaces another is switched off too", () => {
   expect(hidden).toMatchObject([{ shortcuts: ["outer", "inner"] }]);
 });
 
-test("shortcuts that cannot be off together are named, and the other pairs are tested", () => {
+test("shortcuts that cannot be off together are named, and the other pairs are tested", {
+  tags: "costly",
+}, () => {
   const declare = (badAt: number) => (m: Model) => {
     hiddenBy(m, ["c", "d"], badAt);
     if (!m.reduces("a", true) && !m.reduces("b", true)) throw new Error("not modelled");

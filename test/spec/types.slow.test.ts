@@ -2,6 +2,7 @@
  * Mistakes in a spec that the compiler finds. The fixtures announce each wrong line with a comment that makes
  * the compiler expect an error; without those comments every one of these lines is reported.
  */
+// @module-tag costly
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

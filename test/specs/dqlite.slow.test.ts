@@ -124,6 +124,7 @@ describe("a deleted open segment", () => {
 
 test.each(CORRECTIONS_OF_DQLITE)(
   "the corrected result for $properties",
+  { tags: "costly" },
   async ({ set, properties, before, now }) => {
     const outcomeOf = (spec: Pick<Spec, "resolve" | "instantiate">) => {
       const options = { properties, audit: false, crossCheck: false };

@@ -42,6 +42,7 @@ test.each([
   },
 ])(
   "a false invariant in a second file fails a copy of $name",
+  { tags: "costly" },
   async ({ name, before, server, holds, shortcut }) => {
     scratch.write(
       "mine.js",
@@ -95,7 +96,7 @@ test.each([
 test.each([
   'recognizing: (me) => (me.preVotes.size > 1 ? old.recognizing(me).set("votedFor", null) : old.recognizing(me))',
   "wouldStand: (me, ...others) => me.preVotes.size <= 1 && old.wouldStand(me, ...others)",
-])("a variant that goes wrong after the deciding pre-vote fails: %s", async (rule) => {
+])("a variant that goes wrong after the deciding pre-vote fails: %s", { tags: "costly" }, async (rule) => {
   const variant = `import { defineRaft } from "dscheck/specs/raft/define.ts";
     const defaults = { nodes: 2, requests: 0, preVote: true };
     export default defineRaft({ name: "mine", defaults, change: { rules: (old) => ({ ${rule} }) } });`;

@@ -64,6 +64,7 @@ const cases: readonly Case[] = [
 
 test.each(cases.map(([spec, parameters]) => [spec.name, parameters, spec] as const))(
   "%s %j",
+  { tags: "costly" },
   (_, parameters, spec) => {
     const model = spec.instantiate(spec.resolve(parameters));
     expect(expectAgreement(model, 8000).initial.length).toBeGreaterThan(0);

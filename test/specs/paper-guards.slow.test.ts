@@ -6,4 +6,6 @@ test.for([
   "raft.ts: a server votes for one candidate in a term",
   "zab.ts: a follower never lowers its promise",
   "plain/zab-star.ts: a follower never lowers its promise",
-])("a check fails without this guard of %s", (name) => expectRecordedOutcome(REMOVALS.get(name)!));
+])("a check fails without this guard of %s", { tags: "costly" }, (name) =>
+  expectRecordedOutcome(REMOVALS.get(name)!),
+);

@@ -25,7 +25,7 @@ test.each<[string, CheckOptions]>([
   ["zab", smallOrLarge<CheckOptions>({ set: { requests: 2 }, nodes: 2 }, { set: { requests: 2 } })],
   ["zab", smallOrLarge<CheckOptions>({ faults: { disconnect: 2 }, nodes: 2 }, { faults: { disconnect: 2 } })],
   ["zab", { nodes: 2, faults: { crash: 1, restart: 1, partition: 1 } }],
-])("plain %s has the counts of the full spec with %j", async (protocol, options) => {
+])("plain %s has the counts of the full spec with %j", { tags: "costly" }, async (protocol, options) => {
   const plain = await checked(`specs/plain/${protocol}.ts`, options);
   // The audited search above confirms the counts of this one.
   const full = await checked(`specs/${protocol}.ts`, { ...options, properties: [], audit: false });
@@ -59,7 +59,7 @@ test.each([
   ["zab", "OneLeaderPerEpoch", "highestEpoch + 1", "1"],
   ["zab", "PrimaryIntegrity", "history: bestOffer.history, ", ""],
   ["zab", "TotalOrderAndAgreement", "history: bestOffer.history, ", ""],
-])("a mistake in plain %s violates %s", async (protocol, property, right, wrong) => {
+])("a mistake in plain %s violates %s", { tags: "costly" }, async (protocol, property, right, wrong) => {
   const file = scratch.write("mistake.ts", textOf(protocol).replace(right, wrong));
   const set = { requests: protocol === "raft" ? 3 : 2 };
   const report = await checked(file, { set, properties: [property], audit: false });
@@ -68,6 +68,7 @@ test.each([
 
 test.each(["raft", "zab"])(
   "init copies plain %s, with learned messages instead of a written test",
+  { tags: "costly" },
   (protocol) => {
     const { stdout } = dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
     expect(stdout).toMatch(new RegExp(`npx dscheck specs/${protocol}.ts +check the spec`));
@@ -79,14 +80,18 @@ test.each(["raft", "zab"])(
   },
 );
 
-test.each(["raft", "zab"])("the checks that init writes for %s pass", { timeout: 600_000 }, (protocol) => {
-  dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
-  const config = join(protocol, "dscheck.config.ts");
-  const written = readFileSync(join(scratch.directory, config), "utf8");
-  expect(written).toContain(`maxStates: ${protocol === "raft" ? 150_000 : 100_000}`);
-  const shortened = (states: string): string => `${seedCount(Number(states) / 10, Number(states))}`;
-  scratch.write(config, written.replaceAll(/(?<=simulate: true,[^}]*maxStates: )\d+/g, shortened));
-  const { code, stdout } = dscheck(["ci", "--workers", "1"], join(scratch.directory, protocol));
-  expect(code, stdout).toBe(0);
-  expect(stdout).not.toContain("FELL BACK");
-});
+test.each(["raft", "zab"])(
+  "the checks that init writes for %s pass",
+  { tags: "costly", timeout: 600_000 },
+  (protocol) => {
+    dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
+    const config = join(protocol, "dscheck.config.ts");
+    const written = readFileSync(join(scratch.directory, config), "utf8");
+    expect(written).toContain(`maxStates: ${protocol === "raft" ? 150_000 : 100_000}`);
+    const shortened = (states: string): string => `${seedCount(Number(states) / 10, Number(states))}`;
+    scratch.write(config, written.replaceAll(/(?<=simulate: true,[^}]*maxStates: )\d+/g, shortened));
+    const { code, stdout } = dscheck(["ci", "--workers", "1"], join(scratch.directory, protocol));
+    expect(code, stdout).toBe(0);
+    expect(stdout).not.toContain("FELL BACK");
+  },
+);

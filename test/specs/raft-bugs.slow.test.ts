@@ -9,12 +9,16 @@ describe.each([RAFT, CLIENTS])("$spec.name", ({ spec, bugs }) => {
     expect(spec.parameters.bug).toMatchObject({ choices: ["none", ...Object.keys(bugs)] });
   });
 
-  test.each(Object.entries(bugs))("bug=%s violates a property, with %j", (bug, values) => {
-    takeObservations();
-    const { notesIfUnused } = spec.instantiate(spec.resolve({ ...values, bug }));
-    expect(firstFailure(spec, { ...values, bug })).not.toBeNull();
-    // The rule that causes the failure must not be called behind the back of its note.
-    const used = takeObservations().filter(({ type }) => type === "used");
-    expect(used.length > 0).toBe(notesIfUnused.length > 0);
-  });
+  test.each(Object.entries(bugs))(
+    "bug=%s violates a property, with %j",
+    { tags: "costly" },
+    (bug, values) => {
+      takeObservations();
+      const { notesIfUnused } = spec.instantiate(spec.resolve({ ...values, bug }));
+      expect(firstFailure(spec, { ...values, bug })).not.toBeNull();
+      // The rule that causes the failure must not be called behind the back of its note.
+      const used = takeObservations().filter(({ type }) => type === "used");
+      expect(used.length > 0).toBe(notesIfUnused.length > 0);
+    },
+  );
 });

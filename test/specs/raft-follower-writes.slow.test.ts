@@ -15,7 +15,7 @@ const variant = {
 };
 const correct = defineRaft(variant);
 
-test("a follower catches up after a restart has lost its queued entry", async () => {
+test("a follower catches up after a restart has lost its queued entry", { tags: "costly" }, async () => {
   const scratch = new Scratch();
   onTestFinished(() => scratch.remove());
   const file = scratch.write(

@@ -232,7 +232,9 @@ describe("an added invariant", () => {
     expect([...model.shortcutsOff].sort()).toEqual(ALL);
   });
 
-  test("whose read no sample shows makes the check start again without the shortcut", async () => {
+  test("whose read no sample shows makes the check start again without the shortcut", {
+    tags: "costly",
+  }, async () => {
     // No sample has term 1. With the shortcut, a leader with an entry always waits for a response or has it.
     const file = scratch.write(
       "late-read.ts",

@@ -54,5 +54,5 @@ describe("the port of Vanlightly's Raft.tla reaches the same logs, commit indexe
   // There a leader may send the second entry before it commits the first. The reduction `steps` commits at once.
   test("with two entries", () => compare({ requests: 2, unreduced: "steps" }));
   test("with a restart", () => compare({ restart: 1 }));
-  test("with three servers", () => compare({ nodes: 3 }));
+  test("with three servers", { tags: "costly" }, () => compare({ nodes: 3 }));
 });

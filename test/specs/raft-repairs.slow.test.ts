@@ -49,7 +49,7 @@ describe("rounds", () => {
     },
   );
 
-  test("do not hide the bug of a variant", () => {
+  test("do not hide the bug of a variant", { tags: "costly" }, () => {
     const spec = defineRaft({ name: "any log", change: { rules: () => ({ isUpToDate: () => true }) } });
     const { roundsOff, violations } = searched(declared(spec, { nodes: 3 }), GUARANTEES);
     expect([roundsOff, violations[0].property]).toEqual([undefined, "LeaderCompleteness"]);

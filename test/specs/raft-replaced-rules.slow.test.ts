@@ -86,7 +86,7 @@ describe("the reductions", () => {
   });
 });
 
-test("a replaced rule that is never used gets a note that names the fault", async () => {
+test("a replaced rule that is never used gets a note that names the fault", { tags: "costly" }, async () => {
   const file = scratch.write(
     "unused.ts",
     `import { defineRaft } from "dscheck/specs/raft/define.ts";
@@ -104,7 +104,7 @@ test("a replaced rule that is never used gets a note that names the fault", asyn
   expect((await checked(file, { faults: { restart: 1 } })).notes ?? []).toEqual([]);
 });
 
-test("a seeded bug without its fault gets a note", async () => {
+test("a seeded bug without its fault gets a note", { tags: "costly" }, async () => {
   const report = await checked("specs/raft.ts", { nodes: 2, set: { bug: "entries-not-synced" } });
   expect(report.notes).toMatchObject([{ message: expect.stringContaining("--faults powerLoss=1") }]);
 });

@@ -91,7 +91,7 @@ test.each([{ compaction: true }, { chunks: 2 }, { tears: 2 }, { snapshots: true,
   },
 );
 
-test.each(Object.keys(SWITCHES))("%s holds with all storage switches", (module) => {
+test.each(Object.keys(SWITCHES))("%s holds with all storage switches", { tags: "costly" }, (module) => {
   const values = { ...COMPACTING, chunks: 2, tornWrites: true, catchUp: true, nodes: 2, [module]: true };
   expect(firstFailure(raftModules, values)).toBeNull();
 });
@@ -101,15 +101,19 @@ test.each<Values>([
   { ...COMPACTING, tornWrites: true, nodes: 2 },
   { tornWrites: true, nodes: 2 },
   { preVote: true, nodes: 2 },
-])("the reductions leave the same logs, snapshots, commit indexes and leaders: %j", (values) => {
-  const reached = (unreduced: string): string[] =>
-    reachableTexts<ServerRecord>(raftModules, { ...values, unreduced }, (me) =>
-      [
-        me.role === "leader" && me.currentTerm,
-        me.log.map(termOf).join(),
-        me.commitIndex,
-        me.get("snapshotIndex", 0),
-      ].join(" "),
-    );
-  expect(reached("nothing")).toEqual(reached("all"));
-});
+])(
+  "the reductions leave the same logs, snapshots, commit indexes and leaders: %j",
+  { tags: "costly" },
+  (values) => {
+    const reached = (unreduced: string): string[] =>
+      reachableTexts<ServerRecord>(raftModules, { ...values, unreduced }, (me) =>
+        [
+          me.role === "leader" && me.currentTerm,
+          me.log.map(termOf).join(),
+          me.commitIndex,
+          me.get("snapshotIndex", 0),
+        ].join(" "),
+      );
+    expect(reached("nothing")).toEqual(reached("all"));
+  },
+);

@@ -28,7 +28,7 @@ describe.each([
     expect([outcome, violated]).toEqual(["same", expect.arrayContaining([property])]);
   });
 
-  test("makes the comparison fail if it keeps the reduction sending", () => {
+  test("makes the comparison fail if it keeps the reduction sending", { tags: "costly" }, () => {
     const { outcome, hidden } = compare(replace, small.values, { keeps: { sending: [] } });
     expect([outcome, hidden]).toEqual(["differs", expect.arrayContaining([property])]);
   });

@@ -66,7 +66,9 @@ test("raft-members: a server that has restarted leads before it knows of any com
   );
 });
 
-test("raft-members: a server that was added leads before it knows that its addition is committed", () => {
+test("raft-members: a server that was added leads before it knows that its addition is committed", {
+  tags: "costly",
+}, () => {
   const values = { founders: 2, does: "add", changes: 1, requests: 0, pending: "one" };
   expect(leaders(values)).toContain("member, not known to be committed; elected after the change");
 });

@@ -24,7 +24,7 @@ test("each repair checks the property that its bug violates", () => {
 
 test.each(pairs.filter(({ bug, repair }) => !isDeepStrictEqual(withBoundsOf(repair, bug), bug.parameters)))(
   "$id also fails with the other bounds of its repair",
-  { timeout: 600_000 },
+  { tags: "costly", timeout: 600_000 },
   async ({ bug, repair }) => {
     const report = await checked(`specs/${bug.spec}`, {
       set: withBoundsOf(repair, bug),

@@ -11,7 +11,7 @@ function refine(protocol: string, options: CheckOptions = {}): Promise<CheckRepo
 test.each([
   ["raft", 3449],
   ["zab", 2558],
-])("%s refines the replicated log", async (protocol, distinct) => {
+])("%s refines the replicated log", { tags: "costly" }, async (protocol, distinct) => {
   expect(await refine(protocol)).toMatchObject({
     verdict: "holds-within",
     exitCode: 0,

@@ -46,7 +46,7 @@ test.each<[string, AnySpec, Values]>([
   }
 });
 
-test("a Zab server can close its connection to a crashed peer", () => {
+test("a Zab server can close its connection to a crashed peer", { tags: "costly" }, () => {
   const model = modelOf(zab, { requests: 0, disconnect: 1, crash: 1, restart: 1 });
   expect(explore(model, {}, memoryFor(model, 2 ** 28))).toMatchObject({ violations: [], queued: 0 });
 });

@@ -70,7 +70,7 @@ describe("invariants that correct Zab violates", () => {
     expect(steps).toEqual({ TailEpoch: 14 });
   });
 
-  test("a leader has every committed transaction", () => {
+  test("a leader has every committed transaction", { tags: "costly" }, () => {
     // One that has not noticed that it leads no more has what was committed by then.
     const isComplete = (m: Model, { nodes, server, histories }: Variables): void => {
       m.invariant("LeaderCompleteness", { i: nodes }, (s, { i }) => {
@@ -110,7 +110,9 @@ describe("invariants that correct Zab violates", () => {
 });
 
 describe("invariants that miss a bug of Zab", () => {
-  test("a leader has delivered its connected followers' transactions of earlier epochs", () => {
+  test("a leader has delivered its connected followers' transactions of earlier epochs", {
+    tags: "costly",
+  }, () => {
     const rules = withBug(paper, "history-by-zxid-alone");
     const steps = broken({ rules, requests: 2, disconnect: 2 }, (m, { nodes, server, histories }) => {
       m.invariant("Published", { i: nodes, j: nodes }, (s, { i, j }) => {

@@ -36,6 +36,7 @@ const reduced = reachable({});
 
 test.each([...REDUCTIONS.filter((name) => name !== "notifications"), "all"])(
   "without the reduction of %s the same values are reachable",
+  { tags: "costly" },
   (unreduced) => {
     expect(reachable({ unreduced })).toEqual(reduced);
   },
@@ -82,7 +83,7 @@ describe("a shortcut is off if its argument does not apply", () => {
     expect(offWith(paper, false)).toEqual(["payload"]);
   });
 
-  test("so that a property also fails if it is selected alone", () => {
+  test("so that a property also fails if it is selected alone", { tags: "costly" }, () => {
     const parameters = zab.resolve({ bug: "epoch-not-later", requests: 2 });
     const { violations } = explore(zab.instantiate(parameters), { properties: ["HistoryConsistency"] });
     expect(violations.map(({ property, trace }) => [property, trace.length - 1])).toEqual([
@@ -91,7 +92,9 @@ describe("a shortcut is off if its argument does not apply", () => {
   });
 });
 
-test("the fast and coarse elections reach the same values, and the oracle reaches them too", () => {
+test("the fast and coarse elections reach the same values, and the oracle reaches them too", {
+  tags: "costly",
+}, () => {
   const requests = smallOrLarge(0, 1);
   const elected = reachable({ election: "coarse", requests });
   expect(reachable({ election: "fast", requests })).toEqual(elected);

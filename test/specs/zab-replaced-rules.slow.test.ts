@@ -145,7 +145,7 @@ describe("the reductions", () => {
   });
 });
 
-test("a replaced rule that is never used gets a note that names the fault", async () => {
+test("a replaced rule that is never used gets a note that names the fault", { tags: "costly" }, async () => {
   const rules =
     "{ ...old, restarted: (me) => old.restarted(me), knowsRepetitions: false, commitsAll: false }";
   const file = variantFile("unused", rules);
@@ -160,13 +160,14 @@ test("a replaced rule that is never used gets a note that names the fault", asyn
   ]);
 });
 
-test("a seeded bug without its fault gets a note", async () => {
+test("a seeded bug without its fault gets a note", { tags: "costly" }, async () => {
   const report = await checked("specs/zab.ts", { nodes: 2, set: { bug: "current-epoch-not-persisted" } });
   expect(report.notes).toMatchObject([{ message: expect.stringContaining("--faults restart=1") }]);
 });
 
 test.each<CheckOptions>([{}, { set: { calm: true, requests: 0 } }])(
   "a variant whose quorum is all servers holds with %j",
+  { tags: "costly" },
   async (options) => {
     const file = variantFile("all", "{ isQuorum: (count) => count >= 3, mayCommit: (count) => count >= 3 }");
     expect((await checked(file, options)).exitCode).toBe(0);

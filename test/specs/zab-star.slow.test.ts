@@ -16,11 +16,11 @@ import {
 
 const DISCOVERY = { nodes: 3, maxEpoch: 1, requests: 0 };
 
-test("both elections reach the epochs, histories and deliveries of plain/zab.ts", () => {
+test("both elections reach the epochs, histories and deliveries of plain/zab.ts", { tags: "costly" }, () => {
   expectSameAsPlain({ nodes: 3, maxEpoch: 2, requests: 1 }, 458);
 });
 
-describe("the same mistake violates the same guarantees in both layouts", () => {
+describe("the same mistake violates the same guarantees in both layouts", { tags: "costly" }, () => {
   const MISTAKES: readonly (readonly [mistake: string, guarantees: string[], plainAndStar: Edit[]])[] = [
     [
       "a leader forgets all histories",
@@ -95,10 +95,14 @@ describe("counting a repeated promise", () => {
   test.for([
     ["oracle", false],
     ["free", true],
-  ] as const)("has the verdict of zab.ts with lazy=true and election=%s", ([election, fails]) => {
-    const { violated } = reachedByStar({ ...DISCOVERY, election, bug: "equal-epoch-counted" });
-    expect([violated.has("OneLeaderPerEpoch"), failsInFull(election, true)]).toEqual([fails, fails]);
-  });
+  ] as const)(
+    "has the verdict of zab.ts with lazy=true and election=%s",
+    { tags: "costly" },
+    ([election, fails]) => {
+      const { violated } = reachedByStar({ ...DISCOVERY, election, bug: "equal-epoch-counted" });
+      expect([violated.has("OneLeaderPerEpoch"), failsInFull(election, true)]).toEqual([fails, fails]);
+    },
+  );
 
   test("is harmless if a leader notices each disconnect at once", () => {
     expect(failsInFull("free", false)).toBe(false);
@@ -111,7 +115,7 @@ describe("the command", () => {
     return { code, text: (stdout + stderr).replace(/\s+/g, " ") };
   }
 
-  test("names the faults and the assumption in its report", () => {
+  test("names the faults and the assumption in its report", { tags: "costly" }, () => {
     const { code, text } = run(
       "specs/plain/zab-star.ts --reduce --strict --set election=free --faults restart=any",
     );

@@ -122,7 +122,9 @@ describe("a graph", () => {
   });
 });
 
-test("graphs of random specs have the states and steps that the search counts without symmetry", () => {
+test("graphs of random specs have the states and steps that the search counts without symmetry", {
+  tags: "costly",
+}, () => {
   let compared = 0;
   fc.assert(
     fc.property(table, (declared) => {

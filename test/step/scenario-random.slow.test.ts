@@ -70,7 +70,9 @@ test("a counterexample is found again from its texts, with the same states, mess
   expect(replayRandom(12).kinds.size).toBeGreaterThan(0);
 });
 
-test("every kind of counterexample is found again, also if its steps are ambiguous", () => {
+test("every kind of counterexample is found again, also if its steps are ambiguous", {
+  tags: "costly",
+}, () => {
   const { kinds, ambiguous } = replayRandom(SPECS);
   expect([...kinds].sort()).toEqual(
     expect.arrayContaining(["deadlock", "invariant", "property-error", "step"]),

@@ -103,7 +103,7 @@ function search(one: TlaCase, cut: boolean): ReturnType<typeof plainSearch> {
   return { generated, distinct, violated: violations.map(({ property }) => String(property)).sort() };
 }
 
-test("random specs have the same results with split and whole variables", () => {
+test("random specs have the same results with split and whole variables", { tags: "costly" }, () => {
   const actions = fc.array(fc.tuple(GUARDS, CHANGES), { minLength: 2, maxLength: 3 });
   const agrees = fc.property(actions, INVARIANTS, STEPS, fc.constantFrom(0, 88), (...chosen) => {
     const one = caseOf(...chosen);

@@ -69,7 +69,7 @@ test("without the typo there is a violation, and no line about types", () => {
   expect(stdout).not.toContain("Types");
 });
 
-test("the environment sets the default, and the flag overrides it", () => {
+test("the environment sets the default, and the flag overrides it", { tags: "costly" }, () => {
   expect(run("typo.ts", { DSCHECK_TYPES: "error" }).code).toBe(150);
   expect(run("typo.ts --types off", { DSCHECK_TYPES: "error" })).toMatchObject({
     code: 0,
@@ -110,7 +110,7 @@ test("check() reports the types", () => {
   });
 });
 
-test("resume keeps the mode, and accepts another", () => {
+test("resume keeps the mode, and accepts another", { tags: "costly" }, () => {
   expect(run("typo.ts --types error --checkpoint saved --max-states 1").stderr).toContain("resume with");
   cpSync(join(scratch.directory, "saved"), join(scratch.directory, "copy"), { recursive: true });
   expect(reportOf("resume saved")).toMatchObject({ verdict: "holds-within", exitCode: 150 });
@@ -136,7 +136,7 @@ test("--minimal-faults reports the types once", () => {
   expect(stdout.match(/^Types +typo.ts:12: /gm)).toHaveLength(1);
 });
 
-test("without the compiler the report says so, and only --types error fails", () => {
+test("without the compiler the report says so, and only --types error fails", { tags: "costly" }, () => {
   const copy = join(scratch.directory, "installed");
   for (const name of ["bin", "dist", "package.json"])
     cpSync(join(ROOT, name), join(copy, name), { recursive: true });
@@ -158,7 +158,9 @@ describe("dscheck ci", () => {
 export default defineConfig({ types: "${types}", checks: [{ spec: "ping.ts", expect: "violated", ${ofCheck} }, { spec: "plain.js" }] });`,
     );
 
-  test("sees a change of types alone, although the result is cached and the check is unchanged", () => {
+  test("sees a change of types alone, although the result is cached and the check is unchanged", {
+    tags: "costly",
+  }, () => {
     repository.write("messages.ts", MESSAGES);
     repository.write("ping.ts", VIOLATED);
     repository.write("plain.js", specText());

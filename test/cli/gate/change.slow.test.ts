@@ -102,7 +102,9 @@ test("an edited definition of TLA+ changes the property that uses it", () => {
   expect(changesIn(repository)).toEqual(["! changed property Low through Limit"]);
 });
 
-test("a weaker gate comes first in the log and the summary, and fails only with --fail-on-weaker", () => {
+test("a weaker gate comes first in the log and the summary, and fails only with --fail-on-weaker", {
+  tags: "costly",
+}, () => {
   const repository = queueRepository([LARGE, SMALL]);
   expect(repository.ci([...BASE, "--fail-on-weaker"]).code).toBe(0);
   repository.write("dscheck.config.ts", configOf([LARGE]));
@@ -120,7 +122,9 @@ test("a weaker gate comes first in the log and the summary, and fails only with 
   expect(repository.ci(["--fail-on-weaker"], { GITHUB_BASE_REF: "gone" }).code).toBe(151);
 });
 
-test("only the changed branches that no check ran are annotated, also from the cache", () => {
+test("only the changed branches that no check ran are annotated, also from the cache", {
+  tags: "costly",
+}, () => {
   const repository = queueRepository([SMALL, LARGE]);
   const old = QUEUE.replace("      if", "      if (s.get(size) === 7) return;\n$&");
   repository.write("queue.ts", old);

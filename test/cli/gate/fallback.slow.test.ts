@@ -21,13 +21,15 @@ function gate(fields: object, text = PAXOS) {
 test.each([
   ["a proof", {}, 0],
   ["a violation", BUGGY, 1],
-])("%s needs no fallback", (_, fields, wanted) => {
+])("%s needs no fallback", { tags: "costly" }, (_, fields, wanted) => {
   const { code, log } = gate(fields);
   expect(log).not.toMatch(/fell back/i);
   expect(code).toBe(wanted);
 });
 
-test("a limit leads to the bounded search, and the log, an annotation, the summary and the JSON say so", () => {
+test("a limit leads to the bounded search, and the log, an annotation, the summary and the JSON say so", {
+  tags: "costly",
+}, () => {
   const { code, log, repository } = gate({ maxStates: 1 });
   expect(log).toContain("warning: FELL BACK to ballots=2.");
   expect(log).toContain("1 of 1 checks as expected, 1 fell back to bounds");
@@ -39,7 +41,7 @@ test("a limit leads to the bounded search, and the log, an annotation, the summa
   ]);
 });
 
-test("a refusal leads to the bounded search", () => {
+test("a refusal leads to the bounded search", { tags: "costly" }, () => {
   const { code, log } = gate({}, PAXOS.replace(/fields: \["promised", /, "fields: ["));
   expect(log).toMatch(/FELL BACK .* cannot check any number of ballots/);
   expect(code).toBe(0);

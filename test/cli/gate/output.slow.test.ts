@@ -79,7 +79,9 @@ describe("an action that is never enabled, and a vacuous property", () => {
 });
 
 describe("scenarios", () => {
-  test("a failure shows its trace, and the command that turns it into a regression check", () => {
+  test("a failure shows its trace, and the command that turns it into a regression check", {
+    tags: "costly",
+  }, () => {
     const repository = queueRepository([LARGE]);
     repository.write("queue.ts", OVERFLOWING);
     const { stdout } = repository.ci();

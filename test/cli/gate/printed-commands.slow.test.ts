@@ -89,7 +89,9 @@ test("the command repeats the failure of a scenario", () => {
   expect(run(printed("saved.yaml", "To run this again:")).code).toBe(1);
 });
 
-test("after a walk, the other commands test a repair, search exhaustively, and save the trace", () => {
+test("after a walk, the other commands test a repair, search exhaustively, and save the trace", {
+  tags: "costly",
+}, () => {
   expect(printed("walk", "To run this again:")).toMatch(/--simulate .*--repeat w/);
   expect(run(printed("walk", "To test a repair:")).code).toBe(1);
   expect(run(printed("walk", "The failure needs")).code).toBe(12);

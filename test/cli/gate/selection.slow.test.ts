@@ -55,7 +55,7 @@ function configure(...checks: Omit<CheckConfig, "spec">[]): void {
   );
 }
 
-test("ci names the properties that no check covers, also from cached results", () => {
+test("ci names the properties that no check covers, also from cached results", { tags: "costly" }, () => {
   const larger = { parameters: { tries: 2 }, only: "safety", skipProperties: ["NeverDone", "Sane"] } as const;
   configure({ reduce: true }, larger);
   const warning = "No check covers the properties Answered and NeverDone of spec.ts.";
@@ -69,7 +69,9 @@ test("ci names the properties that no check covers, also from cached results", (
 const HUGE = `${FINAL} const count = m.cell("count", 0);
   m.action("Count", { by: [0, 1] }, (s, { by }) => s.spend(tries).update(count, (n) => n + by));`;
 
-test("a search that is too large gets a smaller setting, and --fail-fast still runs the simulation", () => {
+test("a search that is too large gets a smaller setting, and --fail-fast still runs the simulation", {
+  tags: "costly",
+}, () => {
   configure(
     { parameters: { tries: 1_000_000 }, faults: { restart: 1 }, maxSeconds: 1 },
     { simulate: true, maxStates: 50 },

@@ -4,7 +4,10 @@ import { configOf, LARGE, OVERFLOWING, queueRepository } from "./queue.ts";
 
 const WALKS = { name: "walks", simulate: true, vary: true, maxStates: 50 };
 
-test("a simulation is cached until its budget, its seed or its spec changes, and never with a time limit", () => {
+test("a simulation is cached until its budget, its seed or its spec changes, and never with a time limit", {
+  tags: "costly",
+  timeout: 120_000,
+}, () => {
   const repository = queueRepository([WALKS]);
   const resultWith = (fields: object) => {
     repository.write("dscheck.config.ts", configOf([{ ...WALKS, ...fields }]));
@@ -17,7 +20,7 @@ test("a simulation is cached until its budget, its seed or its spec changes, and
   repository.write("queue.ts", OVERFLOWING);
   for (const cached of [false, true])
     expect(resultWith({})).toMatchObject({ cached, asExpected: false, verdict: "violated" });
-}, 120_000);
+});
 
 test("--seed and --effort change only the simulations that expect to find nothing", () => {
   const repository = queueRepository([LARGE]);

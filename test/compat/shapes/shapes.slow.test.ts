@@ -15,6 +15,7 @@ function recorded(release: string): Shapes {
 }
 
 test("no type of the last release has changed in a way that breaks its users", {
+  tags: "costly",
   timeout: COMPILING_MS,
 }, () => {
   expect(breaksBetween(recorded(LAST_RELEASE), shapesOf(ROOT))).toEqual([]);

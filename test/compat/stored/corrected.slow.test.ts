@@ -61,20 +61,20 @@ test("an optional parameter, which the bundle does not show, gives the model ano
   expect(resumed("optional-limit")).toMatchObject({ code: 12, property: "NoneAboveOne", steps: 2 });
 });
 
-test("a warning that 0.4.0 has stored becomes a note, although the remaining states do not show it", () => {
+test("a warning that 0.4.0 has stored becomes a note, although the remaining states do not show it", { tags: "costly" }, () => {
   const { code, stdout, stderr } = dscheck(["resume", "mailbox", "--format", "json"], scratch.directory);
   expect([code, stderr]).toEqual([0, expect.stringContaining("the search continues")]);
   expect(JSON.parse(stdout).notes).toMatchObject([{ kind: "mailbox", name: "Get" }]);
 });
 
-test("the search of a library whose idle connections never closed restarts, and finds the bug", () => {
+test("the search of a library whose idle connections never closed restarts, and finds the bug", { tags: "costly" }, () => {
   const { stdout, stderr } = resumedInProject("reconnect");
   expect(JSON.parse(stdout).violations).toMatchObject([{ property: "TermGrows", steps: 3 }]);
   expect(stderr).toContain("the search restarts");
   expect(stderr).not.toContain("continues");
 });
 
-test("a search with a false violation of Availability restarts and holds, and the old checkpoint stays", () => {
+test("a search with a false violation of Availability restarts and holds, and the old checkpoint stays", { tags: "costly" }, () => {
   const manifest = join(scratch.directory, "won-pre-vote/checkpoint.json");
   const before = readFileSync(manifest, "utf8");
   const { stdout, stderr } = resumedInProject("won-pre-vote");
@@ -83,7 +83,7 @@ test("a search with a false violation of Availability restarts and holds, and th
   expect(readFileSync(manifest, "utf8")).toBe(before);
 });
 
-test("a search of 0.6.0 with a module restarts, and checks the lemma that it lacked", () => {
+test("a search of 0.6.0 with a module restarts, and checks the lemma that it lacked", { tags: "costly" }, () => {
   const { stdout, stderr } = resumedInProject("lost-commands");
   expect(JSON.parse(stdout).violations).toMatchObject([{ property: "MachineIsFromLog" }]);
   expect(stderr).toContain("the properties of Raft's modules\ndscheck: the search restarts");

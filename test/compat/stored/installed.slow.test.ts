@@ -29,7 +29,7 @@ async function recordWithVariant(): Promise<string> {
   return JSON.stringify({ ...readRecord(), "variant.ts": { text } });
 }
 
-describe.each(RELEASES)("%s", (release) => {
+describe.each(RELEASES)("%s", { tags: "costly" }, (release) => {
   const stored = frozen(release, "stored/installed");
   const scratch = new Scratch();
   afterAll(() => scratch.remove());

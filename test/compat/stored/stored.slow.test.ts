@@ -157,7 +157,7 @@ describe("beside the search of a release", () => {
     });
   });
 
-  test("a search with the same engine continues, and leaves the files too", () => {
+  test("a search with the same engine continues, and leaves the files too", { tags: "costly" }, () => {
     open(PRESENT, "disk");
     const manifest = join(directory, "disk/checkpoint.json");
     writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { about: { version: "9.9.9" } }));
@@ -169,7 +169,7 @@ describe("beside the search of a release", () => {
   });
 });
 
-describe("the files that a search leaves", () => {
+describe("the files that a search leaves", { tags: "costly" }, () => {
   test(`if a search with --continue stops after a violation, ${LEFT_BEHIND.continued.now}`, () => {
     const words = ["votes.ts", "--set", "forgetful=true", "--continue", "--checkpoint", "continued", "--max-states", "2000"];
     expect(run(...words)).toMatchObject({ code: 12, stderr: expect.stringMatching(KEPT) });
@@ -192,7 +192,7 @@ describe("the files that a search leaves", () => {
   });
 });
 
-describe.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"])("a report of a packaged spec of %s", (release) => {
+describe.each(["0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"])("a report of a packaged spec of %s", { tags: "costly" }, (release) => {
   const reports = readdirSync(frozen(release, "stored", "packaged"));
   test.each(sweepOf(3, reports, RELEASES.indexOf(release)))("%s is replayed by its steps", (name) => {
     const file = frozen(release, "stored", "packaged", name);
@@ -220,7 +220,7 @@ test("the cache of dscheck ci uses no result of another build", () => {
     ]);
 });
 
-test.each(["0.1.0", "0.2.0"])("an unfinished check of dscheck ci restarts beside the search of %s", (release) => {
+test.each(["0.1.0", "0.2.0"])("an unfinished check of dscheck ci restarts beside the search of %s", { tags: "costly" }, (release) => {
   open(release, "cache");
   const before = filesIn("cache/checkpoints");
   const { code, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts", "--workers", "1");
@@ -232,7 +232,7 @@ test.each(["0.1.0", "0.2.0"])("an unfinished check of dscheck ci restarts beside
   expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
 
-test.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"])("an unfinished check of dscheck ci continues the search of %s", (release) => {
+test.each(["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"])("an unfinished check of dscheck ci continues the search of %s", { tags: "costly" }, (release) => {
   open(release, "cache");
   const before = filesIn("cache/checkpoints");
   const manifest = Object.keys(before).find((file) => file.endsWith("checkpoint.json"))!;

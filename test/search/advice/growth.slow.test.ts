@@ -27,11 +27,11 @@ const withTerms = (sizeMax: number) => (me: Server) =>
 const withZeros = (sizeMax: number) => (me: Server) => me.log.size < sizeMax && me.set("log", me.log.push(0));
 
 describe("a log that gets an entry with each term", () => {
-  test("is refused with its place and a remedy", () => {
+  test("is refused with its place and a remedy", { tags: "costly" }, () => {
     expect(checked(growing(withTerms(Infinity)))).toMatch(PLACED);
   });
 
-  test("does not hide a violation", () => {
+  test("does not hide a violation", { tags: "costly" }, () => {
     const model = growing(
       withTerms(Infinity),
       holding((me) => me.log.size < 8),

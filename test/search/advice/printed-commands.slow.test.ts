@@ -18,7 +18,7 @@ function commandAfter(start: string, text: string): string | undefined {
   return new RegExp(`${start}.*\\n(?: .*\\n)*? +npx dscheck (.*)`).exec(text)?.[1];
 }
 
-describe("the advice on obstacles", () => {
+describe("the advice on obstacles", { tags: "costly" }, () => {
   test("prints a command in which rounds apply", () => {
     const text = run(`${RAFT} --reduce`);
     expect(inOneLine(text)).toContain("prevent rounds. To check only");
@@ -42,7 +42,7 @@ describe("the advice on obstacles", () => {
 });
 
 describe("the advice on shortcuts", () => {
-  test("names the module that switches a shortcut off", () => {
+  test("names the module that switches a shortcut off", { tags: "costly" }, () => {
     const line = `${RAFT} --set snapshots=true --max-states 5`;
     expect(inOneLine(run(`${line} --set compaction=true`))).toContain(
       'compaction=true switches "entries" off.',
@@ -59,7 +59,7 @@ describe("the advice on shortcuts", () => {
 });
 
 describe("a simulation that finds nothing", () => {
-  test("prints parameters with which Zab reaches two leaders", () => {
+  test("prints parameters with which Zab reaches two leaders", { tags: "costly" }, () => {
     const command = commandAfter(
       "TwoLeaders needs",
       run("specs/zab.ts --simulate --max-states 50 --workers 1"),

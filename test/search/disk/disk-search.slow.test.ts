@@ -19,6 +19,7 @@ import { keeping, lasting, onDisk, resumedOnDisk } from "../../support/resumptio
 const STATES_MAX = 4000;
 
 test("random specs agree, with and without symmetry and --continue", {
+  tags: "costly",
   timeout: 600_000,
 }, () => {
   fc.assert(
@@ -64,7 +65,7 @@ describe("every case of the engine", () => {
   });
 });
 
-describe("in worker threads", () => {
+describe("in worker threads", { tags: "costly" }, () => {
   let spec: BundledSpec;
   beforeAll(async () => {
     spec = await bundled("engine-cases");

@@ -37,7 +37,10 @@ function run(directory: string, workers: number, statesInMemory: number, ms: num
   });
 }
 
-test("a search on disk survives being killed", { timeout: 120_000 + KILLS * 30_000 }, async () => {
+test("a search on disk survives being killed", {
+  tags: "costly",
+  timeout: 120_000 + KILLS * 30_000,
+}, async () => {
   const started = performance.now();
   const whole = await run("whole", 2, 1e9, 300_000);
   const wholeMs = performance.now() - started;

@@ -56,7 +56,7 @@ function hasInitialState(seed: number): boolean {
   return stepper.initialStates().some((state) => stepper.isInside(state));
 }
 
-test("specs that use the whole language agree", { timeout: TIMEOUT_MS }, () => {
+test("specs that use the whole language agree", { tags: "costly", timeout: TIMEOUT_MS }, () => {
   // Few of these specs have idle steps.
   const reduced = seeds(80)
     .filter(hasInitialState)

@@ -73,7 +73,7 @@ test("the report says why the rounds were off", () => {
   expect(inOneLine(stdout)).toMatch(/Search m\.rounds was off, because action HandleAccept .*VIOLATED/);
 });
 
-test("a limit stops the search without a verdict", () => {
+test("a limit stops the search without a verdict", { tags: "costly" }, () => {
   const { code, stdout } = check("--set", "pings=99", "--max-seconds", "1", "--format=json");
   expect([code, JSON.parse(stdout).stopped]).toMatchObject([EXIT.stopped, { by: "seconds" }]);
 });

@@ -12,11 +12,11 @@ import { withoutRounds } from "./combinations/without-rounds.ts";
 import { compare, compareAll, seedsFrom } from "./compare.ts";
 import { randomProtocol } from "./random-protocol.ts";
 
-test("protocols of requests and replies agree", { timeout: TIMEOUT_MS }, () => {
+test("protocols of requests and replies agree", { tags: "costly", timeout: TIMEOUT_MS }, () => {
   expect(compareAll(randomProtocol, seedsFrom(2, 11))).toEqual({ compared: 11, reduced: 7 });
 });
 
-test("specs that use the whole language agree", { timeout: TIMEOUT_MS }, () => {
+test("specs that use the whole language agree", { tags: "costly", timeout: TIMEOUT_MS }, () => {
   // Few of these specs have a local step. If the generator changes, choose seeds that have one.
   const seeds = [3, 4, 6, 7, 18, 22, 23];
   expect(compareAll((seed) => modelOfText(writtenSpec(seed)), seeds)).toEqual({

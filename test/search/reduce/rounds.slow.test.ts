@@ -28,7 +28,9 @@ describe("Paxos", () => {
   });
 });
 
-test("wherever rounds apply to a random spec, they keep all combinations of records and histories", () => {
+test("wherever rounds apply to a random spec, they keep all combinations of records and histories", {
+  tags: "costly",
+}, () => {
   const applied = seedsFrom(1, 6).filter((seed) => compareRounds(() => randomRounds(seed), seed));
   expect(applied.length).toBeGreaterThan(1);
 });

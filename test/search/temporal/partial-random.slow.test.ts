@@ -8,7 +8,10 @@ import { FairOracle } from "../../support/fair-oracle.ts";
 const COUNT = Number(process.env.SYSTEMS ?? 40);
 const FIRST = Number(process.env.SEED ?? 1);
 
-test(`${COUNT} random systems, stopped at every depth and within a level`, { timeout: 1e9 }, () => {
+test(`${COUNT} random systems, stopped at every depth and within a level`, {
+  tags: "costly",
+  timeout: 1e9,
+}, () => {
   const seen = { violated: 0, hidden: 0 };
   for (let seed = FIRST; seed < FIRST + COUNT; seed++) {
     const model = randomFair.instantiate({ seed, processes: 0 });

@@ -58,27 +58,29 @@ test("an interrupted search does not look for loops", async () => {
   expect(found).toMatchObject({ violations: [], stopped: { by: "interrupt" } });
 });
 
-test("a search that stops at the limit on time reports its loop", async () => {
+test("a search that stops at the limit on time reports its loop", { tags: "costly" }, async () => {
   // The check after the limit gets a tenth of it, which is ample even on a busy machine.
   const hooks = { startedAt: performance.now() - 596_000 };
   const found = await spec.search({ ...OPTIONS, keepGoing: true, secondsMax: 600 }, ENDLESS, hooks);
   expect(found).toMatchObject({ violations: LASSO, stopped: { by: "seconds" } });
 });
 
-test("an endless search ends at its violation with the level that reaches a million states", async () => {
+test("an endless search ends at its violation with the level that reaches a million states", {
+  tags: "costly",
+}, async () => {
   const found = await spec.search({ ...OPTIONS, workers: 2 }, { ...ENDLESS, blinks: false });
   expect(found).toMatchObject({ verdict: "violated", violations: LASSO, stopped: null });
   expect(found.states.distinct).toBeGreaterThanOrEqual(1_000_000);
   expect(found.states.distinct - found.levels.at(-1)!).toBeLessThan(1_000_000);
 });
 
-test("a search that expects a deadlock does not end early at a loop", async () => {
+test("a search that expects a deadlock does not end early at a loop", { tags: "costly" }, async () => {
   const options = { ...OPTIONS, expectedFailure: "deadlock" };
   const found = await spec.search(options, { ...ENDLESS, blinks: false, most: 720 });
   expect(found.states).toMatchObject({ distinct: 2 * 719 * 721 + 2 * 721, queued: 0 });
 });
 
-test("a search keeps its counts if its first levels have no loop", async () => {
+test("a search keeps its counts if its first levels have no loop", { tags: "costly" }, async () => {
   const found = await spec.search({ ...OPTIONS, workers: 2 }, { isFair: true, blinks: false, most: 720 });
   // Each pair of counters with a >= 2 has two states, and the others have one.
   expect(found).toMatchObject({ verdict: "holds", states: { distinct: 2 * 719 * 721 + 2 * 721, queued: 0 } });

@@ -8,7 +8,7 @@ import { seedCount } from "../../support/full.ts";
 const COUNT = Number(process.env.SYSTEMS ?? seedCount(100, 300));
 const FIRST = Number(process.env.SEED ?? 1);
 
-test(`${COUNT} random systems`, { timeout: 1e9 }, () => {
+test(`${COUNT} random systems`, { tags: "costly", timeout: 1e9 }, () => {
   const seen = new Map<string, number>();
   for (let seed = FIRST; seed < FIRST + COUNT; seed++) {
     const model = randomFair.instantiate({ seed, processes: 0 });

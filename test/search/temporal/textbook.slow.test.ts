@@ -140,7 +140,7 @@ function found({ properties, violations }: SearchResult) {
   };
 }
 
-describe.each(Object.entries(ROWS))("%s", (file, rows) => {
+describe.each(Object.entries(ROWS))("%s", { tags: "costly" }, (file, rows) => {
   const path = fileURLToPath(new URL(`../../../${file}`, import.meta.url));
   let bundle: BundledSpec;
   let spec: Spec;
@@ -171,7 +171,9 @@ describe.each(Object.entries(ROWS))("%s", (file, rows) => {
   );
 });
 
-test("a loop is fair even if it has too many fair instances to find their best order", () => {
+test("a loop is fair even if it has too many fair instances to find their best order", {
+  tags: "costly",
+}, () => {
   const model = modelOf((m) => {
     const switches = m.orderedIds("switch", 12);
     const isOn = m.perNode("isOn", switches, false);

@@ -1,4 +1,5 @@
 /** The progress test of random walks, compared with the oracle for fairness on random specs. */
+// @module-tag costly
 import { expect, test } from "vitest";
 import { guideOf, statesOf } from "../../../src/search/walks/guide.ts";
 import { keepMessages, ModelSystem } from "../../../src/search/walks/model-system.ts";

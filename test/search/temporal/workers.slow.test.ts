@@ -15,7 +15,7 @@ function told({ properties, violations, verdict, stopped }: SearchResult): unkno
   return { properties, violations, verdict, message: stopped?.message.replace(/^[\d,]+ /, "") };
 }
 
-test.each(SEEDS)("system %d with five processes", { timeout: 120_000 }, async (seed) => {
+test.each(SEEDS)("system %d with five processes", { tags: "costly", timeout: 120_000 }, async (seed) => {
   const options = { deadlock: false, keepGoing: true } as const;
   const search = (workers: number, symmetry: boolean) =>
     spec.search({ ...options, workers, symmetry, others: "together" }, { seed, processes: 5 });

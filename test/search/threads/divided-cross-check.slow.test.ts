@@ -1,3 +1,4 @@
+// @module-tag costly
 import { expect, onTestFinished, test } from "vitest";
 import { bundledText } from "../../support/engine.ts";
 

@@ -22,7 +22,7 @@ test("the code of every packaged spec is self-contained", async () => {
   expect(/"isSelfContained":(\w+)/.exec(text)?.[1]).toBe("true");
 });
 
-test("checks of Raft and Zab leave their thread reusable", () => {
+test("checks of Raft and Zab leave their thread reusable", { tags: "costly" }, () => {
   const specs = ["specs/raft.ts", "specs/raft-modules.ts", "specs/zab.ts"];
   const called = inOneProcess(specs.map((spec) => [spec, { nodes: 2 }]));
   expect(called.map(({ report, retiredCount }) => [report.exitCode, retiredCount])).toEqual(

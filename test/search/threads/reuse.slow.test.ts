@@ -43,7 +43,7 @@ describe.each(Object.entries(PLACES))("in %s", (_, variables) => {
     ]);
   });
 
-  test("a stuck thread does not hold up the next check", () => {
+  test("a stuck thread does not hold up the next check", { tags: "costly" }, () => {
     const endless = spec("function forever() { for (;;); }", "forever()");
     const [before, stuck, after] = inOneProcess([PLAIN, [endless, { maxSeconds: 0.3 }], PLAIN], variables);
     expect(stuck.report.verdict).toBe("stopped");
@@ -66,7 +66,7 @@ const CHANGES = [
   ['Record({ term: 0 }, "Entry");', 'Record({ term: 1 }, "Entry")().term === 1'],
 ];
 
-test("a change to a shared object does not reach the next spec", () => {
+test("a change to a shared object does not reach the next spec", { tags: "costly" }, () => {
   const calls = CHANGES.flatMap(([change, holds]): Call[] => [[spec(change)], [spec("", holds)]]);
   const verdicts = inOneProcess(calls).map(({ report }) => report.thrown ?? report.verdict);
   expect(verdicts).toEqual(calls.map(() => "holds"));
@@ -120,7 +120,9 @@ test("a spec with a timer is the last of its thread", () => {
   expect(called.map(({ startCount }) => startCount)).toEqual([1, 2]);
 });
 
-test("a large search in a used thread, which changes to a new loop, counts every state", () => {
+test("a large search in a used thread, which changes to a new loop, counts every state", {
+  tags: "costly",
+}, () => {
   const model = `for (const name of ["a", "b", "c"]) {
     const digit = m.cell(name, 0);
     m.action("Add" + name, {}, (s) => s.set(digit, (s.get(digit) + 1) % 60));
@@ -129,12 +131,14 @@ test("a large search in a used thread, which changes to a new loop, counts every
   expect(report.states).toMatchObject({ distinct: 2 * 60 ** 3, generated: 1 + 4 * 2 * 60 ** 3 });
 });
 
-test("mixed checks in random order give the same reports as in new processes", () => {
+test("mixed checks in random order give the same reports as in new processes", { tags: "costly" }, () => {
   compareInOneProcess(reportsAlone(mixedChecks(scratch, 4, 1)), 1, {});
 });
 
 // This comes last, because a bare search leaves its address space reserved.
-test("each search of one bundle gets new module variables, and the same source locations", async () => {
+test("each search of one bundle gets new module variables, and the same source locations", {
+  tags: "costly",
+}, async () => {
   const model = `m.cell("count", ++count); m.invariant("Off", (s) => !s.get(on));`;
   const bundle = await bundledText(specText({ before: "let count = 0;", model }));
   const [first, second] = [await bundle.search(), await bundle.search()];

@@ -260,7 +260,7 @@ describe("a node that is busy", () => {
     );
   });
 
-  test("may need several steps and deliveries of its own", () => {
+  test("may need several steps and deliveries of its own", { tags: "costly" }, () => {
     expect(traces(asking({ crash: 1 }, ["heard", "ready", "mail"]))).toEqual([]);
   });
 });

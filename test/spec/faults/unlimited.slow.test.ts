@@ -56,7 +56,7 @@ test("the report keeps the word, and its scenario replays", () => {
   expect([replayed.code, replayed.stdout]).toEqual([0, expect.stringContaining("Few")]);
 });
 
-test.skipIf(NO_SPARK)("an executor of Spark gets the amount", async () => {
+test.skipIf(NO_SPARK)("an executor of Spark gets the amount", { tags: "costly" }, async () => {
   const machine = { directory: scratch.directory, environment: {} };
   const words = "boots.ts --faults restart=any --property Capped --format json".split(" ");
   const { stdout } = await onMockSpark(

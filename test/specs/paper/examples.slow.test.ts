@@ -32,7 +32,9 @@ test.for(readdirSync(join(ROOT, SCENARIOS)).filter((name) => name.endsWith(".yam
   },
 );
 
-test("Zab's properties of delivery fail if a leader stores another transaction than it proposes, and at the front", async () => {
+test("Zab's properties of delivery fail if a leader stores another transaction than it proposes, and at the front", {
+  tags: "costly",
+}, async () => {
   const file = editedZab(["push(transaction)", "unshift(value({ ...transaction, command: 0 }))"]);
   const properties = ["Integrity", "TotalOrderAndAgreement", "LocalPrimaryOrder", "GlobalPrimaryOrder"];
   const report = await checked(file, { set: { nodes: 2 }, properties, continue: true, deadlock: false });

@@ -1,4 +1,5 @@
 /** Runs of vitest and of the suite that resume from a record, each in a small repository. */
+// @module-tag costly
 import { execFileSync, spawnSync } from "node:child_process";
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";

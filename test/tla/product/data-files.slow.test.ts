@@ -24,7 +24,9 @@ afterEach(() => scratch.remove());
 
 const run = (...words: string[]): Ran => dscheck(words, scratch.directory);
 
-test("ci uses a result only while the file is the same, and never takes the check for unchanged", () => {
+test("ci uses a result only while the file is the same, and never takes the check for unchanged", {
+  tags: "costly",
+}, () => {
   expect(run("init").code).toBe(0);
   for (const words of ["init -q", "add .", "-c user.name=a -c user.email=a@example.com commit -qm a"])
     execFileSync("git", words.split(" "), { cwd: scratch.directory });
@@ -40,7 +42,7 @@ test("a checkpoint does not continue with another content", () => {
   expect(run("resume", "kept").stderr).toMatch(/was written before specs\/log.ndjson was changed/);
 });
 
-test("each step of a check writes once, describe does not, and ci does not cache", () => {
+test("each step of a check writes once, describe does not, and ci does not cache", { tags: "costly" }, () => {
   const writing = counters(String.raw`INSTANCE CSV
 ASSUME CSVWrite("x", <<>>, "out.csv") /\ CSVRecords("out.csv") > 0
 Next == Up /\ y' = y /\ CSVWrite("%s", <<x'>>, "out.csv")`);

@@ -46,7 +46,9 @@ test("a spec that has read that the search is breadth-first is not simulated", (
   );
 });
 
-test("IOEnv has the variables that the spec names, and ci does not take the result for another value", async () => {
+test("IOEnv has the variables that the spec names, and ci does not take the result for another value", {
+  tags: "costly",
+}, async () => {
   const sized = counters(
     raw`INSTANCE IOUtils Top == IF "TOP" \in DOMAIN IOEnv THEN atoi(IOEnv.TOP) ELSE 1 Next == x' \in 0..Top /\ y' = y Low == x < 5`,
     "INVARIANT Low",

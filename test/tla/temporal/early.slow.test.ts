@@ -51,7 +51,9 @@ test("in a smaller search, a violated invariant takes precedence over a shorter 
   expect(verdictsOf(explore(waiting("TRUE", 240)))).toEqual({ Small: "violated", Served: "undecided" });
 });
 
-test("the search continues with the same counts if the first levels have no counterexample", () => {
+test("the search continues with the same counts if the first levels have no counterexample", {
+  tags: "costly",
+}, () => {
   const result = explore(waiting("WF_vars(Serve)"), { statesMax: 1_060_000 });
   expect(result.violations).toEqual([]);
   // Level d has d + 1 states in which the client waits, and d - 2 in which it is served.

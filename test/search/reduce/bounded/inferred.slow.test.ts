@@ -192,6 +192,8 @@ test("no rounds are guessed if a handler counts its messages, in its record or i
   expect(guessBoundedRounds(pings(recording))).toBeNull();
 });
 
-test("random protocols that compute with their rounds agree with the ordinary search", () => {
+test("random protocols that compute with their rounds agree with the ordinary search", {
+  tags: "costly",
+}, () => {
   expectInferredAgreement([1, 6, 7]);
 });

@@ -25,7 +25,9 @@ function command(edits: readonly Edit[], words: string) {
   return { code, text: (stdout + stderr).replaceAll(/\s+/g, " ") };
 }
 
-test("the spec holds without a note, and also on a bag with the declaration that dscheck has printed", async () => {
+test("the spec holds without a note, and also on a bag with the declaration that dscheck has printed", {
+  tags: "costly",
+}, async () => {
   const report = await check([]);
   expect(report).toMatchObject({
     exitCode: EXIT.ok,
@@ -39,12 +41,12 @@ test("the spec holds without a note, and also on a bag with the declaration that
   expect(written.reduce!.rounds).toEqual({ applied: true, added });
 });
 
-test("a mistake in the election has a real trace", async () => {
+test("a mistake in the election has a real trace", { tags: "costly" }, async () => {
   const report = await check([[" && (me.votedFor ?? from) === from", ""]], { nodes: 3 });
   expect(report).toMatchObject({ exitCode: EXIT.invariant, violations: [{ property: "ElectionSafety" }] });
 });
 
-test("a spec that compares the parameter itself gets a note", async () => {
+test("a spec that compares the parameter itself gets a note", { tags: "costly" }, async () => {
   const report = await check([["!s.within(maxTerm, term)", "term > p.maxTerm"]], { requests: 0 });
   expect(report).toMatchObject({ exitCode: EXIT.ok, notes: [{ kind: "any", name: "maxTerm" }] });
 });
@@ -60,7 +62,7 @@ test.for([
   expect(code).toBe(EXIT.option);
 });
 
-test("a refusal names each obstacle with its line, and its command finds the bug", () => {
+test("a refusal names each obstacle with its line, and its command finds the bug", { tags: "costly" }, () => {
   const edits: Edit[] = [
     ['"candidate" || term !== me.currentTerm ||', '"candidate" ||'],
     declaring('m.invariant("Quiet", { i: nodes }, (s, { i }) => s.mailbox(net, i).size < 99);'),
@@ -74,12 +76,14 @@ test("a refusal names each obstacle with its line, and its command finds the bug
   expect(command(edits, `${words} --seed 1`).code).toBe(EXIT.invariant);
 });
 
-test("a bounded --reduce prints the command for any number of terms early", () => {
+test("a bounded --reduce prints the command for any number of terms early", { tags: "costly" }, () => {
   const { text } = command([], "--reduce --max-states 1200");
   expect(text).toMatch(/npx dscheck raft\.ts --set maxTerm=any /);
 });
 
-test("a stale vote gets a trace that can be replayed, and the report names its search", () => {
+test("a stale vote gets a trace that can be replayed, and the report names its search", {
+  tags: "costly",
+}, () => {
   const edit: Edit = ['"candidate" || term !== me.currentTerm ||', '"candidate" ||'];
   const { code, text } = command([edit], "--nodes 2 --set requests=0 --set maxTerm=any");
   expect(code).toBe(EXIT.invariant);
@@ -89,7 +93,7 @@ test("a stale vote gets a trace that can be replayed, and the report names its s
   expect(dscheck(["replay", "raft.ts"], scratch.directory).stdout).toMatch(/ElectionSafety.* is violated/);
 });
 
-test("a leader that counts a stale reply loses an entry with four requests", () => {
+test("a leader that counts a stale reply loses an entry with four requests", { tags: "costly" }, () => {
   scratch.write("raft.ts", paperRaft(['"leader" || term !== me.currentTerm', '"leader"']));
   scratch.write("stale.yaml", editedText("test/fixtures/rounds/stale-reply.yaml", []));
   expect(dscheck(["replay", "stale.yaml"], scratch.directory).stdout).toContain(
@@ -97,7 +101,7 @@ test("a leader that counts a stale reply loses an entry with four requests", () 
   );
 });
 
-test("a large bounded search prints the command for any number of terms", () => {
+test("a large bounded search prints the command for any number of terms", { tags: "costly" }, () => {
   const { text } = command([], "--max-states 120000");
   expect(text).toMatch(/often far smaller: npx dscheck raft\.ts --set maxTerm=any /);
 });

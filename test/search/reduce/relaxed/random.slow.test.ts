@@ -3,6 +3,8 @@ import { test } from "vitest";
 import { expectRelaxedAgreement } from "./random.ts";
 import { FIRST_SAMPLES } from "./random-samples.ts";
 
-test("the relaxed search uses each rule, and covers each combination that a bounded search sees", () => {
+test("the relaxed search uses each rule, and covers each combination that a bounded search sees", {
+  tags: "costly",
+}, () => {
   expectRelaxedAgreement(FIRST_SAMPLES, 1);
 });

@@ -18,7 +18,7 @@ test.for<[string, RegExp]>([
   [`${JOINS} --set central=true`, /because action Start at \S+ uses latest\./],
   ["specs/zab.ts --set maxEpoch=any", /because network at \S+ is a fifo network\./],
   ["specs/plain/zab-star.ts --set maxEpoch=any", /because the spec has no m\.network\./],
-])("%s is refused for its structure", ([words, reason]) => {
+])("%s is refused for its structure", { tags: "costly" }, ([words, reason]) => {
   const { code, text } = check(words);
   expect(text).toMatch(reason);
   expect(text).toMatch(/Sets 0 generated.* --simulate This error/);
@@ -34,7 +34,9 @@ test("the search of sets refuses a constraint before any action runs", () => {
   expect(callCount).toBe(0);
 });
 
-test("an unused cell is no obstacle, and a violation behind a growing log is found after 1,000 sets", () => {
+test("an unused cell is no obstacle, and a violation behind a growing log is found after 1,000 sets", {
+  tags: "costly",
+}, () => {
   const { code, stdout } = dscheck(`${JOINS} --continue --format json --workers 1`.split(" "));
   const { properties, reduce } = JSON.parse(stdout);
   expect(properties).toMatchObject([
@@ -45,7 +47,7 @@ test("an unused cell is no obstacle, and a violation behind a growing log is fou
   expect(code).toBe(EXIT.invariant);
 });
 
-test("the walks end although a value doubles with each step", () => {
+test("the walks end although a value doubles with each step", { tags: "costly" }, () => {
   const model = endless([acting("Double", (me) => me.set("log", me.log.concat(me.log).push(0)))]);
   expect([...new SampleWalk(model, 1).steps(400, false)].length).toBeGreaterThan(10);
   expect(findGrowingValue(model, model.roundsDefinition!)).toBeNull();

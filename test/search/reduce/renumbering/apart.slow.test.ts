@@ -30,19 +30,23 @@ async function searchWith(onGrant: string, options: Partial<SearchOptions>) {
 test.each([
   ["holds", ""],
   ["violated", 'assert(me.term !== term || me.role !== "candidate" || me.won === 0, "won twice")'],
-])("the verdict %s comes with the same sets and trace with two workers", async (verdict, onGrant) => {
-  const results = [];
-  for (const workers of [1, 2]) {
-    const found = await searchWith(onGrant, { workers });
-    if ("objection" in found) throw new Error(JSON.stringify(found.objection));
-    expect([found.verdict, found.workers]).toEqual([verdict, workers]);
-    results.push([
-      found.reduce,
-      found.violations.map(({ trace }) => trace.map((step) => ({ ...step, location: null }))),
-    ]);
-  }
-  expect(results[1]).toEqual(results[0]);
-});
+])(
+  "the verdict %s comes with the same sets and trace with two workers",
+  { tags: "costly" },
+  async (verdict, onGrant) => {
+    const results = [];
+    for (const workers of [1, 2]) {
+      const found = await searchWith(onGrant, { workers });
+      if ("objection" in found) throw new Error(JSON.stringify(found.objection));
+      expect([found.verdict, found.workers]).toEqual([verdict, workers]);
+      results.push([
+        found.reduce,
+        found.violations.map(({ trace }) => trace.map((step) => ({ ...step, location: null }))),
+      ]);
+    }
+    expect(results[1]).toEqual(results[0]);
+  },
+);
 
 test.each([
   ["another result", "if (term === 5) return s"],
@@ -55,7 +59,7 @@ test.each([
     });
 });
 
-test("there is no pass while a test is open", async () => {
+test("there is no pass while a test is open", { tags: "costly" }, async () => {
   const found = await searchWith("while (worker > 0);", { workers: 2, secondsMax: 3 });
   expect(found).toMatchObject({ verdict: "stopped" });
 });

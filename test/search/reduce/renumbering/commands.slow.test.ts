@@ -15,7 +15,7 @@ function check(spec: string, words: string, more: readonly string[] = []) {
   return { code, text: (stdout + stderr).replaceAll(/\s+/g, " ") };
 }
 
-test("the verdict names what is unlimited, and its assumption", () => {
+test("the verdict names what is unlimited, and its assumption", { tags: "costly" }, () => {
   const { code, text } = check(
     "raft.ts",
     "--nodes 2 --set maxElections=any --set requests=1 --faults restart=any --only guarantees --reduce",
@@ -25,13 +25,13 @@ test("the verdict names what is unlimited, and its assumption", () => {
   expect(text).toContain("Assumed but not checked: the spec treats large round numbers like the first 6");
 });
 
-test("a violation has a trace with real ballots", () => {
+test("a violation has a trace with real ballots", { tags: "costly" }, () => {
   const { code, text } = check("plain/paxos.ts", "--set ballots=any --set bug=votes-ignored --reduce");
   expect(code).toBe(EXIT.invariant);
   expect(text).toMatch(/chosen.{0,40}\{1, 2\}/);
 });
 
-test("a stale message with an effect gives no verdict, but a bounded command", () => {
+test("a stale message with an effect gives no verdict, but a bounded command", { tags: "costly" }, () => {
   const { code, text } = check(
     "plain/paxos.ts",
     "--nodes 2 --set ballots=any --set bug=promise-broken --reduce",
@@ -53,7 +53,9 @@ test("a refinement whose abstract spec needs the number of rounds is refused bef
   expect(text).toMatch(/--refines: the map computes .* give maxElections a number/);
 });
 
-test("a refinement map that reads several nodes is refused with a bounded command", () => {
+test("a refinement map that reads several nodes is refused with a bounded command", {
+  tags: "costly",
+}, () => {
   scratch.write("abstract.ts", specText());
   scratch.write(
     "map.ts",

@@ -3,6 +3,8 @@ import { expect, test } from "vitest";
 import { seedsFrom } from "../compare.ts";
 import { compareEndless } from "./random.ts";
 
-test("a search for any number of rounds sees each combination that a bounded search sees", () => {
+test("a search for any number of rounds sees each combination that a bounded search sees", {
+  tags: "costly",
+}, () => {
   expect(seedsFrom(1, 4).filter(compareEndless).length).toBeGreaterThan(1);
 });

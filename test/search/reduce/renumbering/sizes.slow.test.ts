@@ -16,7 +16,9 @@ function costOf(options: Partial<SearchOptions>) {
   };
 }
 
-test("a round in each record multiplies no sets, and an unused record gets no placements", () => {
+test("a round in each record multiplies no sets, and an unused record gets no placements", {
+  tags: "costly",
+}, () => {
   const compact = costOf({});
   const basic = costOf(BASIC);
   expect([compact.isCompact, basic.isCompact]).toEqual([true, false]);

@@ -111,7 +111,7 @@ function settingsOfPair(one: Fault, other: Fault, nodes: number): readonly Setti
 const pairsOf = (faults: readonly Fault[]) =>
   faults.flatMap((one, at) => faults.slice(at).map((other) => [one, other] as const));
 
-test.each(pairsOf(FAULTS))("two nodes with %s and %s", (one, other) => {
+test.each(pairsOf(FAULTS))("two nodes with %s and %s", { tags: "costly" }, (one, other) => {
   for (const setting of settingsOfPair(one, other, 2)) expectSameSteps(setting);
 });
 
@@ -122,9 +122,13 @@ test.each(pairsOf(["restart", "isolation", "oneWayPartition", "disconnect"]))(
   },
 );
 
-test.each(["partition", "isolation"] as const)("four nodes have the sides of a %s", (fault) => {
-  for (const setting of settingsOf([fault], 4)) expectSameSteps(setting);
-});
+test.each(["partition", "isolation"] as const)(
+  "four nodes have the sides of a %s",
+  { tags: "costly" },
+  (fault) => {
+    for (const setting of settingsOf([fault], 4)) expectSameSteps(setting);
+  },
+);
 
 test("the independent model imports nothing", () => {
   expect(readFileSync(new URL("world.ts", import.meta.url), "utf8")).not.toMatch(/^import /m);
