@@ -142,7 +142,7 @@ describe("the cache of results", () => {
   const cached = (words: readonly string[] = []): boolean[] =>
     repository.checks(words).map((one) => one.cached);
 
-  test("gives the same result for an unchanged check", { tags: "costly" }, () => {
+  test("gives the same result for an unchanged check", () => {
     const first = repository.checks();
     expect(first.map((one) => one.cached)).toEqual([false, false]);
     const second = repository.checks();

@@ -81,14 +81,18 @@ test("a deadlock is reported if no property is declared", () => {
   expect(other.stdout).toContain("No deadlock with any combination.");
 });
 
-test("--only guarantees counts no deadlocks, as --property does not", () => {
+test("--only guarantees claims nothing about deadlocks, like --property", () => {
   const guarantee = `m.invariant("AskedFirst", { i: nodes }, (s, { i }) => s.get(asked) || !s.get(served, i));
     m.guarantees(["AskedFirst"]);`;
   const text = readFileSync(join(ROOT, "test/fixtures/faults/minimal-faults.ts"), "utf8");
   const spec = scratch.write("guarantee.ts", text.replace("m.final(", `${guarantee} $&`));
-  const { code, stdout } = dscheck([spec, "--faults", "loss=1", "--minimal-faults", "--only", "guarantees"]);
-  expect(stdout).toContain("AskedFirst");
-  expect(code).toBe(0);
+  const claims = (...selection: string[]): boolean[] => {
+    const { stdout } = dscheck([spec, "--faults", "duplication=1", "--minimal-faults", ...selection]);
+    return [stdout.includes("AskedFirst"), stdout.includes("No deadlock")];
+  };
+  expect(claims()).toEqual([true, true]);
+  expect(claims("--only", "guarantees")).toEqual([true, false]);
+  expect(claims("--property", "AskedFirst")).toEqual([true, false]);
 });
 
 test("a combination without a verdict ends it with the code of the error", () => {

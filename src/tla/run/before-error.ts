@@ -24,14 +24,17 @@ export function violationBeforeError(
   const result = emptyResult(tla, false);
   const checks = new Checks(tla, { properties, keepGoing: false }, result);
   const parent = lastNodeOf(path);
-  const isDecidedBy = (move: Move, built: Frame): boolean => {
+  const check = (move: Move, built: Frame): boolean => {
+    if (checks.isOver) return false;
     const node = { values: valuesIn(tla.program, built), level: parent.level + 1, parent, move };
     checks.check(checks.tests.states, frameOf(node), node, { kind: "invariant" });
     checks.check(checks.tests.steps, frameOf(parent, node), node, { kind: "step" });
-    return checks.isOver;
+    return false;
   };
-  const take = (move: Move) => move.solve(frameOf(parent), move.row, (built) => isDecidedBy(move, built));
-  attempt(() => movesOf(tla).some(take), false);
+  const take = (move: Move) => move.solve(frameOf(parent), move.row, (built) => check(move, built));
+  const hasError = attempt(() => movesOf(tla).some(take), true);
+  // If no branch fails, the error is that a successor cannot be stored. Such a state can end no trace.
+  if (!hasError) return null;
   return result.findings.find(({ kind }) => kind !== "property-error") ?? null;
 }
 

@@ -176,7 +176,9 @@ export default defineConfig({ types: "${types}", checks: [{ spec: "ping.ts", exp
     expect(repository.ci(["--no-cache", "--base", "HEAD", "--changed-only"]).code).toBe(1);
   });
 
-  test("prefers the flag to the check's field, and that to the configuration's; the cache stays valid", () => {
+  test("prefers the flag to the check's field, and that to the configuration's; the cache stays valid", {
+    tags: "costly",
+  }, () => {
     configure("error", 'types: "note"');
     const { code, stdout } = repository.ci([], { GITHUB_ACTIONS: "true" });
     expect(code).toBe(0);
