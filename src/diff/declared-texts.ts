@@ -8,7 +8,6 @@
  */
 
 import { beforeEdits } from "../guard/lint/edits.ts";
-import { propertyName } from "../guard/lint/parsed-module.ts";
 import { type Node, parseJavaScript, partsOf } from "../guard/lint/syntax.ts";
 import type { Printed } from "../guard/printed.ts";
 import { type SourceLocation, TEMPORAL_KINDS } from "../spec/model/definitions.ts";
@@ -23,13 +22,6 @@ export interface DeclaredText {
 }
 
 type Place = Omit<DeclaredText, "text"> & { readonly location: SourceLocation | null };
-
-/** A call of these methods is a declaration even if it has not run. Otherwise equal code would have other helpers in another model. */
-const DECLARING: ReadonlySet<string | null> = new Set([
-  ...["action", "receive", "invariant", "stepProperty", "reachable"],
-  ...TEMPORAL_KINDS,
-  ...["constraint", "final", "fair", "ignore"],
-]);
 
 /** Returns all declarations and helpers. `file` is the path of the bundle. */
 export function declaredTexts(file: string, { text, shifts }: Printed, model: Model): DeclaredText[] {
@@ -53,16 +45,14 @@ export function declaredTexts(file: string, { text, shifts }: Printed, model: Mo
     const call = callAt(program, at);
     if (call !== null) declared.push({ kind, name, text: text.slice(call.start, call.end) });
   }
-  const isDeclaration = (node: Node): boolean =>
-    node.type === "CallExpression" &&
-    (DECLARING.has(propertyName(node.callee)) || offsets.some(({ at }) => isCalledAt(node, at)));
-  const hasDeclaration = (node: Node): boolean => isDeclaration(node) || partsOf(node).some(hasDeclaration);
+  const hasDeclaration = ({ start, end }: Node): boolean => offsets.some(({ at }) => start <= at && at < end);
   const addHelpers = (node: Node): void => {
     const name = nameOf(node);
     if (name !== null && !hasDeclaration(node))
       declared.push({ kind: "helper", name, text: text.slice(node.start, node.end) });
-    // Do not descend into a declaration: its whole text is already in the list, or this model does not have it.
-    else if (!isDeclaration(node)) for (const part of partsOf(node)) addHelpers(part);
+    // Do not descend into a declaration: its whole text is already in the list.
+    else if (node.type !== "CallExpression" || !offsets.some(({ at }) => isCalledAt(node, at)))
+      for (const part of partsOf(node)) addHelpers(part);
   };
   addHelpers(program);
   return declared;

@@ -48,6 +48,11 @@ test.each([
 test.each([
   ["a budget", "spend(writes)", "spend(writes, 2)"],
   ["the budget of a renamed action", /"Write"(.*)spend\(writes\)/, '"Store"$1spend(writes, 2)'],
+  [
+    "the budget of an action with a new argument",
+    /"Write",(.*)spend\(writes\)/,
+    '"Write", { n: [1, 2] },$1spend(writes, 2)',
+  ],
   ["a bound", "top, s.get(count) + 1", "top, s.get(count) + 3"],
 ])("a repair is undecided if only %s blocks the trace of the bug", (_, from, to) => {
   expect(diff(BUG, BUG.replace(from, to))).toEqual(saying(152, "blocks step 2 of the bug's trace, Write"));
@@ -109,5 +114,23 @@ test("a deadlock that only walks find in both versions is no evidence against th
   );
   expect(diff(bug, repair, "--reduce", "--max-states", "20")).toEqual(
     saying(152, "both versions have this failure"),
+  );
+});
+
+test.each([
+  [
+    "calls a method named like a declaration",
+    "const log = { final: (n) => n }; const limits = () => ({ allow: (n) => log.final(n + 0) < 9 });",
+  ],
+  [
+    "has a declaration that does not run",
+    'function limits(isLive) { if (isLive) m.fair("weak", "Write"); return { allow: (n) => n + 0 < 9 }; }',
+  ],
+])("an edit of a property's helper is seen if the helper %s", (_, helper) => {
+  const [bug, repair] = withMore(
+    `${helper} const rule = limits(); m.invariant("Few", (s) => rule.allow(s.get(count)));`,
+  );
+  expect(diff(bug, repair.replace("n + 0", "n - 9"))).toEqual(
+    saying(152, "changed property Few (through limits)"),
   );
 });

@@ -166,6 +166,11 @@ export async function outline(given: GivenParameters, properties: PropertySelect
   return outlineOf(version.loaded!, variantOf(given)!.parameters, properties);
 }
 
+export async function program(): Promise<string> {
+  const { programOf } = await import("../../gate/change/declarations.ts");
+  return programOf(version.loaded!.bundle);
+}
+
 /** Returns the step of another version's failure that only a budget or bound blocks here, or null. */
 export async function cutStep(
   given: GivenParameters,

@@ -75,7 +75,7 @@ function tryStep(stepper: Stepper, state: Parts, step: Wanted, tried: Tried): vo
   for (const instance of stepper.instances.filter(({ action }) => step.actions.includes(action.name)))
     for (const message of messagesFor(instance, readerOf(state))) {
       const { successors, refused, cut } = stepper.expandBy(instance, message, state);
-      const isWanted = ({ argument }: Refused): boolean => callText(instance, argument) === step.call;
+      const isWanted = (one: Refused): boolean => hasArgumentsOf(step, one);
       const matching = successors.filter(isWanted);
       if (isExpanded) tried.successors.push(...matching);
       else tried.isCut ||= matching.length > 0;
@@ -83,6 +83,15 @@ function tryStep(stepper: Stepper, state: Parts, step: Wanted, tried: Tried): vo
       // `refused` omits faults, and the steps whose range a bound has cut.
       tried.isCut ||= cut && refused.length === 0;
     }
+}
+
+/** Compares the ends of a message, or else the arguments that both versions have. A repair may add or remove one. */
+function hasArgumentsOf(step: Wanted, { instance, argument }: Refused): boolean {
+  if (instance.action.receive !== null) return callText(instance, argument) === step.call;
+  return Object.entries(argumentsOf(instance, argument)).every(
+    ([name, value]) =>
+      !Object.hasOwn(step.arguments, name) || JSON.stringify(value) === JSON.stringify(step.arguments[name]),
+  );
 }
 
 /** Prefers the same arguments. They may all differ, because a repair may change its messages. */

@@ -56,6 +56,11 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
   ];
 }
 
+/** Returns all code of a TypeScript spec, in the form that the text of a declaration has. */
+export function programOf(bundle: Bundle): string {
+  return normalizerFor(bundle)(readPrinted(bundle.file).text);
+}
+
 /**
  * State variables and id sets are no helpers. Otherwise a new field of a record would change every property. A history is one,
  * because its function is part of the properties that read it.

@@ -30,7 +30,15 @@ export interface Doubts {
 export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChecked): Promise<Doubts> {
   const { bug, repair } = checks;
   const [before, after] = [await outlineOf(pair.bug, changes), await outlineOf(pair.repair, changes)];
-  const weaker = weakeningOf(before, after).filter((one) => isAsked(one, pair.bug, before, checks));
+  const [bugCode, repairCode] = [
+    await pair.bug.thread.call("program"),
+    await pair.repair.thread.call("program"),
+  ];
+  const edited = [
+    withEditedHelpers(before, bugCode, repairCode),
+    withEditedHelpers(after, repairCode, bugCode),
+  ] as const;
+  const weaker = weakeningOf(...edited).filter((one) => isAsked(one, pair.bug, before, checks));
   const taken = new Set(bug.failure!.trace.flatMap(({ actionName }) => actionName ?? []));
   return {
     doubt:
@@ -45,6 +53,19 @@ export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChec
 function outlineOf({ thread, parameters, options }: Subject, changes: Changes): Promise<Outline> {
   const { properties } = checkOptions(options, "command").search;
   return thread.call("outline", withValues(parameters, changes), properties);
+}
+
+/**
+ * A function is a helper only in a model that runs no declaration in it, so equal code may have other helpers in the repair.
+ * This omits the helpers whose code the other version has too.
+ */
+function withEditedHelpers(outline: Outline, ownCode: string, otherCode: string): Outline {
+  const isEdited = (text: string): boolean => ownCode !== otherCode && !otherCode.includes(text);
+  const declarations = outline.declarations.map((one) => ({
+    ...one,
+    helpers: Object.fromEntries(Object.entries(one.helpers).filter(([, text]) => isEdited(text))),
+  }));
+  return { ...outline, declarations };
 }
 
 function weakeningOf(before: Outline, after: Outline): Difference[] {

@@ -172,7 +172,7 @@ function failureInFewRounds(system: ModelSystem, mustStop: () => boolean): Path<
 }
 
 /** A parameter that is "any" has the value Infinity. A correct spec may get an error about such a value, or about that word. */
-const OF_NO_LIMIT = /\bInfinity\b|\bNaN\b|"any"/;
+const OF_NO_LIMIT = /\bInfinity\b|"any"/;
 
 /** The steps of these methods are real, so such an error shows that the spec is wrong with some finite bound too. */
 function isMistake(error: Error | null): boolean {
