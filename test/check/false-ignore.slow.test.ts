@@ -33,7 +33,7 @@ describe("a violation that the false test hides", () => {
     expect(foundIn(await checked(SPEC, options))).toEqual([12, "FewCounted after 4"]);
   });
 
-  test("has a text report that names the test, and a scenario that replays", () => {
+  test("has a text report that names the test, and a scenario that replays", { tags: "costly" }, () => {
     const scenario = join(scratch.directory, "found.yaml");
     const { stdout } = dscheck([join(ROOT, SPEC), "--workers", "1", "--report", `scenario=${scenario}`]);
     expect(stdout).toContain("Search    m.ignore(net) was off in this check: its test is true for a message");

@@ -22,7 +22,9 @@ test("a spec whose rounds need a bound gets --reduce, and m.ignore if that saves
   expect(text).toContain("Add m.ignore(net)");
 });
 
-test("a spec without rounds gets no --reduce, and no m.ignore if every message can have an effect later", () => {
+test("a spec without rounds gets no --reduce, and no m.ignore if every message can have an effect later", {
+  tags: "costly",
+}, () => {
   const model = `
     const nodes = m.orderedIds("node", 3);
     const level = m.perNode("level", nodes, 0);

@@ -203,7 +203,7 @@ describe("output", () => {
   });
 });
 
-test("is the same in every run, with any number of workers", () => {
+test("is the same in every run, with any number of workers", { tags: "costly" }, () => {
   for (const words of [
     [COUNTERS, "--nodes", "3", "--set", "limit=3", "--faults", "crash=1"],
     [COUNTERS, "--set", "bug=invariant", "--continue"],

@@ -262,7 +262,9 @@ describe("the command", () => {
     expect(dscheck(["resume", "kept"], scratch.directory, { OTHER: "2" }).code).toBe(0);
   });
 
-  test("refuses to continue when a variable differs that an invariant read by a computed name", () => {
+  test("refuses to continue when a variable differs that an invariant read by a computed name", {
+    tags: "costly",
+  }, () => {
     scratch.write(
       "spec.ts",
       COUNTER.replace("< 2_000", '< Number(process.env["MY_" + "most".toUpperCase()] ?? 1_000_001)'),

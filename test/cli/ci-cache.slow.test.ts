@@ -63,7 +63,7 @@ describe("the action, more than once in a workflow", () => {
     ]);
   });
 
-  test("without a command it runs the dscheck that the project has installed", () => {
+  test("without a command it runs the dscheck that the project has installed", { tags: "costly" }, () => {
     const bin = join(directory, "node_modules/.bin");
     mkdirSync(bin, { recursive: true });
     symlinkSync(BINARY, join(bin, "dscheck"));

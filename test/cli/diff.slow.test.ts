@@ -264,7 +264,9 @@ describe("different versions", () => {
     ]);
   });
 
-  test("the content of messages, whatever the order of their fields; by default only who sends to whom", () => {
+  test("the content of messages, whatever the order of their fields; by default only who sends to whom", {
+    tags: "costly",
+  }, () => {
     const sending = (name: string, content: string): string =>
       scratch.write(
         `${name}.ts`,

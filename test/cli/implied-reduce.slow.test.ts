@@ -37,7 +37,7 @@ test("the report of a violation does not name --reduce", { tags: "costly" }, () 
   expect(stdout).not.toContain("--reduce");
 });
 
-test("ci passes without its checkpoint, but refuses counts", () => {
+test("ci passes without its checkpoint, but refuses counts", { tags: "costly" }, () => {
   expect(ci({ counts: { distinct: 0 } })).toMatchObject({
     code: EXIT.option,
     stderr: expect.stringContaining('remove "counts"'),

@@ -70,7 +70,7 @@ test("finds the minimal faults of a seeded bug of Raft", { tags: "costly" }, () 
   expect(stdout).toMatch(/\nnpx dscheck specs\/raft\.ts .* --faults restart=1 --property ElectionSafety\n$/);
 });
 
-test("a deadlock is reported if no property is declared", () => {
+test("a deadlock is reported if no property is declared", { tags: "costly" }, () => {
   const spec = "test/fixtures/faults/minimal-faults.ts";
   const { code, stdout } = dscheck([spec, "--faults", "loss=1", "--minimal-faults"]);
   expect(code).toBe(1);

@@ -84,7 +84,7 @@ describe("exit codes", () => {
     expect([report.exitCode, idsOf(report)]).toEqual([12, ["spec:small"]]);
   });
 
-  test("resume keeps --strict", () => {
+  test("resume keeps --strict", { tags: "costly" }, () => {
     const words = [
       "counter.ts",
       "--set",

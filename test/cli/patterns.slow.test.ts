@@ -69,7 +69,7 @@ test("reproduce shows the traces of a pattern, and that its repair holds", () =>
 skipPacking();
 
 // test/nightly/patterns.test.ts runs the checks of such projects.
-test("init writes a pattern with its checks, and nothing for an unknown pattern", () => {
+test("init writes a pattern with its checks, and nothing for an unknown pattern", { tags: "costly" }, () => {
   const scratch = new Scratch();
   onTestFinished(() => scratch.remove());
   expect(dscheck(["init", "new", "--pattern", "retyr"], scratch.directory)).toMatchObject({

@@ -34,7 +34,7 @@ test("takes a URL, and resolves on a violation", () => {
   });
 });
 
-test("checks the same spec again, with other parameters", () => {
+test("checks the same spec again, with other parameters", { tags: "costly" }, () => {
   expect(
     evaluate(`(async () => {
       const one = await check("test/fixtures/ping.ts", { nodes: 2 });

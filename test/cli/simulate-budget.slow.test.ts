@@ -181,7 +181,9 @@ test.each([
   },
 );
 
-test("assertions are evidence beside a goal, unless only that goal is selected", async () => {
+test("assertions are evidence beside a goal, unless only that goal is selected", {
+  tags: "costly",
+}, async () => {
   const file = scratch.write(
     "asserted.ts",
     `import { assert, defineSpec } from "dscheck";

@@ -20,7 +20,7 @@ export default defineSpec({ name: "large", parameters: {}, model(m) {
 `,
   );
 
-test("a counterexample has no needless step, and the same seed finds it again", () => {
+test("a counterexample has no needless step, and the same seed finds it again", { tags: "costly" }, () => {
   const found = (workers: string) => {
     const { code, stdout } = dscheck([large(2), "--simulate", "--seed", "3", "--workers", workers]);
     expect(code).toBe(12);

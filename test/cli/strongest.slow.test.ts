@@ -64,7 +64,7 @@ test("only the unchanged protocol has the line", () => {
   expect(hasLine({ set: { bug: "vote-not-persisted" } })).toBe(false);
 });
 
-test("a search without a pass has no such line", () => {
+test("a search without a pass has no such line", { tags: "costly" }, () => {
   const { code, stdout } = dscheck(
     ["specs/raft.ts", "--nodes", "5", "--max-states", "1", "--workers", "1"],
     ROOT,

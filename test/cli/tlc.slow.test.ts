@@ -197,12 +197,12 @@ Falls == <>(x < 0)
     expect([code, stdout]).toEqual([13, expect.stringContaining("VIOLATED: temporal property Falls")]);
   });
 
-  test("does not pass at the time limit while liveness is undecided", () => {
+  test("does not pass at the time limit while liveness is undecided", { tags: "costly" }, () => {
     expect([13, 152]).toContain(tlc("-Dtlc2.TLC.stopAfter=1 Up").code);
   });
 });
 
-test("a run does not pass if its time ends while the spec loads", () => {
+test("a run does not pass if its time ends while the spec loads", { tags: "costly" }, () => {
   scratch.write(
     "SlowStart.tla",
     `---- MODULE SlowStart ----

@@ -42,7 +42,7 @@ test("a simulation that finds nothing passes, and no report says that it holds",
   }
 });
 
-test("a simulation fails on a violation, or if it cannot have its time", () => {
+test("a simulation fails on a violation, or if it cannot have its time", { tags: "costly" }, () => {
   expect(ci([{ ...COUNTER, parameters: { most: 3 } }])).toMatchObject({
     code: 1,
     stdout: expect.stringContaining("VIOLATED"),

@@ -43,7 +43,7 @@ test("the project from init of the first release has its recorded results", { ta
   }
 });
 
-test("the project from init of 0.4.0 has its recorded results", () => {
+test("the project from init of 0.4.0 has its recorded results", { tags: "costly" }, () => {
   const scratch = new Scratch();
   try {
     cpSync(frozen("0.4.0/init"), scratch.directory, { recursive: true });

@@ -99,7 +99,7 @@ describe("a Raft driver of 0.4.0 that needs two voters", () => {
     ["exit", "its process exits"],
     ["error", "needs two voters"],
     ["crashed", "needs two voters"],
-  ])("may refuse one voter by %s, and starts with two and three", (refusal, reason) => {
+  ])("may refuse one voter by %s, and starts with two and three", { tags: "costly" }, (refusal, reason) => {
     const report = started(refusal);
     expect(report).toMatchObject({
       error: null,

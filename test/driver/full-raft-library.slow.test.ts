@@ -100,7 +100,7 @@ describe("a planted bug", () => {
     { bug: "lowers-match", set: "", links: "ordered" },
     { bug: "lowers-match", set: "without=MatchGrows", links: "unordered" },
     { bug: "appends-twice", set: "without=propose" },
-  ])("is out of reach with %j", async (given) => {
+  ])("is out of reach with %j", { tags: "costly" }, async (given) => {
     const report = await reportOf(given);
     expect(report).toMatchObject(PASSES);
   });

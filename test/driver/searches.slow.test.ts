@@ -131,7 +131,7 @@ describe.skipIf(IS_WINDOWS)("a driver that fails gives one error, and leaves no 
     ["logs", 78, /must be one JSON object|answers no command/],
     ["misspells", 78, /the field "send" is unknown/],
     ["newer", 150, /"protocol" must be 1/],
-  ])("%s", async (flaw, code, message) => {
+  ])("%s", { tags: "costly" }, async (flaw, code, message) => {
     const PIDS = scratch.write(`${flaw}.pids`, "");
     const { exitCode, error } = JSON.parse(
       dscheck([SPEC, "--set", `flaw=${flaw}`, "--format", "json"], ROOT, { PIDS }).stdout,

@@ -134,6 +134,7 @@ afterAll(() => spec.dispose());
 
 test.each(FORMS.map(([statement, refusal], form) => ({ statement, refusal, form })))(
   "$statement",
+  { tags: "costly" },
   async ({ refusal, form }) => {
     const { failure, violations, states } = await spec.search({ deadlock: false }, { form });
     if (refusal === null) expect([failure, violations, states.distinct]).toEqual([null, [], 101]);

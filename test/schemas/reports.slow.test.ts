@@ -83,7 +83,7 @@ test.each<[SchemaName, string[]]>([
   ["diff", ["diff", LOCK, LOCK, "--set", "new:fencing=true", "--set", "new:grants=3"]],
   ["diff-repair", ["diff", LOCK, "--set", "new:fencing=true", "--max-nodes", "2"]],
   ["diff-reductions", ["diff", "specs/raft-modules.ts", "--reductions", "--nodes", "2"]],
-])("a report matches %s.json, but not with a field of the wrong type", (name, words) => {
+])("a report matches %s.json, but not with a field of the wrong type", { tags: "costly" }, (name, words) => {
   const report = reportOf(words);
   expect(errorsIn(name, report)).toEqual([]);
   expect(errorsIn(name, { ...report, exitCode: "0" })).toMatchObject([{ instancePath: "/exitCode" }]);

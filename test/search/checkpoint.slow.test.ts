@@ -209,7 +209,10 @@ test.each([500, 2000, 5000])("a search resumes inside a level after %d states", 
   expect(lasting(resumed(model, options, { statesMax }))).toEqual(lasting(explore(model, options)));
 });
 
-test("random specs give the same results, wherever they are interrupted", { timeout: 300_000 }, () => {
+test("random specs give the same results, wherever they are interrupted", {
+  tags: "costly",
+  timeout: 300_000,
+}, () => {
   const seed = Number(process.env.DSCHECK_SEED ?? 20260714);
   const runs = Math.max(seedCount(6, 12), Number(process.env.DSCHECK_RANDOM ?? 0));
   const options = { deadlock: true, depthMax: 5 };

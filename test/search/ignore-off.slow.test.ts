@@ -31,7 +31,7 @@ test("the report names the network, and has no warning about it", async () => {
   expect(report).toMatchObject({ verdict: "violated", warnings: [], ignoreOff: [{ network: "net" }] });
 });
 
-test("the text report names s.unignored if a property reads a mailbox", () => {
+test("the text report names s.unignored if a property reads a mailbox", { tags: "costly" }, () => {
   const { stdout } = dscheck(["test/fixtures/needs-ignored.ts", "--workers", "1", "--verbose"], ROOT);
   expect(stdout.replace(/\s+/g, " ")).toContain(
     "reads the network (to keep it on, read the network with s.unignored)",

@@ -14,7 +14,7 @@ describe("initial states", () => {
     expect(explore(model, { deadlock: false })).toMatchObject({ distinct: 4 ** 9, generated: 4 ** 9 });
   });
 
-  test("may have more values than the first size of the index of values", () => {
+  test("may have more values than the first size of the index of values", { tags: "costly" }, () => {
     const model = modelOf((m) => {
       const cell = m.cell("cell", 0);
       m.initial((s) => range(70_000).map((n) => s.set(cell, n)));
@@ -68,7 +68,7 @@ describe("successors", { tags: "costly" }, () => {
   });
 });
 
-test("small decision trees are cleared repeatedly, without changing the result", () => {
+test("small decision trees are cleared repeatedly, without changing the result", { tags: "costly" }, () => {
   const model = modelOf((m) => {
     const cells = range(3).map((n) => m.cell(`cell${n}`, 0));
     cells.forEach((cell, n) => {

@@ -15,6 +15,7 @@ const BY_MEMBER = { 0: { by: "member", isMap: false, buckets: [[0], []] } } as c
 describe("a search with split variables", () => {
   test.each(Array.from({ length: 10 }, (_, seed) => seed))(
     "finds the counts and traces of whole values in random model %i",
+    { tags: "costly" },
     (seed) => {
       const options = { keepGoing: true, deadlock: false, symmetry: seed % 4 !== 0 };
       const model = randomCollections(seed);

@@ -76,7 +76,9 @@ test("a cluster sees a fault that only the command line names", () => {
   expect([actions({}), actions({ amnesia: 1 })]).toEqual([1, 0]);
 });
 
-test("an ensemble obeys equalEpoch and unreduced, and has no reduction whose property is missing", () => {
+test("an ensemble obeys equalEpoch and unreduced, and has no reduction whose property is missing", {
+  tags: "costly",
+}, () => {
   const search = (rule: object, unreduced: "nothing" | "joining" = "nothing") => {
     const model = modelOf((m) => {
       const isQuorum = (count: number) => count >= 2;

@@ -40,11 +40,15 @@ test.for([
   ["paxos", { ballots: "any" }],
   ["zab", { restart: 1 }],
   ["zab-star", { election: "free" }],
-] as const)("a copy of plain %s passes a strict check with %o", async ([protocol, values]) => {
-  const copy = scratch.write("copy.ts", textOf(protocol));
-  const report = await checked(copy, { set: { nodes: 2, ...values }, reduce: true, strict: true });
-  expect([report.exitCode, report.notes ?? []]).toEqual([0, []]);
-});
+] as const)(
+  "a copy of plain %s passes a strict check with %o",
+  { tags: "costly" },
+  async ([protocol, values]) => {
+    const copy = scratch.write("copy.ts", textOf(protocol));
+    const report = await checked(copy, { set: { nodes: 2, ...values }, reduce: true, strict: true });
+    expect([report.exitCode, report.notes ?? []]).toEqual([0, []]);
+  },
+);
 
 test.each(["raft", "zab"])("plain %s imports only dscheck and immutable", (protocol) => {
   expect(textOf(protocol).match(/(?<= from ")[^"]+/g)).toEqual(["dscheck", "immutable"]);

@@ -64,7 +64,9 @@ describe("a compacted entry", () => {
   });
 });
 
-test("a follower must not accept the last chunk after a restart has lost the first", () => {
+test("a follower must not accept the last chunk after a restart has lost the first", {
+  tags: "costly",
+}, () => {
   const change: Change = { rules: () => ({ acceptsChunk: () => true }) };
   expect(violationsOf(change, { ...COMPACTING, chunks: 2, restart: 1 })).toContain("mixed chunks");
 });

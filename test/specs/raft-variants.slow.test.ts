@@ -23,7 +23,7 @@ describe.each([
 ])("%s", (wanted, property) => {
   const { replace } = small.variants.find(({ name }) => name === wanted)!;
 
-  test("violates the property with and without the reductions", () => {
+  test("violates the property with and without the reductions", { tags: "costly" }, () => {
     const { outcome, violated } = compare(replace, small.values);
     expect([outcome, violated]).toEqual(["same", expect.arrayContaining([property])]);
   });
@@ -38,7 +38,7 @@ describe.each([
   { ...small, step: 41 },
   { ...large, step: 131 },
 ])("$name", ({ values, variants, step }) => {
-  test.each(variants.filter((_, at) => at % step === 1))("$name", ({ replace }) => {
+  test.each(variants.filter((_, at) => at % step === 1))("$name", { tags: "costly" }, ({ replace }) => {
     const compared = compare(replace, values);
     expect(compared.outcome, JSON.stringify(compared)).not.toBe("differs");
   });

@@ -23,7 +23,7 @@ test.each([
 test.each([
   ["raft", "log-not-checked-on-vote", 11, "After: log = [1], learned[n1] = [2]"],
   ["zab", "own-history", 18, "After: log = [1], learned[n1] = [0]"],
-])("%s with the bug %s does not", async (protocol, bug, steps, after) => {
+])("%s with the bug %s does not", { tags: "costly" }, async (protocol, bug, steps, after) => {
   expect(await refine(protocol, { set: { bug } })).toMatchObject({
     exitCode: 13,
     violations: [{ property: "Refines", steps, message: expect.stringContaining(after) }],

@@ -71,7 +71,7 @@ describe("raft.ts and raft-modules.ts have equal counts", () => {
   const pairs = faults.flatMap((one, at) => faults.slice(at + 1).map((other) => [one, other] as const));
   const [withRestart, others] = [pairs.slice(0, faults.length - 1), pairs.slice(faults.length - 1)];
 
-  test.each([...withRestart, ...sweepOf(4, others)])("with %s and %s", (one, other) => {
+  test.each([...withRestart, ...sweepOf(4, others)])("with %s and %s", { tags: "costly" }, (one, other) => {
     // The loss of stored data switches reductions off, so it gets a smaller model.
     const maxElections = [one, other].some((fault) => fault === "corruption" || fault === "amnesia") ? 1 : 2;
     const values = { nodes: 2, requests: 1, maxElections, [one]: 1, [other]: 1 };

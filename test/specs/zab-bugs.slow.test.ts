@@ -45,7 +45,7 @@ describe("where a leader is elected for its history", () => {
       );
   });
 
-  test.each(Object.entries(ELECTED))("%s", (bug, [bounds, property, steps]) => {
+  test.each(Object.entries(ELECTED))("%s", { tags: "costly" }, (bug, [bounds, property, steps]) => {
     const model = zab.instantiate(zab.resolve({ election: "coarse", bug, ...bounds }));
     const [first] = explore(model, { audit: false }).violations;
     expect([first?.property, first?.trace.length]).toEqual([property, steps + 1]);

@@ -83,7 +83,7 @@ describe("invariants that correct Zab violates", () => {
     expect(broken({ lazy: true }, isComplete)).toEqual({ LeaderCompleteness: 18 });
   });
 
-  test("the initial histories of any two leaders are prefixes of one history", () => {
+  test("the initial histories of any two leaders are prefixes of one history", { tags: "costly" }, () => {
     // The first was chosen, and its leader lost its quorum before that had it: the epoch was never established.
     const discovery = ["Elect(n1, {n2})", "CEPOCH(n2->n1)", "NEWEPOCH(n1->n2)", "ACKEPOCH(n2->n1)"];
     const synchronization = ["NEWLEADER(n1->n2)", "ACKLD(n2->n1)"];

@@ -73,7 +73,7 @@ describe("two requests with one zxid", () => {
     expect(violatedIn(model)).toEqual(expect.arrayContaining(["PrefixConsistency", "CommittedStable"]));
   });
 
-  test("fail an assertion in the one-file Zab", async () => {
+  test("fail an assertion in the one-file Zab", { tags: "costly" }, async () => {
     const file = editedPlain("const zxid = nextZxid(me.history.last(0),", "const zxid = nextZxid(0,");
     const report = await checked(file, { nodes: 2, set: { requests: 2 } });
     expect(JSON.stringify(report.violations)).toContain("a request gets the zxid of a transaction");

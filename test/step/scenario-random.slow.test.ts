@@ -66,7 +66,9 @@ function replayRandom(specCount: number): { kinds: Set<string>; ambiguous: numbe
   return { kinds, ambiguous };
 }
 
-test("a counterexample is found again from its texts, with the same states, messages and values read", () => {
+test("a counterexample is found again from its texts, with the same states, messages and values read", {
+  tags: "costly",
+}, () => {
   expect(replayRandom(12).kinds.size).toBeGreaterThan(0);
 });
 

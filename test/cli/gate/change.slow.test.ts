@@ -147,7 +147,9 @@ test("a result that was cached without a base is not taken for a measurement", (
   expect(unwrapped(repository.ci(BASE).stdout)).toContain("The changed code that ran is unknown for large");
 });
 
-test("a step that differs from the base is blamed only if it is a cause, and its action is not new", () => {
+test("a step that differs from the base is blamed only if it is a cause, and its action is not new", {
+  tags: "costly",
+}, () => {
   const repository = queueRepository([LARGE]);
   const logOf = (spec: string): string => {
     repository.write("queue.ts", spec);
@@ -209,7 +211,9 @@ function onEvent(repository: Repository, event: object): Ran {
 
 const pullRequest = (...names: string[]) => ({ pull_request: { labels: names.map((name) => ({ name })) } });
 
-test("a pull request that weakens the gate fails without the label, which the failure names", () => {
+test("a pull request that weakens the gate fails without the label, which the failure names", {
+  tags: "costly",
+}, () => {
   const repository = queueRepository([LARGE, SMALL]);
   repository.write("dscheck.config.ts", configOf([LARGE]));
   const { code, stdout } = onEvent(repository, pullRequest("no-weaker-gate"));

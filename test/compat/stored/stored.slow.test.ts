@@ -125,7 +125,7 @@ describe.each(VERSIONS)("%s", (version) => {
 });
 
 describe("beside the search of a release", () => {
-  test("a search that restarts names the corrections, and is found after the release has finished its own", () => {
+  test("a search that restarts names the corrections, and is found after the release has finished its own", { tags: "costly" }, () => {
     open("0.2.0", "kept");
     expect(run("resume", "kept", "--max-states", "1").stderr.split("\n").slice(0, 3)).toEqual([
       "dscheck: the checkpoint in kept was written by dscheck 0.2.0, and may be affected by later corrections to: comparisons by object identity and reads of the clock; the audit",

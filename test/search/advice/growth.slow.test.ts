@@ -65,7 +65,7 @@ test.for<[string, () => Model, string | null]>([
   expect(growth.explain()).toEqual(advice === null ? [] : [expect.stringContaining(advice)]);
 });
 
-test("a log with a large bound passes, although it grows in the walk", () => {
+test("a log with a large bound passes, although it grows in the walk", { tags: "costly" }, () => {
   const model = growing(
     withZeros(32),
     holding((me) => me.log.size <= 32),

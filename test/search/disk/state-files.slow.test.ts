@@ -86,7 +86,7 @@ test("strings are sorted, also if many share a prefix", () => {
   );
 });
 
-test("a reader finds what was written, and nothing else", () => {
+test("a reader finds what was written, and nothing else", { tags: "costly" }, () => {
   fc.assert(
     fc.property(states, states, (stored, others) => {
       const reader = written(new MemoryStorage(), "a", stored);

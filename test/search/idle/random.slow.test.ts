@@ -42,7 +42,10 @@ function expectSameLevels(seed: number, { levels, distinct }: Explored): void {
   expect(onDisk(model, options, half).levels, `seed ${seed}, on disk`).toEqual(levels);
 }
 
-test("specs with many idle steps agree, also if split, resumed or on disk", { timeout: TIMEOUT_MS }, () => {
+test("specs with many idle steps agree, also if split, resumed or on disk", {
+  tags: "costly",
+  timeout: TIMEOUT_MS,
+}, () => {
   let reducedCount = 0;
   for (const seed of SEEDS) {
     const found = compare(() => randomModel(seed), seed);

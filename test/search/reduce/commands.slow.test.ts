@@ -68,7 +68,7 @@ test("the verdict says why the ordinary search ran", () => {
   expect(text).toContain("Search m.rounds was off, because the ordinary search ran");
 });
 
-test("the report says why the rounds were off", () => {
+test("the report says why the rounds were off", { tags: "costly" }, () => {
   const { stdout } = dscheck(["specs/plain/paxos.ts", "--reduce", "--set", "bug=promise-broken"]);
   expect(inOneLine(stdout)).toMatch(/Search m\.rounds was off, because action HandleAccept .*VIOLATED/);
 });

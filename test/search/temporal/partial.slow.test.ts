@@ -20,11 +20,15 @@ test.each<[string, Partial<SearchOptions>]>([
   ["depth", { depthMax: 4 }],
   ["states", { statesMax: 5000 }],
   ["states", { statesMax: 5000, workers: 3 }],
-])("a search that stops at a limit on %s reports its loop, but not as a shortest one", async (by, limit) => {
-  const found = await spec.search({ ...OPTIONS, ...limit }, ENDLESS);
-  expect(found).toMatchObject({ verdict: "violated", violations: LASSO, stopped: { by } });
-  expect(originOf(found)).toBe("partial");
-});
+])(
+  "a search that stops at a limit on %s reports its loop, but not as a shortest one",
+  { tags: "costly" },
+  async (by, limit) => {
+    const found = await spec.search({ ...OPTIONS, ...limit }, ENDLESS);
+    expect(found).toMatchObject({ verdict: "violated", violations: LASSO, stopped: { by } });
+    expect(originOf(found)).toBe("partial");
+  },
+);
 
 test("the lasso of a complete search is a shortest one", async () => {
   const found = await spec.search(OPTIONS, { ...ENDLESS, most: 5 });
@@ -88,6 +92,7 @@ test("a search keeps its counts if its first levels have no loop", { tags: "cost
 
 test.each([true, false])(
   "a checkpoint after a check at a limit gives the whole result (fair: %s)",
+  { tags: "costly" },
   (isFair) => {
     const model = waitingClient.instantiate({ most: 40, blinks: true, isFair });
     const options = { ...OPTIONS, keepGoing: true };

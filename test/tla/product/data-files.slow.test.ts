@@ -53,7 +53,7 @@ Next == Up /\ y' = y /\ CSVWrite("%s", <<x'>>, "out.csv")`);
   expect(readFileSync(out, "utf8")).toBe("x\n1\n2\n0\n".repeat(2));
 });
 
-test("ci reports a false POSTCONDITION as a verdict, not as a wrong option", () => {
+test("ci reports a false POSTCONDITION as a verdict, not as a wrong option", { tags: "costly" }, () => {
   const unmet = counters(
     `INSTANCE TLC Longer == TLCGet("diameter") > 99 Next == x < 2 /\\ x' = x + 1 /\\ y' = y`,
     "POSTCONDITION Longer",

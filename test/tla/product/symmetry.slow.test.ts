@@ -66,7 +66,7 @@ test("--trust-symmetry applies it, and the report names the assumption", async (
   });
 });
 
-test("a resumed search continues without symmetry, and repeats the warning", async () => {
+test("a resumed search continues without symmetry, and repeats the warning", { tags: "costly" }, async () => {
   const stopped = await check(TAKING, { checkpoint: "kept", maxStates: 2 });
   expect(stopped).toMatchObject({ verdict: "stopped", warnings: [{ name: "SYMMETRY" }] });
   const { code, stdout, stderr } = dscheck(

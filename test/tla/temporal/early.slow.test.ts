@@ -47,7 +47,9 @@ test("a search of 62,500 states ends at a counterexample, and leaves the invaria
   expect([result.distinct, verdictsOf(result)]).toEqual([62_502, { Small: "undecided", Served: "violated" }]);
 });
 
-test("in a smaller search, a violated invariant takes precedence over a shorter lasso", () => {
+test("in a smaller search, a violated invariant takes precedence over a shorter lasso", {
+  tags: "costly",
+}, () => {
   expect(verdictsOf(explore(waiting("TRUE", 240)))).toEqual({ Small: "violated", Served: "undecided" });
 });
 
@@ -62,6 +64,7 @@ test("the search continues with the same counts if the first levels have no coun
 
 test.each(Object.entries(CASES))(
   "the first levels have no counterexample that the whole lacks: %s",
+  { tags: "costly" },
   (_, one) => {
     const options = { trustsView: one.trustsView === true, keepGoing: true, statesMax: 10_000 };
     const whole = verdictsOf(explore(modelOf(one), options));

@@ -16,7 +16,9 @@ function simulated(one: TlaCase, options: CheckOptions = {}): Promise<CheckRepor
 
 const SHORT = { ...WRAPPED, config: `${WRAPPED.config} INVARIANT Short` };
 
-test("walks leave out an action inside a conjunction, and a search confirms their shrunk path", async () => {
+test("walks leave out an action inside a conjunction, and a search confirms their shrunk path", {
+  tags: "costly",
+}, async () => {
   const report = await simulated(SHORT);
   expect(report.exitCode).toBe(12);
   expect(report.violations).toMatchObject([{ property: "Short", trace: { length: 21 } }]);
@@ -55,7 +57,7 @@ test("a key of release 0.4.0 gives the same trace", async () => {
   expect(report.simulation!.walks).toBe(0);
 });
 
-test("the first walk ignores the guess that a counter is a budget", async () => {
+test("the first walk ignores the guess that a counter is a budget", { tags: "costly" }, async () => {
   const text = String.raw`VARIABLES clock, v
 Init == clock = 0 /\ v = [n \in 1..4 |-> 0]
 Advance == clock' = clock + 1 /\ v' = v

@@ -30,15 +30,9 @@ export interface Doubts {
 export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChecked): Promise<Doubts> {
   const { bug, repair } = checks;
   const [before, after] = [await outlineOf(pair.bug, changes), await outlineOf(pair.repair, changes)];
-  const [bugCode, repairCode] = [
-    await pair.bug.thread.call("program"),
-    await pair.repair.thread.call("program"),
-  ];
-  const edited = [
-    withEditedHelpers(before, bugCode, repairCode),
-    withEditedHelpers(after, repairCode, bugCode),
-  ] as const;
-  const weaker = weakeningOf(...edited).filter((one) => isAsked(one, pair.bug, before, checks));
+  const weaker = (await weakeningOf(pair, before, after)).filter((one) =>
+    isAsked(one, pair.bug, before, checks),
+  );
   const taken = new Set(bug.failure!.trace.flatMap(({ actionName }) => actionName ?? []));
   return {
     doubt:
@@ -59,27 +53,27 @@ function outlineOf({ thread, parameters, options }: Subject, changes: Changes): 
  * A function is a helper only in a model that runs no declaration in it, so equal code may have other helpers in the repair.
  * This omits the helpers whose code the other version has too.
  */
-function withEditedHelpers(outline: Outline, ownCode: string, otherCode: string): Outline {
+function withEditedHelpers(outline: Outline, ownCode: string, otherCode: string): Declaration[] {
   const isEdited = (text: string): boolean => ownCode !== otherCode && !otherCode.includes(text);
-  const declarations = outline.declarations.map((one) => ({
+  return outline.declarations.map((one) => ({
     ...one,
     helpers: Object.fromEntries(Object.entries(one.helpers).filter(([, text]) => isEdited(text))),
   }));
-  return { ...outline, declarations };
 }
 
-function weakeningOf(before: Outline, after: Outline): Difference[] {
+async function weakeningOf({ bug, repair }: Pair, before: Outline, after: Outline): Promise<Difference[]> {
+  const [oldCode, newCode] = [await bug.thread.call("program"), await repair.thread.call("program")];
+  const declared = declarationChanges(
+    withEditedHelpers(before, oldCode, newCode),
+    withEditedHelpers(after, newCode, oldCode),
+  );
   // A limit of "any" shows only as a parameter, because the model then has no bound.
-  const unlimited = (outline: Outline): Outline => ({
+  const wasAny = (name: string): boolean => before.parameters.get(name)?.value === Number.POSITIVE_INFINITY;
+  const onlyLimits = (outline: Outline): Outline => ({
     ...outline,
-    parameters: new Map(
-      [...outline.parameters].filter(
-        ([name]) => before.parameters.get(name)?.value === Number.POSITIVE_INFINITY,
-      ),
-    ),
+    parameters: new Map([...outline.parameters].filter(([name]) => wasAny(name))),
   });
-  const settings = settingChanges(unlimited(before), unlimited(after));
-  return [...declarationChanges(before.declarations, after.declarations), ...settings].filter(
+  return [...declared, ...settingChanges(onlyLimits(before), onlyLimits(after))].filter(
     ({ isWeaker }) => isWeaker,
   );
 }
@@ -90,7 +84,7 @@ function isAsked(
   { options }: Subject,
   { selected }: Outline,
   { bug }: BothChecked,
-) {
+): boolean {
   if (kind === "assumption") return false;
   if (kind === "property") return selected.includes(name);
   if (kind === "final state") return options.deadlock !== false;
@@ -128,7 +122,11 @@ function otherModel({ bug, repair }: BothChecked): string | null {
   return `${property} is ${verdict === "vacuous" ? "vacuous" : "not checked"}`;
 }
 
-async function cutTrace({ thread, parameters }: Subject, changes: Changes, { bug }: BothChecked) {
+async function cutTrace(
+  { thread, parameters }: Subject,
+  changes: Changes,
+  { bug }: BothChecked,
+): Promise<string | null> {
   const actions = bug.run.declared.actions.map(({ name }) => name);
   const cut = await thread.call("cutStep", withValues(parameters, changes), bug.failure!, actions);
   return cut && `only a budget or bound blocks step ${cut.number} of the bug's trace, ${cut.text}`;
