@@ -176,6 +176,11 @@ export default defineSpec({
   },
 });`;
 const KEEPS_DATA = LOSES_DATA.replace("s.get(count) === 1", "false");
+/** A guard ends the writes, so the last state is a deadlock. A per-node variable lets `--reduce` apply. */
+const withoutFinalState = (text: string): string =>
+  text
+    .replace("s.spend(writes)", "s.get(count) < 2 && s")
+    .replace('m.scalarset("node", 1)', 'm.perNode("idle", $&, 0)');
 const DIFF = "diff bug.ts repair.ts --max-nodes 1 --workers 1";
 
 const SINCE_0_8_0: readonly Difference[] = [
@@ -194,6 +199,14 @@ const SINCE_0_8_0: readonly Difference[] = [
     before: 0,
     now: 152,
     prints: "only a budget or bound blocks",
+  },
+  {
+    subject: "a repair under --reduce that deadlocks like its bug",
+    files: { "bug.ts": withoutFinalState(LOSES_DATA), "repair.ts": withoutFinalState(KEEPS_DATA) },
+    command: `${DIFF} --reduce`,
+    before: 0,
+    now: 152,
+    prints: "not counted: deadlock",
   },
   {
     subject: "a repair that misses a goal which the bug misses too",

@@ -1,4 +1,4 @@
-/** What counts for and against a repair in `--max-nodes`, on edits of one small spec. */
+/** The rules by which `--max-nodes` counts a pass or a failure of a repair, tested on edits of one small spec. */
 import { afterAll, expect, test } from "vitest";
 import { dscheck, Scratch } from "../cli/binary.ts";
 

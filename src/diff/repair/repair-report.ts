@@ -54,7 +54,7 @@ export interface RepairRow {
   readonly disabledActions?: readonly string[];
   /** The properties, constraints and final states that read a parameter in which the versions differ; absent if there are none. */
   readonly switchedChecks?: readonly string[];
-  /** What the pass of the repair does not cover; absent if the repair did not pass. */
+  /** The checks that the repair's pass does not cover; absent if the repair did not pass. */
   readonly notChecked?: {
     /** The properties of either version that no full search has checked in the repair. */
     readonly properties: readonly string[];
