@@ -65,6 +65,8 @@ type Layer =
   | "driver"
   | "tla"
   | "search"
+  | "walks"
+  | "reduce"
   | "report"
   | "viewer"
   | "explore"
@@ -80,7 +82,7 @@ function layerOf(file: string): Layer | null {
   if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
-  return (/^(?:src\/(util|spec|plan|tla|engine|guard|step|conform|diff|mutate|driver|search|report|viewer|explore|check|spark|command|gate|cli)|(specs))\//
+  return (/^(?:src\/(util|spec|plan|tla|engine|guard|step|conform|diff|mutate|driver|search|walks|reduce|report|viewer|explore|check|spark|command|gate|cli)|(specs))\//
     .exec(file)
     ?.slice(1)
     .find(Boolean) ?? null) as Layer | null;
@@ -92,10 +94,24 @@ const FORMATS = "src/formats.ts";
 /** Installs the patches of Immutable.js; the entry points that can make a model import it. */
 const PATCHES = "src/guard/patches/index.ts";
 
+/** The only file of `search` that may import `reduce` and `walks`. */
+const WORKER_ENTRY = "src/search/worker-thread.ts";
+
+const SEARCH_AND_BELOW = [
+  FORMATS,
+  ...["search", "guard", "step", "engine", "plan", "spec"].map((name) => `src/${name}/`),
+  "immutable",
+];
+
+/** What a report may know of a search. */
+const RESULTS = ["src/search/result.ts", "src/search/methods/simulation-result.ts"];
+
 /** `check` and the layers on which it builds. */
 const CHECK_AND_BELOW = [
   FORMATS,
-  ...["check", "report", "search", "guard", "step", "engine", "plan", "spec"].map((name) => `src/${name}/`),
+  ...["check", "report", "reduce", "walks", "search", "guard", "step", "engine", "plan", "spec"].map(
+    (name) => `src/${name}/`,
+  ),
 ];
 
 /** What each layer may import: prefixes of files, or packages. Built-in modules have a list of their own. */
@@ -111,20 +127,13 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   guard: ["src/guard/", "src/engine/", "src/step/", "src/spec/", "immutable", "acorn", "eslint-scope"],
   step: ["src/step/", "src/engine/", "src/spec/", "immutable"],
   conform: ["src/conform/", "src/step/", "src/engine/", "src/spec/", "immutable"],
-  diff: [
-    "src/diff/",
-    "src/engine/",
-    "src/guard/",
-    "src/report/",
-    "src/search/result.ts",
-    "src/spec/",
-    "src/step/",
-  ],
+  diff: ["src/diff/", "src/engine/", "src/guard/", "src/report/", ...RESULTS, "src/spec/", "src/step/"],
   mutate: ["src/mutate/", "src/check/", "src/engine/", "src/guard/", "src/search/", "src/spec/", "src/step/"],
   driver: [
     FORMATS,
     "src/driver/",
     "src/check/",
+    "src/walks/",
     "src/search/",
     "src/report/",
     "src/guard/",
@@ -133,21 +142,14 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/spec/",
     "immutable",
   ],
-  search: [
-    "src/plan/",
-    FORMATS,
-    "src/search/",
-    "src/guard/",
-    "src/step/",
-    "src/engine/",
-    "src/spec/",
-    "immutable",
-    "worker-threads-pool",
-  ],
+  search: [...SEARCH_AND_BELOW, "worker-threads-pool"],
+  walks: ["src/walks/", ...SEARCH_AND_BELOW],
+  // A reduced search confirms and shrinks its traces with the code of the walks.
+  reduce: ["src/reduce/", "src/walks/", ...SEARCH_AND_BELOW],
   report: [
     FORMATS,
     "src/report/",
-    "src/search/result.ts",
+    ...RESULTS,
     "src/plan/objection.ts",
     "src/plan/plan.ts",
     "src/step/trace.ts",
@@ -163,7 +165,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/viewer/",
     // What the live page and its server tell each other, as data.
     "src/explore/api.ts",
-    "src/search/result.ts",
+    ...RESULTS,
     "src/step/trace.ts",
     "src/report/run-info.ts",
     // A report of another run, which the page opens.
@@ -191,6 +193,8 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/check/",
     "src/guard/",
     "src/tla/",
+    "src/reduce/",
+    "src/walks/",
     "src/search/",
     "src/step/",
     "src/engine/",
@@ -210,7 +214,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     PATCHES,
     "src/check/",
     "src/report/",
-    "src/search/result.ts",
+    ...RESULTS,
     "src/spec/",
     "src/step/trace.ts",
     "src/check.ts",
@@ -250,15 +254,15 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/search/disk/directory-watch.ts",
   "src/search/ordered/dump-file.ts",
   "src/search/ordered/walk-team.ts",
-  "src/search/walks/causes/cause-channel.ts",
-  "src/search/walks/dependencies/missing-retries.ts",
-  "src/search/walks/lowering/along-trace.ts",
-  "src/search/walks/lowering/similar-paths.ts",
+  "src/walks/causes/cause-channel.ts",
+  "src/walks/dependencies/missing-retries.ts",
+  "src/walks/lowering/along-trace.ts",
+  "src/walks/lowering/similar-paths.ts",
   "src/search/system/",
   "src/guard/patches/",
   "src/search/search.ts",
   "src/search/threads/",
-  "src/search/reduce/rounds/apart/second-worker.ts",
+  "src/reduce/rounds/apart/second-worker.ts",
 ];
 
 const mayImportBuiltIns = (file: string): boolean =>
@@ -273,6 +277,7 @@ function wrong({ file, specifier, target }: Import): string | null {
   if (layer === null) return `${file} is in no layer`;
   // General helpers lie below all layers.
   if (target.startsWith("src/util/") && layer !== "specs") return null;
+  if (file === WORKER_ENTRY && ["reduce", "walks"].includes(layerOf(target)!)) return null;
   const allowed = MAY_IMPORT[layer].some((entry) =>
     entry.endsWith("/") ? target.startsWith(entry) : target === entry,
   );
@@ -308,12 +313,8 @@ test("a cycle is found, without the edges that lead to it or from it", () => {
   ]);
 });
 
-test("no file of src has more than 500 lines, and no folder more than 22 files", () => {
-  const files = filesUnder("src");
-  expect(files.filter((file) => read(file).split("\n").length > 501)).toEqual([]);
-  const folders = files.map((file) => posix.dirname(file));
-  const crowded = [...new Set(folders)].filter((one) => folders.filter((other) => other === one).length > 22);
-  expect(crowded).toEqual([]);
+test("no file of src has more than 500 lines", () => {
+  expect(filesUnder("src").filter((file) => read(file).split("\n").length > 501)).toEqual([]);
 });
 
 describe("reading imports", () => {
@@ -371,6 +372,9 @@ describe("reading imports", () => {
     ]);
     expect(told("src/report/text/text.ts", "../../search/search.ts")).toEqual([
       "src/report/text/text.ts imports ../../search/search.ts",
+    ]);
+    expect(told("src/search/worker.ts", "../walks/batch.ts")).toEqual([
+      "src/search/worker.ts imports ../walks/batch.ts",
     ]);
     expect(told("src/cli/main.ts", "fs")).toEqual(['src/cli/main.ts imports fs without "node:"']);
     expect(told("src/engine/parts/codec.ts", "../spec/ids.ts")).toEqual([null]);

@@ -5,11 +5,11 @@ import raft from "../../specs/raft.ts";
 import modules from "../../specs/raft-modules.ts";
 import zab from "../../specs/zab.ts";
 import { reserve } from "../../src/search/reserve.ts";
-import { ModelSystem } from "../../src/search/walks/model-system.ts";
-import { Random } from "../../src/search/walks/random.ts";
-import { UniformSchedule } from "../../src/search/walks/schedule.ts";
-import { walk } from "../../src/search/walks/walk.ts";
 import { memoryNeeds } from "../../src/search/worker.ts";
+import { ModelSystem } from "../../src/walks/model-system.ts";
+import { Random } from "../../src/walks/random.ts";
+import { UniformSchedule } from "../../src/walks/schedule.ts";
+import { walk } from "../../src/walks/walk.ts";
 
 const DEPTH_MAX = 200;
 

@@ -102,7 +102,7 @@ function withConstants(packed) {
   const restored = (text) => text.replaceAll(/^var (?=[A-Z][A-Z\d_]+ = )/gm, "const ");
   const modules = packed.split(/^(?=\/\/ )/m);
   return modules
-    .map((text) => (/^\/\/ dist\/(?:engine|search)\//.test(text) ? restored(text) : text))
+    .map((text) => (/^\/\/ dist\/(?:engine|search|reduce|walks)\//.test(text) ? restored(text) : text))
     .join("");
 }
 

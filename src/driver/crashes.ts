@@ -1,8 +1,9 @@
 /** Declares the invariant that no node of a library crashes. */
-import { crashMessage, crashName, NO_CRASH } from "../search/walks/failure-names.ts";
+
 import type { Model } from "../spec/model/model.ts";
 import type { StateView } from "../spec/state/state.ts";
 import { type Id, type IdSet, membersOf } from "../spec/values/ids.ts";
+import { crashMessage, crashName, NO_CRASH } from "../walks/failure-names.ts";
 
 /**
  * `crashAt` returns the text of a node's crash, or null. Returns the set of the names of crashes that the invariant

@@ -5,8 +5,8 @@ import { allowingReduce } from "../check/options/implied-reduce.ts";
 import { checkOptions } from "../check/options/options.ts";
 import { variantFor } from "../check/prepare/prepare.ts";
 import { mute } from "../guard/patches/spec-console.ts";
-import { Variants } from "../search/walks/variants.ts";
 import { SEED } from "../spec/model/front-end.ts";
+import { Variants } from "../walks/variants.ts";
 import { type CiCheck, optionsOf } from "./recorded-check.ts";
 
 export interface LowerValue {

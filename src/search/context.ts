@@ -24,12 +24,12 @@ import { type DiskMarks, diskMarks } from "./disk/disk-marks.ts";
 import { type DiskSearch, diskSearch } from "./disk/disk-search.ts";
 import { DiskStates } from "./disk/disk-states.ts";
 import type { Storage } from "./disk/storage.ts";
-import { traitsOf } from "./kind/search-kind.ts";
 import { FormulaSearch } from "./liveness/formula-search.ts";
 import { TemporalSearch } from "./liveness/temporal-search.ts";
+import { watchBroadcasts } from "./methods/all-to-all.ts";
+import { traitsOf } from "./methods/search-kind.ts";
+import type { SearchOptions } from "./options.ts";
 import type { Phase, PhaseId, Phases } from "./phase.ts";
-import { watchBroadcasts } from "./reduce/advice/all-to-all.ts";
-import type { SearchOptions } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
 
 /** Sends a worker's results to the main thread. `place` is the index of a violation in the search's final result. */

@@ -15,16 +15,16 @@ import { stutteringRule } from "../spec/model/stuttering.ts";
 import { note } from "../spec/notes.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 import { planOf } from "./attempt/options.ts";
-import type { RelaxedRounds } from "./attempt/relaxed.ts";
 import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
-import { sampleOf } from "./kind/search-kind.ts";
 import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
+import type { RelaxedRounds } from "./methods/relaxed.ts";
+import { sampleOf } from "./methods/search-kind.ts";
+import type { SearchOptions } from "./options.ts";
 import type {
   BoundResult,
   PropertyResult,
   SearchFailure,
-  SearchOptions,
   SearchResult,
   StateCounts,
   UntracedViolation,

@@ -1,79 +1,28 @@
-/** The options and the result of a search, as plain data that can cross threads and be printed. */
+/** The result of a search, as plain data that can cross threads and be printed. */
 
 import type { WholeReader } from "../engine/split/whole-reads.ts";
 import type { Suspicion } from "../plan/objection.ts";
-import type { Attempt, Method, Plan } from "../plan/plan.ts";
+import type { Attempt, Method } from "../plan/plan.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { Remark } from "../spec/model/front-end.ts";
-import type { Note, Observation } from "../spec/notes.ts";
-import type { PropertySelection } from "../spec/selection.ts";
+import type { Note } from "../spec/notes.ts";
 import type { IgnoreOff, MessagesToKeep } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
-import type { AddedBehaviour } from "./attempt/relaxed.ts";
-import type { CheckpointOptions } from "./checkpoint/options.ts";
-import type { Sample, SearchKind } from "./kind/search-kind.ts";
-import type { FixedSizes, WalkReport } from "./walks/batch.ts";
-import type { ExplainedFailure } from "./walks/dependencies/dependencies.ts";
-import type { RepairSearch } from "./walks/lowering/needed.ts";
-import type { ProgressObstacle } from "./walks/progress/answers.ts";
+import type { AddedBehaviour } from "./methods/relaxed.ts";
+import type { Sample } from "./methods/search-kind.ts";
+import type {
+  ExplainedFailure,
+  Finding,
+  RepairSearch,
+  SearchedNeighbour,
+  ToleratedStall,
+  WalkCoverage,
+} from "./methods/simulation-result.ts";
 
 // Reports may import types from this file, but not from the spec layer.
-export { addedInWords } from "./attempt/relaxed.ts";
+export { addedInWords } from "./methods/relaxed.ts";
 export type { AppliedFault, Note, Remark, Sample };
-
-export interface SearchOptions {
-  readonly kind: SearchKind;
-  /** The maximum number of worker threads; at least 1. */
-  readonly workers: number;
-  /**
-   * When the other workers join the first one. "together": at the start of the search. "ready": as soon as each has
-   * loaded the spec. "large": once the search is known to be large. "needed" (the default): as the work pays for each.
-   */
-  readonly others?: "together" | "ready" | "large" | "needed";
-  readonly symmetry: boolean;
-  readonly deadlock: boolean;
-  readonly properties: PropertySelection;
-  /** Stop when this many distinct states are stored. */
-  readonly statesMax: number | null;
-  /** Do not expand states at this depth. */
-  readonly depthMax: number | null;
-  readonly secondsMax: number | null;
-  /** The limit on the resident memory of the process. */
-  readonly memoryBytesMax: number;
-  /** Continue after a violation, until every property is decided. */
-  readonly keepGoing: boolean;
-  /** Whether the audit checks that the spec is pure and symmetric; "full" audits every memoized evaluation. */
-  readonly audit: boolean | "full" | "sample";
-  /** Tests the claims of `m.ignore`, although `audit` is false. */
-  readonly auditsIgnore?: true;
-  /** False disables the splitting of Sets and Maps. */
-  readonly split?: false;
-  /** Whether to skip idle steps (engine/idle). `deadlock` must then be false. */
-  readonly skipsIdle?: boolean;
-  /** How many cases a compact search tests itself, if not the default of reduce/rounds/apart/tests-apart.ts. */
-  readonly ownTestsMax?: number;
-  /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */
-  readonly trustsView?: boolean;
-  /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */
-  readonly trustsSymmetry?: boolean;
-  /** False disables the cross-check, so that tests can show what the search and the audit find without it. */
-  readonly crossCheck?: boolean;
-  /** False: a search that stops at a limit does not look for violations of temporal properties in its states. */
-  readonly checksAtLimit?: false;
-  /** The name of the failure that the user expects, or "deadlock". A search does not end early at another lasso. */
-  readonly expectedFailure?: string;
-  /** The time limit that messages name, if `secondsMax` is only this search's share of it. */
-  readonly secondsGiven?: number | null;
-  /** The networks on which `m.ignore` is switched off; absent for none. */
-  readonly ignoreOff?: readonly IgnoreOff[];
-  /** Read it with `planOf`, which supplies the first plan. Set it with `withPlan`, which also adapts the other options. */
-  readonly plan?: Plan;
-  /** The search asks for a split if Sets and Maps have this many values in a level. If absent, it never does. */
-  readonly splitFrom?: number;
-  /** Absent if no checkpoint is written. */
-  readonly checkpoint?: CheckpointOptions;
-}
 
 export type Verdict =
   | "holds"
@@ -326,84 +275,6 @@ export interface SearchResult {
   };
 }
 
-/** A finding of the kind "no-progress" that does not affect the verdict. */
-export interface ToleratedStall {
-  readonly violation: Violation;
-  /** The values of all parameters. With `--vary`, they may differ from those of the run. */
-  readonly parameters: Readonly<Record<string, number | boolean | string>>;
-  /** The command that repeats the finding, and fails. */
-  readonly command: string;
-}
-
-/** The coverage of the random walks of `--simulate`. */
-export interface WalkCoverage {
-  readonly walks: number;
-  readonly steps: number;
-  /** The number of walks that `--max-depth` ended. */
-  readonly cutWalks: number;
-  /** The failing walks on a library that resembled a finding, and were not shrunk for lack of time; absent if 0. */
-  readonly skippedWalks?: number;
-  /** The invariants and step properties that walks check, including the safety parts of TLA+ formulas. */
-  readonly checked: readonly string[];
-  /** The test of temporal properties: the walks that got a result, and the steps of its runs. Absent if none did. */
-  readonly progress?: {
-    readonly properties: readonly string[];
-    readonly walks: number;
-    readonly steps: number;
-  };
-  /** The fair runs that the spec has ended while a goal was open. Absent if there are none. */
-  readonly unfinishedRuns?: readonly UnfinishedRuns[];
-  /** The number of distinct values that steps gave to variables other than networks, counted by their hashes. */
-  readonly values: number;
-  /** When the last of these values was reported. */
-  readonly lastNew: { readonly walk: number; readonly seconds: number } | null;
-  /** The actions and goals that neither a walk nor the search of levels has covered. */
-  readonly neverTaken: readonly string[];
-  readonly neverReached: readonly string[];
-  /** In TLA+: the actions whose inner actions walks cannot count, so that `neverTaken` may lack some of those. */
-  readonly undivided?: readonly string[];
-  /** With `--vary`: the values that each varied parameter had. */
-  readonly varied?: Readonly<Record<string, readonly (number | boolean | string)[]>>;
-  /** With `--vary`: the sizes that were the same in all walks. */
-  readonly fixed?: FixedSizes;
-  /** With `--vary`: the parameters that were varied like a number of nodes, with their given values. */
-  readonly givenSizes?: Readonly<Record<string, number>>;
-}
-
-/** The failures of a library that have one cause. */
-export interface Finding {
-  readonly name: string;
-  /** Set if `--known` covers `name`, but the finding is new all the same: the name of the failure that is not covered. */
-  readonly newName?: string;
-  /** Set if the shrinking of `violation` was cut short. */
-  readonly isHalfShrunk?: true;
-  /** Only a new finding fails the run. A warning has shown no harm. */
-  readonly status: "new" | "known" | "warning";
-  /** The names that `--known` must cover: the finding's own, and those of the violations that follow its violation. */
-  readonly names: readonly string[];
-  readonly violation: Violation;
-  /** The traces of its other harms. */
-  readonly others: readonly Violation[];
-  /** The command that repeats `violation`. */
-  readonly command: string;
-  /** The time from the start of the simulation to its first confirmed harm; without a harm, to its warning. */
-  readonly seconds: number;
-}
-
-export interface SearchedNeighbour {
-  readonly parameter: string;
-  readonly value: number;
-  /** Set if the neighbour has fewer faults: its other changed parameters. */
-  readonly others?: Readonly<Record<string, number>>;
-  /** "failed": the search found a violation or an error. The other values besides "complete" say what stopped it. */
-  readonly outcome: "complete" | "failed" | "states" | "depth" | "seconds" | "memory" | "interrupt";
-  /** With fewer faults: the states in which a fault, or its spent budget, may still hide a deadlock; absent if none. */
-  readonly waitingForFaults?: number;
-  /** The distinct states and the depth that the search has reached. */
-  readonly states: number;
-  readonly depth: number;
-}
-
 /** A failure that a run has found, but not reported yet. */
 export interface FoundFailure {
   /** The name of the property or action, or "deadlock". */
@@ -440,57 +311,6 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly advice?: string;
   /** Names the variables that keep growing in a long search, or says why a reduced search is slow; may be empty. */
   readonly growing: string;
-}
-
-/** A spec as workers load it: the URL of its bundled module, and the checked parameter values. */
-export interface LoadedSpec {
-  readonly moduleUrl: string;
-  readonly parameters: Readonly<Record<string, number | boolean | string>>;
-}
-
-/**
- * A spec that the first worker has yet to load. This lets the worker's thread start before the spec is ready. When
- * `ask` resolves, the worker passes its value to the function `prepare`; see worker-thread.ts.
- */
-export interface UnloadedSpec {
-  /** The URL of the module that exports `prepare`. */
-  readonly preparedBy: string;
-  readonly ask: Promise<unknown>;
-}
-
-export interface SearchHooks {
-  /** Called once the spec is loaded, with the data that `prepare` returned for the caller. */
-  readonly onLoaded?: (told: unknown) => void;
-  readonly onProgress?: (progress: Progress) => void;
-  readonly onWalks?: (report: WalkReport) => void;
-  /** Called with the lasso or stall of a guided search, before that search has audited the spec. */
-  readonly onStuck?: (violation: Violation) => void;
-  /** Called with the names of all failures so far, when the workers have found another. Traces follow later. */
-  readonly onFound?: (names: readonly string[]) => void;
-  /** Called for each new observation of each thread that runs the spec. Locations refer to the bundle. */
-  readonly onObserved?: (observation: Observation) => void;
-  /** Aborting ends the search with its results so far (`stopped` by `interrupt`). */
-  readonly signal?: AbortSignal;
-  /** True ends the search as its time limit does. Unlike `signal`, that leaves time to build all traces. */
-  readonly isTimeUp?: () => boolean;
-  /** The `performance.now()` from which the search is timed, if that is before the call. */
-  readonly startedAt?: number;
-  /** Returns the resident memory of other processes that counts towards the memory limit. */
-  readonly bytesBeside?: () => number;
-  /** JSON data that identifies the search. It is stored in each checkpoint. */
-  readonly aboutCheckpoint?: unknown;
-  /** Called when the search restarts instead of resuming. `why` completes the sentence "the checkpoint ...". */
-  readonly onRestart?: (why: string) => void;
-  /** Called when a checkpoint cannot be written. With `isOver` the search has ended, and its progress is lost. */
-  readonly onCheckpointFailed?: (why: string, isOver: boolean) => void;
-}
-
-export type { ProgressObstacle };
-
-export interface UnfinishedRuns {
-  readonly property: string;
-  readonly obstacle: ProgressObstacle;
-  readonly runs: number;
 }
 
 /** The properties that prevent `m.rounds`, or the learning of an `m.ignore`. A check can leave out all of them. */

@@ -1,8 +1,9 @@
 /** The message for a search that stopped before it had a verdict, at a limit or because a table was full. */
 
 import { type Full, STOP } from "../engine/stop.ts";
-import { sampleOf } from "./kind/search-kind.ts";
-import type { SearchOptions, SearchResult } from "./result.ts";
+import { sampleOf } from "./methods/search-kind.ts";
+import type { SearchOptions } from "./options.ts";
+import type { SearchResult } from "./result.ts";
 
 /** Raising --max-memory above this size does not make the tables any larger. */
 const TABLES_MEMORY_BYTES_MAX = 16 * 2 ** 30;

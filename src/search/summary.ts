@@ -4,11 +4,11 @@ import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import type { Violation } from "../step/trace.ts";
 import type { Halt } from "./attempt/outcome.ts";
-import { isDepthFirst, type SearchKind, sampleOf } from "./kind/search-kind.ts";
-import { REDUCE } from "./reduce/control.ts";
+import { REDUCE } from "./methods/reduce-control.ts";
+import { isDepthFirst, type SearchKind, sampleOf } from "./methods/search-kind.ts";
+import type { SearchOptions } from "./options.ts";
 import {
   type Sample,
-  type SearchOptions,
   type SearchResult,
   type StateCounts,
   UNDECLARED_ROUNDS,

@@ -12,12 +12,12 @@ import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
 import { DISK } from "./disk/control.ts";
 import { LIVENESS } from "./liveness/control.ts";
+import { WALKS } from "./methods/walks-control.ts";
+import type { SearchHooks, SearchOptions } from "./options.ts";
 import { PHASE } from "./phase.ts";
-import type { SearchHooks, SearchOptions } from "./result.ts";
 import { CallReader, type RunningCall } from "./spec-calls.ts";
 import { MemoryGauge } from "./system/memory-gauge.ts";
 import { type SearchSoFar, workersWanted } from "./threads/worker-demand.ts";
-import { WALKS } from "./walks/control.ts";
 
 /** The intervals at which the limits are checked and progress is reported. */
 const LOOK_MS = 50;

@@ -5,10 +5,11 @@ import type { WalkerResults } from "../spec/model/ordered.ts";
 import { withCauses } from "../step/ranking.ts";
 import type { Violation } from "../step/trace.ts";
 import type { Halt } from "./attempt/outcome.ts";
+import type { SearchOptions } from "./options.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";
-import type { SearchOptions, SearchResult } from "./result.ts";
+import type { SearchResult } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
-import type { WorkerMessage } from "./worker-thread.ts";
+import type { WorkerMessage } from "./worker-messages.ts";
 
 /** The first spec error that one worker found. `place` orders the errors of all workers. */
 interface PlacedRefusal {

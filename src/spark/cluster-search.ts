@@ -3,7 +3,8 @@
  * of processes, and keeps the new states as the next level. Committed levels survive the failure of those processes.
  */
 import { CONTROL_WORDS } from "../engine/store/memory.ts";
-import type { SearchOptions, SearchResult } from "../search/result.ts";
+import type { SearchOptions } from "../search/options.ts";
+import type { SearchResult } from "../search/result.ts";
 import { type Ended, resultOf } from "../search/summary.ts";
 import type { Violation } from "../step/trace.ts";
 import type { Found } from "./blocks/exchange.ts";

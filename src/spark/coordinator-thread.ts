@@ -3,7 +3,7 @@
 import { basename } from "node:path";
 import { type ErrorData, thrownFrom } from "../check/error-data.ts";
 import { type CheckRequest, prepare } from "../check/prepare/prepare.ts";
-import type { SearchOptions } from "../search/result.ts";
+import type { SearchOptions } from "../search/options.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Use } from "../spec/model/ordered.ts";
 import { specScope } from "../util/spec-scope.ts";

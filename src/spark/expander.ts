@@ -15,7 +15,7 @@ import { BreadthFirst } from "../search/bfs/breadth-first.ts";
 import { BFS } from "../search/bfs/control.ts";
 import { takeRange } from "../search/bfs/levels.ts";
 import { DISK } from "../search/disk/control.ts";
-import type { SearchOptions } from "../search/result.ts";
+import type { SearchOptions } from "../search/options.ts";
 import { TRACE } from "../search/trace/control.ts";
 import { Marking } from "../search/trace/marking.ts";
 import { RuleError } from "../spec/errors.ts";

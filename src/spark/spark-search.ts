@@ -15,7 +15,7 @@ import { removeDirectory, temporaryDirectory } from "../check/system/temporary-d
 import { presentSpec } from "../check/upgrade/evidence.ts";
 import type { RunInfo } from "../report/run-info.ts";
 import { outcomeOf, type SearchOutcome } from "../search/attempt/outcome.ts";
-import type { SearchHooks, SearchOptions, UnloadedSpec } from "../search/result.ts";
+import type { SearchHooks, SearchOptions, UnloadedSpec } from "../search/options.ts";
 import { asInRelease } from "../spec/variants/former-models.ts";
 import { type AskCoordinator, resultOnCluster, searchOn } from "./cluster-search.ts";
 import { type Progressed, progressOf } from "./counts.ts";

@@ -4,9 +4,9 @@ import { checkOptions } from "../../src/check/options/options.ts";
 import { simulate } from "../../src/check/simulate/simulate.ts";
 import type { Search } from "../../src/check/simulate/state.ts";
 import { causesInWords } from "../../src/report/text/findings.ts";
-import type { SearchKind } from "../../src/search/kind/search-kind.ts";
+import type { SearchKind } from "../../src/search/methods/search-kind.ts";
 import type { SearchResult } from "../../src/search/result.ts";
-import { type Candidate, emptyReport } from "../../src/search/walks/batch.ts";
+import { type Candidate, emptyReport } from "../../src/walks/batch.ts";
 import { result, run, violation } from "../report/results.ts";
 
 const loadedInfo = run({

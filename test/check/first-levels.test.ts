@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { repeatFirstLevels } from "../../src/check/upgrade/first-levels.ts";
 import type { Manifest } from "../../src/search/checkpoint/checkpoint-file.ts";
-import type { SearchOptions, SearchResult } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
+import type { SearchResult } from "../../src/search/result.ts";
 import { DEFAULTS } from "../support/engine.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "dscheck-levels-"));

@@ -1,10 +1,12 @@
 /** The order and the budgets of the walks and neighbours of `--vary`, without a time limit. */
+
 import { expect, test } from "vitest";
 import { checkOptions } from "../../src/check/options/options.ts";
 import { simulate } from "../../src/check/simulate/simulate.ts";
 import type { Search } from "../../src/check/simulate/state.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
-import { emptyReport } from "../../src/search/walks/batch.ts";
+import type { WalkBatch } from "../../src/walks/batch.ts";
+import { emptyReport } from "../../src/walks/batch.ts";
 import { result } from "../report/results.ts";
 
 const neighbours = ["huge", "small"].map((parameter) => ({ parameter, value: 2 }));
@@ -19,8 +21,8 @@ async function simulated(maxStates: number) {
   const search: Search = async ({ parameters, varies, hasNeighbours }, { onWalks }, { kind, statesMax }) => {
     if (varies && !hasNeighbours) listings++;
     if (kind.name === "walks") {
-      rounds.push(`walks ${kind.batch.statesMax}`);
-      onWalks!({ ...emptyReport(), walks: 1, steps: kind.batch.statesMax! - 1 });
+      rounds.push(`walks ${(kind.batch as WalkBatch).statesMax}`);
+      onWalks!({ ...emptyReport(), walks: 1, steps: (kind.batch as WalkBatch).statesMax! - 1 });
       return { found: result({ verdict: "stopped" }), loadedInfo };
     }
     const raised = parameters.at(0)?.name;

@@ -1,10 +1,10 @@
 /** A known trace leads to a failure with lower budgets where a short search and new walks do not. */
 import { expect, test } from "vitest";
-import { Descent } from "../../src/search/walks/lowering/descent.ts";
-import { Probes } from "../../src/search/walks/lowering/probes.ts";
-import { Variants } from "../../src/search/walks/variants.ts";
 import { defineSpec, type Spec } from "../../src/spec/define-spec.ts";
 import { integer } from "../../src/spec/parameters.ts";
+import { Descent } from "../../src/walks/lowering/descent.ts";
+import { Probes } from "../../src/walks/lowering/probes.ts";
+import { Variants } from "../../src/walks/variants.ts";
 import { DEFAULTS, explore } from "../support/engine.ts";
 
 /** A lock opens after 12 right digits and three coins. With `least=7`, the first digit needs seven coins. */

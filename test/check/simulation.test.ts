@@ -5,11 +5,12 @@ import { isMet } from "../../src/check/exit-code.ts";
 import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
 import { simulate } from "../../src/check/simulate/simulate.ts";
 import { judgementOf } from "../../src/report/conclusion.ts";
-import type { SearchKind } from "../../src/search/kind/search-kind.ts";
+import type { SearchKind } from "../../src/search/methods/search-kind.ts";
 import type { PropertyResult, SearchResult } from "../../src/search/result.ts";
 import { TLA_DECLARATION } from "../../src/search/spec-calls.ts";
-import { emptyReport, type WalkReport } from "../../src/search/walks/batch.ts";
-import type { Answer } from "../../src/search/walks/progress/answers.ts";
+import type { WalkBatch } from "../../src/walks/batch.ts";
+import { emptyReport, type WalkReport } from "../../src/walks/batch.ts";
+import type { Answer } from "../../src/walks/progress/answers.ts";
 import { result, violation } from "../report/results.ts";
 
 const sampled = { width: 1000, seed: 1 };
@@ -35,11 +36,11 @@ async function simulated(results: SearchResult[], walksFail = false, more: RawOp
     rounds.push(labelOf(kind));
     timeLimits.add(round.secondsMax);
     if (kind.name !== "walks") return searched(results.shift()!);
-    timeLimits.add(kind.batch.shrinkSecondsMax);
+    timeLimits.add((kind.batch as WalkBatch).shrinkSecondsMax);
     onWalks!({
       ...emptyReport(),
       walks: 1,
-      steps: (kind.batch.statesMax ?? 2) - 1,
+      steps: ((kind.batch as WalkBatch).statesMax ?? 2) - 1,
       ...(walksFail && { candidate: CANDIDATE }),
     });
     return searched(result({ verdict: "stopped" }));
@@ -192,7 +193,7 @@ async function withProgressReports(reports: Partial<WalkReport>[]) {
     async (_, { onWalks }, { kind }) => {
       if (kind.name !== "walks")
         return searched(kind.name === "guided" ? VIOLATED : { ...AT_LIMIT, properties });
-      firstWalks.push(kind.batch.firstWalk);
+      firstWalks.push((kind.batch as WalkBatch).firstWalk);
       onWalks!({ ...emptyReport(), walks: 8, steps: 9, scope, ...reports.shift() });
       return searched(result({ verdict: "stopped" }));
     },

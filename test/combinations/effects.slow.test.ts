@@ -13,7 +13,7 @@ import type { CheckedOptions } from "../../src/check/options/options.ts";
 import type { CheckRequest } from "../../src/check/prepare/prepare.ts";
 import type { FinishedRun } from "../../src/check/run/in-this-process.ts";
 import { CHECK_FIELDS, optionsOf } from "../../src/gate/recorded-check.ts";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import { selectedAmong } from "../../src/spec/selection.ts";
 import { COMMAND_MODES, cellsOf, isAccepted } from "./cells.ts";
 import { type Ran, run } from "./commands.ts";

@@ -1,8 +1,8 @@
 /** Faults that a walk on a library aims at rare steps. */
 import { expect, test } from "vitest";
-import { Aim } from "../../src/search/walks/live/aim.ts";
-import { Random } from "../../src/search/walks/random.ts";
-import type { Offer, Step, System } from "../../src/search/walks/system.ts";
+import { Aim } from "../../src/walks/live/aim.ts";
+import { Random } from "../../src/walks/random.ts";
+import type { Offer, Step, System } from "../../src/walks/system.ts";
 
 const RESTARTS = [0, 1, 2].map(
   (node): Offer => ({

@@ -1,7 +1,7 @@
 /** A worker's part of one batch of walks on a library that has two bugs. */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { WalkBatch, WalkReport } from "../../src/search/walks/batch.ts";
-import type { CausedFailure } from "../../src/search/walks/causes/traced.ts";
+import type { WalkBatch, WalkReport } from "../../src/walks/batch.ts";
+import type { CausedFailure } from "../../src/walks/causes/traced.ts";
 import { type BundledSpec, bundled } from "../support/engine.ts";
 
 let spec: BundledSpec;

@@ -7,7 +7,7 @@
  */
 
 import { STOP } from "../../src/engine/stop.ts";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { explore, memoryFor } from "../support/engine.ts";
 

@@ -3,7 +3,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { SampleWalk } from "../../src/search/reduce/rounds/infer/sample-walk.ts";
+import { SampleWalk } from "../../src/reduce/rounds/infer/sample-walk.ts";
 import { searched } from "../search/reduce/reduced.ts";
 import { declaring, type Edit, paperRaft } from "../search/reduce/relaxed/paper.ts";
 import { checked } from "../support/check.ts";

@@ -5,7 +5,8 @@ import type { SearchWith } from "../../src/check/attempts/search-for-verdict.ts"
 import type { CheckRequest } from "../../src/check/prepare/prepare.ts";
 import { type Attempt, splitsOf } from "../../src/plan/plan.ts";
 import { planOf } from "../../src/search/attempt/options.ts";
-import type { SearchOptions, SearchResult } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
+import type { SearchResult } from "../../src/search/result.ts";
 import { Scratch } from "../cli/binary.ts";
 import { CASES, type Case } from "./cases.ts";
 

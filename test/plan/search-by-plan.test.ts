@@ -9,7 +9,7 @@ import { ObjectionError } from "../../src/plan/objection-error.ts";
 import { splitsOf } from "../../src/plan/plan.ts";
 import { type Halt, outcomeOf } from "../../src/search/attempt/outcome.ts";
 import { failureOf } from "../../src/search/failure-of.ts";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import { FalseIgnoreError, RuleError, SpecError } from "../../src/spec/errors.ts";
 import { result } from "../report/results.ts";
 import { DEFAULTS } from "../support/engine.ts";

@@ -5,7 +5,7 @@
 import { Set as ImmutableSet } from "immutable";
 import { describe, expect, test } from "vitest";
 import { type IdSet, type Model, type ModelValue, type State, value } from "../../src/index.ts";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import { bundledText, explore, modelOf } from "../support/engine.ts";
 
 type Node = ModelValue<"node">;

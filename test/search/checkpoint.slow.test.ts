@@ -9,7 +9,7 @@ import { STOP } from "../../src/engine/stop.ts";
 import { CONTROL } from "../../src/engine/store/memory.ts";
 import { BreadthFirst } from "../../src/search/bfs/breadth-first.ts";
 import type { StoredSearch } from "../../src/search/checkpoint/checkpoint.ts";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
 import cases, { CASE_NAMES, REFUSALS } from "../fixtures/engine-cases.ts";

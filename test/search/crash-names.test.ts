@@ -1,9 +1,9 @@
 /** The names of crashes whose texts have several lines, and the entries of `--known` that accept them. */
 import { describe, expect, test } from "vitest";
-import { withoutLineNumbers } from "../../src/search/walks/causes/error-texts.ts";
-import { causeOf } from "../../src/search/walks/causes/names.ts";
-import { type CausedFailure, isListed, needsTrace } from "../../src/search/walks/causes/traced.ts";
-import { crashName } from "../../src/search/walks/failure-names.ts";
+import { withoutLineNumbers } from "../../src/walks/causes/error-texts.ts";
+import { causeOf } from "../../src/walks/causes/names.ts";
+import { type CausedFailure, isListed, needsTrace } from "../../src/walks/causes/traced.ts";
+import { crashName } from "../../src/walks/failure-names.ts";
 
 const CRASH = { message: "no entry", where: "append", root: "/home/ann", line: 17 };
 

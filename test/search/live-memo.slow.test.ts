@@ -12,17 +12,17 @@ import {
   type StateView,
   value,
 } from "../../src/index.ts";
-import { LiveSystem } from "../../src/search/walks/live/live-system.ts";
-import { OutageSchedule } from "../../src/search/walks/live/outages.ts";
-import { Random } from "../../src/search/walks/random.ts";
-import { MixedSchedule } from "../../src/search/walks/schedule.ts";
-import { walk } from "../../src/search/walks/walk.ts";
 import type { Model } from "../../src/spec/model/model.ts";
+import { LiveSystem } from "../../src/walks/live/live-system.ts";
+import { OutageSchedule } from "../../src/walks/live/outages.ts";
+import { Random } from "../../src/walks/random.ts";
+import { MixedSchedule } from "../../src/walks/schedule.ts";
+import { walk } from "../../src/walks/walk.ts";
 
 const shortcuts = vi.hoisted(() => ({ areOn: true }));
 
-vi.mock("../../src/search/walks/live/memoized-call.ts", async (original) => {
-  const { MemoizedCall } = await original<typeof import("../../src/search/walks/live/memoized-call.ts")>();
+vi.mock("../../src/walks/live/memoized-call.ts", async (original) => {
+  const { MemoizedCall } = await original<typeof import("../../src/walks/live/memoized-call.ts")>();
   type Given = ConstructorParameters<typeof MemoizedCall<unknown>>;
   class PlainCall extends MemoizedCall<unknown> {
     readonly #call: Given[1];
@@ -41,9 +41,8 @@ vi.mock("../../src/search/walks/live/memoized-call.ts", async (original) => {
   return { MemoizedCall: PlainCall };
 });
 
-vi.mock("../../src/search/walks/live/repeated-question.ts", async (original) => {
-  const { RepeatedQuestion } =
-    await original<typeof import("../../src/search/walks/live/repeated-question.ts")>();
+vi.mock("../../src/walks/live/repeated-question.ts", async (original) => {
+  const { RepeatedQuestion } = await original<typeof import("../../src/walks/live/repeated-question.ts")>();
   class ForgetfulQuestion extends RepeatedQuestion {
     override answer(label: Parameters<InstanceType<typeof RepeatedQuestion>["answer"]>[0]): boolean | Error {
       if (!shortcuts.areOn) this.forget();

@@ -1,11 +1,11 @@
 /** The schedule of walks on live nodes, on a system in which a node pings its peers and they answer. */
 import { expect, test } from "vitest";
 import { progressText } from "../../src/report/progress/progress.ts";
-import { crashName } from "../../src/search/walks/failure-names.ts";
-import { drawOutage, OutageSchedule } from "../../src/search/walks/live/outages.ts";
-import { Random } from "../../src/search/walks/random.ts";
-import type { Move, Offer, Step, System } from "../../src/search/walks/system.ts";
-import { walk } from "../../src/search/walks/walk.ts";
+import { crashName } from "../../src/walks/failure-names.ts";
+import { drawOutage, OutageSchedule } from "../../src/walks/live/outages.ts";
+import { Random } from "../../src/walks/random.ts";
+import type { Move, Offer, Step, System } from "../../src/walks/system.ts";
+import { walk } from "../../src/walks/walk.ts";
 
 const KIND = { ping: 0, rare: 1, request: 2, answer: 3 };
 const NODES = [0, 1, 2];

@@ -5,7 +5,7 @@
 import { Map as ImmutableMap } from "immutable";
 import { describe, expect, test } from "vitest";
 import { type Model, type ModelValue, value } from "../../src/index.ts";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 type Node = ModelValue<"node">;

@@ -1,6 +1,6 @@
 /** What a reduction of a spec rests on is checked in every search, and nothing is said to hold where that fails. */
 import { describe, expect, test } from "vitest";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import mergedWriters from "../fixtures/merged-writers.ts";
 import { exploreOnCluster } from "../support/cluster.ts";

@@ -1,10 +1,10 @@
 /** Step properties on the stuttering steps of the actions that they see. */
 import { beforeEach, describe, expect, test } from "vitest";
 import type { Model, State, StateView } from "../../src/index.ts";
-import { ModelSystem } from "../../src/search/walks/model-system.ts";
 import { onlyReads } from "../../src/spec/model/stuttering.ts";
 import { takeObservations } from "../../src/spec/notes.ts";
 import type { Id } from "../../src/spec/values/ids.ts";
+import { ModelSystem } from "../../src/walks/model-system.ts";
 import { exploreOnCluster } from "../support/cluster.ts";
 import { type Explored, explore, modelOf, reusedMemory } from "../support/engine.ts";
 import { notesMade } from "../support/notes.ts";

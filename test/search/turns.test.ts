@@ -3,14 +3,14 @@ import type { List } from "immutable";
 import { expect, test } from "vitest";
 import raft from "../../specs/plain/raft.ts";
 import zab from "../../specs/plain/zab.ts";
-import { engineMemory } from "../../src/search/walks/model-subject.ts";
-import { ModelSystem } from "../../src/search/walks/model-system.ts";
-import { Random } from "../../src/search/walks/random.ts";
-import { drawSchedule } from "../../src/search/walks/schedule.ts";
-import { TurnSchedule } from "../../src/search/walks/turns/turn-schedule.ts";
-import { hasRivals } from "../../src/search/walks/turns/turn-walks.ts";
-import { type Schedule, walk } from "../../src/search/walks/walk.ts";
 import type { Model } from "../../src/spec/model/model.ts";
+import { engineMemory } from "../../src/walks/model-subject.ts";
+import { ModelSystem } from "../../src/walks/model-system.ts";
+import { Random } from "../../src/walks/random.ts";
+import { drawSchedule } from "../../src/walks/schedule.ts";
+import { TurnSchedule } from "../../src/walks/turns/turn-schedule.ts";
+import { hasRivals } from "../../src/walks/turns/turn-walks.ts";
+import { type Schedule, walk } from "../../src/walks/walk.ts";
 import { DEFAULTS } from "../support/engine.ts";
 
 function systemOf(model: Model): ModelSystem {

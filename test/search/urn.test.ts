@@ -1,6 +1,6 @@
 /** Weighted draws without replacement. */
 import { expect, test } from "vitest";
-import { Random, Urn } from "../../src/search/walks/random.ts";
+import { Random, Urn } from "../../src/walks/random.ts";
 
 test.each([1, 32, 33, 64, 500])("an urn of %i weights draws what repeated scans draw", (length) => {
   const source = new Random(length, 0);

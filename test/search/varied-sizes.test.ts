@@ -1,10 +1,10 @@
 /** The values that `--vary` gives to the sizes of a spec without a parameter `nodes`. */
 import { expect, test } from "vitest";
 import { defineSpec, flag, integer } from "../../src/index.ts";
-import type { VariedChoice } from "../../src/search/walks/batch.ts";
-import { Sizes } from "../../src/search/walks/sizes.ts";
-import { Variants } from "../../src/search/walks/variants.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
+import type { VariedChoice } from "../../src/walks/batch.ts";
+import { Sizes } from "../../src/walks/sizes.ts";
+import { Variants } from "../../src/walks/variants.ts";
 
 const count = (value: number) => integer({ default: value, min: 1, meaning: "a count" });
 

@@ -1,6 +1,7 @@
 /** The search in worker threads, as users run it: the same results with any number of workers. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { SearchOptions, SearchResult } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
+import type { SearchResult } from "../../src/search/result.ts";
 import cases from "../fixtures/engine-cases.ts";
 import { type BundledSpec, bundled, bundledText, explore } from "../support/engine.ts";
 import { smallOrLarge } from "../support/full.ts";

@@ -3,7 +3,7 @@
 import { followPlan } from "../../src/plan/follow-plan.ts";
 import { objectionIn } from "../../src/plan/objection-error.ts";
 import { planOf } from "../../src/search/attempt/options.ts";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import type { Found } from "../../src/spark/blocks/exchange.ts";
 import { type Cluster, searchOn } from "../../src/spark/cluster-search.ts";
 import { coordinatorOf } from "../../src/spark/coordinator.ts";

@@ -11,7 +11,7 @@ import {
   storedWords,
 } from "../../src/search/checkpoint/checkpoint.ts";
 import type { CheckpointOptions } from "../../src/search/checkpoint/options.ts";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { DEFAULTS, type Explored, explore, memoryFor, reusedMemory } from "./engine.ts";
 import { MemoryStorage } from "./storage.ts";

@@ -5,7 +5,7 @@ import { splitModel } from "../../src/engine/split/split-model.ts";
 import { splitsOf } from "../../src/plan/plan.ts";
 import { followPlanHere } from "../../src/search/attempt/in-thread.ts";
 import { planOf } from "../../src/search/attempt/options.ts";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import { Record } from "../../src/spec/immutable.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { State, StateView } from "../../src/spec/state/state.ts";

@@ -1,6 +1,6 @@
 /** A TLA+ search reuses values and skips reads. Each case has a result that a stale value or a missed read would change. */
 import { describe, expect, test } from "vitest";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import { AsymmetryError } from "../../src/spec/errors.ts";
 import { explore } from "../support/engine.ts";
 import type { TlaCase } from "./models.ts";

@@ -2,7 +2,7 @@
 import { expect, test, vi } from "vitest";
 import { exitCodeOf } from "../../src/check/exit-code.ts";
 import { judgementOf } from "../../src/report/conclusion.ts";
-import type { SearchOptions } from "../../src/search/result.ts";
+import type { SearchOptions } from "../../src/search/options.ts";
 import { resultOf } from "../../src/search/summary.ts";
 import type { Violation } from "../../src/step/trace.ts";
 import { specOfTla } from "../../src/tla/spec.ts";

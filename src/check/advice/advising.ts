@@ -2,7 +2,8 @@
 
 import { switchedOffInWords } from "../../report/assumptions.ts";
 import type { Need, RunInfo } from "../../report/run-info.ts";
-import type { Progress, SearchHooks } from "../../search/result.ts";
+import type { SearchHooks } from "../../search/options.ts";
+import type { Progress } from "../../search/result.ts";
 import type { Locator } from "../load/source-map.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { shortcutAdvice } from "./speed.ts";

@@ -3,7 +3,8 @@
  * the check for any number of rounds if the spec allows it, and otherwise `--reduce` with the same bounds.
  */
 import type { Advice, RunInfo } from "../../report/run-info.ts";
-import type { SearchHooks, SearchResult } from "../../search/result.ts";
+import type { SearchHooks } from "../../search/options.ts";
+import type { SearchResult } from "../../search/result.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import { orElse } from "../errors.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";

@@ -4,9 +4,9 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { mute } from "../../guard/patches/spec-console.ts";
-import type { ParameterValues } from "../../search/walks/batch.ts";
-import { canStart, limitsOf, type Variant, Variants } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
+import type { ParameterValues } from "../../walks/batch.ts";
+import { canStart, limitsOf, type Variant, Variants } from "../../walks/variants.ts";
 import { orElse } from "../errors.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { type LoadedFile, openSpec } from "../load/load-spec.ts";

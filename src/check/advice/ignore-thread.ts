@@ -2,7 +2,7 @@
 
 import { STOP } from "../../engine/stop.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
-import { type Chosen, searchHere } from "../../search/here/search-here.ts";
+import { type Chosen, searchHere } from "../../search/search-here.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { orElse } from "../errors.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";

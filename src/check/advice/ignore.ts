@@ -3,7 +3,7 @@
  * trial on the first levels decides. It cannot foresee a drop that only a later level shows to be wrong.
  */
 import type { RunInfo } from "../../report/run-info.ts";
-import { LEVELS } from "../../search/kind/search-kind.ts";
+import { LEVELS } from "../../search/methods/search-kind.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import { adviceFrom, SpecThread } from "../load/spec-thread.ts";

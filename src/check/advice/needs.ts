@@ -1,12 +1,12 @@
 /** Finds the parameters that keep a shortcut off, or a goal out of reach. */
 import type { Need } from "../../report/run-info.ts";
-import type { ParameterValues } from "../../search/walks/batch.ts";
-import { Variants } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { STANDARD_FAULT_NAMES } from "../../spec/faults/index.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { SHORTCUTS_OFF } from "../../spec/shortcuts/switch.ts";
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
+import type { ParameterValues } from "../../walks/batch.ts";
+import { Variants } from "../../walks/variants.ts";
 import { selectsVersion } from "../compare/repair.ts";
 import { packageVersion } from "../version.ts";
 import { type Setting, Settings } from "./settings.ts";

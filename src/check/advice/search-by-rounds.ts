@@ -1,11 +1,11 @@
 /** Finds out by walks whether a bounded model suits a search by rounds. It runs in a thread that has loaded the spec. */
 
 import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
-import { whyNotReduced } from "../../search/reduce/reduce-off.ts";
-import { inferRounds } from "../../search/reduce/rounds/infer/inferred-rounds.ts";
-import { obstaclesOf } from "../../search/reduce/rounds/infer/refusal.ts";
-import { type Obstacle, preventsRounds } from "../../search/reduce/rounds/infer/remedies.ts";
-import { hasUnfitStructure } from "../../search/reduce/rounds/infer/structure.ts";
+import { whyNotReduced } from "../../reduce/reduce-off.ts";
+import { inferRounds } from "../../reduce/rounds/infer/inferred-rounds.ts";
+import { obstaclesOf } from "../../reduce/rounds/infer/refusal.ts";
+import { type Obstacle, preventsRounds } from "../../reduce/rounds/infer/remedies.ts";
+import { hasUnfitStructure } from "../../reduce/rounds/infer/structure.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { PropertySelection } from "../../spec/selection.ts";

@@ -1,9 +1,10 @@
 /** Finds parameter values with which a spec declares a model of some kind. It declares models, but searches none. */
-import type { ParameterValues } from "../../search/walks/batch.ts";
-import { canStart } from "../../search/walks/variants.ts";
+
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import type { ParameterValues } from "../../walks/batch.ts";
+import { canStart } from "../../walks/variants.ts";
 import { orElse } from "../errors.ts";
 
 export type Setting = readonly [name: string, value: ParameterValue];

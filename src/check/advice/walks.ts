@@ -1,6 +1,7 @@
 /** Advises a simulation while a search runs that shows no sign of ending, and that has no better advice. */
 import type { RunInfo } from "../../report/run-info.ts";
-import type { Progress, SearchHooks } from "../../search/result.ts";
+import type { SearchHooks } from "../../search/options.ts";
+import type { Progress } from "../../search/result.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { simulateCommand } from "../options/simulate-command.ts";
 

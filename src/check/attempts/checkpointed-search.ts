@@ -1,6 +1,7 @@
 /** Prepares a search that writes checkpoints. */
 import { removeCheckpoint } from "../../search/checkpoint/checkpoint-file.ts";
-import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
+import type { SearchHooks, SearchOptions } from "../../search/options.ts";
+import type { SearchResult } from "../../search/result.ts";
 import {
   type CheckpointAbout,
   checkpointIn,

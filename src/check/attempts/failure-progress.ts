@@ -2,7 +2,9 @@
  * Adds to a run's progress the failure that it has found, and a command that repeats it. So the user has both even if
  * the run never reports: after a second interrupt, or if its process is killed.
  */
-import type { FoundFailure, Progress, SearchHooks } from "../../search/result.ts";
+
+import type { SearchHooks } from "../../search/options.ts";
+import type { FoundFailure, Progress } from "../../search/result.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { Failing, SimulationHooks } from "../simulate/state.ts";

@@ -7,8 +7,8 @@
 import { splitsOf } from "../../plan/plan.ts";
 import { planOf } from "../../search/attempt/options.ts";
 import type { SearchOutcome } from "../../search/attempt/outcome.ts";
-import { traitsOf } from "../../search/kind/search-kind.ts";
-import type { SearchHooks, SearchOptions, UnloadedSpec } from "../../search/result.ts";
+import { traitsOf } from "../../search/methods/search-kind.ts";
+import type { SearchHooks, SearchOptions, UnloadedSpec } from "../../search/options.ts";
 import { search } from "../../search/search.ts";
 
 /**

@@ -11,7 +11,7 @@ import { shellCommand } from "../system/shell.ts";
 /** The number of rounds in the command that replaces a refused check. Most bugs of Raft need no more. */
 const BOUNDED_ROUNDS = 3;
 
-/** Explains the numbers of search/reduce/rounds/renumbering/numbers.ts. */
+/** Explains the numbers of reduce/rounds/renumbering/numbers.ts. */
 const LEGEND = " (1000 stands for the latest round, and 999 for an earlier one)";
 
 /** Returns the result of the last attempt. If that has refused the rounds, its failure gets the command for a bounded model. */

@@ -1,7 +1,7 @@
 /** A checkpoint stores the plan of its search (`withPlan` writes it). An attempt with another plan cannot use its states. */
 import type { Plan } from "../../plan/plan.ts";
 import type { Manifest } from "../../search/checkpoint/checkpoint-file.ts";
-import type { SearchHooks, SearchOptions } from "../../search/result.ts";
+import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 
 const OTHER_FORMAT =
   "cannot be used, because the search has switched to another storage format for the spec's Sets and Maps";

@@ -2,7 +2,7 @@
 
 import type { TlaFiles } from "../../report/run-info.ts";
 import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
-import type { SearchOptions } from "../../search/result.ts";
+import type { SearchOptions } from "../../search/options.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import { faultOfMessageFields } from "../../spec/front-end/guesses.ts";

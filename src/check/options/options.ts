@@ -9,7 +9,7 @@ import type { SwitchedOffShortcut } from "../../plan/objection.ts";
 import type { NotePolicy, TlaFiles } from "../../report/run-info.ts";
 import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
-import type { SearchOptions } from "../../search/result.ts";
+import type { SearchOptions } from "../../search/options.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { PROPERTY_CLASSES, type PropertyFilter, type PropertySelection } from "../../spec/selection.ts";

@@ -1,9 +1,9 @@
 /** Tests with a walk that each parameter which is "any" without `allowsAny` is one that limits the rounds. */
-import { fieldOf } from "../../search/reduce/rounds/fields.ts";
-import { guessClock } from "../../search/reduce/rounds/infer/clock-guess.ts";
-import { usesOfCells } from "../../search/reduce/rounds/infer/obstacles.ts";
-import { unnoticed } from "../../search/reduce/rounds/infer/sample-walk.ts";
-import { hasUnfitStructure } from "../../search/reduce/rounds/infer/structure.ts";
+import { fieldOf } from "../../reduce/rounds/fields.ts";
+import { guessClock } from "../../reduce/rounds/infer/clock-guess.ts";
+import { usesOfCells } from "../../reduce/rounds/infer/obstacles.ts";
+import { unnoticed } from "../../reduce/rounds/infer/sample-walk.ts";
+import { hasUnfitStructure } from "../../reduce/rounds/infer/structure.ts";
 import { needsNumber } from "../../spec/faults/amounts.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";

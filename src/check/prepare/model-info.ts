@@ -3,9 +3,9 @@
  * map, and loading it would delay the worker that starts the search.
  */
 
+import { suitsReduce } from "../../reduce/reduce-off.ts";
 import { capital } from "../../report/layout.ts";
 import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
-import { suitsReduce } from "../../search/reduce/reduce-off.ts";
 import { assumedOfQuorums } from "../../spec/byzantine.ts";
 import { ANY, asAmount } from "../../spec/faults/amounts.ts";
 import { lacksIgnore } from "../../spec/model/declare-actions.ts";

@@ -1,10 +1,10 @@
 /** Runs in the first worker of a check: loads the spec, and validates the options against it. */
 
 import { watchEnvironment } from "../../guard/patches/environment-reads.ts";
-import type { Variant } from "../../search/walks/variants.ts";
-import type { Prepared } from "../../search/worker-thread.ts";
+import type { Prepared } from "../../search/worker-messages.ts";
 import { undeclaredAny } from "../../spec/unlimited/parameters.ts";
 import { asInRelease } from "../../spec/variants/former-models.ts";
+import type { Variant } from "../../walks/variants.ts";
 import { errorData } from "../error-data.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { allowWrites } from "../load/data-files.ts";

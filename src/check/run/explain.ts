@@ -2,7 +2,8 @@
 import { unknownRun } from "../../report/formats/failed-run.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { SearchHooks, SearchResult } from "../../search/result.ts";
+import type { SearchHooks } from "../../search/options.ts";
+import type { SearchResult } from "../../search/result.ts";
 import { isNameList, type PropertySelection } from "../../spec/selection.ts";
 import type { FailureProgress } from "../attempts/failure-progress.ts";
 import type { LastSearch } from "../attempts/search-for-verdict.ts";

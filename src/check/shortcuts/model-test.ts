@@ -7,11 +7,11 @@ import {
   type UntestedShortcut,
 } from "../../report/shortcuts/shortcuts.ts";
 import { AddressSpaceError } from "../../search/reserve.ts";
-import type { ParameterValues } from "../../search/walks/batch.ts";
-import { canStart, type Variant } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { withShortcutsOff } from "../../spec/shortcuts/switch.ts";
+import type { ParameterValues } from "../../walks/batch.ts";
+import { canStart, type Variant } from "../../walks/variants.ts";
 import { describeThrown, oneLine, orElse } from "../errors.ts";
 import {
   type Claim,

@@ -1,11 +1,12 @@
 /** Chooses the parameters with which the shortcuts of a large check are tested. No value exceeds that of the check. */
-import type { ParameterValues } from "../../search/walks/batch.ts";
-import { Sizes } from "../../search/walks/sizes.ts";
-import { canStart, type Variant } from "../../search/walks/variants.ts";
+
 import type { Spec } from "../../spec/define-spec.ts";
 import { asLimit } from "../../spec/faults/amounts.ts";
 import type { IntegerParameter } from "../../spec/parameters.ts";
 import { firstByKey } from "../../util/maps.ts";
+import type { ParameterValues } from "../../walks/batch.ts";
+import { Sizes } from "../../walks/sizes.ts";
+import { canStart, type Variant } from "../../walks/variants.ts";
 import { orElse } from "../errors.ts";
 
 /** With two nodes, half of the known mistakes that Raft's shortcuts hide have no effect. */

@@ -2,9 +2,9 @@
 
 import type { SwitchedOffShortcut } from "../../plan/objection.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { ParameterValues } from "../../search/walks/batch.ts";
 import type { HiddenRead } from "../../spec/shortcuts/hidden-fields.ts";
 import { SHORTCUTS_OFF, withShortcutsOff } from "../../spec/shortcuts/switch.ts";
+import type { ParameterValues } from "../../walks/batch.ts";
 import { wordsFor } from "../options/check-words.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";

@@ -2,10 +2,11 @@
  * Searches small models without shortcuts, for a result that contradicts a check. This is a test, not a proof: a mistake
  * may need a larger model, or a rare trace. It runs in the thread that has loaded the spec.
  */
-import { type Variant, Variants } from "../../search/walks/variants.ts";
+
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { firstByKey } from "../../util/maps.ts";
+import { type Variant, Variants } from "../../walks/variants.ts";
 import { ModelTest, SMALL_STATES, type TestRequest, type TestResult } from "./model-test.ts";
 import type { SharedSearches } from "./searches/shared-searches.ts";
 import { smallModels } from "./small-models.ts";

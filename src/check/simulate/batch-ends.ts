@@ -1,5 +1,5 @@
 /** Collects the walks that have ended a batch. Several workers may each have one, and the lowest number counts. */
-import type { Candidate, WalkReport } from "../../search/walks/batch.ts";
+import type { Candidate, WalkReport } from "../../walks/batch.ts";
 
 export class BatchEnds {
   /** The number of the first walk that has ended the batch; null if none has. */

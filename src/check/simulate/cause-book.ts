@@ -1,17 +1,18 @@
 /** The findings of `--simulate --continue` on a library: its confirmed failures, grouped by their causes. */
 import { isError } from "../../report/text/verdict-text.ts";
-import type { Finding, SearchResult } from "../../search/result.ts";
-import { type Alarm, causeOf, covers, type NamedStep, simplestOf } from "../../search/walks/causes/names.ts";
+import type { Finding } from "../../search/methods/simulation-result.ts";
+import type { SearchResult } from "../../search/result.ts";
+import type { AttemptedStep, Violation } from "../../step/trace.ts";
+import { groups } from "../../util/maps.ts";
+import { type Alarm, causeOf, covers, type NamedStep, simplestOf } from "../../walks/causes/names.ts";
 import {
   type CausedFailure,
   coversRoughly,
   isListed,
   type KnownCauses,
   needsTrace,
-} from "../../search/walks/causes/traced.ts";
-import { failureName } from "../../search/walks/failure-names.ts";
-import type { AttemptedStep, Violation } from "../../step/trace.ts";
-import { groups } from "../../util/maps.ts";
+} from "../../walks/causes/traced.ts";
+import { failureName } from "../../walks/failure-names.ts";
 import type { Key } from "../options/repeat-keys.ts";
 
 /** A confirmed failure, and the key of the search that repeats it. */

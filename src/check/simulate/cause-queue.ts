@@ -1,6 +1,6 @@
 /** Confirms the failures of a continuing batch one after another, while its workers go on walking. */
 import { isDeepStrictEqual } from "node:util";
-import type { Candidate } from "../../search/walks/batch.ts";
+import type { Candidate } from "../../walks/batch.ts";
 import { confirm } from "./confirm.ts";
 import type { Outcome } from "./ending.ts";
 import { type Suspect, suspectOf } from "./findings.ts";

@@ -1,6 +1,6 @@
 /** Confirms the failure of a walk, and decides how the simulation continues. guided.ts has the searches. */
-import type { SearchHooks } from "../../search/result.ts";
-import { needsTrace } from "../../search/walks/causes/traced.ts";
+import type { SearchHooks } from "../../search/options.ts";
+import { needsTrace } from "../../walks/causes/traced.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 import { endedBy, endedByError, type Outcome } from "./ending.ts";
 import { type Suspect, withParameters } from "./findings.ts";

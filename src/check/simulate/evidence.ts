@@ -6,7 +6,8 @@
 
 import { judgementOf } from "../../report/conclusion.ts";
 import { listed } from "../../report/layout.ts";
-import type { PropertyResult, SearchOptions, SearchResult } from "../../search/result.ts";
+import type { SearchOptions } from "../../search/options.ts";
+import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import { isTargeted, selectedAmong } from "../../spec/selection.ts";
 import { isExhaustive } from "./outcome.ts";
 

@@ -1,5 +1,5 @@
-/** Turns a failure that `--vary` itself has caused into a warning; see search/walks/dependencies. */
-import { failureName } from "../../search/walks/failure-names.ts";
+/** Turns a failure that `--vary` itself has caused into a warning; see walks/dependencies. */
+import { failureName } from "../../walks/failure-names.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { Ending } from "./ending.ts";

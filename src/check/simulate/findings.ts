@@ -1,9 +1,9 @@
 /** The failures that a simulation has found, and the keys that repeat them. */
 
-import { type Candidate, type Holding, holdingWith, type ParameterValues } from "../../search/walks/batch.ts";
-import type { CausedFailure } from "../../search/walks/causes/traced.ts";
-import { failureName } from "../../search/walks/failure-names.ts";
 import type { Violation } from "../../step/trace.ts";
+import { type Candidate, type Holding, holdingWith, type ParameterValues } from "../../walks/batch.ts";
+import type { CausedFailure } from "../../walks/causes/traced.ts";
+import { failureName } from "../../walks/failure-names.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";

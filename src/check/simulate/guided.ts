@@ -1,10 +1,11 @@
 /** The searches that follow the path of a walk. Each audits the spec, finds the failure again, and records its trace. */
 import { isError } from "../../report/text/verdict-text.ts";
-import type { SearchHooks, SearchResult } from "../../search/result.ts";
-import type { CausedFailure } from "../../search/walks/causes/traced.ts";
-import { failureName, NO_CRASH } from "../../search/walks/failure-names.ts";
+import type { SearchHooks } from "../../search/options.ts";
+import type { SearchResult } from "../../search/result.ts";
 import { selectedAmong } from "../../spec/selection.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
+import type { CausedFailure } from "../../walks/causes/traced.ts";
+import { failureName, NO_CRASH } from "../../walks/failure-names.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 import { endedBy, type Outcome } from "./ending.ts";
 import { record, type SearchChanges, searchWith } from "./one-search.ts";

@@ -1,5 +1,5 @@
 /** The breadth-first searches of a simulation: the first search, and those that expand a sample of each level. */
-import type { SampleKind } from "../../search/kind/search-kind.ts";
+import type { SampleKind } from "../../search/methods/search-kind.ts";
 import type { SampleKey } from "../options/repeat-keys.ts";
 import type { Outcome } from "./ending.ts";
 import { skipsNothing } from "./evidence.ts";

@@ -3,8 +3,10 @@
  * by one. Walks may miss a bug that needs a rare order of steps, even if the bug is that close. Further neighbours have
  * fewer faults, which could hide a deadlock.
  */
-import type { SearchedNeighbour, SearchResult } from "../../search/result.ts";
-import { dispensable } from "../../search/walks/dependencies/dependencies.ts";
+
+import type { SearchedNeighbour } from "../../search/methods/simulation-result.ts";
+import type { SearchResult } from "../../search/result.ts";
+import { dispensable } from "../../walks/dependencies/dependencies.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";
 import { type DepthKey, keysText } from "../options/repeat-keys.ts";

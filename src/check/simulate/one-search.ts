@@ -1,8 +1,9 @@
 /** Runs one search of a simulation, and records its findings. */
 
 import { changesOf } from "../../report/text/simulation-text.ts";
-import type { LevelsKind } from "../../search/kind/search-kind.ts";
-import { EXIT_BOUND, type SearchHooks, type SearchOptions, type SearchResult } from "../../search/result.ts";
+import type { LevelsKind } from "../../search/methods/search-kind.ts";
+import type { SearchHooks, SearchOptions } from "../../search/options.ts";
+import { EXIT_BOUND, type SearchResult } from "../../search/result.ts";
 import { TLA_DECLARATION } from "../../search/spec-calls.ts";
 import { isByName } from "../../spec/selection.ts";
 import type { CheckedOptions } from "../options/options.ts";

@@ -2,8 +2,8 @@
 
 import { amended, judgementOf } from "../../report/conclusion.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { failureName } from "../../search/walks/failure-names.ts";
 import { isOfProperty } from "../../step/trace.ts";
+import { failureName } from "../../walks/failure-names.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { CauseBook } from "./cause-book.ts";
 import type { Outcome } from "./ending.ts";

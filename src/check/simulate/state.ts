@@ -1,20 +1,12 @@
 /** The state that the stages of a simulation share. Only the main thread uses it. */
 import type { NeighbourToSearch, RunInfo } from "../../report/run-info.ts";
-import type {
-  FoundFailure,
-  SearchedNeighbour,
-  SearchHooks,
-  SearchOptions,
-  SearchResult,
-} from "../../search/result.ts";
-import { type Holding, holdingWith } from "../../search/walks/batch.ts";
-import {
-  type Dependencies,
-  type ExplainedFailure,
-  NO_DEPENDENCIES,
-} from "../../search/walks/dependencies/dependencies.ts";
-import { isStallName } from "../../search/walks/failure-names.ts";
+import type { ExplainedFailure, SearchedNeighbour } from "../../search/methods/simulation-result.ts";
+import type { SearchHooks, SearchOptions } from "../../search/options.ts";
+import type { FoundFailure, SearchResult } from "../../search/result.ts";
 import { isTargeted } from "../../spec/selection.ts";
+import { type Holding, holdingWith } from "../../walks/batch.ts";
+import { type Dependencies, NO_DEPENDENCIES } from "../../walks/dependencies/dependencies.ts";
+import { isStallName } from "../../walks/failure-names.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { Findings, type Suspect } from "./findings.ts";
 import { WalkTotals } from "./totals.ts";

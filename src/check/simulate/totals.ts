@@ -1,8 +1,10 @@
 /** Adds up the workers' reports of all batches of walks. */
-import type { SearchResult, UnfinishedRuns, WalkCoverage } from "../../search/result.ts";
-import { emptyReport, type WalkReport, type WalkScope } from "../../search/walks/batch.ts";
-import { stallName } from "../../search/walks/failure-names.ts";
-import { addAnswer, addAnswers, isTested, obstaclesOf } from "../../search/walks/progress/answers.ts";
+
+import type { UnfinishedRuns, WalkCoverage } from "../../search/methods/simulation-result.ts";
+import type { SearchResult } from "../../search/result.ts";
+import { emptyReport, type WalkReport, type WalkScope } from "../../walks/batch.ts";
+import { stallName } from "../../walks/failure-names.ts";
+import { addAnswer, addAnswers, isTested, obstaclesOf } from "../../walks/progress/answers.ts";
 
 export class WalkTotals {
   readonly sum = emptyReport();

@@ -1,10 +1,10 @@
 import type { NeighbourToSearch } from "../../report/run-info.ts";
-import { withoutFaults, withSingleFaults } from "../../search/walks/fewer-faults.ts";
-import { canStart, type Variant, Variants } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import { isTargeted, selectedAmong } from "../../spec/selection.ts";
+import { withoutFaults, withSingleFaults } from "../../walks/fewer-faults.ts";
+import { canStart, type Variant, Variants } from "../../walks/variants.ts";
 import { wrongOption } from "../errors.ts";
 import { labelOf } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";

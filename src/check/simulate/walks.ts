@@ -1,9 +1,9 @@
 /** The batches of random walks of a simulation. A batch ends at a limit or, unless it is a continuing batch, at its first failure. */
 import { randomUUID } from "node:crypto";
-import type { WalksKind } from "../../search/kind/search-kind.ts";
-import { BATCH_STATES_MAX, type WalkBatch, type WalkReport } from "../../search/walks/batch.ts";
-import type { Dependencies, VariedFailure } from "../../search/walks/dependencies/dependencies.ts";
-import { mayHaveTurns } from "../../search/walks/turns/turn-walks.ts";
+import type { WalksKind } from "../../search/methods/search-kind.ts";
+import { BATCH_STATES_MAX, type WalkBatch, type WalkReport } from "../../walks/batch.ts";
+import type { Dependencies, VariedFailure } from "../../walks/dependencies/dependencies.ts";
+import { mayHaveTurns } from "../../walks/turns/turn-walks.ts";
 import { type CheckedOptions, dropsFaults } from "../options/options.ts";
 import type { WalkKey } from "../options/repeat-keys.ts";
 import { BatchEnds } from "./batch-ends.ts";
@@ -148,7 +148,7 @@ export async function explanationOf(
   };
   const reports: WalkReport[] = [];
   await searchWith(state, { kind, workers: 1 }, state.confirmUntil, {
-    onWalks: (report) => reports.push(report),
+    onWalks: (report: WalkReport) => reports.push(report),
   });
   state.latest = latest;
   return reports.at(0)?.explanation ?? null;

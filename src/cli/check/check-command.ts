@@ -12,7 +12,8 @@ import { commandFeatures, rawOptions } from "../../command/raw-options.ts";
 import { reportTargets, type Target, writeReports } from "../../command/report-files.ts";
 import { jsonText, paint, print, width } from "../../command/terminal.ts";
 import { progressLine } from "../../report/progress/progress.ts";
-import type { Progress, SearchHooks } from "../../search/result.ts";
+import type { SearchHooks } from "../../search/options.ts";
+import type { Progress } from "../../search/result.ts";
 import { reportingFailure } from "./failed-reports.ts";
 
 /** Supplies text that goes to standard output ahead of the report. */

@@ -3,7 +3,7 @@
  * graph has the same states as a search without symmetry, and one edge for each generated successor. It also has the
  * states that violate a constraint, because a search checks its properties on them too.
  */
-import type { SearchOptions } from "../../search/result.ts";
+import type { SearchOptions } from "../../search/options.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { withNeededMessages } from "../../step/ignore-off.ts";
 import { type Expansion, type Parts, type PropertyInstance, Stepper } from "../../step/stepper.ts";

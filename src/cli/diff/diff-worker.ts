@@ -23,9 +23,8 @@ import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import type { Outline } from "../../gate/change/change.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import { firstPlan } from "../../plan/plan.ts";
+import { suitsReduce, whyNotReduced } from "../../reduce/reduce-off.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../search/attempt/in-thread.ts";
-import { suitsReduce, whyNotReduced } from "../../search/reduce/reduce-off.ts";
-import { canStart, type Variant } from "../../search/walks/variants.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import { TESTED_ROUNDS, unlimitedRoundsOf } from "../../spec/rounds.ts";
@@ -34,6 +33,7 @@ import { Stepper } from "../../step/stepper.ts";
 import type { TraceStep, Violation } from "../../step/trace.ts";
 import { traceStep } from "../../step/trace-step.ts";
 import { specScope } from "../../util/spec-scope.ts";
+import { canStart, type Variant } from "../../walks/variants.ts";
 import type { TrialSettings, Trials } from "./reductions/trials.ts";
 import { type Dimensions, dimensionsOf } from "./repair/dimensions.ts";
 

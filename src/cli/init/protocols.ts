@@ -98,7 +98,7 @@ const RAFT_ELECTIONS: GateCheck = {
   maxStates: 20_000,
 };
 
-/** Without faults, some walks let two servers lead in turns (search/walks/turns). */
+/** Without faults, some walks let two servers lead in turns (walks/turns). */
 const RAFT_DIVERGED: GateCheck = {
   name: "diverged-logs",
   comment: ["Three servers make progress after their logs have diverged over several terms."],

@@ -18,7 +18,7 @@ import { commandFeatures, formatOf } from "../../command/raw-options.ts";
 import { writeReport } from "../../command/report-files.ts";
 import { print } from "../../command/terminal.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
-import { LEVELS, type SearchKind } from "../../search/kind/search-kind.ts";
+import { LEVELS, type SearchKind } from "../../search/methods/search-kind.ts";
 import { NO_MESSAGE_FIELDS } from "../../spec/front-end/guesses.ts";
 import { SEED } from "../../spec/model/front-end.ts";
 import type { Dump, Walks } from "../../spec/model/ordered.ts";

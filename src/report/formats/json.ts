@@ -7,14 +7,8 @@
 
 import { FORMATS } from "../../formats.ts";
 import type { Suspicion } from "../../plan/objection.ts";
-import type {
-  BoundResult,
-  Finding,
-  PropertyResult,
-  SearchResult,
-  ToleratedStall,
-  Verdict,
-} from "../../search/result.ts";
+import type { Finding, ToleratedStall } from "../../search/methods/simulation-result.ts";
+import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
 import {
   type FairProcess,
   type Itf,

@@ -8,7 +8,8 @@
  * fail are reported as passed, and still include their traces.
  */
 
-import type { Finding, PropertyResult } from "../../search/result.ts";
+import type { Finding } from "../../search/methods/simulation-result.ts";
+import type { PropertyResult } from "../../search/result.ts";
 import { isOfAction, isOfProperty, type Place, type Violation } from "../../step/trace.ts";
 import { conclusionOf, judgementOf } from "../conclusion.ts";
 import { plural } from "../layout.ts";

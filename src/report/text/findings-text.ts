@@ -1,5 +1,7 @@
 /** The text of the findings of `--simulate --continue` on a library: a trace for each, and their table. */
-import type { Finding, SearchResult } from "../../search/result.ts";
+
+import type { Finding } from "../../search/methods/simulation-result.ts";
+import type { SearchResult } from "../../search/result.ts";
 import { columns, hang } from "../layout.ts";
 import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";

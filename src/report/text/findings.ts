@@ -1,5 +1,7 @@
 /** The findings of `--simulate --continue` on a library, for all report formats. */
-import type { Finding, SearchResult } from "../../search/result.ts";
+
+import type { Finding } from "../../search/methods/simulation-result.ts";
+import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { listed, plural } from "../layout.ts";
 

@@ -1,5 +1,11 @@
 /** Describes what `--simulate` covered. */
-import type { ProgressObstacle, SearchedNeighbour, SearchResult, WalkCoverage } from "../../search/result.ts";
+
+import type {
+  ProgressObstacle,
+  SearchedNeighbour,
+  WalkCoverage,
+} from "../../search/methods/simulation-result.ts";
+import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { isTemporal } from "../lasso.ts";
 import { duration, grouped, listed, plural } from "../layout.ts";

@@ -3,7 +3,8 @@
  * the command. The verbose form adds every parameter, every change in a trace, and a table of the properties.
  */
 
-import type { PropertyResult, SearchResult, ToleratedStall } from "../../search/result.ts";
+import type { ToleratedStall } from "../../search/methods/simulation-result.ts";
+import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import { judgementOf } from "../conclusion.ts";
 import { columns, hang, keepingWhole, plural } from "../layout.ts";
 import { logLine } from "../printable.ts";

@@ -1,6 +1,7 @@
 /** The verdict as a sentence, for all report formats. It never claims more than "holds" within named bounds. */
 
-import type { Finding, PropertyResult, SearchResult } from "../../search/result.ts";
+import type { Finding } from "../../search/methods/simulation-result.ts";
+import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
 import { assumedInWords, switchedOffInWords } from "../assumptions.ts";
 import { type ConclusionKind, conclusionOf, lacksTemporal, onlyAssumes } from "../conclusion.ts";

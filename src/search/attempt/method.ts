@@ -2,7 +2,7 @@
 import { type Method, type RoundsOfModel, reducedMethod } from "../../plan/plan.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { unlimitedRoundsOf } from "../../spec/rounds.ts";
-import type { SearchOptions } from "../result.ts";
+import type { SearchOptions } from "../options.ts";
 import { planOf } from "./options.ts";
 
 export function methodOn(model: Model, options: SearchOptions): Method {

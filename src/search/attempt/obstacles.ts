@@ -7,7 +7,8 @@ import { handlesMessages, isRead } from "../../engine/ignore/ignore-off.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
-import type { Obstacles, SearchOptions } from "../result.ts";
+import type { SearchOptions } from "../options.ts";
+import type { Obstacles } from "../result.ts";
 
 /** Returns undefined if the check cannot leave out one of these, or would then have no property. */
 export function obstaclesTo(

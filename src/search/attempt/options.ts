@@ -1,7 +1,7 @@
 /** Converts between a plan and the options of a search. The main thread imports this file, so it must not load the engine. */
 import { firstPlan, type Method, type Plan } from "../../plan/plan.ts";
-import { LEVELS, type SearchKind } from "../kind/search-kind.ts";
-import type { SearchOptions } from "../result.ts";
+import { LEVELS, type SearchKind } from "../methods/search-kind.ts";
+import type { SearchOptions } from "../options.ts";
 
 const METHODS: Readonly<Record<SearchKind["name"], Method>> = {
   levels: "levels",

@@ -17,7 +17,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { planOf } from "../attempt/options.ts";
 import { BFS } from "../bfs/control.ts";
 import { initialStates } from "../bfs/initial-states.ts";
-import type { SearchOptions } from "../result.ts";
+import type { SearchOptions } from "../options.ts";
 import type { Outcomes } from "../result-data.ts";
 import { AUDIT } from "./control.ts";
 

@@ -6,7 +6,7 @@ import { BFS } from "../bfs/control.ts";
 import { expectSameAsWhole } from "../bfs/slow-collections.ts";
 import type { WorkerContext, WorkerSetup } from "../context.ts";
 import { finish } from "../finish.ts";
-import { traitsOf } from "../kind/search-kind.ts";
+import { traitsOf } from "../methods/search-kind.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { firstTarget } from "../trace/phases.ts";
 import { AUDIT } from "./control.ts";

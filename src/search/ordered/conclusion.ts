@@ -2,7 +2,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import type { SearchOptions } from "../result.ts";
+import type { SearchOptions } from "../options.ts";
 import type { Outcomes } from "../result-data.ts";
 import { orderedOptions } from "./ordered-program.ts";
 

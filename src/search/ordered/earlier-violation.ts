@@ -2,7 +2,7 @@
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { TraceStep } from "../../step/trace.ts";
-import type { SearchOptions } from "../result.ts";
+import type { SearchOptions } from "../options.ts";
 import type { Explained } from "../trace/counterexample.ts";
 import { plainViolationOf, withReplay } from "./ordered-trace.ts";
 

@@ -3,7 +3,7 @@ import type { Engine } from "../../engine/engine.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
 import { configured, type WalkerResults, type Walks } from "../../spec/model/ordered.ts";
 import type { Violation } from "../../step/trace.ts";
-import type { SearchOptions } from "../result.ts";
+import type { SearchOptions } from "../options.ts";
 import { dumpFile } from "./dump-file.ts";
 import { type OrderedReport, orderedOptions, reportOf } from "./ordered-program.ts";
 import { plainViolationOf } from "./ordered-trace.ts";

@@ -3,7 +3,7 @@
  * and fills its own caches, which costs a few CPU seconds. The forecast only affects speed, so it may be rough.
  */
 
-import type { SearchOptions } from "../result.ts";
+import type { SearchOptions } from "../options.ts";
 
 /** A search gets one more worker for each of these amounts of remaining work. The second also suits a fast machine. */
 const WORKER_SECONDS = 10;

@@ -33,7 +33,7 @@ import { type Parts, readerOf, Stepper, type Successor } from "../../step/steppe
 import { falseConjunctIn } from "../../step/subformulas.ts";
 import type { TraceStep, Violation } from "../../step/trace.ts";
 import { traceStep, withRelevance } from "../../step/trace-step.ts";
-import { nameOfFinding } from "../walks/failure-names.ts";
+import { nameOfFinding } from "../finding-names.ts";
 import { withAllMessages } from "./all-messages.ts";
 import { expectSameOnFreshNodes } from "./fresh-nodes.ts";
 import { shortened } from "./shorten.ts";

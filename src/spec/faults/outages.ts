@@ -5,7 +5,7 @@
  * An action may ask about outages, so that condition needs a test. While outages are erased, none begins, and each
  * evaluation of an action is repeated with all other answers to its questions. A repetition may only have outcomes of the
  * first evaluation, or idle outcomes, which at most spend fault budgets. The answers need not fit a reachable state, so
- * the test can fail without need. search/reduce/rounds/outages.ts has the remaining conditions.
+ * the test can fail without need. reduce/rounds/outages.ts has the remaining conditions.
  */
 import { is } from "immutable";
 import type { ActionDefinition } from "../model/definitions.ts";

@@ -1,6 +1,6 @@
 /**
  * The steps of a TLA+ spec on plain values, for the walks of `--simulate`. src/tla/walks implements these types, and
- * src/search/walks/plain schedules the steps. Only the front end knows the form of a state or a message.
+ * src/walks/plain schedules the steps. Only the front end knows the form of a state or a message.
  */
 
 export interface PlainState {

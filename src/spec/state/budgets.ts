@@ -33,7 +33,7 @@ function expectReadable(budget: Budget): void {
 
 /**
  * While this is set, `s.left` does not read a budget. It takes the amount before the step from here, and enters the limit if
- * there is none (search/reduce/rounds/relaxed/any-amounts.ts).
+ * there is none (reduce/rounds/relaxed/any-amounts.ts).
  */
 export const supposedAmounts = new Scoped<Map<StateVariable, number> | null>(null);
 

@@ -1,7 +1,7 @@
 /** Values that grow with the rounds, in a search for any number of rounds. */
 import { List } from "immutable";
 import { describe, expect, test } from "vitest";
-import { Growth, REFUSAL_BOXES } from "../../../src/search/reduce/advice/growth.ts";
+import { Growth, REFUSAL_BOXES } from "../../../src/reduce/advice/growth.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import {
   acting,

@@ -1,7 +1,7 @@
 /** The facts behind advice: the properties that prevent a reduction, and whether a protocol is all-to-all. */
 import { describe, expect, test } from "vitest";
-import { Slowness } from "../../../src/search/reduce/advice/slowness.ts";
-import { REDUCE } from "../../../src/search/reduce/control.ts";
+import { Slowness } from "../../../src/reduce/advice/slowness.ts";
+import { REDUCE } from "../../../src/search/methods/reduce-control.ts";
 import { modelOf } from "../../support/engine.ts";
 import { ordinary } from "./agreement.ts";
 import { searched } from "./reduced.ts";

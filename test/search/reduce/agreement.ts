@@ -1,6 +1,6 @@
 /** Runs both searches on a tiny spec, in this thread. */
 import { expect } from "vitest";
-import type { SearchOptions } from "../../../src/search/result.ts";
+import type { SearchOptions } from "../../../src/search/options.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { type Explored, explore } from "../../support/engine.ts";
 import { findingsOf } from "./findings.ts";

@@ -2,7 +2,7 @@
 import { expect } from "vitest";
 import { EMPTY_LINK } from "../../../src/engine/parts/part-values.ts";
 import { STOP } from "../../../src/engine/stop.ts";
-import type { SearchOptions } from "../../../src/search/result.ts";
+import type { SearchOptions } from "../../../src/search/options.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { Stepper } from "../../../src/step/stepper.ts";

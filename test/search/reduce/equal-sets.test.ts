@@ -1,8 +1,8 @@
 /** Properties that read many nodes: the symmetry within a set of states, and the explanation if that does not help. */
 import { Record } from "immutable";
 import { expect, test } from "vitest";
-import { EqualSets } from "../../../src/search/reduce/checks/equal-sets.ts";
-import type { Box } from "../../../src/search/reduce/local-sets.ts";
+import { EqualSets } from "../../../src/reduce/checks/equal-sets.ts";
+import type { Box } from "../../../src/reduce/local-sets.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { ModelValue } from "../../../src/spec/values/ids.ts";
 import { modelOf } from "../../support/engine.ts";

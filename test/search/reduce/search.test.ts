@@ -6,7 +6,7 @@ import { refiningSpec } from "../../../src/diff/refinement/refining-spec.ts";
 import { STOP } from "../../../src/engine/stop.ts";
 import { CONTROL } from "../../../src/engine/store/memory.ts";
 import { assert, defineSpec } from "../../../src/index.ts";
-import { whyNotReduced } from "../../../src/search/reduce/reduce-off.ts";
+import { whyNotReduced } from "../../../src/reduce/reduce-off.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { NetworkKind } from "../../../src/spec/networks/index.ts";
 import type { StateView } from "../../../src/spec/state/state.ts";

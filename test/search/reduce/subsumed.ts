@@ -1,8 +1,8 @@
 /** A reduced search omits a state if it has the same state with larger budgets. This file tests that it omits no other. */
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
-import type { BoxSearch } from "../../../src/search/reduce/box-search.ts";
-import { Budgets } from "../../../src/search/reduce/dominance/budgets.ts";
+import type { BoxSearch } from "../../../src/reduce/box-search.ts";
+import { Budgets } from "../../../src/reduce/dominance/budgets.ts";
 import { cached } from "../../../src/util/maps.ts";
 import type { Explored } from "../../support/engine.ts";
 import { findingsOf } from "./findings.ts";

@@ -1,11 +1,11 @@
 /** The fair runs of the progress test, without the search that would refute a false stall afterwards. */
 import { expect, test } from "vitest";
 import { defineSpec, type Model } from "../../../src/index.ts";
-import { ModelSystem } from "../../../src/search/walks/model-system.ts";
-import { isTested } from "../../../src/search/walks/progress/answers.ts";
-import { ProgressTest, RUN_STEPS } from "../../../src/search/walks/progress/progress-test.ts";
-import { PATIENT } from "../../../src/search/walks/progress/stalls.ts";
-import { Random } from "../../../src/search/walks/random.ts";
+import { ModelSystem } from "../../../src/walks/model-system.ts";
+import { isTested } from "../../../src/walks/progress/answers.ts";
+import { ProgressTest, RUN_STEPS } from "../../../src/walks/progress/progress-test.ts";
+import { PATIENT } from "../../../src/walks/progress/stalls.ts";
+import { Random } from "../../../src/walks/random.ts";
 import { reusedMemory } from "../../support/engine.ts";
 
 const START = { start: 0, steps: [], failure: null };

@@ -1,6 +1,6 @@
 /** A search that stops at a limit reports exactly the violations that lie within its expanded levels. */
 import { expect, test } from "vitest";
-import type { SearchOptions } from "../../../src/search/result.ts";
+import type { SearchOptions } from "../../../src/search/options.ts";
 import randomFair from "../../fixtures/random-fair.ts";
 import { explore } from "../../support/engine.ts";
 import { FairOracle } from "../../support/fair-oracle.ts";

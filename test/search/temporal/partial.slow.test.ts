@@ -1,7 +1,7 @@
 /** Temporal properties in a search that is not complete: at each limit, and while the search grows. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { originOf } from "../../../src/report/text/trace-text.ts";
-import type { SearchOptions } from "../../../src/search/result.ts";
+import type { SearchOptions } from "../../../src/search/options.ts";
 import waitingClient from "../../fixtures/waiting-client.ts";
 import { type BundledSpec, bundled, explore } from "../../support/engine.ts";
 import { resumed } from "../../support/resumption.ts";

@@ -1,17 +1,17 @@
 /** The progress test of random walks, compared with the oracle for fairness on random specs. */
 // @module-tag costly
 import { expect, test } from "vitest";
-import { guideOf, statesOf } from "../../../src/search/walks/guide.ts";
-import { keepMessages, ModelSystem } from "../../../src/search/walks/model-system.ts";
-import { isTestable } from "../../../src/search/walks/progress/goals.ts";
-import { ProgressTest, pathOf, RUN_STEPS } from "../../../src/search/walks/progress/progress-test.ts";
-import { Reproduction } from "../../../src/search/walks/progress/reproduction.ts";
-import { testedPath } from "../../../src/search/walks/progress/violation.ts";
-import { Random } from "../../../src/search/walks/random.ts";
-import { MixedSchedule } from "../../../src/search/walks/schedule.ts";
-import { walk } from "../../../src/search/walks/walk.ts";
 import { SpecError } from "../../../src/spec/errors.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
+import { guideOf, statesOf } from "../../../src/walks/guide.ts";
+import { keepMessages, ModelSystem } from "../../../src/walks/model-system.ts";
+import { isTestable } from "../../../src/walks/progress/goals.ts";
+import { ProgressTest, pathOf, RUN_STEPS } from "../../../src/walks/progress/progress-test.ts";
+import { Reproduction } from "../../../src/walks/progress/reproduction.ts";
+import { testedPath } from "../../../src/walks/progress/violation.ts";
+import { Random } from "../../../src/walks/random.ts";
+import { MixedSchedule } from "../../../src/walks/schedule.ts";
+import { walk } from "../../../src/walks/walk.ts";
 import randomFair from "../../fixtures/random-fair.ts";
 import { reusedMemory } from "../../support/engine.ts";
 import { FairOracle } from "../../support/fair-oracle.ts";

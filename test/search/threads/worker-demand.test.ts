@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { SearchOptions } from "../../../src/search/result.ts";
+import type { SearchOptions } from "../../../src/search/options.ts";
 import { workersWanted } from "../../../src/search/threads/worker-demand.ts";
 import { DEFAULTS } from "../../support/engine.ts";
 

@@ -1,6 +1,6 @@
 /** Decides whether a shortcut lets a mutant pass. The spec's own parameters switch the shortcuts off, not dscheck's test. */
 import { STOP } from "../../../src/engine/stop.ts";
-import type { SearchOptions } from "../../../src/search/result.ts";
+import type { SearchOptions } from "../../../src/search/options.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import { switchNameOf } from "../../../src/spec/shortcuts/switch.ts";
 import { searched as searchSets } from "../../search/reduce/reduced.ts";

@@ -2,8 +2,8 @@
 
 import { Trials } from "../../../src/cli/diff/reductions/trials.ts";
 import type { Trial } from "../../../src/diff/reductions/reductions-report.ts";
-import { searchHere } from "../../../src/search/here/search-here.ts";
-import { LEVELS } from "../../../src/search/kind/search-kind.ts";
+import { LEVELS } from "../../../src/search/methods/search-kind.ts";
+import { searchHere } from "../../../src/search/search-here.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import type { ParameterValue } from "../../../src/spec/parameters.ts";
 

@@ -3,7 +3,7 @@ import { defineRaft } from "../../../specs/raft/define.ts";
 import type { Feature } from "../../../specs/raft/feature.ts";
 import { testShortcuts } from "../../../src/check/shortcuts/test-shortcuts.ts";
 import { STOP } from "../../../src/engine/stop.ts";
-import type { SearchOptions } from "../../../src/search/result.ts";
+import type { SearchOptions } from "../../../src/search/options.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import { SpecError } from "../../../src/spec/errors.ts";
 import { explore, memoryFor } from "../engine.ts";

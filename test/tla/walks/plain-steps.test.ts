@@ -1,14 +1,14 @@
 /** The walks of --simulate on plain TLA+ values: their steps, checks and schedule. */
 import { describe, expect, test } from "vitest";
-import type { PlainOffer } from "../../../src/search/walks/plain/deliveries.ts";
-import { PlainSchedule } from "../../../src/search/walks/plain/plain-schedule.ts";
-import { PlainSystem } from "../../../src/search/walks/plain/plain-system.ts";
-import { Random } from "../../../src/search/walks/random.ts";
-import { drawSchedule } from "../../../src/search/walks/schedule.ts";
-import { walk } from "../../../src/search/walks/walk.ts";
 import type { PlainState } from "../../../src/spec/front-end/plain-steps.ts";
 import { textOf } from "../../../src/tla/values/text.ts";
 import type { Value } from "../../../src/tla/values/value.ts";
+import type { PlainOffer } from "../../../src/walks/plain/deliveries.ts";
+import { PlainSchedule } from "../../../src/walks/plain/plain-schedule.ts";
+import { PlainSystem } from "../../../src/walks/plain/plain-system.ts";
+import { Random } from "../../../src/walks/random.ts";
+import { drawSchedule } from "../../../src/walks/schedule.ts";
+import { walk } from "../../../src/walks/walk.ts";
 import { explore } from "../../support/engine.ts";
 import type { TlaCase } from "../models.ts";
 import { modelOf } from "../support.ts";

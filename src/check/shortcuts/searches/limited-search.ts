@@ -1,19 +1,14 @@
 /** The searches that test a shortcut. Only states limit them, so their results do not depend on the machine. */
 import { STOP } from "../../../engine/stop.ts";
 import { FOR_MESSAGES } from "../../../search/attempt/in-thread.ts";
-import {
-  type AttemptSetup,
-  type Chosen,
-  type Searched,
-  searchHere,
-} from "../../../search/here/search-here.ts";
-import { LEVELS } from "../../../search/kind/search-kind.ts";
-import type { SearchOptions } from "../../../search/result.ts";
-import type { ParameterValues } from "../../../search/walks/batch.ts";
+import { LEVELS } from "../../../search/methods/search-kind.ts";
+import type { SearchOptions } from "../../../search/options.ts";
+import { type AttemptSetup, type Chosen, type Searched, searchHere } from "../../../search/search-here.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Violation } from "../../../step/trace.ts";
+import type { ParameterValues } from "../../../walks/batch.ts";
 import { isRetiredLemma } from "../../upgrade/retired-lemma.ts";
 import { makeRoomForSearch, SEARCH_BYTES_MAX } from "./test-memory.ts";
 

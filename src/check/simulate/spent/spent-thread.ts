@@ -1,17 +1,17 @@
-/** The thread program that finds low parameters for a counterexample, with the methods of search/walks/lowering. */
+/** The thread program that finds low parameters for a counterexample, with the methods of walks/lowering. */
 
-import type { SearchOptions } from "../../../search/result.ts";
-import type { ParameterValues } from "../../../search/walks/batch.ts";
-import { lowestFor, type Traces } from "../../../search/walks/lowering/along-trace.ts";
-import { Descent } from "../../../search/walks/lowering/descent.ts";
-import type { Needed } from "../../../search/walks/lowering/needed.ts";
-import { neighboursBelow } from "../../../search/walks/lowering/neighbours.ts";
-import { Probes } from "../../../search/walks/lowering/probes.ts";
-import { type Variant, Variants } from "../../../search/walks/variants.ts";
+import type { Needed } from "../../../search/methods/simulation-result.ts";
+import type { SearchOptions } from "../../../search/options.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Violation } from "../../../step/trace.ts";
 import { specScope } from "../../../util/spec-scope.ts";
+import type { ParameterValues } from "../../../walks/batch.ts";
+import { lowestFor, type Traces } from "../../../walks/lowering/along-trace.ts";
+import { Descent } from "../../../walks/lowering/descent.ts";
+import { neighboursBelow } from "../../../walks/lowering/neighbours.ts";
+import { Probes } from "../../../walks/lowering/probes.ts";
+import { type Variant, Variants } from "../../../walks/variants.ts";
 import { type BundleFile, openBundle } from "../../load/bundle.ts";
 import { openSpec } from "../../load/load-spec.ts";
 import type { CheckedOptions } from "../../options/options.ts";

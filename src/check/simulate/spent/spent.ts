@@ -2,10 +2,11 @@
 
 import { judgementOf } from "../../../report/conclusion.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
-import type { SearchOptions, SearchResult } from "../../../search/result.ts";
+import type { LoweringEnd, Needed } from "../../../search/methods/simulation-result.ts";
+import type { SearchOptions } from "../../../search/options.ts";
+import type { SearchResult } from "../../../search/result.ts";
 import { MemoryGauge } from "../../../search/system/memory-gauge.ts";
-import { failureName } from "../../../search/walks/failure-names.ts";
-import type { LoweringEnd, Needed } from "../../../search/walks/lowering/needed.ts";
+import { failureName } from "../../../walks/failure-names.ts";
 import { errorData } from "../../error-data.ts";
 import { EXIT, writeInternalError } from "../../errors.ts";
 import { isMet } from "../../exit-code.ts";

@@ -11,9 +11,9 @@ import {
   type Trial,
 } from "../../../diff/reductions/reductions-report.ts";
 import { STOP } from "../../../engine/stop.ts";
-import { type Searched, searchHere } from "../../../search/here/search-here.ts";
-import { LEVELS } from "../../../search/kind/search-kind.ts";
+import { LEVELS } from "../../../search/methods/search-kind.ts";
 import type { PropertyResult } from "../../../search/result.ts";
+import { type Searched, searchHere } from "../../../search/search-here.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Violation } from "../../../step/trace.ts";

@@ -1,6 +1,7 @@
 /** Finds the parameters by which a model can grow. Runs in the thread of a version. */
-import { type Variant, Variants } from "../../../search/walks/variants.ts";
+
 import type { Spec } from "../../../spec/define-spec.ts";
+import { type Variant, Variants } from "../../../walks/variants.ts";
 
 /** A parameter of budgets or bounds. */
 export interface Budget {

@@ -4,14 +4,14 @@
  */
 import type { GuideKey } from "../../../check/options/repeat-keys.ts";
 import { reserve } from "../../../search/reserve.ts";
-import { guideOf } from "../../../search/walks/guide.ts";
-import type { Ids } from "../../../search/walks/model-steps.ts";
-import { keepMessages, ModelSystem } from "../../../search/walks/model-system.ts";
-import type { Move, Path } from "../../../search/walks/system.ts";
 import { memoryNeeds } from "../../../search/worker.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { type AttemptedStep, isOfProperty, type Violation } from "../../../step/trace.ts";
 import { firstByKey } from "../../../util/maps.ts";
+import { guideOf } from "../../../walks/guide.ts";
+import type { Ids } from "../../../walks/model-steps.ts";
+import { keepMessages, ModelSystem } from "../../../walks/model-system.ts";
+import type { Move, Path } from "../../../walks/system.ts";
 
 /** Several messages or outcomes may match a step. At most this many paths continue. */
 const PATHS_MAX = 2000;

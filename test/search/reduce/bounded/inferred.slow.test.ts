@@ -1,7 +1,7 @@
 /** The search of a bounded model with inferred rounds. test/nightly/reduce.test.ts has more random protocols. */
 import { Record } from "immutable";
 import { expect, test } from "vitest";
-import { guessBoundedRounds } from "../../../../src/search/reduce/rounds/bounded/guess.ts";
+import { guessBoundedRounds } from "../../../../src/reduce/rounds/bounded/guess.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import { note, takeObservations } from "../../../../src/spec/notes.ts";
 import { modelOf } from "../../../support/engine.ts";

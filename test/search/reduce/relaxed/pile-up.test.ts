@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { nextPlan } from "../../../../src/plan/next-plan.ts";
 import { NOTHING_FOUND } from "../../../../src/plan/objection.ts";
 import { firstPlan, type Plan } from "../../../../src/plan/plan.ts";
-import { expectNoPileUp } from "../../../../src/search/reduce/rounds/relaxed/pile-up.ts";
-import type { Rounds } from "../../../../src/search/reduce/rounds/rounds.ts";
+import { expectNoPileUp } from "../../../../src/reduce/rounds/relaxed/pile-up.ts";
+import type { Rounds } from "../../../../src/reduce/rounds/rounds.ts";
 
 function exactRounds(freeSender: string | null): Rounds {
   return { acts: { freeSender }, relaxation: null, renumbering: {} } as unknown as Rounds;

@@ -1,6 +1,6 @@
 /** Builds a random protocol from some parts, with a bounded or an unlimited number of rounds. */
 import { Map, Set } from "immutable";
-import { ascending } from "../../../../src/search/reduce/rounds/renumbering/numbers.ts";
+import { ascending } from "../../../../src/reduce/rounds/renumbering/numbers.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import { modelOf } from "../../../support/engine.ts";
 import { chooser, type Message, type Watch } from "../combinations/watch.ts";

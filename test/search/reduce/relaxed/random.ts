@@ -1,6 +1,6 @@
 /** Compares the relaxed search with a bounded ordinary search, on random protocols. */
 import { expect } from "vitest";
-import type { AddedBehaviour } from "../../../../src/search/attempt/relaxed.ts";
+import type { AddedBehaviour } from "../../../../src/search/methods/relaxed.ts";
 import { ordinary, tracedIn } from "../agreement.ts";
 import { chooser, type Watch } from "../combinations/watch.ts";
 import { type Reduced, reduced } from "../reduced.ts";

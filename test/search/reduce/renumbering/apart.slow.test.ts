@@ -1,8 +1,8 @@
 /** The tests of numberings give the same results in the search, in a tester, and in a second worker. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { REDUCE } from "../../../../src/search/reduce/control.ts";
-import type { SearchOptions } from "../../../../src/search/result.ts";
+import { REDUCE } from "../../../../src/search/methods/reduce-control.ts";
+import type { SearchOptions } from "../../../../src/search/options.ts";
 import { bundledText } from "../../../support/engine.ts";
 
 const LEASE = readFileSync(new URL("../../../fixtures/last-won.ts", import.meta.url), "utf8");

@@ -1,7 +1,7 @@
 /** Compares a search for any number of rounds with a bounded ordinary search, on random protocols. */
 import { List } from "immutable";
 import { expect } from "vitest";
-import { ascending } from "../../../../src/search/reduce/rounds/renumbering/numbers.ts";
+import { ascending } from "../../../../src/reduce/rounds/renumbering/numbers.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
 import { ordinary, tracedIn } from "../agreement.ts";
 import { type Choose, chooser } from "../combinations/watch.ts";

@@ -1,7 +1,7 @@
 /** The compact search must not be much larger than the basic one. */
 import { expect, test } from "vitest";
 import { callsSoFar } from "../../../../src/engine/evaluation/call-frame.ts";
-import type { SearchOptions } from "../../../../src/search/result.ts";
+import type { SearchOptions } from "../../../../src/search/options.ts";
 import spec from "../../../fixtures/last-won.ts";
 import { BASIC, checked } from "./endless.ts";
 

@@ -1,0 +1,101 @@
+/** Explains why a reduced search is slow, while it runs. It counts work instead of time, so every run says the same. */
+import type { Engine } from "../../engine/engine.ts";
+import type { Check } from "../../engine/properties/check.ts";
+import { REDUCE } from "../../search/methods/reduce-control.ts";
+import { AuditedLoops } from "./audited-loops.ts";
+import type { Growth } from "./growth.ts";
+
+/** Work is counted in visits of a memoized answer. A call of the spec costs about this many. */
+const EVALUATION_WORK = 200;
+
+/** A property is slow if its work exceeds about a second, plus the usual cost of a whole box for each box. */
+const WORK_MIN = 2_000_000;
+const BOX_WORK = 2000;
+
+/** An all-to-all protocol with fewer boxes ends within seconds. */
+const ALL_TO_ALL_BOXES_MIN = 5000;
+
+/** The explanation is renewed after this much work. */
+const INTERVAL_WORK = 200_000;
+
+export class Slowness {
+  readonly #engine: Engine;
+  readonly #report: (explanation: string) => void;
+  readonly #loops: AuditedLoops;
+  #growth: Growth | null;
+  /** By the ordinal of a check. */
+  readonly #work: Float64Array;
+  #boxCount = 0;
+  #workLeft = INTERVAL_WORK;
+  #reported = "";
+
+  /** `report` gets each new explanation, and "" if the last one no longer applies. */
+  constructor(engine: Engine, report: (explanation: string) => void, growth: Growth | null = null) {
+    this.#engine = engine;
+    this.#report = report;
+    this.#loops = new AuditedLoops(engine, () => this.#renew());
+    this.#growth = growth;
+    this.#work = new Float64Array(engine.checks.all.length);
+  }
+
+  /** The search has ended by itself, so a value that grew has a bound. */
+  noteComplete(): void {
+    if (!this.#growth?.explain().length) return;
+    this.#growth = null;
+    this.#renew();
+  }
+
+  noteBox(): void {
+    this.#boxCount++;
+    this.#loops.noteBox();
+    this.#advance(BOX_WORK);
+  }
+
+  noteAnswer({ ordinal }: Check): void {
+    this.#work[ordinal]++;
+    this.#advance(1);
+  }
+
+  noteEvaluation({ ordinal }: Check): void {
+    this.#work[ordinal] += EVALUATION_WORK;
+    this.#advance(EVALUATION_WORK);
+  }
+
+  #advance(work: number): void {
+    this.#workLeft -= work;
+    if (this.#workLeft <= 0) this.#renew();
+  }
+
+  #renew(): void {
+    this.#workLeft = INTERVAL_WORK;
+    const explanation = [
+      ...(this.#growth?.explain() ?? []),
+      ...this.#loops.explain(),
+      ...this.#ofProperties(),
+      ...this.#ofBroadcasts(),
+    ].join(" ");
+    if (explanation !== this.#reported) this.#report(explanation);
+    this.#reported = explanation;
+  }
+
+  #ofProperties(): string[] {
+    const workMax = WORK_MIN + BOX_WORK * this.#boxCount;
+    const slow = this.#engine.checks.all.filter(({ ordinal }) => this.#work[ordinal] > workMax);
+    if (slow.length === 0) return [];
+    const names = [...new Set(slow.map(({ name }) => name))].join(", ");
+    return [
+      `--reduce spends much of its time on ${names}, because it tries each combination of the values that a property reads. Read fewer nodes and fields in one call, or check such a property without --reduce.`,
+    ];
+  }
+
+  #ofBroadcasts(): string[] {
+    const { memory, model } = this.#engine;
+    const relay = memory.control[REDUCE.relay];
+    if (relay === 0 || this.#boxCount < ALL_TO_ALL_BOXES_MIN) return [];
+    // Inferred rounds gain far more than such a protocol loses.
+    if (model.roundsDefinition?.isInferred) return [];
+    return [
+      `Action ${model.actions[relay - 1].name} answers a broadcast with a broadcast. Sets of states gain little in such an all-to-all protocol, so the search may be faster without --reduce.`,
+    ];
+  }
+}

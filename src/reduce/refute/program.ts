@@ -1,0 +1,197 @@
+/**
+ * The methods "few-rounds" and "walks", as the program of one worker. They look for a counterexample after a search for any
+ * number of rounds has had no verdict. They take only real steps of the unchanged model, and never say that a property holds.
+ */
+import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
+import { CapacityError } from "../../engine/parts/capacity-error.ts";
+import { STOP } from "../../engine/stop.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
+import { NOTHING_FOUND, type Reason } from "../../plan/objection.ts";
+import { ObjectionError, objectionIn, withSpecError } from "../../plan/objection-error.ts";
+import type { Plan } from "../../plan/plan.ts";
+import { planOf } from "../../search/attempt/options.ts";
+import { type Reporter, WorkerContext, type WorkerSetup } from "../../search/context.ts";
+import { PHASE } from "../../search/phase.ts";
+import type { PropertyResult } from "../../search/result.ts";
+import type { Outcomes } from "../../search/result-data.ts";
+import type { WorkerProgram } from "../../search/worker.ts";
+import { SpecError, UnsupportedError } from "../../spec/errors.ts";
+import { isTemporal } from "../../spec/model/definitions.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { Ids } from "../../walks/model-steps.ts";
+import { keepMessages, type ModelSystem } from "../../walks/model-system.ts";
+import type { Path } from "../../walks/system.ts";
+import { STATE_SLOTS } from "../box-space.ts";
+import { RealSearch } from "../rounds/confirm/real-search.ts";
+import { inferRounds } from "../rounds/infer/inferred-rounds.ts";
+import { unnoticed } from "../rounds/infer/sample-walk.ts";
+import { goalsOf, guidedProgram, hashesAlong, systemFor, traceReporter } from "../traces.ts";
+import { AimedWalks } from "./aimed-walks.ts";
+import { Effort } from "./effort.ts";
+import { failureOfLongWalks } from "./long-walks.ts";
+
+/** The units of work of each search; see effort.ts. */
+const WORK = { fewRounds: 10_000, aimedWalks: 120_000, longWalks: 2000 };
+
+/** Without rounds, the walks have no aim. And a declaration, such as a fifo network, is no sign of a mistake. */
+const LITTLE_WORK = { fewRounds: 2000, aimedWalks: 5000, longWalks: 1000 };
+
+/** The aimed walks on a spec with fewer action instances get less work, by the square of the ratio. Raft on three nodes has more. */
+const FULL_INSTANCES = 40;
+
+const WORK_AFTER: Partial<Record<Reason, Partial<typeof WORK>>> = {
+  "unfit-model": LITTLE_WORK,
+  "no-real-trace": { aimedWalks: 400_000 },
+  "endless-growth": { longWalks: 200_000 },
+};
+
+interface Search {
+  readonly work: number;
+  readonly failureIn: (system: ModelSystem, mustStop: () => boolean) => Path<Ids> | null;
+}
+
+export class RefutingProgram {
+  readonly #plan: Plan;
+  readonly #context: WorkerContext;
+  readonly #selected: ReturnType<Model["checkedProperties"]>;
+  /** The names of the failures that have a path, and the hashes of the states on these paths. */
+  readonly #found = new Set<string>();
+  readonly #guided = new Set<number>();
+  /** The names of the failures that have a trace. */
+  readonly #traced = new Set<string>();
+  #statesLeft: number;
+  #tracing: WorkerProgram | null = null;
+
+  constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
+    const { options } = setup;
+    this.#plan = planOf(options);
+    this.#statesLeft = options.statesMax ?? Number.POSITIVE_INFINITY;
+    keepMessages(model, false);
+    if (model.roundsDefinition === null && !this.#plan.postponed!.objection.hasNoClock)
+      unnoticed(model, () => inferRounds(model));
+    this.#selected = model.checkedProperties(options.properties);
+    const properties = this.#selected.filter(({ kind }) => !isTemporal(kind)).map(({ name }) => name);
+    const own = { ...options, properties, workers: 1, crossCheck: false };
+    this.#context = new WorkerContext(model, { ...setup, options: own }, reporter);
+  }
+
+  /** Throws an objection unless it has reported a trace, or was asked to stop. */
+  run(): void {
+    const context = this.#context;
+    const { engine, control, reporter } = context;
+    engine.begin(STATE_SLOTS);
+    engine.refresh();
+    // The outcomes expect a level. It stays empty.
+    control[CONTROL.levelCount] = 1;
+    reporter.growing("the search of sets has no verdict so far, so dscheck now looks for a counterexample");
+    const specError = this.#searches()
+      .map((search) => ignoringErrors(() => this.#collect(search)))
+      .find(isMistake);
+    // From here on, a limit lets the worker finish its traces.
+    control[CONTROL.explored] = 1;
+    if (this.#found.size > 0 && control[CONTROL.interrupt] !== STOP.interrupt)
+      ignoringErrors(() => this.#trace());
+    control[CONTROL.stoppedBy] = control[CONTROL.interrupt];
+    if (this.#traced.size === 0 && control[CONTROL.stoppedBy] === STOP.none)
+      throw specError ? withSpecError(NOTHING_FOUND, specError) : new ObjectionError(NOTHING_FOUND);
+    context.enter(PHASE.end);
+    reporter.outcomes(this.#outcomes());
+  }
+
+  /** See `WorkerProgram.reportCauses`. */
+  reportCauses(): void {
+    this.#tracing?.reportCauses();
+  }
+
+  #searches(): Search[] {
+    const { reason, actions = [] } = this.#plan.postponed!.objection;
+    const { model, transitions } = this.#context.engine;
+    const work = model.roundsDefinition === null ? LITTLE_WORK : { ...WORK, ...WORK_AFTER[reason] };
+    const share = Math.min(1, transitions.instances.length / FULL_INSTANCES) ** 2;
+    if (this.#plan.method === "few-rounds") return [{ work: work.fewRounds, failureIn: failureInFewRounds }];
+    return [
+      {
+        work: share * work.aimedWalks,
+        failureIn: (system, mustStop) => new AimedWalks(system, actions).failure(mustStop),
+      },
+      { work: work.longWalks, failureIn: failureOfLongWalks },
+    ];
+  }
+
+  /** Keeps the path to a failure. With `--continue`, the rest of the work goes to the other properties. */
+  #collect({ work, failureIn }: Search): void {
+    const context = this.#context;
+    const effort = new Effort(work);
+    const goals = goalsOf(context.engine);
+    while (this.#found.size === 0 || context.options.keepGoing) {
+      const system = systemFor(context, (name) => !goals.includes(name) && !this.#found.has(name));
+      if (system.starts.length === 0) return;
+      effort.watch(system);
+      const path = failureIn(
+        system,
+        () => effort.isSpent || system.stepCount >= this.#statesLeft || context.mustStop,
+      );
+      this.#statesLeft -= system.stepCount;
+      system.onStep = null;
+      if (path === null) return;
+      this.#found.add(path.failure!);
+      for (const hash of hashesAlong(path, system, context)) this.#guided.add(hash);
+    }
+  }
+
+  #trace(): void {
+    const context = this.#context;
+    this.#tracing = guidedProgram(context, this.#guided, traceReporter(context.reporter, this.#traced));
+    this.#tracing.run();
+  }
+
+  #outcomes(): Outcomes {
+    const { resultData, audit } = this.#context;
+    const outcomes = resultData.outcomes({ growing: "", storedBytes: 0, isOnDisk: false, ...audit.outcomes });
+    const checked = outcomes.properties.map((one) => ({ ...one, verdict: this.#verdictOf(one) }));
+    const temporal = this.#selected
+      .filter(({ kind }) => isTemporal(kind))
+      .map(({ name, kind }): PropertyResult => ({ name, kind, verdict: "not-checked" }));
+    return {
+      ...outcomes,
+      properties: [...checked, ...temporal],
+      actions: {},
+      reached: [],
+      slowVariables: [],
+    };
+  }
+
+  #verdictOf({ name, verdict }: PropertyResult): PropertyResult["verdict"] {
+    if (this.#traced.has(name)) return "violated";
+    return verdict === "not-checked" ? verdict : "undecided";
+  }
+}
+
+function failureInFewRounds(system: ModelSystem, mustStop: () => boolean): Path<Ids> | null {
+  return new RealSearch({ system, isGoal: () => false, mustStop }).inFewRounds();
+}
+
+/** A parameter that is "any" has the value Infinity. A correct spec may get an error about such a value, or about that word. */
+const OF_NO_LIMIT = /\bInfinity\b|"any"/;
+
+/** The steps of these methods are real, so such an error shows that the spec is wrong with some finite bound too. */
+function isMistake(error: Error | null): boolean {
+  if (!(error instanceof SpecError) || OF_NO_LIMIT.test(error.message)) return false;
+  return !(error instanceof ObjectionError || error instanceof UnsupportedError);
+}
+
+/**
+ * Only a trace may replace the postponed objection. So an error of the spec, or a full table, only ends this work. Returns
+ * that error, or null.
+ */
+function ignoringErrors(work: () => void): Error | null {
+  try {
+    work();
+    return null;
+  } catch (error) {
+    const isExpected = error instanceof SpecError || error instanceof CapacityError;
+    if (!isExpected || objectionIn(error, ["needs-messages"]) !== null) throw error;
+    dismissSpecError();
+    return error;
+  }
+}

@@ -1,0 +1,67 @@
+/**
+ * Decides the remarks that actions have made only on records that may be forgotten ones (remarks.ts). After the search,
+ * it calls these actions on real records. It cannot use memoized evaluations, because they repeat no note.
+ */
+import { cached } from "../../util/maps.ts";
+import type { BoxSpace } from "../box-space.ts";
+import type { Clock } from "./clock.ts";
+import type { Remark, Remarks, Suspect } from "./remarks.ts";
+
+export interface RealValues {
+  readonly start: Int32Array;
+  /** Returns the records that behaviours put in a slot. */
+  readonly recordsAt: (slot: number) => ReadonlySet<number>;
+}
+
+export class Suspects {
+  readonly #space: BoxSpace;
+  readonly #clock: Clock;
+  readonly #remarks: Remarks;
+  readonly #real: RealValues;
+  readonly #records = new Map<number, readonly number[]>();
+
+  constructor(space: BoxSpace, clock: Clock, remarks: Remarks, real: RealValues) {
+    this.#space = space;
+    this.#clock = clock;
+    this.#remarks = remarks;
+    this.#real = real;
+  }
+
+  /** Returns false if `mustEnd` has ended the work. */
+  decide(mustEnd: () => boolean): boolean {
+    for (const [remark, all] of this.#remarks.suspects) {
+      const deliveries = all.filter(({ message }) => message >= 0);
+      const byInstance = new Map(all.filter(({ message }) => message < 0).map((one) => [one.instance, one]));
+      const spontaneous = [...byInstance.values()];
+      const isReal = [...deliveries, ...spontaneous].some((one) => !mustEnd() && this.#isReal(remark, one));
+      if (mustEnd()) return false;
+      if (isReal) this.#remarks.confirm(remark);
+      // If a second call does not repeat a remark, its absence on real records proves nothing.
+      else if (deliveries.length > 0 || !spontaneous.every((one) => this.#makes(remark, one, one.record)))
+        this.#remarks.doubt(remark);
+    }
+    return true;
+  }
+
+  /** An action without a message runs on every real record. A message meets the record itself, or one of its originals. */
+  #isReal(remark: Remark, suspect: Suspect): boolean {
+    const makes = (record: number): boolean => this.#makes(remark, suspect, record);
+    if (suspect.message < 0)
+      return cached(this.#records, suspect.slot, () => [...this.#real.recordsAt(suspect.slot)]).some(makes);
+    const originals = this.#clock.forgettings
+      .filter(({ slot, forgotten }) => slot === suspect.slot && forgotten === suspect.record)
+      .map(({ record }) => record);
+    return originals.every(makes);
+  }
+
+  #makes(remark: Remark, { instance, message, slot }: Suspect, record: number): boolean {
+    const { engine, trees } = this.#space;
+    trees.makeRoom();
+    const { made } = this.#remarks.ofAction(() => {
+      const state = this.#real.start.with(slot, record);
+      const { boundsHit, outcomes } = engine.transitions.observe(instance, message, state);
+      return { boundsHit, writes: outcomes.map(({ steps }) => steps) };
+    });
+    return made.includes(remark);
+  }
+}

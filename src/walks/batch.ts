@@ -1,0 +1,170 @@
+/** The plain data that the main thread and the workers exchange for one batch of walks. */
+import type { FixedSizes } from "../search/methods/simulation-result.ts";
+import type { ParameterValue } from "../spec/parameters.ts";
+import type { CausedFailure, KnownCauses } from "./causes/traced.ts";
+import type { Dependencies, VariedFailure } from "./dependencies/dependencies.ts";
+import type { Answers } from "./progress/answers.ts";
+
+export type ParameterValues = Readonly<Record<string, ParameterValue>>;
+
+/** A property that an exhaustive search has found to hold with these parameters. */
+export interface Holding {
+  readonly property: string;
+  readonly parameters: ParameterValues;
+}
+
+/** Returns the properties that are known to hold with these parameters. */
+export function holdingWith(holding: readonly Holding[], values: ParameterValues): string[] {
+  return holding
+    .filter(({ parameters }) =>
+      Object.keys({ ...parameters, ...values }).every((name) => parameters[name] === values[name]),
+    )
+    .map(({ property }) => property);
+}
+
+/** A progress test that a limit has ended while these properties had overdue goals. */
+export interface CutTest {
+  readonly walk: number;
+  readonly patience: number;
+  readonly properties: readonly string[];
+  readonly fairSteps: number;
+}
+
+export interface WalkBatch {
+  readonly seed: number;
+  /** The number of the batch's first walk. A walk depends only on the seed and on its number. */
+  readonly firstWalk: number;
+  /** The batch ends with the walk that reaches this many states, at most BATCH_STATES_MAX; null for no limit. */
+  readonly statesMax: number | null;
+  /** The time for shrinking a failure; null if only the shrinker's limit on steps applies. */
+  readonly shrinkSecondsMax: number | null;
+  /** Whether the batch ends when walks seldom find a new value, which is a sign of a small model. */
+  readonly endsIfStale: boolean;
+  /** Whether the walks vary the spec's parameters; see variants.ts. */
+  readonly varies: boolean;
+  readonly choice?: VariedChoice;
+  /** Whether some of the varied walks have fewer faults; see fewer-faults.ts. */
+  readonly dropsFaults?: boolean;
+  /** Set to repeat a walk of a release in which no walk had turns; see turns/. */
+  readonly omitsTurns?: boolean;
+  readonly dependencies?: Dependencies;
+  /** If set, the batch takes no walks, but looks for a further dependency that explains this failure. */
+  readonly explains?: VariedFailure;
+  /** The progress test takes this many times its usual steps, on as many times fewer walks. */
+  readonly patience: number;
+  /** The names of the failures that are already reported. */
+  readonly known: readonly string[];
+  /** A stall of one of these properties would be a false alarm. */
+  readonly holding: readonly Holding[];
+  /** The stalls that a search has refuted once. Their parameters are not lowered, which could turn a real stall into that one. */
+  readonly refuted: readonly string[];
+  /** Set if the simulation reports each cause separately; see causes/examiner.ts. */
+  readonly causes?: KnownCauses;
+  /**
+   * Set if the batch continues after a failure: the name of its CauseChannel. Its workers and their drivers then stay
+   * warm, but a walk also depends on what the other workers have traced so far.
+   */
+  readonly channel?: string;
+  /** A bitmap with a bit for the hash of each value that a walk of any batch has seen. */
+  readonly seen: SharedArrayBuffer;
+  /** An Int32 for each worker: 1 + the number of its running walk, or 0. It is new in each batch. */
+  readonly walking: SharedArrayBuffer;
+}
+
+/**
+ * The parameters that walks vary: those of a list, or all budgets and bounds and some sizes. With "nodes", the only size
+ * is the parameter `nodes`. With "cluster", a spec without that parameter varies all sizes, because any may be its cluster's.
+ */
+export type VariedChoice = "nodes" | "cluster" | readonly string[];
+
+/** The workers count a batch's states in 32 bits. */
+export const BATCH_STATES_MAX = 2 ** 30;
+
+/** The facts that are the same for all walks of a batch. */
+export interface WalkScope {
+  /** The parameters that are varied, with their values. */
+  readonly varied: Readonly<Record<string, readonly ParameterValue[]>>;
+  readonly fixed?: FixedSizes | undefined;
+  /** The parameters that are varied like a number of nodes, with their given values. */
+  readonly givenSizes?: Readonly<Record<string, number>> | undefined;
+  /** In TLA+: the names under which walks count the alternatives inside an action, by the name of that action. */
+  readonly alternatives?: ReadonlyMap<string, readonly string[]> | undefined;
+  /** In TLA+: the actions and alternatives whose inner actions walks cannot count. */
+  readonly undivided?: readonly string[] | undefined;
+  /** The invariants and step properties that walks check. In TLA+, these may be the safety parts of temporal formulas. */
+  readonly checked: readonly string[];
+  /** The rules of a library that only warn. */
+  readonly warnings: readonly string[];
+  /** The temporal properties that the progress test checks. */
+  readonly temporal: readonly string[];
+  /** The networks from which walks drop messages by a written `m.ignore` test. */
+  readonly dropping: readonly string[];
+}
+
+/** The work of one worker since its last report. */
+export interface WalkReport {
+  walks: number;
+  steps: number;
+  /** The number of walks that ended because they had the greatest length. */
+  cutWalks: number;
+  /** The number of walks with a failure whose cause was not determined. */
+  skippedWalks: number;
+  /** Set while the worker shrinks a walk to learn the cause of this failure. */
+  shrinking?: string;
+  /** The number of values of variables, other than networks, that no earlier walk has seen. */
+  newValues: number;
+  /** The number of walks on which the progress test had a result, and the steps of all its fair runs. */
+  progressTests: number;
+  fairSteps: number;
+  readonly answers: Answers;
+  cutTests: CutTest[];
+  /** The number of steps of each action. */
+  readonly taken: Map<string, number>;
+  readonly reached: Set<string>;
+  /** Set in a worker's first report. */
+  scope?: WalkScope;
+  /** It replaces an earlier candidate of the same walk. */
+  candidate?: Candidate;
+  /** The number of a walk that has ended the batch because its progress test needs more patience. */
+  impatientWalk?: number;
+  /** The answer to `WalkBatch.explains`; null if the failure stands. */
+  explanation?: Dependencies | null;
+}
+
+/** The failure of a walk, which a search has yet to confirm. */
+export interface Candidate {
+  readonly walk: number;
+  readonly failure: string;
+  /** Null until the worker has converted the path. On a library, that takes driver commands. */
+  readonly route: Route | null;
+}
+
+/** The input of a guided search. */
+export interface Route {
+  /** The path; see guide.ts. */
+  readonly guide: string;
+  /** Whether the path keeps the messages that a written `m.ignore` test drops. */
+  readonly keepsIgnored: boolean;
+  /** Set if the progress test has found the failure. */
+  readonly testsProgress?: true;
+  /** The parameters whose values differ from the given ones. */
+  readonly parameters: ParameterValues;
+  /** Set if the batch names causes. */
+  readonly caused?: CausedFailure;
+}
+
+export function emptyReport(): WalkReport {
+  return {
+    walks: 0,
+    steps: 0,
+    cutWalks: 0,
+    skippedWalks: 0,
+    newValues: 0,
+    progressTests: 0,
+    fairSteps: 0,
+    answers: new Map(),
+    cutTests: [],
+    taken: new Map(),
+    reached: new Set(),
+  };
+}

@@ -1,0 +1,116 @@
+/**
+ * Chooses the events of one walk on live nodes. An event is a step that is no delivery. It draws the kind first, so that
+ * an input for the leader is as likely as an input for any node.
+ *
+ * A walk leaves out many kinds, because a bug needs few and the others undo its progress. The spec's budgets say which
+ * kinds are routine: the smaller its budget, the more walks leave a kind out.
+ */
+import { groups } from "../../util/maps.ts";
+import type { Random } from "../random.ts";
+import { type Move, NO_NODE, type Offer, type Step, type System } from "../system.ts";
+
+/** The weight of a kind that a walk leaves out. It is taken if little else is enabled. */
+const LEFT_OUT = 0.003;
+
+/** The weight of a kind without a budget, such as a repair. */
+const UNLIMITED = 2;
+
+/** The probability that an event of a kind with a small budget is followed by another one, as in two quick removals. */
+const BURST = 0.3;
+const BURST_BUDGET_MAX = 3;
+
+export class Events {
+  readonly #random: Random;
+  /** A kind with at least this budget is never left out. A fault needs twice as much. */
+  readonly #routineBudget: number;
+  /** By kind. A kind gets its weight when it is first enabled, because only then its budget shows. */
+  readonly #weights: number[] = [];
+  /** By move: the number of the event that took it last. */
+  readonly #takenAt: number[] = [];
+  readonly #burstingKinds = new Set<number>();
+  /** The kind that the next event takes if it can; null for any. */
+  #nextKind: number | null = null;
+  #count = 0;
+  /** The last offers, and their groups by kind. The offers of events seldom change. */
+  #grouped: { readonly offers: readonly Offer[]; readonly kinds: readonly Offer[][] } = {
+    offers: [],
+    kinds: [],
+  };
+
+  constructor(random: Random) {
+    this.#random = random;
+    this.#routineBudget = random.pick([3, 10, 10]);
+  }
+
+  next<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+    const repeats = this.#nextKind === null ? [] : offers.filter(({ move }) => move.kind === this.#nextKind);
+    const step = this.#stepOf(system, state, repeats) ?? this.#ofDrawnKind(system, state, offers);
+    if (step === null) return null;
+    const { kind } = step.offer.move;
+    this.#nextKind = this.#burstingKinds.has(kind) && this.#random.chance(BURST) ? kind : null;
+    return step;
+  }
+
+  #ofDrawnKind<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+    const kinds = this.#kindsOf(offers);
+    const weights = kinds.map(([{ move }]) => this.#weights[move.kind] ?? 1);
+    for (let at = this.#random.index(weights); at >= 0; at = this.#random.index(weights)) {
+      if (this.#weighs(system, state, kinds[at])) return this.#ofDrawnKind(system, state, offers);
+      const step = this.#stepOf(system, state, kinds[at]);
+      if (step !== null) return step;
+      weights[at] = 0;
+    }
+    return null;
+  }
+
+  #kindsOf(offers: readonly Offer[]): readonly Offer[][] {
+    const old = this.#grouped.offers;
+    if (old.length !== offers.length || offers.some((offer, at) => offer !== old[at]))
+      this.#grouped = { offers, kinds: groups(offers, ({ move }) => move.kind) };
+    return this.#grouped.kinds;
+  }
+
+  /** Gives the kind of the offers its weight, if it has none and is enabled. Returns whether it did. */
+  #weighs<State>(system: System<State>, state: State, offers: readonly Offer[]): boolean {
+    const [{ move }] = offers;
+    if (this.#weights[move.kind] !== undefined) return false;
+    for (const offer of offers) {
+      const budget = system.budgetOf?.(state, offer) ?? null;
+      if (budget === null) continue;
+      this.#weights[move.kind] = this.#drawWeight(move, budget);
+      if (budget <= BURST_BUDGET_MAX && move.from !== NO_NODE) this.#burstingKinds.add(move.kind);
+      return true;
+    }
+    return false;
+  }
+
+  #drawWeight({ role }: Move, budget: number): number {
+    if (budget === Number.POSITIVE_INFINITY) return UNLIMITED;
+    const share = Math.min(1, budget / this.#routineBudget / (role === "fault" ? 2 : 1));
+    return this.#random.chance(share) ? Math.sqrt(share) * 2 ** (2 * this.#random.fraction() - 1) : LEFT_OUT;
+  }
+
+  /** Nodes often take turns, so that each follower gets a timeout, and an old and a new leader both get requests. */
+  #stepOf<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+    const ordered = this.#random.shuffled(offers);
+    const takenAt = ({ move }: Offer): number => this.#takenAt[move.ordinal] ?? 0;
+    if (this.#random.chance(0.7)) ordered.sort((a, b) => takenAt(a) - takenAt(b));
+    const step = firstStep(system, state, ordered, this.#random);
+    if (step !== null) this.#takenAt[step.offer.move.ordinal] = ++this.#count;
+    return step;
+  }
+}
+
+/** Returns a step of the first offer that is enabled, and evaluates no later offer. */
+export function firstStep<State>(
+  system: System<State>,
+  state: State,
+  offers: readonly Offer[],
+  random: Random,
+): Step<State> | null {
+  for (const offer of offers) {
+    const steps = system.steps(state, offer);
+    if (steps.length > 0) return random.pick(steps);
+  }
+  return null;
+}

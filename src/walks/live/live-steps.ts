@@ -1,0 +1,236 @@
+/**
+ * The moves and steps of a model whose library runs on live nodes. Evaluating an offer advances a real node, and a step
+ * that the walk then does not take costs a rebuild of that node.
+ */
+import {
+  type ActionResult,
+  applied,
+  evaluateAction,
+  storing,
+  supposing,
+} from "../../engine/evaluation/evaluate-spec.ts";
+import { messagesFor } from "../../engine/evaluation/instances.ts";
+import type { PartAt } from "../../engine/evaluation/observe.ts";
+import { droppedFrom } from "../../engine/ignore/ignored.ts";
+import { hashOfText } from "../../engine/parts/words.ts";
+import type { LiveLibrary } from "../../spec/model/implementation.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { SeenStep } from "../../spec/model/sees.ts";
+import type { Operation } from "../../spec/state/state.ts";
+import { Disabled } from "../../spec/state/state-variable.ts";
+import { HIDDEN } from "../../spec/values/value.ts";
+import { type Parts, readerOf, Stepper } from "../../step/stepper.ts";
+import { cached } from "../../util/maps.ts";
+import { moveOf, nodeNames } from "../model-steps.ts";
+import type { Move, Offer, Step } from "../system.ts";
+import { holdsNode, isOfLibrary, type LiveState, nextState } from "./live-state.ts";
+import { MemoizedCall } from "./memoized-call.ts";
+
+export interface LiveOffer extends Offer {
+  /** The message itself; null if the move receives none. */
+  readonly received: unknown;
+  readonly memory: OfferMemory;
+}
+
+/** For each outcome of an action, its operations that spend a budget. */
+type Spendings = readonly (readonly Operation[])[];
+
+/** The memoized calls of an offer's action. Each is null until it is needed. */
+interface OfferMemory {
+  evaluations: MemoizedCall<ActionResult> | null;
+  spendings: MemoizedCall<Spendings> | null;
+}
+
+/** The offers of a move, for the value that its link had last. */
+interface KnownOffers {
+  /** The slot of the link; -1 if the move has none. */
+  readonly slot: number;
+  link: unknown;
+  offers: readonly LiveOffer[];
+}
+
+/** Splits items into runs of those that `joins` accepts. Every other item is a run of its own. */
+function runsOf<T>(items: readonly T[], joins: (item: T) => boolean): T[][] {
+  const runs: T[][] = [];
+  for (const [at, item] of items.entries())
+    if (at > 0 && joins(item) && joins(items[at - 1])) runs.at(-1)!.push(item);
+    else runs.push([item]);
+  return runs;
+}
+
+function isDisabled({ outcomes, error }: ActionResult): boolean {
+  return outcomes.length === 0 && error === null;
+}
+
+export interface LiveStep extends Step<LiveState> {
+  /** The action and its arguments, if a step property sees that action. */
+  readonly label?: SeenStep | null;
+  /** The text of the error, if the action threw. */
+  readonly thrown?: string;
+  /** The number of commands that the action gave the library; absent if it threw. */
+  readonly commands?: number;
+}
+
+export class LiveSteps {
+  readonly nodes: readonly string[];
+  readonly moves: readonly Move[];
+  readonly stepper: Stepper;
+  readonly #library: LiveLibrary;
+  /** By move. */
+  readonly #offers: readonly KnownOffers[];
+  /** The moves in their order. Neighbours without a link share an array, because their offers never change. */
+  readonly #runs: readonly (readonly Move[])[];
+  /** By run, for the runs without a link. */
+  readonly #fixedOffers: (readonly LiveOffer[])[] = [];
+  /** By kind: the slot of a budget that the kind was seen to spend. */
+  readonly #budgets: number[] = [];
+  readonly #hashes = new WeakMap<object, number>();
+  readonly #normalized = new WeakMap<object, object>();
+
+  constructor(model: Model, library: LiveLibrary) {
+    this.#library = library;
+    this.stepper = new Stepper(model);
+    this.nodes = nodeNames(model);
+    this.moves = this.stepper.instances.map((instance) => moveOf(instance, this.nodes));
+    this.#offers = this.stepper.instances.map(({ slot }) => ({ slot, link: undefined, offers: [] }));
+    this.#runs = runsOf(this.moves, ({ ordinal }) => this.#offers[ordinal].slot < 0);
+  }
+
+  offersOf({ parts }: LiveState, move: Move): readonly LiveOffer[] {
+    const known = this.#offers[move.ordinal];
+    const link = known.slot < 0 ? null : parts[known.slot];
+    if (known.link !== link) {
+      const offers = messagesFor(this.stepper.instances[move.ordinal], readerOf(parts)).map((received) => {
+        const content = received === null ? 0 : this.#hashOf(received as object);
+        return {
+          move,
+          message: received === null ? -1 : content,
+          content,
+          received,
+          memory: { evaluations: null, spendings: null },
+        };
+      });
+      known.offers = offers.sort((a, b) => a.content - b.content);
+      known.link = link;
+    }
+    return known.offers;
+  }
+
+  offers(state: LiveState): Offer[] {
+    const byRun = this.#runs.map((moves, at) => {
+      if (moves.length === 1) return this.offersOf(state, moves[0]);
+      this.#fixedOffers[at] ??= moves.flatMap((move) => this.offersOf(state, move));
+      return this.#fixedOffers[at];
+    });
+    return ([] as Offer[]).concat(...byRun);
+  }
+
+  steps(state: LiveState, offer: Offer): readonly LiveStep[] {
+    if (this.lacksBudget(state, offer)) return [];
+    const { role, from, to, kind } = offer.move;
+    const node = role === "delivery" ? to : from;
+    const { commandCount } = this.#library;
+    const { outcomes, error } = this.#evaluate(state, offer as LiveOffer);
+    if (error !== null) {
+      const unchanged = { offer, outcome: 0, to: state, node, isFault: false, spendsBudget: false };
+      return [{ ...unchanged, threw: true, thrown: error.message }];
+    }
+    const instance = this.stepper.instances[offer.move.ordinal];
+    const steps: LiveStep[] = [];
+    for (const { operations, fault, argument } of outcomes) {
+      const parts = this.#applied(state.parts, operations);
+      if (parts === null) continue;
+      const label = this.stepper.labelOf({ instance, argument });
+      const isStuttering = parts.every((part, slot) => part === state.parts[slot]);
+      if (isStuttering && this.stutteringFailure(state.shown, label) === null) continue;
+      const spending = operations.find(({ code }) => code === "spend");
+      if (spending !== undefined && role !== "delivery") this.#budgets[kind] = spending.slot;
+      steps.push({
+        offer,
+        outcome: steps.length,
+        to: nextState(state, parts),
+        node,
+        isFault: fault !== null,
+        spendsBudget: spending !== undefined,
+        threw: false,
+        label,
+        commands: this.#library.commandCount - commandCount,
+      });
+    }
+    return steps;
+  }
+
+  /** Returns the name of a step property that a stuttering step violates, or null. */
+  protected stutteringFailure(_parts: Parts, _label: SeenStep | null): string | null {
+    return null;
+  }
+
+  budgetOf(state: LiveState, offer: Offer): number | null {
+    const spent = this.#spendingsOf(state, offer as LiveOffer).at(0);
+    if (spent === undefined) return null;
+    return spent.at(0)?.kind.limit ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Returns a part as a search would decode it, because a spec may depend on the order of a Set or Map. */
+  normalized(part: unknown, slot: number): unknown {
+    if (typeof part !== "object" || part === null || holdsNode(this.#library, slot) || isOfLibrary(part))
+      return part;
+    const { codec } = this.stepper;
+    const name = (): string => this.stepper.variableAt(slot).describe(slot);
+    return cached(this.#normalized, part, () =>
+      storing(name, null, () => codec.decode(codec.encode(part)) as object),
+    );
+  }
+
+  /** Most offers that a walk tries are disabled, and stay so. An offer is memoized once it has been disabled. */
+  #evaluate({ parts }: LiveState, offer: LiveOffer): ActionResult {
+    const { memory } = offer;
+    if (memory.evaluations !== null) return memory.evaluations.resultIn(parts);
+    const result = this.#call(offer, readerOf(parts));
+    if (isDisabled(result))
+      memory.evaluations = new MemoizedCall(this.#library, (partAt) => this.#call(offer, partAt), isDisabled);
+    return result;
+  }
+
+  #call({ move, received }: LiveOffer, partAt: PartAt): ActionResult {
+    const instance = this.stepper.instances[move.ordinal];
+    return evaluateAction(instance, received, (slot) => this.normalized(partAt(slot), slot));
+  }
+
+  /** Runs the action without the library. */
+  #spendingsOf({ parts }: LiveState, offer: LiveOffer): Spendings {
+    offer.memory.spendings ??= new MemoizedCall<Spendings>(this.#library, (partAt) => {
+      const outcomes = this.#library.dryRun(() => supposing(() => this.#call(offer, partAt).outcomes)) ?? [];
+      return outcomes.map(({ operations }) => operations.filter(({ code }) => code === "spend"));
+    });
+    return offer.memory.spendings.resultIn(parts);
+  }
+
+  /** An empty budget disables a step only after the action has run, so this asks a dry run. */
+  lacksBudget(state: LiveState, offer: Offer): boolean {
+    const budget = this.#budgets[offer.move.kind];
+    if (budget === undefined || state.parts[budget] !== 0) return false;
+    const spendings = this.#spendingsOf(state, offer as LiveOffer);
+    const spends = ({ slot, operand }: Operation): boolean => slot === budget && operand !== 0;
+    return spendings.length > 0 && spendings.every((operations) => operations.some(spends));
+  }
+
+  /** Returns the parts after the operations of an outcome, or null if one is not possible. */
+  #applied(old: Parts, operations: readonly Operation[]): Parts | null {
+    const parts = [...old];
+    for (const { kind, slot, code, operand } of operations) {
+      const isChange = code === "record" && kind.role !== "history";
+      parts[slot] = applied(kind, isChange ? this.normalized(parts[slot], slot) : parts[slot], code, operand);
+      if (parts[slot] instanceof Disabled) return null;
+    }
+    for (const link of this.stepper.ignoringLinks)
+      parts[link.slot] = droppedFrom(link, readerOf(parts))?.left ?? parts[link.slot];
+    return parts;
+  }
+
+  #hashOf(message: object): number {
+    return cached(this.#hashes, message, () =>
+      hashOfText(isOfLibrary(message) ? String(message[HIDDEN]) : this.stepper.keyOf([message])),
+    );
+  }
+}

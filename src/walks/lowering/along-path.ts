@@ -1,0 +1,131 @@
+/** Lowers the parameters of a failure that `--vary` has found, as far as the failure can be reproduced. */
+
+import { SpecError } from "../../spec/errors.ts";
+import type { Ids } from "../model-steps.ts";
+import type { ModelSystem } from "../model-system.ts";
+import { Follower, planOf } from "../plan.ts";
+import type { Random } from "../random.ts";
+import { MixedSchedule } from "../schedule.ts";
+import { Shrinker } from "../shrink.ts";
+import type { Path } from "../system.ts";
+import type { Variant, Variants } from "../variants.ts";
+import { walk } from "../walk.ts";
+import { lowestLimits } from "./lowest-limits.ts";
+
+/** The number of random ways to give the steps of a path to fewer nodes. */
+const RENAMINGS_MAX = 300;
+
+/** The number of steps of new walks for each smaller number of nodes. */
+const WALK_STEPS_MAX = 20_000;
+
+export interface Reproduced {
+  readonly variant: Variant;
+  readonly system: ModelSystem;
+  readonly path: Path<Ids>;
+}
+
+export interface Lowering {
+  readonly systemOf: (variant: Variant) => ModelSystem;
+  readonly random: Random;
+  readonly depthMax: number;
+  readonly mustStop: () => boolean;
+}
+
+export function withSmallestParameters(
+  found: Reproduced,
+  variants: Variants,
+  lowering: Lowering,
+): Reproduced {
+  const { random, mustStop } = lowering;
+  let best = variants.sizing.reduce(
+    (smaller, name) => withFewestNodes(smaller, name, variants, lowering),
+    found,
+  );
+  if (best !== found) best = { ...best, path: new Shrinker(best.system, random, mustStop).shrunk(best.path) };
+  return withLowestLimits(best, variants, lowering);
+}
+
+/** Lowers the parameters of budgets and bounds as far as the path allows. */
+export function withLowestLimits(found: Reproduced, variants: Variants, lowering: Lowering): Reproduced {
+  return lowestLimits(found, variants, (variant, best) => reproducedIn(variant, best, lowering));
+}
+
+/** Tries every count, because a bug may need an even or an odd number of nodes. */
+function withFewestNodes(
+  found: Reproduced,
+  name: string,
+  variants: Variants,
+  lowering: Lowering,
+): Reproduced {
+  for (let count = variants.lowest(name); count < Number(found.variant.parameters[name]); count++) {
+    const variant = variants.with(found.variant, name, count);
+    // Other quorums often need other steps.
+    const smaller =
+      reproducedIn(variant, found, lowering) ??
+      foundByWalks(variant, found.path.failure!, WALK_STEPS_MAX, lowering);
+    if (smaller !== null) return smaller;
+  }
+  return found;
+}
+
+/** Returns null if a walk cannot start in the variant, for example because a property fails during `m.startAfter`. */
+export function startableSystem(
+  variant: Variant | null,
+  { systemOf, mustStop }: Lowering,
+): ModelSystem | null {
+  if (variant === null || mustStop()) return null;
+  try {
+    const system = systemOf(variant);
+    return system.starts.length === 0 ? null : system;
+  } catch (error) {
+    if (error instanceof SpecError) return null;
+    throw error;
+  }
+}
+
+/** Follows the failing path in another variant. Returns null if it does not fail there in the same way. */
+export function reproducedIn(
+  variant: Variant | null,
+  found: Reproduced,
+  lowering: Lowering,
+): Reproduced | null {
+  const { random, mustStop } = lowering;
+  const system = startableSystem(variant, lowering);
+  if (variant === null || system === null) return null;
+  const follower = new Follower(system, random);
+  const { nodes } = found.system;
+  const tries = system.nodes.length < nodes.length ? RENAMINGS_MAX : 1;
+  const names = [...nodes];
+  const start = Math.min(found.path.start, system.starts.length - 1);
+  const empty = { start, steps: [], failure: system.startFailures[start] };
+  for (let tried = 0; tried < tries && !mustStop(); tried++) {
+    const plan = follower.renamed(
+      planOf(found.path.steps),
+      new Map(nodes.map((name, at) => [name, names[at]])),
+    );
+    const path = empty.failure === null ? follower.follow(empty, 0, plan) : empty;
+    if (path.failure === found.path.failure) return { variant, system, path };
+    const [one, other] = [random.below(names.length), random.below(names.length)];
+    [names[one], names[other]] = [names[other], names[one]];
+  }
+  return null;
+}
+
+/** Takes new walks until one ends in this failure. Returns null after `stepsMax` steps. */
+export function foundByWalks(
+  variant: Variant | null,
+  failure: string,
+  stepsMax: number,
+  lowering: Lowering,
+): Reproduced | null {
+  const { random, depthMax, mustStop } = lowering;
+  const system = startableSystem(variant, lowering);
+  if (variant === null || system === null) return null;
+  for (let stepCount = 0; stepCount < stepsMax && !mustStop(); ) {
+    const empty = { start: random.below(system.starts.length), steps: [], failure: null };
+    const path = walk(system, new MixedSchedule(random), empty, depthMax);
+    if (path.failure === failure) return { variant, system, path };
+    stepCount += path.steps.length + 1;
+  }
+  return null;
+}

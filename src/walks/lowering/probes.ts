@@ -1,0 +1,172 @@
+/**
+ * Looks for a known failure in a variant with lower parameters: by a short exhaustive search, by changing a known
+ * path, or by new walks. All run in the calling thread, without an audit, because they only choose the bounds of a printed command. Their limits count states
+ * and steps, so every run gives the same result.
+ */
+import { CapacityError } from "../../engine/parts/capacity-error.ts";
+import type { SearchOptions } from "../../search/options.ts";
+import { type AttemptSetup, searchHere } from "../../search/search-here.ts";
+import type { Spec } from "../../spec/define-spec.ts";
+import { EvaluationError, RuleError, SpecError } from "../../spec/errors.ts";
+import type { Violation } from "../../step/trace.ts";
+import { engineMemory } from "../model-subject.ts";
+import { keepMessages, ModelSystem } from "../model-system.ts";
+import { Random } from "../random.ts";
+import { Shrinker } from "../shrink.ts";
+import { depthOfWalks } from "../subject.ts";
+import type { Variant, Variants } from "../variants.ts";
+import { Allowance, COST } from "./allowance.ts";
+import {
+  foundByWalks,
+  type Lowering,
+  type Reproduced,
+  startableSystem,
+  withLowestLimits,
+} from "./along-path.ts";
+import { pathOf, similarPath } from "./similar-paths.ts";
+
+/** The limits of one search, of the walks on one variant, and of the work that shrinks a failing walk. */
+const STATES_MAX = 200_000;
+const STEPS_MAX = 30_000;
+const SHRINK_WORK_MAX = 50_000;
+
+/** The walks end when their parts fill this share of the engine's table. */
+const FILL_MAX = 0.6;
+
+export interface ProbeSetup {
+  readonly spec: Spec;
+  readonly variants: Variants;
+  /** The failure to look for. */
+  readonly violation: Violation;
+  /** The options of the simulation. */
+  readonly options: SearchOptions;
+  readonly seed: number;
+  /** The steps of the simulation's walks, which set the allowance. Without them, only the limits of each probe apply. */
+  readonly walkSteps?: number;
+}
+
+/** "absent": the search was complete, and the variant does not fail in this way. */
+export type SearchAnswer = Violation | "absent" | "too large" | "unknown";
+
+export class Probes {
+  readonly allowance: Allowance;
+  readonly #setup: ProbeSetup;
+  readonly #options: SearchOptions;
+  readonly #random: Random;
+  /** The most recent way to the failure. */
+  #known: Reproduced | { readonly variant: Variant; readonly violation: Violation };
+
+  constructor(setup: ProbeSetup) {
+    const { options, violation, variants, seed } = setup;
+    const isDeclared = variants.given.model.properties.some(({ name }) => name === violation.property);
+    this.#setup = setup;
+    this.allowance = new Allowance(setup.walkSteps ?? Number.POSITIVE_INFINITY);
+    this.#known = { variant: variants.given, violation };
+    this.#random = new Random(seed, 0);
+    this.#options = {
+      kind: { name: "levels" },
+      workers: 1,
+      others: "together",
+      symmetry: options.symmetry,
+      deadlock: violation.kind === "deadlock",
+      properties: isDeclared ? [violation.property] : [],
+      statesMax: STATES_MAX,
+      depthMax: options.depthMax,
+      secondsMax: null,
+      memoryBytesMax: options.memoryBytesMax,
+      keepGoing: false,
+      audit: false,
+      crossCheck: false,
+    };
+  }
+
+  search(variant: Variant): SearchAnswer {
+    const answer = unlessSpecFails(() => this.#searched(variant)) ?? "unknown";
+    if (typeof answer !== "string") this.#known = { variant, violation: answer };
+    return answer;
+  }
+
+  /** Returns the lowest variant that allows a failing walk on `variant`; null if no walk fails. */
+  walk(variant: Variant): Variant | null {
+    const { variants, violation } = this.#setup;
+    if (violation.kind === "temporal") return null;
+    const systems = "system" in this.#known ? [this.#known.system] : [];
+    const lowering: Lowering = {
+      systemOf: (other) => {
+        systems.push(this.#systemOf(other));
+        return systems.at(-1)!;
+      },
+      random: this.#random,
+      depthMax: depthOfWalks(this.#options),
+      mustStop: () => systems.some(({ engine }) => engine.parts.fill > FILL_MAX),
+    };
+    const stepCount = (): number => systems.reduce((sum, system) => sum + system.stepCount, 0);
+    const metered = (cost: number, seek: (limited: Lowering) => Reproduced | null): Reproduced | null => {
+      const before = stepCount();
+      const until = before + this.allowance.countFor(cost);
+      const found = seek({ ...lowering, mustStop: () => lowering.mustStop() || stepCount() > until });
+      this.allowance.spend(stepCount() - before, cost);
+      return found;
+    };
+    const failure = violation.failureName ?? violation.property;
+    return unlessSpecFails(() => {
+      const found =
+        metered(COST.pathStep, (limited) => this.#similarIn(variant, limited)) ??
+        metered(COST.walkStep, (limited) => foundByWalks(variant, failure, STEPS_MAX, limited));
+      if (found === null) return null;
+      const shrinker = new Shrinker(found.system, this.#random, lowering.mustStop, SHRINK_WORK_MAX);
+      this.#known = withLowestLimits({ ...found, path: shrinker.shrunk(found.path) }, variants, lowering);
+      return this.#known.variant;
+    });
+  }
+
+  #similarIn(variant: Variant, lowering: Lowering): Reproduced | null {
+    const known = this.#knownPath(lowering);
+    const system = known && startableSystem(variant, lowering);
+    const path = system && similarPath(known, system, lowering);
+    return path && { variant, system, path };
+  }
+
+  #knownPath(lowering: Lowering): Reproduced | null {
+    if ("path" in this.#known) return this.#known;
+    const { variant, violation } = this.#known;
+    const system = startableSystem(variant, lowering);
+    const path = system && pathOf(system, violation);
+    if (system === null || path === null) return null;
+    this.#known = { variant, system, path };
+    return this.#known;
+  }
+
+  #searched({ parameters }: Variant): SearchAnswer {
+    const attempt = (): AttemptSetup => {
+      const model = this.#setup.spec.instantiate(parameters);
+      return { model, memory: engineMemory(model, this.#options, 1) };
+    };
+    const learns = this.#setup.spec.instantiate(parameters).learnedNetworks.size > 0;
+    const cost = learns && this.#setup.violation.kind !== "temporal" ? COST.learningState : COST.state;
+    const statesMax = Math.min(STATES_MAX, this.allowance.countFor(cost));
+    const { violations, queued, distinct } = searchHere(attempt, { ...this.#options, statesMax });
+    this.allowance.spend(distinct, cost);
+    const violation = violations.at(-1);
+    if (violation === undefined) return queued === 0 ? "absent" : "too large";
+    const { kind, property } = this.#setup.violation;
+    return violation.kind === kind && violation.property === property ? violation : "unknown";
+  }
+
+  #systemOf({ parameters }: Variant): ModelSystem {
+    const model = this.#setup.spec.instantiate(parameters);
+    keepMessages(model, false);
+    return new ModelSystem(model, engineMemory(model, this.#options, 1), { ...this.#options, known: [] });
+  }
+}
+
+/** A spec may break a rule, or overfill a table, only with other parameters. These are then of no use for the command. */
+function unlessSpecFails<Result>(work: () => Result): Result | null {
+  try {
+    return work();
+  } catch (error) {
+    if ([SpecError, RuleError, EvaluationError, CapacityError].some((type) => error instanceof type))
+      return null;
+    throw error;
+  }
+}

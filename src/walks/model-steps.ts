@@ -1,0 +1,194 @@
+/**
+ * The moves and steps of a model, on the engine's part ids and memoized evaluations. States are not stored, and there is
+ * no symmetry reduction. Every order here depends on contents and never on ids, so all threads take the same walks.
+ */
+import type { Engine } from "../engine/engine.ts";
+import { ROW } from "../engine/evaluation/evaluation-tree.ts";
+import type { Instance } from "../engine/evaluation/instances.ts";
+import { toItfName } from "../engine/itf.ts";
+import { ROW as PART_ROW } from "../engine/parts/part-table.ts";
+import { EMPTY_LINK } from "../engine/parts/part-values.ts";
+import { equalWords } from "../engine/parts/words.ts";
+import type { Model } from "../spec/model/model.ts";
+import { membersOf, nameOfId } from "../spec/values/ids.ts";
+import { groups } from "../util/maps.ts";
+import { type Move, NO_NODE, type Offer, type Step } from "./system.ts";
+
+export type Ids = Int32Array;
+
+/** The cache of the results of operations is emptied at this size. */
+const RESULTS_MAX = 2 ** 19;
+
+/** The moves that receive from one link, and their offers for the part that the link had last. */
+interface LinkOffers {
+  readonly slot: number;
+  readonly moves: readonly Move[];
+  part: number;
+  offers: readonly Offer[];
+}
+
+export class ModelSteps {
+  readonly nodes: readonly string[];
+  readonly moves: readonly Move[];
+  readonly #engine: Engine;
+  readonly #localOffers: readonly Offer[];
+  readonly #links: readonly LinkOffers[];
+  /** By slot: the node that owns it alone, or NO_NODE. */
+  readonly #ownerAt: readonly number[];
+  /** By operation: its results by part. */
+  #results: Map<number, number>[] = [];
+  #resultCount = 0;
+
+  constructor(engine: Engine) {
+    const { model, transitions } = engine;
+    this.#engine = engine;
+    this.nodes = nodeNames(model);
+    this.moves = transitions.instances.map((instance) => moveOf(instance, this.nodes));
+    const slotOf = ({ ordinal }: Move): number => transitions.instances[ordinal].slot;
+    const local = this.moves.filter((move) => slotOf(move) < 0);
+    const receiving = this.moves.filter((move) => slotOf(move) >= 0);
+    this.#localOffers = local.map((move) => ({ move, message: -1, content: 0 }));
+    this.#links = groups(receiving, slotOf).map((moves) => ({
+      slot: slotOf(moves[0]),
+      moves,
+      part: -1,
+      offers: [],
+    }));
+    this.#ownerAt = model.variables.flatMap((variable) =>
+      variable.slots.map((slot) =>
+        variable.owners.length === 1 ? this.nodes.indexOf(nameOfId(variable.ownerIds(slot)[0])) : NO_NODE,
+      ),
+    );
+  }
+
+  offersOf(state: Ids, move: Move): readonly Offer[] {
+    const { parts, transitions, memory } = this.#engine;
+    const instance = transitions.instances[move.ordinal];
+    if (instance.slot < 0) return [{ move, message: -1, content: 0 }];
+    const { members } = parts.kinds[parts.kindAt[instance.slot]];
+    const offers: Offer[] = [];
+    for (const message of transitions.messagesFor(instance, state))
+      offers.push({
+        move,
+        message,
+        content: memory.arena[parts.rowOf(members, message) + PART_ROW.hashHigh],
+      });
+    return offers.length < 2 ? offers : offers.sort((a, b) => a.content - b.content);
+  }
+
+  offers(state: Ids): Offer[] {
+    const offers = this.#localOffers.slice();
+    for (const link of this.#links) {
+      const part = state[link.slot];
+      if (part === EMPTY_LINK) continue;
+      if (part !== link.part) {
+        const found: Offer[] = [];
+        for (const move of link.moves) for (const offer of this.offersOf(state, move)) found.push(offer);
+        link.offers = found;
+        link.part = part;
+      }
+      for (const offer of link.offers) offers.push(offer);
+    }
+    return offers;
+  }
+
+  steps(state: Ids, offer: Offer): readonly Step<Ids>[] {
+    const { transitions } = this.#engine;
+    const row = transitions.evaluate(transitions.instances[offer.move.ordinal], offer.message, state);
+    const { rows } = transitions.trees;
+    const steps: Step<Ids>[] = [];
+    let stutters = false;
+    let at = row + ROW.reads + rows[row + ROW.readCount];
+    for (let left = rows[row + ROW.outcomes]; left > 0; left--) {
+      const isFault = rows[at] !== 0;
+      const writes = rows.subarray(at + 2, at + 2 + 2 * rows[at + 1]);
+      at += 2 + writes.length;
+      const to = this.#applied(state, writes);
+      if (to === null) continue;
+      if (equalWords(state, 0, to, to.length)) {
+        stutters = true;
+        continue;
+      }
+      const [node, spendsBudget] = [this.#actor(offer.move, writes), this.#spends(writes)];
+      steps.push({ offer, outcome: steps.length, to, node, isFault, spendsBudget, threw: false });
+    }
+    const threw = rows[row + ROW.error] !== 0;
+    if (threw || (stutters && this.failsByStuttering(state, offer.move.kind)))
+      steps.push({
+        offer,
+        outcome: steps.length,
+        to: state,
+        node: offer.move.to,
+        isFault: false,
+        spendsBudget: false,
+        threw,
+      });
+    return steps;
+  }
+
+  /** Whether a stuttering step of an action violates a step property. Only then does `steps` return such a step. */
+  protected failsByStuttering(_state: Ids, _action: number): boolean {
+    return false;
+  }
+
+  /** Returns the state after the writes of an outcome (see CompiledOutcome), or null if one is not possible. */
+  #applied(state: Ids, writes: Int32Array): Ids | null {
+    const { ignored, transitions } = this.#engine;
+    // Late in a walk most budgets are empty, so test them before the state is copied.
+    for (let n = 0; n < writes.length; n += 2)
+      if (transitions.isBudget[writes[n]] === 1 && this.#result(writes[n + 1], state[writes[n]]) < 0)
+        return null;
+    const to = state.slice();
+    for (let n = 0; n < writes.length; n += 2) {
+      to[writes[n]] = this.#result(writes[n + 1], to[writes[n]]);
+      if (to[writes[n]] < 0) return null;
+    }
+    for (let n = 0; n < writes.length; n += 2)
+      for (const link of ignored.linksAt[writes[n]])
+        to[link.slot] = ignored.without(link, to[link.slot], to[link.receiver]);
+    return to;
+  }
+
+  #result(code: number, part: number): number {
+    if (code < 0) return -1 - code;
+    this.#results[code] ??= new Map();
+    let result = this.#results[code].get(part);
+    if (result === undefined) {
+      result = this.#engine.parts.operations.apply(code, part);
+      this.#results[code].set(part, result);
+      if (++this.#resultCount % RESULTS_MAX === 0) this.#results = [];
+    }
+    return result;
+  }
+
+  #spends(writes: Int32Array): boolean {
+    for (let n = 0; n < writes.length; n += 2)
+      if (this.#engine.transitions.isBudget[writes[n]] === 1) return true;
+    return false;
+  }
+
+  /** Returns the node that takes a step. If no argument names one, it is the first node whose variable is written. */
+  #actor({ role, from, to }: Move, writes: Int32Array): number {
+    let node = role === "delivery" ? to : from;
+    for (let n = 0; n < writes.length && node === NO_NODE; n += 2) node = this.#ownerAt[writes[n]];
+    return node;
+  }
+}
+
+export function nodeNames({ frontEnd, idSets }: Model): string[] {
+  const declared = idSets.flatMap((set) => membersOf(set).map(nameOfId));
+  return [...new Set([...declared, ...(frontEnd?.idSets.flatMap(({ members }) => members) ?? [])])];
+}
+
+export function moveOf({ action, bound, ordinal }: Instance, nodes: readonly string[]): Move {
+  const given = Object.values(bound).map(toItfName);
+  const ids = given.map((name) => nodes.indexOf(name)).filter((node) => node !== NO_NODE);
+  return {
+    ordinal,
+    kind: action.ordinal,
+    role: action.fault !== null ? "fault" : action.receive === null ? "local" : "delivery",
+    from: ids[0] ?? NO_NODE,
+    to: ids.at(-1) ?? NO_NODE,
+    words: [action.name, ...given],
+  };
+}

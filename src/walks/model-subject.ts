@@ -1,0 +1,277 @@
+/** One worker's walks on an ordinary model, and on its variants if the batch varies the parameters. */
+import { STOP } from "../engine/stop.ts";
+import { CONTROL, type SharedMemory } from "../engine/store/memory.ts";
+import type { SearchOptions } from "../search/options.ts";
+import { reserve } from "../search/reserve.ts";
+import { memoryNeeds, wipeMemory } from "../search/worker.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { Route, WalkBatch, WalkScope } from "./batch.ts";
+import { withoutFaults, withSingleFaults } from "./fewer-faults.ts";
+import { guideOf } from "./guide.ts";
+import {
+  type Lowering,
+  type Reproduced,
+  reproducedIn,
+  withSmallestParameters,
+} from "./lowering/along-path.ts";
+import type { Ids } from "./model-steps.ts";
+import { keepMessages, ModelSystem } from "./model-system.ts";
+import { type ProgressFinding, pathOf } from "./progress/progress-test.ts";
+import { Reproduction } from "./progress/reproduction.ts";
+import { ProgressSampling, type SampledTest, testedProperties } from "./progress/sampling.ts";
+import type { Random } from "./random.ts";
+import { drawSchedule } from "./schedule.ts";
+import { Shrinker } from "./shrink.ts";
+import { depthOfWalks, type Shrinking, type Subject, type WalkerSetup } from "./subject.ts";
+import type { Path } from "./system.ts";
+import { TurnSchedule } from "./turns/turn-schedule.ts";
+import { hasRivals, mayHaveTurns } from "./turns/turn-walks.ts";
+import { type Variant, Variants } from "./variants.ts";
+import type { Schedule } from "./walk.ts";
+
+/**
+ * One walk in this many keeps the messages that a written `m.ignore` test drops. Walks have no audit, and a wrong test
+ * would hide a bug from all the others.
+ */
+const KEEPING_PERIOD = 8;
+
+/** The walks with fewer faults. The phase avoids the walks that keep messages, and the sample of the progress test. */
+const FEWER_FAULTS = { period: 8, phase: 2 } as const;
+
+/** The range of the address space that one engine reserves. It uses only a fraction, because it is emptied early. */
+const ENGINE_BYTES = { min: 2 ** 26, max: 2 ** 30 } as const;
+
+/** An engine is emptied when its parts fill this share of their table. The rest is room for the shrinker. */
+const FILL_BETWEEN_WALKS = 0.1;
+const FILL_WHILE_SHRINKING = 0.6;
+
+export class ModelSubject implements Subject<Ids> {
+  readonly varied: WalkScope["varied"];
+  readonly fixed: WalkScope["fixed"];
+  readonly givenSizes: WalkScope["givenSizes"];
+  readonly staleStepsMax = Number.POSITIVE_INFINITY;
+  readonly #setup: WalkerSetup;
+  readonly #batch: WalkBatch;
+  readonly #variants: Variants | null;
+  /** The variants for the progress test; null if there is no such test, or nothing is varied. */
+  readonly #liveVariants: Variants | null;
+  /** The variants of the walks with the progress test, those of the other walks, and all of them. */
+  readonly #tested: readonly Variant[];
+  readonly #untested: readonly Variant[];
+  readonly #walked: readonly Variant[];
+  /** Further variants, which have no faults or only one kind. */
+  readonly #withFewerFaults: readonly Variant[];
+  /** For each walked variant that drops messages: a second instance, which keeps them. */
+  readonly #keeping = new Map<Variant, Variant>();
+  readonly #systems = new Map<Variant, ModelSystem>();
+  /** The variant of the last walk, and whether that walk kept all messages. */
+  #last: { readonly variant: Variant; readonly keepsIgnored: boolean };
+  readonly #progress: ProgressSampling;
+  /** The finding of the last walk's progress test. */
+  #finding: ProgressFinding | null = null;
+  /** Null until a walk needs the answer. */
+  #suitsTurns: boolean | null = null;
+
+  constructor(setup: WalkerSetup, batch: WalkBatch) {
+    const { spec, given, options } = setup;
+    this.#setup = setup;
+    this.#batch = batch;
+    this.#last = { variant: given, keepsIgnored: false };
+    const isStopped = (): boolean => setup.memory.control[CONTROL.interrupt] !== STOP.none;
+    this.#progress = new ProgressSampling(given.model, options, batch, isStopped);
+    const { choice, dependencies } = batch;
+    this.#variants = batch.varies
+      ? new Variants(spec, given, options.properties, { choice, dependencies })
+      : null;
+    // Generous budgets may outlast a walk, which then misses a bug that needs a spent budget.
+    this.#untested = [...new Set([given, ...(this.#variants?.generous() ?? [])])];
+    const testsVariants = batch.varies && testedProperties(given.model, options).length > 0;
+    this.#liveVariants = testsVariants
+      ? new Variants(spec, given, options.properties, { choice, dependencies, isForLiveness: true })
+      : null;
+    const tolerable = this.#liveVariants?.generous().map((one) => sameIn(this.#untested, one) ?? one);
+    this.#tested = tolerable === undefined ? this.#untested : [...new Set([given, ...tolerable])];
+    const isOnlyTested = tolerable !== undefined && this.#progress.isExclusive;
+    this.#walked = isOnlyTested ? this.#tested : [...new Set([...this.#untested, ...this.#tested])];
+    this.#withFewerFaults =
+      this.#variants !== null && batch.dropsFaults
+        ? withFewerFaults(this.#variants, isOnlyTested ? this.#tested : this.#untested)
+        : [];
+    this.varied = variedValues([...this.#walked, ...this.#withFewerFaults]);
+    const models = this.#walked.map(({ model }) => model);
+    this.fixed = this.#variants?.sizes.fixedIn(models, Object.keys(this.varied));
+    this.givenSizes = this.#variants?.givenSizes;
+    for (const variant of setup.keepsIgnored ? [] : this.#walked)
+      if (variant.model.ignores.length > 0)
+        this.#keeping.set(variant, { ...variant, model: spec.instantiate(variant.parameters) });
+  }
+
+  nextSystem(random: Random, walk: number): ModelSystem {
+    const variant = this.#drawVariant(random, walk);
+    const keeping = (walk + 1) % KEEPING_PERIOD === 0 ? this.#keeping.get(variant) : undefined;
+    const keepsIgnored = keeping !== undefined || this.#setup.keepsIgnored;
+    this.#last = { variant, keepsIgnored };
+    return this.#systemOf(keeping ?? variant, keepsIgnored);
+  }
+
+  /** Turns prefer the first variants, which have few nodes. Further nodes would only respond. */
+  #drawVariant(random: Random, walk: number): Variant {
+    const variants = this.#variantsFor(walk);
+    if (!this.#hasTurns(walk)) return random.pick(variants);
+    return variants[Math.min(random.below(variants.length), random.below(variants.length))];
+  }
+
+  /** Turns postpone all faults. So they serve only the broad walks of `--vary`, and a test of progress without faults. */
+  #hasTurns(walk: number): boolean {
+    if (!mayHaveTurns(walk) || this.#batch.omitsTurns) return false;
+    const { given, keepsIgnored } = this.#setup;
+    const isWanted = this.#progress.isExclusive ? !hasFaults(given.model) : this.#batch.varies;
+    this.#suitsTurns ??= isWanted && hasRivals(this.#systemOf(given, keepsIgnored));
+    return this.#suitsTurns;
+  }
+
+  #systemOf(walked: Variant, keepsIgnored: boolean): ModelSystem {
+    const old = this.#systems.get(walked) ?? null;
+    if (old !== null && old.engine.parts.fill - old.fillAtStart < FILL_BETWEEN_WALKS) return old;
+    const system = this.#newSystem(walked, keepsIgnored, old);
+    this.#systems.set(walked, system);
+    return system;
+  }
+
+  #variantsFor(walk: number): readonly Variant[] {
+    if (walk % FEWER_FAULTS.period === FEWER_FAULTS.phase && this.#withFewerFaults.length > 0)
+      return this.#withFewerFaults;
+    return this.#progress.isTested(walk) ? this.#tested : this.#untested;
+  }
+
+  nextSchedule(random: Random, walk: number): Schedule {
+    return this.#hasTurns(walk) ? new TurnSchedule(random) : drawSchedule(random);
+  }
+
+  testProgress(path: Path<Ids>, walk: number): SampledTest | null {
+    this.#finding = null;
+    // Progress may need a fault that this variant lacks, such as a retry after a loss.
+    if (this.#variantsFor(walk) === this.#withFewerFaults) return null;
+    const tested = this.#progress.test(
+      this.#systems.get(this.#lastWalked)!,
+      path,
+      walk,
+      this.#last.variant.parameters,
+    );
+    this.#finding = tested?.finding ?? null;
+    return tested;
+  }
+
+  get #lastWalked(): Variant {
+    const { variant, keepsIgnored } = this.#last;
+    return (keepsIgnored ? this.#keeping.get(variant) : undefined) ?? variant;
+  }
+
+  /** Like `shrink`, but a smaller path counts only when the full progress test confirms it. */
+  #shrinkProgress(start: number, finding: ProgressFinding, shrinking: Shrinking): void {
+    const { random, onRoute } = shrinking;
+    const variant = this.#lastWalked;
+    const system = this.#systems.get(variant)!;
+    const isOver = (): boolean => shrinking.mustStop() || system.engine.parts.fill > FILL_WHILE_SHRINKING;
+    const reproduction = new Reproduction(finding, this.#batch.known, isOver);
+    const report = (found: Reproduced): void =>
+      onRoute({ ...this.#routeOf(found, true), testsProgress: true });
+    const isReported = (found: Reproduced): boolean => {
+      const path = reproduction.completed(found.system, found.path, random);
+      if (path !== null) report({ ...found, path });
+      return path !== null;
+    };
+    let best: Reproduced = { variant, system: reproduction.watch(system), path: pathOf(start, finding) };
+    report(best);
+    const shrunk = {
+      ...best,
+      path: new Shrinker(system, random, () => isOver() || reproduction.isSpent).shrunk(best.path),
+    };
+    if (isReported(shrunk)) best = shrunk;
+    if (this.#liveVariants === null || this.#batch.refuted.includes(finding.failure)) return;
+    const systemOf = (other: Variant): ModelSystem => reproduction.watch(this.#newSystem(other, true, null));
+    const depthMax = depthOfWalks(this.#setup.options);
+    isReported(
+      withSmallestParameters(best, this.#liveVariants, { systemOf, random, depthMax, mustStop: isOver }),
+    );
+  }
+
+  shrink(path: Path<Ids>, shrinking: Shrinking): void {
+    if (this.#finding !== null) return this.#shrinkProgress(path.start, this.#finding, shrinking);
+    const { random, mustStop: isStopped, onRoute } = shrinking;
+    let { keepsIgnored } = this.#last;
+    const keeping = keepsIgnored ? this.#keeping.get(this.#last.variant) : undefined;
+    const variant = keeping ?? this.#last.variant;
+    const system = this.#systems.get(variant)!;
+    const mustStop = (): boolean => isStopped() || system.engine.parts.fill > FILL_WHILE_SHRINKING;
+    const lowering = (keeps: boolean): Lowering => ({
+      systemOf: (other) => this.#newSystem(other, keeps, null),
+      random,
+      depthMax: depthOfWalks(this.#setup.options),
+      mustStop,
+    });
+    let best: Reproduced = { variant, system, path };
+    onRoute(this.#routeOf(best, keepsIgnored));
+    best = { ...best, path: new Shrinker(system, random, mustStop).shrunk(path) };
+    // Prefer a path with m.ignore, because a scenario and an exhaustive search apply it.
+    const dropping = keeping && reproducedIn(this.#last.variant, best, lowering(false));
+    if (dropping) [best, keepsIgnored] = [dropping, false];
+    onRoute(this.#routeOf(best, keepsIgnored));
+    if (this.#variants === null) return;
+    onRoute(
+      this.#routeOf(withSmallestParameters(best, this.#variants, lowering(keepsIgnored)), keepsIgnored),
+    );
+  }
+
+  #routeOf({ variant, system, path }: Reproduced, keepsIgnored: boolean): Route {
+    const given = this.#setup.given.parameters;
+    const changed = Object.entries(variant.parameters).filter(([name, value]) => given[name] !== value);
+    return { guide: guideOf(system, path), keepsIgnored, parameters: Object.fromEntries(changed) };
+  }
+
+  /** Reuses the memory of `old`, if that is given. */
+  #newSystem({ model }: Variant, keepsIgnored: boolean, old: ModelSystem | null): ModelSystem {
+    const { options } = this.#setup;
+    keepMessages(model, keepsIgnored);
+    if (old !== null) wipeMemory(old.engine.memory);
+    const engineCount = this.#walked.length + this.#withFewerFaults.length + this.#keeping.size;
+    const memory = old?.engine.memory ?? engineMemory(model, options, engineCount);
+    return new ModelSystem(model, memory, { ...options, known: this.#batch.known });
+  }
+}
+
+/**
+ * `walked` has the given variant, and then the generous ones, starting with the given sizes. Only these sizes get the
+ * single faults, because each further variant starts with empty caches.
+ */
+function withFewerFaults(variants: Variants, walked: readonly Variant[]): Variant[] {
+  const faultless = walked.flatMap((variant) => withoutFaults(variants, variant) ?? []);
+  return [...faultless, ...withSingleFaults(variants, walked.at(1) ?? walked[0])];
+}
+
+function hasFaults({ variables, unlimitedBudgets }: Model): boolean {
+  return (
+    variables.some(({ fault, limit }) => fault && limit > 0) || unlimitedBudgets.some(({ fault }) => fault)
+  );
+}
+
+/** Returns the variant of a list that has the same parameters, so that both share one engine. */
+function sameIn(variants: readonly Variant[], { parameters }: Variant): Variant | undefined {
+  const names = Object.keys(parameters);
+  return variants.find((other) => names.every((name) => other.parameters[name] === parameters[name]));
+}
+
+/** Returns the parameters that differ between the variants, with their values. */
+function variedValues(variants: readonly Variant[]): WalkScope["varied"] {
+  // A standard fault that is off has no entry.
+  const all = Object.keys(variants[0].parameters).map(
+    (name) => [name, [...new Set(variants.map(({ parameters }) => parameters[name] ?? 0))]] as const,
+  );
+  return Object.fromEntries(all.filter(([, values]) => values.length > 1));
+}
+
+/** Reserves the memory for one of a worker's `engineCount` engines. */
+export function engineMemory(model: Model, options: SearchOptions, engineCount: number): SharedMemory {
+  const share = options.memoryBytesMax / (4 * options.workers * engineCount);
+  return reserve(Math.max(ENGINE_BYTES.min, Math.min(ENGINE_BYTES.max, share)), 1, memoryNeeds(model));
+}

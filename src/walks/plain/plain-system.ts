@@ -1,0 +1,151 @@
+/**
+ * A TLA+ spec as a system to walk on, without an engine. A step outside the constraints counts as disabled, unless it
+ * violates a property: like TLC, a search checks such a state too.
+ */
+
+import { callBegins, callEnds } from "../../search/spec-calls.ts";
+import type { PlainCall, PlainState, PlainSteps, PlainTest } from "../../spec/front-end/plain-steps.ts";
+import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
+import { type Checked, NO_NODE, type Offer, type Step, type WalkedSystem } from "../system.ts";
+import { Deliveries, moveOf, type PlainMove, type PlainOffer } from "./deliveries.ts";
+
+/** A test, and its name in the message about an evaluation that does not return. */
+interface Test {
+  readonly test: PlainTest;
+  readonly label: string;
+}
+
+export class PlainSystem implements WalkedSystem<PlainState> {
+  readonly nodes: readonly string[];
+  readonly starts: readonly PlainState[];
+  readonly startFailures: readonly (string | null)[];
+  readonly reached = new Set<string>();
+  readonly #plain: PlainSteps;
+  readonly #options: Omit<ModelSystemOptions, "properties">;
+  readonly #properties: readonly Test[];
+  readonly #constraints: readonly Test[];
+  readonly #local: readonly PlainOffer[];
+  readonly #deliveries: Deliveries;
+  /** By kind. */
+  readonly #labels: string[] = [];
+
+  constructor(plain: PlainSteps, options: Omit<ModelSystemOptions, "properties">) {
+    this.nodes = plain.nodes;
+    this.#plain = plain;
+    this.#options = options;
+    this.#properties = plain.properties.filter(({ name }) => !options.known.includes(name)).map(labelled);
+    this.#constraints = plain.constraints.map(labelled);
+    this.#local = plain.calls.filter(({ inbox }) => inbox === null).map(localOffer);
+    this.#deliveries = new Deliveries(plain.calls, plain.nodes);
+    for (const { alternative } of plain.calls)
+      this.#labels[alternative.kind] = `action ${alternative.action}`;
+    this.starts = plain.starts.filter((start) => this.#constrained(null, start) === "inside");
+    this.startFailures = this.starts.map((start) => this.#violatedBy(null, start));
+  }
+
+  get moves(): PlainMove[] {
+    return [...this.#local.map(({ move }) => move), ...this.#deliveries.allMoves()];
+  }
+
+  /** Omits the messages that a move cannot take, because a handler takes few of those on its link. */
+  offersOf(state: PlainState, move: PlainMove): readonly Offer[] {
+    if (move.calls[0].inbox === null) return [this.#local[move.ordinal]];
+    return this.#deliveries.offersOf(state, move).filter((offer) => this.steps(state, offer).length > 0);
+  }
+
+  /** Without `withSpent`, omits the messages of which a bag has no copy left. Few actions take them. */
+  offers(state: PlainState, withSpent = true): Offer[] {
+    const offers: Offer[] = [];
+    for (const offer of this.#local) if (!offer.move.calls[0].isKnownDisabled(state)) offers.push(offer);
+    this.#deliveries.addOffers(state, withSpent, offers);
+    return offers;
+  }
+
+  steps(state: PlainState, offer: PlainOffer): Step<PlainState>[] {
+    const steps: Step<PlainState>[] = [];
+    for (const call of offer.move.calls) {
+      const successors = this.#successors(state, call, offer);
+      if (successors?.length === 0) continue;
+      const own = offer.received === null ? offer : this.#deliveries.offerTo(call, offer.received);
+      const { role, from, to: receiver } = own.move;
+      const [node, isFault] = [offer.received === null ? from : receiver, role === "fault"];
+      const threw = successors === null;
+      let outcome = 0;
+      for (const to of successors ?? [state]) {
+        if (!threw && this.#isDisabled(state, to)) continue;
+        const spendsBudget = call.spends(state, to);
+        steps.push({ offer: own, outcome: outcome++, to, node, isFault, spendsBudget, threw });
+      }
+    }
+    return steps;
+  }
+
+  check(from: PlainState, { to, offer, threw }: Step<PlainState>): Checked {
+    if (threw) return { failure: (offer as PlainOffer).move.calls[0].alternative.action };
+    const failure = this.#violatedBy(from, to);
+    return failure === null ? this.#constrained(from, to) : { failure };
+  }
+
+  checkEnd(state: PlainState): string | null {
+    const { deadlock, known } = this.#options;
+    if (!deadlock || known.includes(DEADLOCK)) return null;
+    callBegins("the next-state relation");
+    const isDeadlock = this.#plain.isDeadlock(state);
+    callEnds();
+    return isDeadlock ? DEADLOCK : null;
+  }
+
+  changedValues(from: PlainState, to: PlainState): number[] {
+    return this.#plain.changedValues(from, to);
+  }
+
+  /** Returns null after an evaluation error that is not reported yet. */
+  #successors(state: PlainState, call: PlainCall, { received }: PlainOffer): readonly PlainState[] | null {
+    if (call.isKnownDisabled(state)) return [];
+    const { kind, action } = call.alternative;
+    callBegins(this.#labels[kind]);
+    let successors = call.successors(state, received);
+    // A search gives an action no step in a state where any part of it has an error, so it could not confirm such a step.
+    if (
+      this.#options.known.includes(action) &&
+      (successors === null || this.#plain.throwsAround(call, state))
+    )
+      successors = [];
+    callEnds();
+    return successors;
+  }
+
+  #isDisabled(from: PlainState, to: PlainState): boolean {
+    return this.#constrained(from, to) === "outside" && this.#violatedBy(from, to) === null;
+  }
+
+  #violatedBy(from: PlainState | null, to: PlainState): string | null {
+    for (const one of this.#properties) if (answerOf(one, from, to) !== true) return one.test.name;
+    return null;
+  }
+
+  #constrained(from: PlainState | null, to: PlainState): Checked {
+    for (const one of this.#constraints) {
+      const [answer, { name }] = [answerOf(one, from, to), one.test];
+      if (answer === null && !this.#options.known.includes(name)) return { failure: name };
+      if (answer !== true) return "outside";
+    }
+    return "inside";
+  }
+}
+
+function labelled(test: PlainTest): Test {
+  return { test, label: `${test.kind} ${test.name}` };
+}
+
+function answerOf({ test, label }: Test, from: PlainState | null, to: PlainState): boolean | null {
+  callBegins(label);
+  const answer = test.holds(from, to);
+  callEnds();
+  return answer;
+}
+
+function localOffer(call: PlainCall, ordinal: number): PlainOffer {
+  const link = { from: call.nodes[0] ?? NO_NODE, to: call.nodes.at(-1) ?? NO_NODE };
+  return { move: moveOf(call, { ...link, ordinal }), message: -1, content: 0, received: null };
+}

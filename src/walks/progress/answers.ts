@@ -1,0 +1,51 @@
+/** The answers of the fair runs for each temporal property. A property counts as tested only on this evidence. */
+import type { ProgressObstacle } from "../../search/methods/simulation-result.ts";
+import { cached } from "../../util/maps.ts";
+
+/**
+ * The answer of one fair run for one property.
+ *
+ * - "decided": the run met the property's goals, or has a finding.
+ * - "idle": no goal of the property was open.
+ * - "open": a goal is still open, but is no suspect.
+ * - "stopped": a limit of the simulation ended the run while a goal was open.
+ * - An obstacle: the spec ended the run while a goal was open.
+ */
+export type Answer = "decided" | "idle" | "open" | "stopped" | ProgressObstacle;
+
+/** By property: the number of runs with each answer. */
+export type Answers = Map<string, Map<Answer, number>>;
+
+const OBSTACLES: readonly ProgressObstacle[] = ["error", "slow", "large"];
+
+export function addAnswer(answers: Answers, property: string, answer: Answer, count = 1): void {
+  const counts = cached(answers, property, () => new Map<Answer, number>());
+  counts.set(answer, (counts.get(answer) ?? 0) + count);
+}
+
+export function addAnswers(sum: Answers, answers: Answers): void {
+  for (const [property, counts] of answers)
+    for (const [answer, count] of counts) addAnswer(sum, property, answer, count);
+}
+
+/** Returns whether some run has reached its end for some property. */
+export function hasResult(answers: Answers): boolean {
+  return [...answers.values()].some(
+    (counts) => counts.has("decided") || counts.has("idle") || counts.has("open"),
+  );
+}
+
+/** Idle runs are evidence only if no run with an open goal was cut short. Otherwise they would hide that the goal was never met. */
+export function isTested(answers: Answers, property: string): boolean {
+  const has = (answer: Answer): boolean => answers.get(property)?.has(answer) === true;
+  return has("decided") || (has("idle") && !has("stopped") && !OBSTACLES.some(has));
+}
+
+/** Returns the obstacles that have ended runs of a property, with the number of these runs. */
+export function obstaclesOf(
+  answers: Answers,
+  property: string,
+): { obstacle: ProgressObstacle; runs: number }[] {
+  const all = OBSTACLES.map((obstacle) => ({ obstacle, runs: answers.get(property)?.get(obstacle) ?? 0 }));
+  return all.filter(({ runs }) => runs > 0);
+}

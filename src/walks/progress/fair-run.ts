@@ -1,0 +1,156 @@
+/**
+ * A fair run continues a path with fair actions only. It goes in sweeps, and each sweep gives every fair move a turn,
+ * in random order.
+ *
+ * An event is a step that spends a budget or crosses a bound, such as a timeout. A run takes one event at a time, after
+ * the other steps have settled. Otherwise every server would time out in every sweep, and no leader would last.
+ */
+
+import type { ProgressObstacle } from "../../search/methods/simulation-result.ts";
+import type { Ids } from "../model-steps.ts";
+import type { Random } from "../random.ts";
+import type { Move, Offer, Step } from "../system.ts";
+import { BROKEN, beyondBounds } from "./beyond-bounds.ts";
+import type { FairMoves } from "./fair-moves.ts";
+import { type Goals, isSameState, type Point } from "./goals.ts";
+import type { Pace } from "./pace.ts";
+import type { RunStyle } from "./run-styles.ts";
+
+/** An event follows about this many sweeps even if the other steps never settle, as with heartbeats. */
+const EVENT_PERIOD = 8;
+
+/** A link delivers up to this many messages of one type in a turn, so that its queue does not grow. */
+const DELIVERIES_MAX = 8;
+
+export class FairRun {
+  /** The number of sweeps that have begun. */
+  sweeps = 0;
+  /** The number of steps since the run first crossed a bound, a budget or a constraint, including that step. */
+  stepsBeyond = 0;
+  /** Set if the run has ended because it cannot tell what the system would do beyond a bound. */
+  obstacle: ProgressObstacle | null = null;
+  readonly #moves: FairMoves;
+  readonly #random: Random;
+  /** The kinds of move whose steps are all events. */
+  readonly #late: Set<number>;
+  readonly #style: RunStyle;
+  readonly #pace: Pace | undefined;
+  #ids: Ids;
+  #isBeyond = false;
+  #isOutside = false;
+
+  constructor(moves: FairMoves, ids: Ids, style: RunStyle, pace?: Pace) {
+    this.#moves = moves;
+    this.#ids = ids;
+    this.#random = style.random;
+    this.#late = new Set(style.late);
+    this.#style = style;
+    this.#pace = pace;
+    pace?.beginRun();
+  }
+
+  get isBlocked(): boolean {
+    return this.obstacle !== null;
+  }
+
+  /** Yields the steps until no fair action is enabled. The caller must stop at a step that threw. */
+  *steps(): Generator<Step<Ids>> {
+    const { slowsDown, isIrregular, staysWithin } = this.#style;
+    let period = EVENT_PERIOD;
+    let eventSweep = period;
+    for (let hasMoved = true; hasMoved; ) {
+      this.sweeps++;
+      hasMoved = false;
+      for (const move of this.#random.shuffled(this.#moves.all))
+        for (const step of this.#late.has(move.kind) ? [] : this.#turn(move)) {
+          hasMoved = true;
+          yield step;
+        }
+      if (this.isBlocked) return;
+      if (staysWithin || (hasMoved && this.sweeps < eventSweep)) continue;
+      if (hasMoved && slowsDown) period *= 2;
+      eventSweep = this.sweeps - (this.sweeps % period) + period;
+      if (isIrregular) eventSweep += this.#random.below(EVENT_PERIOD);
+      const event = this.#attempted(() => this.#event());
+      if (this.isBlocked) return;
+      if (event === null) continue;
+      hasMoved = true;
+      yield this.#taken(event);
+    }
+  }
+
+  /** Returns the point after the last step; null if a property fails to work there, beyond the bounds. */
+  pointAfter(goals: Goals, before: Point, step: Step<Ids>): Point | null {
+    return this.#attempted(() => goals.after(before, step));
+  }
+
+  /** Beyond the bounds, a spec that fails or becomes slow blocks the run. The result is then null. */
+  #attempted<Result>(evaluate: () => Result): Result | null {
+    if (!this.#isBeyond) return evaluate();
+    const pace = this.#pace;
+    if (pace !== undefined && this.stepsBeyond > pace.stepsBeyondMax) return this.#block("slow");
+    const guarded = (): Result | typeof BROKEN => beyondBounds(this.#moves.system.engine, evaluate);
+    const result = pace === undefined ? guarded() : pace.timed(this.stepsBeyond, guarded);
+    return result === BROKEN ? this.#block("error") : result;
+  }
+
+  #block(obstacle: ProgressObstacle): null {
+    this.obstacle = obstacle;
+    return null;
+  }
+
+  *#turn(move: Move): Generator<Step<Ids>> {
+    for (let count = 0; count < (move.role === "delivery" ? DELIVERIES_MAX : 1); count++) {
+      const step = this.isBlocked ? null : this.#attempted(() => this.#ordinaryStep(move));
+      if (step === null) return;
+      yield this.#taken(step);
+      // A fixed number of deliveries could always lead back to the same state.
+      if (this.#random.chance(1 / DELIVERIES_MAX)) return;
+    }
+  }
+
+  #ordinaryStep(move: Move): Step<Ids> | null {
+    for (const offer of this.#random.shuffled(this.#moves.system.offersOf(this.#ids, move))) {
+      const steps = this.#moves.steps(this.#ids, offer).filter((step) => this.#isOrdinary(step));
+      if (steps.length > 0) return steps.find(({ threw }) => threw) ?? this.#random.pick(steps);
+    }
+    return null;
+  }
+
+  #isOrdinary({ offer, spendsBudget, to }: Step<Ids>): boolean {
+    if ((spendsBudget && !this.#style.staysWithin) || this.#late.has(offer.move.kind)) return false;
+    return this.#isOutside || this.#moves.isInside(to);
+  }
+
+  #event(): Step<Ids> | null {
+    for (const offer of this.#random.shuffled(this.#moves.offers(this.#ids))) {
+      const event = this.#eventOf(offer);
+      if (event !== null || this.isBlocked) return event;
+    }
+    return null;
+  }
+
+  #eventOf(offer: Offer): Step<Ids> | null {
+    const within = this.#moves.steps(this.#ids, offer);
+    const thrown = within.find(({ threw }) => threw);
+    if (thrown !== undefined) return thrown;
+    const lifted = this.#moves.liftedSteps(this.#ids, offer, this.stepsBeyond + 2);
+    if (lifted === null) this.#block("error");
+    const beyond = (lifted ?? []).filter((step) => !within.some(({ to }) => isSameState(to, step.to)));
+    const events = [...within.filter((step) => !this.#isOrdinary(step)), ...beyond];
+    if (events.length === 0) return null;
+    const event = this.#random.pick(events);
+    const leavesConstraints = !this.#isOutside && !this.#moves.isInside(event.to);
+    // The constraints cannot mark events from here on, so the kind that has left them stays an event.
+    if (leavesConstraints) this.#late.add(offer.move.kind);
+    this.#isOutside ||= leavesConstraints;
+    this.#isBeyond ||= leavesConstraints || beyond.includes(event);
+    return event;
+  }
+
+  #taken(step: Step<Ids>): Step<Ids> {
+    this.#ids = step.to;
+    if (this.#isBeyond) this.stepsBeyond++;
+    return step;
+  }
+}

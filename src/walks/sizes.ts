@@ -1,0 +1,114 @@
+/** Finds the parameters that set the sizes of a model, by declaring it with other values. No name matters here. */
+
+import type { FixedSizes } from "../search/methods/simulation-result.ts";
+import type { Spec } from "../spec/define-spec.ts";
+import { isAny } from "../spec/faults/amounts.ts";
+import type { Model } from "../spec/model/model.ts";
+import type { ParameterValues } from "./batch.ts";
+
+/** A spec may refuse the next values, for example all but those of the form 3f + 1. */
+const PROBED_CHANGES = [1, -1, 2, -2, 3, -3];
+
+/** A set that grows with a parameter. */
+export interface Growth {
+  readonly set: string;
+  readonly size: number;
+  /** The members that the set gains if the parameter rises by one. */
+  readonly rate: number;
+}
+
+/** Returns the size of each set of ids. A spec without ids may number its nodes, so the ranges of its actions count. */
+function sizesOf({ idSets, actions }: Model): Map<string, number> {
+  if (idSets.length > 0) return new Map(idSets.map(({ name, size }) => [name, size]));
+  return new Map(
+    actions.flatMap((action) =>
+      action.bindings.map(({ name, values }) => [`${action.name} ${name}`, values.length]),
+    ),
+  );
+}
+
+export class Sizes {
+  readonly #spec: Spec;
+  readonly #parameters: ParameterValues;
+  readonly #model: Model;
+
+  constructor(spec: Spec, parameters: ParameterValues, model: Model) {
+    this.#spec = spec;
+    this.#parameters = parameters;
+    this.#model = model;
+  }
+
+  /** The integer parameters that neither count faults nor are switched off by the value 0. */
+  get candidates(): string[] {
+    return Object.entries(this.#spec.parameters).flatMap(([name, declared]) =>
+      declared.type === "integer" && !declared.fault && this.#parameters[name] !== 0 ? [name] : [],
+    );
+  }
+
+  /** Returns the sets that grow with a parameter; none if another set shrinks, as the honest nodes do with more traitors. */
+  grownBy(name: string): Growth[] {
+    for (const change of PROBED_CHANGES) {
+      const other = this.#sizesWith(name, Number(this.#parameters[name]) + change);
+      if (other === null) continue;
+      const all = [...sizesOf(this.#model)].map(([set, size]) => ({
+        set,
+        size,
+        rate: ((other.get(set) ?? size) - size) / change,
+      }));
+      return all.some(({ rate }) => rate < 0) ? [] : all.filter(({ rate }) => rate > 0);
+    }
+    return [];
+  }
+
+  #sizesWith(name: string, value: number): Map<string, number> | null {
+    try {
+      return sizesOf(this.#spec.instantiate(this.#spec.resolve({ ...this.#parameters, [name]: value })));
+    } catch {
+      // A spec may refuse a value with any error.
+      return null;
+    }
+  }
+
+  /** Whether a parameter could be the size of a quorum: it counts several members of a set, but sizes no set of ids. */
+  mayBeQuorum(name: string): boolean {
+    const value = Number(this.#parameters[name]);
+    const fits = value > 1 && [...sizesOf(this.#model).values()].some((size) => value <= size);
+    return fits && (this.#model.idSets.length === 0 || this.grownBy(name).length === 0);
+  }
+
+  /** Whether the assumptions allow no other value of a parameter until a flag changes, as for a bound of a module that is off. */
+  #awaitsFlag(name: string): boolean {
+    const given = this.#parameters;
+    const flags = Object.keys(given).filter((one) => typeof given[one] === "boolean");
+    const others = PROBED_CHANGES.map((change) => ({ ...given, [name]: Number(given[name]) + change }));
+    const isAllowedByFlag = (values: ParameterValues): boolean => {
+      const broken = this.#spec.brokenAssumptions(values);
+      // The flag may break another assumption, because its module needs a second one.
+      return flags.some((flag) => {
+        const stillBroken = this.#spec.brokenAssumptions({ ...values, [flag]: !values[flag] });
+        return broken.every((one) => !stillBroken.includes(one));
+      });
+    };
+    try {
+      const isPinned = others.every((values) => this.#spec.brokenAssumptions(values).length > 0);
+      return isPinned && others.some(isAllowedByFlag);
+    } catch {
+      // An assumption may throw for values that an earlier one refuses. The parameter is then listed.
+      return false;
+    }
+  }
+
+  /** Returns the sizes that all walked models share. Any integer may be a size, so all candidates that are in use count. */
+  fixedIn(walked: readonly Model[], varied: readonly string[]): FixedSizes {
+    const parameters = this.candidates.filter(
+      (name) => !varied.includes(name) && !isAny(this.#parameters[name]) && !this.#awaitsFlag(name),
+    );
+    const sets = this.#model.idSets.filter(({ name, size }) =>
+      walked.every((one) => sizesOf(one).get(name) === size),
+    );
+    return {
+      parameters: Object.fromEntries(parameters.map((name) => [name, Number(this.#parameters[name])])),
+      idSets: Object.fromEntries(sets.map(({ name, size }) => [name, size])),
+    };
+  }
+}
