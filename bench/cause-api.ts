@@ -1,5 +1,5 @@
 /** In causes.js, specs import this module as "dscheck". It exports only the spec language, so it needs no build. */
-import "../src/guard/patches/index.ts";
+import "../src/sanitizer/patches/index.ts";
 
 export { defineRefinement } from "../src/diff/refinement/map.ts";
 export { same } from "../src/engine/identity/same.ts";

@@ -32,9 +32,9 @@ export async function recordedChecksOf(tree) {
   const { readBugs, recordedCheck } = /** @type {typeof import("../src/cli/bugs/registry.ts")} */ (
     await built("cli/bugs/registry.js")
   );
-  // The tree can be a release that has no folder `gate`.
-  const gate = existsSync(join(tree, "dist/gate")) ? "gate" : "cli";
-  const { wordsOf } = /** @type {typeof import("../src/gate/recorded-check.ts")} */ (
+  // The tree can be a release that has this module in another folder.
+  const gate = ["ci-gate", "gate"].find((folder) => existsSync(join(tree, "dist", folder))) ?? "cli";
+  const { wordsOf } = /** @type {typeof import("../src/ci-gate/recorded-check.ts")} */ (
     await built(`${gate}/recorded-check.js`)
   );
   const published = (await readBugs()).flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run)));

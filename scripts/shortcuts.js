@@ -21,8 +21,8 @@ const { bareCode } = await import(built("check/load/compile.js").href);
 const { bundle } = await import(built("check/load/bundle.js").href);
 /** @type {typeof import("../src/check/shortcuts/run-test.ts")} */
 const { testInThreads } = await import(built("check/shortcuts/run-test.js").href);
-/** @type {typeof import("../src/report/shortcuts/shortcuts.ts")} */
-const { NEEDED_TO_START } = await import(built("report/shortcuts/shortcuts.js").href);
+/** @type {typeof import("../src/report/shortcuts.ts")} */
+const { NEEDED_TO_START } = await import(built("report/shortcuts.js").href);
 
 /**
  * Runs the test that follows a pass of this check, and returns a line for each objection.

@@ -11,11 +11,11 @@ export const FORMATS = {
   disk: 2,
   /** The `--storage` of `dscheck spark`: commits (src/spark/stored-search.ts), and levels of blocks. */
   spark: 2,
-  /** A result in the cache of `dscheck ci`; src/gate/result-cache.ts. Unfinished checks are cached as checkpoints. */
+  /** A result in the cache of `dscheck ci`; src/ci-gate/result-cache.ts. Unfinished checks are cached as checkpoints. */
   ciCache: 1,
   /** `schemaVersion` of JSON reports; src/report/formats/json.ts. */
   report: 1,
-  /** The `format` field of a scenario (default: 1); src/command/scenario-file.ts. */
+  /** The `format` field of a scenario (default: 1); src/io/scenario-file.ts. */
   scenario: 1,
   /** `dscheck-format` in `#meta` of an ITF trace (default: 1); src/report/formats/itf-trace.ts. */
   trace: 1,

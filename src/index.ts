@@ -1,8 +1,17 @@
 /** The package's main export: the API for writing specs, and `assertHolds`, `check` and `replay` for tests. */
-import "./guard/patches/index.ts";
+import "./sanitizer/patches/index.ts";
 import "./driver/implementation.ts";
 
 export { assertHolds, type CheckOptions, type CheckReport, check } from "./check.ts";
+export {
+  type Allowances,
+  type CheckConfig,
+  type CiConfig,
+  type CiReport,
+  defineConfig,
+  type ExpectedCounts,
+  type RecordedCheck,
+} from "./ci-gate/config.ts";
 export type { Pattern } from "./cli/bugs/patterns.ts";
 export type { BugRun, PublishedBug } from "./cli/bugs/registry.ts";
 export {
@@ -17,15 +26,6 @@ export { defineMap, type EventRule, type LogMap, type Shown, type ShownState } f
 export { defineRefinement, type RefinementMap } from "./diff/refinement/map.ts";
 export { driverHello } from "./driver/implementation.ts";
 export { same } from "./engine/identity/same.ts";
-export {
-  type Allowances,
-  type CheckConfig,
-  type CiConfig,
-  type CiReport,
-  defineConfig,
-  type ExpectedCounts,
-  type RecordedCheck,
-} from "./gate/config.ts";
 export { type Replay, type ReplayedStep, type ReplayOptions, type ReplayStep, replay } from "./replay.ts";
 export { byzantineQuorum } from "./spec/byzantine.ts";
 export * from "./spec/index.ts";

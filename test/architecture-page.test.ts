@@ -13,7 +13,7 @@ const foldersOf = (folder: string): string[] =>
 const matchesIn = (file: string, pattern: RegExp): string[] => readText(ROOT, file).match(pattern) ?? [];
 
 test("the picture of the layers has exactly the folders of src", () => {
-  const drawn = matchesIn("docs/images/layers.svg", /(?<="bold">)[a-z]+(?=<)/g);
+  const drawn = matchesIn("docs/images/layers.svg", /(?<="bold">)[a-z-]+(?=<)/g);
   expect(drawn.sort()).toEqual(foldersOf("src").sort());
 });
 

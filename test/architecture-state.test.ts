@@ -15,10 +15,10 @@ const STATE = [
 /** The state that may outlast a spec, by the reason. */
 const LASTING = {
   "it records a patch or hook that stays for all specs": [
-    "guard/reuse/built-ins.ts remembered",
-    "guard/patches/clocks.ts isWatching",
-    "guard/patches/mistaken-keys.ts isWatching",
-    "guard/patches/order-reads.ts isWatching",
+    "sanitizer/reuse/built-ins.ts remembered",
+    "sanitizer/patches/clocks.ts isWatching",
+    "sanitizer/patches/mistaken-keys.ts isWatching",
+    "sanitizer/patches/order-reads.ts isWatching",
     "search/begin-spec-thread.ts isPatched",
     "spec/equal-defaults.ts doubts",
     "spec/equal-defaults.ts onEqualDefault",
@@ -27,7 +27,7 @@ const LASTING = {
     "spec/source-facts.ts unedit",
   ],
   "a `finally` restores it": [
-    "guard/patches/mistaken-keys.ts isLookingUp",
+    "sanitizer/patches/mistaken-keys.ts isLookingUp",
     "report/layout.ts wholePaths",
     "tla/values/chance.ts current",
     "tla/values/misses.ts misses",

@@ -57,7 +57,7 @@ type Layer =
   | "plan"
   | "store"
   | "engine"
-  | "guard"
+  | "sanitizer"
   | "step"
   | "conform"
   | "diff"
@@ -72,8 +72,8 @@ type Layer =
   | "explore"
   | "check"
   | "spark"
-  | "command"
-  | "gate"
+  | "io"
+  | "ci-gate"
   | "cli"
   | "front"
   | "specs";
@@ -82,7 +82,7 @@ function layerOf(file: string): Layer | null {
   if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
-  return (/^(?:src\/(util|spec|plan|tla|engine|guard|step|conform|diff|mutate|driver|search|walks|reduce|report|viewer|explore|check|spark|command|gate|cli)|(specs))\//
+  return (/^(?:src\/(util|spec|plan|tla|engine|sanitizer|step|conform|diff|mutate|driver|search|walks|reduce|report|viewer|explore|check|spark|io|ci-gate|cli)|(specs))\//
     .exec(file)
     ?.slice(1)
     .find(Boolean) ?? null) as Layer | null;
@@ -92,14 +92,14 @@ function layerOf(file: string): Layer | null {
 const FORMATS = "src/formats.ts";
 
 /** Installs the patches of Immutable.js; the entry points that can make a model import it. */
-const PATCHES = "src/guard/patches/index.ts";
+const PATCHES = "src/sanitizer/patches/index.ts";
 
 /** The only file of `search` that may import `reduce` and `walks`. */
 const WORKER_ENTRY = "src/search/worker-thread.ts";
 
 const SEARCH_AND_BELOW = [
   FORMATS,
-  ...["search", "guard", "step", "engine", "plan", "spec"].map((name) => `src/${name}/`),
+  ...["search", "sanitizer", "step", "engine", "plan", "spec"].map((name) => `src/${name}/`),
   "immutable",
 ];
 
@@ -109,7 +109,7 @@ const RESULTS = ["src/search/result.ts", "src/search/methods/simulation-result.t
 /** `check` and the layers on which it builds. */
 const CHECK_AND_BELOW = [
   FORMATS,
-  ...["check", "report", "reduce", "walks", "search", "guard", "step", "engine", "plan", "spec"].map(
+  ...["check", "report", "reduce", "walks", "search", "sanitizer", "step", "engine", "plan", "spec"].map(
     (name) => `src/${name}/`,
   ),
 ];
@@ -124,11 +124,27 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   plan: ["src/plan/", "src/spec/", "src/engine/split/plan.ts"],
   store: ["src/engine/store/"],
   engine: ["src/plan/", "src/engine/", "src/spec/", "immutable"],
-  guard: ["src/guard/", "src/engine/", "src/step/", "src/spec/", "immutable", "acorn", "eslint-scope"],
+  sanitizer: [
+    "src/sanitizer/",
+    "src/engine/",
+    "src/step/",
+    "src/spec/",
+    "immutable",
+    "acorn",
+    "eslint-scope",
+  ],
   step: ["src/step/", "src/engine/", "src/spec/", "immutable"],
   conform: ["src/conform/", "src/step/", "src/engine/", "src/spec/", "immutable"],
-  diff: ["src/diff/", "src/engine/", "src/guard/", "src/report/", ...RESULTS, "src/spec/", "src/step/"],
-  mutate: ["src/mutate/", "src/check/", "src/engine/", "src/guard/", "src/search/", "src/spec/", "src/step/"],
+  diff: ["src/diff/", "src/engine/", "src/sanitizer/", "src/report/", ...RESULTS, "src/spec/", "src/step/"],
+  mutate: [
+    "src/mutate/",
+    "src/check/",
+    "src/engine/",
+    "src/sanitizer/",
+    "src/search/",
+    "src/spec/",
+    "src/step/",
+  ],
   driver: [
     FORMATS,
     "src/driver/",
@@ -136,7 +152,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/walks/",
     "src/search/",
     "src/report/",
-    "src/guard/",
+    "src/sanitizer/",
     "src/step/",
     "src/engine/",
     "src/spec/",
@@ -191,7 +207,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/plan/",
     FORMATS,
     "src/check/",
-    "src/guard/",
+    "src/sanitizer/",
     "src/tla/",
     "src/reduce/",
     "src/walks/",
@@ -207,8 +223,8 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "@sveltejs/acorn-typescript",
   ],
   spark: ["src/spark/", ...CHECK_AND_BELOW],
-  command: ["src/command/", ...CHECK_AND_BELOW, "yargs", "yargs/helpers", "yaml"],
-  gate: ["src/gate/", "src/command/", "src/diff/", ...CHECK_AND_BELOW],
+  io: ["src/io/", ...CHECK_AND_BELOW, "yargs", "yargs/helpers", "yaml"],
+  "ci-gate": ["src/ci-gate/", "src/io/", "src/diff/", ...CHECK_AND_BELOW],
   cli: ["src/", "cross-spawn", "esbuild", "immutable", "acorn", "@sveltejs/acorn-typescript"],
   front: [
     PATCHES,
@@ -219,7 +235,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/step/trace.ts",
     "src/check.ts",
     "src/replay.ts",
-    "src/gate/config.ts",
+    "src/ci-gate/config.ts",
     "src/cli/bugs/patterns.ts",
     "src/cli/bugs/registry.ts",
     "src/cli/drive/map.ts",
@@ -237,15 +253,15 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
  */
 const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/cli/",
-  "src/gate/",
-  "src/command/",
+  "src/ci-gate/",
+  "src/io/",
   "src/spark/",
   "src/check/",
   "src/driver/",
   "src/explore/server.ts",
   "src/mutate/read-mutants.ts",
-  "src/guard/printed.ts",
-  "src/guard/runtime/",
+  "src/sanitizer/printed.ts",
+  "src/sanitizer/runtime/",
   "src/report/formats/html.ts",
   "src/report/source-root.ts",
   "src/search/checkpoint/checkpoint-file.ts",
@@ -259,7 +275,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/walks/lowering/along-trace.ts",
   "src/walks/lowering/similar-paths.ts",
   "src/search/system/",
-  "src/guard/patches/",
+  "src/sanitizer/patches/",
   "src/search/search.ts",
   "src/search/threads/",
   "src/reduce/rounds/apart/second-worker.ts",
@@ -315,6 +331,11 @@ test("a cycle is found, without the edges that lead to it or from it", () => {
 
 test("no file of src has more than 500 lines", () => {
   expect(filesUnder("src").filter((file) => read(file).split("\n").length > 501)).toEqual([]);
+});
+
+test("every folder of src has more than one entry", () => {
+  const folders = new Set(filesUnder("src").map((file) => posix.dirname(file)));
+  expect([...folders].filter((folder) => readdirSync(join(ROOT, folder)).length < 2)).toEqual([]);
 });
 
 describe("reading imports", () => {
@@ -393,7 +414,7 @@ describe("layers", () => {
   });
 
   test("the layers below the commands do not import each other in a cycle", () => {
-    const inner: readonly (Layer | null)[] = ["spec", "store", "engine", "step", "guard", "search"];
+    const inner: readonly (Layer | null)[] = ["spec", "store", "engine", "step", "sanitizer", "search"];
     const edges = imports
       .map(({ file, target }) => [layerOf(file), layerOf(target)] as const)
       .filter(([from, to]) => inner.includes(from) && inner.includes(to));
@@ -455,12 +476,16 @@ describe("layers", () => {
       chalk: ["src/report/text/style.ts"],
       "log-update": ["src/report/progress/progress.ts"],
       xmlbuilder2: ["src/report/formats/junit.ts"],
-      yargs: ["src/command/arguments.ts"],
+      yargs: ["src/io/arguments.ts"],
       "worker-threads-pool": ["src/search/threads/pool.ts"],
       esbuild: ["src/check/load/compile.ts"],
-      yaml: ["src/command/yaml.ts"],
-      acorn: ["src/check/load/typescript-syntax.ts", "src/guard/lint/syntax.ts", "src/spec/syntax-tree.ts"],
-      "eslint-scope": ["src/guard/lint/parsed-module.ts"],
+      yaml: ["src/io/yaml.ts"],
+      acorn: [
+        "src/check/load/typescript-syntax.ts",
+        "src/sanitizer/lint/syntax.ts",
+        "src/spec/syntax-tree.ts",
+      ],
+      "eslint-scope": ["src/sanitizer/lint/parsed-module.ts"],
       "@sveltejs/acorn-typescript": ["src/check/load/typescript-syntax.ts"],
     });
   });

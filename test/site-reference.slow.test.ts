@@ -6,7 +6,7 @@ import { referencePages } from "../.vitepress/reference/index.js";
 import { prose, table } from "../.vitepress/reference/markdown.js";
 import { REFERENCE_TITLES } from "../.vitepress/reference/titles.js";
 import { COMMANDS } from "../src/check/options/option-table.ts";
-import { OPTIONS } from "../src/command/arguments.ts";
+import { OPTIONS } from "../src/io/arguments.ts";
 import { ROOT } from "./cli/binary.ts";
 
 let pages: Map<string, string>;

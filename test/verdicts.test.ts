@@ -53,7 +53,7 @@ function documentedVerdicts(): string[] {
 }
 
 test("the manual's tables have exactly the verdicts that the commands print", () => {
-  const printed = ["src/cli", "src/gate", "src/report"]
+  const printed = ["src/cli", "src/ci-gate", "src/report"]
     .flatMap(phrasesIn)
     .filter((phrase) => !NOT_VERDICTS.includes(phrase));
   expect(new Set(documentedVerdicts())).toEqual(new Set([...printed, ...OTHER_VERDICTS]));

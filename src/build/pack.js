@@ -21,7 +21,7 @@ const entries = new Set(
   [
     "index.js",
     "spec/immutable.js",
-    "guard/runtime/index.js",
+    "sanitizer/runtime/index.js",
     "tla/spec.js",
     "diff/refinement/refining-spec.js",
     "check/load/data-files.js",

@@ -8,8 +8,8 @@ import { EXIT, InternalError, writeInternalError, wrongOption } from "../check/e
 import type { Command } from "../check/options/option-table.ts";
 import { exitOnInterrupt } from "../check/system/interrupt.ts";
 import { withThreadPoolAwake } from "../check/system/thread-pool.ts";
-import type { Arguments } from "../command/arguments.ts";
-import { jsonText, print, warn } from "../command/terminal.ts";
+import type { Arguments } from "../io/arguments.ts";
+import { jsonText, print, warn } from "../io/terminal.ts";
 
 /** Runs a command line, given without node and the script, and then exits the process. */
 export async function main(words: readonly string[]): Promise<void> {
@@ -45,7 +45,7 @@ function exitCodeOf(words: readonly string[]): Promise<number> {
 }
 
 async function run(words: readonly string[]): Promise<number> {
-  const { parseArguments } = await import("../command/arguments.ts");
+  const { parseArguments } = await import("../io/arguments.ts");
   const isTlc = words[0] === "tlc";
   const asksHelp = words.some((word) => /^--?h(elp)?$/.test(word));
   if (isTlc && !asksHelp && !words.includes("--version"))
@@ -61,9 +61,9 @@ async function run(words: readonly string[]): Promise<number> {
     await print(`${packageVersion()}\n`);
     return EXIT.ok;
   }
-  const { formatOf } = await import("../command/raw-options.ts");
+  const { formatOf } = await import("../io/raw-options.ts");
   const json = formatOf(given) === "json";
-  const { withPackagedSpecs } = await import("../command/packaged-spec.ts");
+  const { withPackagedSpecs } = await import("../io/packaged-spec.ts");
   const specs = withPackagedSpecs(given.command, given.specs, warn);
   if (given.command === "tlc")
     throw wrongOption("tlc must be the first argument: dscheck tlc [options] Spec");
@@ -101,7 +101,7 @@ async function reportError(error: unknown, words: readonly string[]): Promise<nu
   const { code, message, stack } = errorData(error);
   if (stack !== null) writeInternalError(stack);
   else warn(message);
-  const { wantsJson } = await import("../command/arguments.ts");
+  const { wantsJson } = await import("../io/arguments.ts");
   if (wantsJson(words)) {
     const { errorReport } = await import("../report/formats/failed-run.ts");
     const { packageVersion } = await import("../check/version.ts");

@@ -7,9 +7,9 @@
  * uniformly, so edits to comments or formatting do not count as changes.
  */
 
-import { beforeEdits } from "../guard/lint/edits.ts";
-import { type Node, parseJavaScript, partsOf } from "../guard/lint/syntax.ts";
-import type { Printed } from "../guard/printed.ts";
+import { beforeEdits } from "../sanitizer/lint/edits.ts";
+import { type Node, parseJavaScript, partsOf } from "../sanitizer/lint/syntax.ts";
+import type { Printed } from "../sanitizer/printed.ts";
 import { type SourceLocation, TEMPORAL_KINDS } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import { changedPairs, changeOf } from "./paired.ts";

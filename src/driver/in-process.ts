@@ -2,7 +2,7 @@
 
 import { outsideEvaluation } from "../engine/identity/comparisons.ts";
 import { FORMATS } from "../formats.ts";
-import { type FixedSource, withFixedClock } from "../guard/patches/clocks.ts";
+import { type FixedSource, withFixedClock } from "../sanitizer/patches/clocks.ts";
 import { AssertionFailure, messageOf, orFailedAssertion, RuleError } from "../spec/errors.ts";
 import type { DrivenNode, DriverFunction } from "../spec/model/implementation.ts";
 import { DeferredWork } from "./deferred-work.ts";

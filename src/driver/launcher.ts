@@ -11,7 +11,7 @@ import { jsonLines, readLines } from "./lines.ts";
 import { openEnd } from "./live/pipe-end.ts";
 import type { PipePaths } from "./live/pipes.ts";
 import { strayLineFailure } from "./stray-line.ts";
-import { killTree, spawnOnWindows } from "./windows/processes.ts";
+import { killTree, spawnOnWindows } from "./windows-processes.ts";
 
 export interface Launch {
   readonly command: string;

@@ -6,7 +6,7 @@
  */
 
 import { parse } from "../check/load/typescript-syntax.ts";
-import { type Node, type NodeOf, partsOf } from "../guard/lint/syntax.ts";
+import { type Node, type NodeOf, partsOf } from "../sanitizer/lint/syntax.ts";
 import { methodCallOf } from "../spec/syntax-tree.ts";
 import type { Edit } from "./edit.ts";
 

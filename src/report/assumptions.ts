@@ -4,7 +4,7 @@ import type { SwitchedOffShortcut } from "../plan/objection.ts";
 import type { SearchResult } from "../search/result.ts";
 import { listed } from "./layout.ts";
 import type { RunInfo } from "./run-info.ts";
-import type { Shortcuts } from "./shortcuts/shortcuts.ts";
+import type { Shortcuts } from "./shortcuts.ts";
 
 /** Returns the assumptions that were known before the search, and then those that the search met. */
 export function assumptionsOf(run: RunInfo, result: SearchResult): string[] {

@@ -11,7 +11,7 @@ import type {
 import type { Place, Subformula } from "../step/trace.ts";
 import { listed } from "./layout.ts";
 import type { LibraryVariables, Notation } from "./notation.ts";
-import type { Shortcuts } from "./shortcuts/shortcuts.ts";
+import type { Shortcuts } from "./shortcuts.ts";
 import type { TypeCheck } from "./type-check.ts";
 
 /** The declarations of a model, for reports that list or draw them. */

@@ -12,8 +12,8 @@ import { format, formatMessage, recordFields } from "./itf.ts";
 import { fairnessSentences, lassoSentences } from "./lasso.ts";
 import { listed } from "./layout.ts";
 import { inNotation, stepName } from "./notation.ts";
-import { staleReads } from "./reads/stale-reads.ts";
 import type { RunInfo } from "./run-info.ts";
+import { staleReads } from "./stale-reads.ts";
 import { eventText } from "./timeline.ts";
 
 /** The characters in a summary, without and with a comparison. They usually wrap to six and five lines of 70 columns. */

@@ -1,13 +1,13 @@
 /** Sets up a thread that evaluates a spec's functions. */
 
 import { type FunctionKind, inWords, watchCalls } from "../engine/evaluation/call-frame.ts";
-import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/outer-changes.ts";
-import { refuseMisuse } from "../guard/patches/collections.ts";
+import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../sanitizer/outer-changes.ts";
+import { refuseMisuse } from "../sanitizer/patches/collections.ts";
 import { cached } from "../util/maps.ts";
 import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
-import "../guard/patches/index.ts";
-import { printImmutable, refuseExit, replaceConsole } from "../guard/patches/spec-console.ts";
-import { watchIdentityHashes } from "../guard/reuse/identity-hashes.ts";
+import "../sanitizer/patches/index.ts";
+import { printImmutable, refuseExit, replaceConsole } from "../sanitizer/patches/spec-console.ts";
+import { watchIdentityHashes } from "../sanitizer/reuse/identity-hashes.ts";
 import { specScope } from "../util/spec-scope.ts";
 
 let isPatched = false;

@@ -8,7 +8,7 @@ import type { Check } from "../engine/properties/check.ts";
 import { perNodeValuesOf, storedValuesOf } from "../engine/split/stored-values.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, STATS, total } from "../engine/store/memory.ts";
-import type { AuditedShare } from "../guard/audit/audit-plan.ts";
+import type { AuditedShare } from "../sanitizer/audit/audit-plan.ts";
 import { type ActionDefinition, isTemporal } from "../spec/model/definitions.ts";
 import { appliedView } from "../spec/model/front-end.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";

@@ -1,8 +1,8 @@
 /** The data that the main thread of a search and its workers exchange. */
 import type { Full } from "../engine/stop.ts";
 import type { MemoryBuffers } from "../engine/store/memory.ts";
-import type { OuterChange } from "../guard/outer-changes.ts";
 import type { Method } from "../plan/plan.ts";
+import type { OuterChange } from "../sanitizer/outer-changes.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { Observation } from "../spec/notes.ts";
 import type { Cause, Violation } from "../step/trace.ts";

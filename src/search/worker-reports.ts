@@ -1,6 +1,6 @@
 /** Collects on the main thread what the workers of a search have found. */
 
-import { distinctChanges, type OuterChange } from "../guard/outer-changes.ts";
+import { distinctChanges, type OuterChange } from "../sanitizer/outer-changes.ts";
 import type { WalkerResults } from "../spec/model/ordered.ts";
 import { withCauses } from "../step/ranking.ts";
 import type { Violation } from "../step/trace.ts";

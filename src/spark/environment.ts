@@ -3,7 +3,7 @@
  * Variables may hold secrets, so a value is sent only if the spec has read the variable or its code has the name.
  */
 import { syncBuiltinESMExports } from "node:module";
-import { environmentReads } from "../guard/patches/environment-reads.ts";
+import { environmentReads } from "../sanitizer/patches/environment-reads.ts";
 import { hashOfData, recordRead } from "./data-reads.ts";
 
 /** All variables that are set on the user's machine. The value is null if it is withheld. */

@@ -49,7 +49,7 @@ export class EvaluationError extends SpecError {
   }
 }
 
-/** Rewrites an error message to hide the calls that guard/lint has inserted into the spec. */
+/** Rewrites an error message to hide the calls that sanitizer/lint has inserted into the spec. */
 export function withoutHooks(message: string): string {
   return message
     .replace(/\b__(?:(?:created|changed|linked|dscheck\.\w+)\(\.\.\.\)|held\d+)/g, "(intermediate value)")

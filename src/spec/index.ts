@@ -30,7 +30,7 @@ export type {
 } from "./model/implementation.ts";
 export type { Model } from "./model/model.ts";
 export type { NetworkOptions } from "./model/options.ts";
-export type { NetworkKind } from "./networks/index.ts";
+export type { NetworkKind } from "./networks.ts";
 export { choice, faultBudget, flag, integer, type ParameterValues, text } from "./parameters.ts";
 export { restarted } from "./state/restart.ts";
 export type { Outcome, State, StateView } from "./state/state.ts";

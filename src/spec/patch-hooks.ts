@@ -1,4 +1,4 @@
-/** The patches of Immutable.js that this layer and the engine need. guard/patches/index.ts provides them. */
+/** The patches of Immutable.js that this layer and the engine need. sanitizer/patches/index.ts provides them. */
 
 /** Each function patches Immutable.js in the current thread. Calling it a second time does nothing. */
 interface Patches {
@@ -14,6 +14,7 @@ export function providePatches(patches: Patches): void {
 
 /** Returns the patches. Throws if the thread has none, because a check without them could give a wrong verdict. */
 export function requirePatches(): Patches {
-  if (provided === null) throw new Error("bug in dscheck: a thread did not import guard/patches/index.ts");
+  if (provided === null)
+    throw new Error("bug in dscheck: a thread did not import sanitizer/patches/index.ts");
   return provided;
 }

@@ -1,5 +1,5 @@
 /**
- * Facts that the lint rules (guard/lint) found in the source of a spec. A bundle carries them as data, and registers
+ * Facts that the lint rules (sanitizer/lint) found in the source of a spec. A bundle carries them as data, and registers
  * them in each thread or process that imports it. A module that was not bundled has no facts.
  */
 
@@ -43,9 +43,9 @@ export interface SourceFacts {
    * "ifSplit", they may do so only if the search splits variables.
    */
   readonly recordsCalls: "always" | "ifSplit" | "never";
-  /** The variables that the bundle watches for changes. It identifies them by index (guard/outer-changes.ts). */
+  /** The variables that the bundle watches for changes. It identifies them by index (sanitizer/outer-changes.ts). */
   readonly watched: readonly (readonly [name: string, kind: "module" | "closure" | "package", at: Point])[];
-  /** Whether the thread may run other specs after this one (guard/reuse/self-contained.ts). */
+  /** Whether the thread may run other specs after this one (sanitizer/reuse/self-contained.ts). */
   readonly isSelfContained: boolean;
   /** The first line of each source file in the bundle. `isOwn` is null for a module that the loader generated. */
   readonly files: readonly (readonly [line: number, isOwn: boolean | null])[];

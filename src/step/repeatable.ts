@@ -1,7 +1,7 @@
 /**
  * Checks that the steps and failures of a path are deterministic, by evaluating them again with unordered collections
  * filled in reverse order. A path proves nothing if a function depends on iteration order, time or randomness. The
- * search checks its own traces in the same way (guard/audit/audit.ts).
+ * search checks its own traces in the same way (sanitizer/audit/audit.ts).
  */
 import { IMPURITY, impure } from "../spec/errors.ts";
 import { type Failure, failedProperties, type Path } from "./evaluate.ts";

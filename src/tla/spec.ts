@@ -1,6 +1,6 @@
 /** Builds a Spec from TLA+ modules and a configuration. Only the bundle of a `.tla` file imports this module. */
 
-import "../guard/patches/index.ts";
+import "../sanitizer/patches/index.ts";
 import { Spec } from "../spec/define-spec.ts";
 import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
 import { NO_MESSAGE_FIELDS } from "../spec/front-end/guesses.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { correctionsSince } from "../../src/check/upgrade/corrections.ts";
 import type { Evidence } from "../../src/check/upgrade/evidence.ts";
-import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
+import { ParsedModule } from "../../src/sanitizer/lint/parsed-module.ts";
 
 interface Stored extends Partial<Evidence["search"]["model"]> {
   readonly words?: readonly string[];

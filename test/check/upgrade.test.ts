@@ -6,7 +6,7 @@ import { CORRECTIONS, correctionsSince } from "../../src/check/upgrade/correctio
 import type { Evidence } from "../../src/check/upgrade/evidence.ts";
 import { packageVersion } from "../../src/check/version.ts";
 import { ENGINE, FORMATS } from "../../src/formats.ts";
-import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
+import { ParsedModule } from "../../src/sanitizer/lint/parsed-module.ts";
 import { DirectoryStorage } from "../../src/search/disk/directory-storage.ts";
 import { Scratch } from "../cli/binary.ts";
 

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { isCacheable } from "../../src/gate/result-cache.ts";
+import { isCacheable } from "../../src/ci-gate/result-cache.ts";
 import { failedInput } from "../../src/report/formats/failed-run.ts";
 import { result } from "../report/results.ts";
 import { install } from "../support/install.mjs";

@@ -1,6 +1,6 @@
 /** The annotations and the summary of all checks of `dscheck ci`. */
 import { expect, test } from "vitest";
-import { ciAnnotations, ciMarkdown } from "../../src/gate/documents.ts";
+import { ciAnnotations, ciMarkdown } from "../../src/ci-gate/documents.ts";
 import { ciRow, reportInput, result, violation } from "../report/results.ts";
 
 test("a simulation that passes gets no annotation, and one that fails gets the warning", () => {

@@ -2,7 +2,7 @@
 import { readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { reportToGithub } from "../../src/gate/reports.ts";
+import { reportToGithub } from "../../src/ci-gate/reports.ts";
 import type { SearchResult } from "../../src/search/result.ts";
 import { ciRow, reportInput, result, violation } from "../report/results.ts";
 import { Scratch } from "./binary.ts";

@@ -9,7 +9,7 @@ import { EXAMPLES, FIRST_EXAMPLES } from "../../src/cli/help/examples.ts";
 import { exitCodesOf } from "../../src/cli/help/exit-codes.ts";
 import { COMMAND_GROUPS, OPTION_GROUPS } from "../../src/cli/help/groups.ts";
 import { helpText } from "../../src/cli/help/help.ts";
-import { OPTIONS, parseArguments } from "../../src/command/arguments.ts";
+import { OPTIONS, parseArguments } from "../../src/io/arguments.ts";
 import { REPORT_KINDS } from "../../src/report/formats/kinds.ts";
 import { dscheck } from "./binary.ts";
 

@@ -10,7 +10,7 @@ import {
   workflowPath,
   workflowText,
 } from "../../src/cli/init/workflow.ts";
-import { git } from "../../src/command/git.ts";
+import { git } from "../../src/io/git.ts";
 import { IS_WINDOWS, NO_GIT } from "../support/platform.ts";
 import { Scratch } from "./binary.ts";
 

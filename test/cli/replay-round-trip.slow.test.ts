@@ -20,7 +20,7 @@ const { runReplay } =
 const { readTrace } =
   require("../../dist/cli/replay/trace-file.js") as typeof import("../../src/cli/replay/trace-file.ts");
 const { readScenario } =
-  require("../../dist/command/scenario-file.js") as typeof import("../../src/command/scenario-file.ts");
+  require("../../dist/io/scenario-file.js") as typeof import("../../src/io/scenario-file.ts");
 const { REPORT_KINDS } =
   require("../../dist/report/formats/kinds.js") as typeof import("../../src/report/formats/kinds.ts");
 

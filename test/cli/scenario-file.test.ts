@@ -9,7 +9,7 @@ const require = createRequire(import.meta.url);
 const { runReplay } =
   require("../../dist/check/replay/run-replay.js") as typeof import("../../src/check/replay/run-replay.ts");
 const { readScenario } =
-  require("../../dist/command/scenario-file.js") as typeof import("../../src/command/scenario-file.ts");
+  require("../../dist/io/scenario-file.js") as typeof import("../../src/io/scenario-file.ts");
 const { readTrace } =
   require("../../dist/cli/replay/trace-file.js") as typeof import("../../src/cli/replay/trace-file.ts");
 

@@ -2,7 +2,7 @@
 import { delimiter, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { translate } from "../../src/cli/tlc/flags.ts";
-import { parseArguments } from "../../src/command/arguments.ts";
+import { parseArguments } from "../../src/io/arguments.ts";
 import { Scratch } from "./binary.ts";
 
 const scratch = new Scratch();

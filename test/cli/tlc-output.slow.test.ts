@@ -1,8 +1,8 @@
 /** The lines of `dscheck tlc` that scripts and editors read. */
 import { afterAll, expect, test } from "vitest";
+import { differencesFrom } from "../../src/ci-gate/recorded-check.ts";
 import { durationText } from "../../src/cli/tlc/output/message.ts";
 import { TlcOutput } from "../../src/cli/tlc/output/tlc-output.ts";
-import { differencesFrom } from "../../src/gate/recorded-check.ts";
 import { dscheck, type Ran, Scratch } from "./binary.ts";
 
 const { raw } = String;

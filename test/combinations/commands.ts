@@ -11,7 +11,7 @@ import type { TypeRequest } from "../../src/check/types/type-request.ts";
 import { checkCommand } from "../../src/cli/check/check-command.ts";
 import { sparkCommand } from "../../src/cli/spark/spark-command.ts";
 import { tlcCommand } from "../../src/cli/tlc/tlc-command.ts";
-import { parseArguments, wantsJson } from "../../src/command/arguments.ts";
+import { parseArguments, wantsJson } from "../../src/io/arguments.ts";
 import { selectedAmong } from "../../src/spec/selection.ts";
 import { inDirectory } from "./lines.ts";
 

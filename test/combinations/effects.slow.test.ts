@@ -12,7 +12,7 @@ import { FEATURE_ROWS } from "../../src/check/options/option-table.ts";
 import type { CheckedOptions } from "../../src/check/options/options.ts";
 import type { CheckRequest } from "../../src/check/prepare/prepare.ts";
 import type { FinishedRun } from "../../src/check/run/in-this-process.ts";
-import { CHECK_FIELDS, optionsOf } from "../../src/gate/recorded-check.ts";
+import { CHECK_FIELDS, optionsOf } from "../../src/ci-gate/recorded-check.ts";
 import type { SearchOptions } from "../../src/search/options.ts";
 import { selectedAmong } from "../../src/spec/selection.ts";
 import { COMMAND_MODES, cellsOf, isAccepted } from "./cells.ts";

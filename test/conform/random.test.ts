@@ -9,7 +9,7 @@ import { Steps } from "../../src/conform/steps.ts";
 import { instancesOf } from "../../src/engine/evaluation/instances.ts";
 import { defineSpec, type OrderedId, type State, value } from "../../src/index.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { NETWORK_KINDS } from "../../src/spec/networks/index.ts";
+import { NETWORK_KINDS } from "../../src/spec/networks.ts";
 import { startsOf } from "../../src/step/starts.ts";
 import { type Parts, Stepper, type Successor } from "../../src/step/stepper.ts";
 import { seedCount } from "../support/full.ts";

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { exitCodeOf } from "../../src/check/exit-code.ts";
-import { verdictLabel } from "../../src/gate/gate-text.ts";
+import { verdictLabel } from "../../src/ci-gate/gate-text.ts";
 import { amended, type ConclusionKind, conclusionOf } from "../../src/report/conclusion.ts";
 import { REPORT_KINDS } from "../../src/report/formats/kinds.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
@@ -153,7 +153,7 @@ test.each([IMPURE, stop("interrupt")])(
   },
 );
 
-test.each(["report", "gate", "cli/ci"])("src/%s does not read the verdict of a search", (folder) => {
+test.each(["report", "ci-gate", "cli/ci"])("src/%s does not read the verdict of a search", (folder) => {
   const root = new URL(`../../src/${folder}/`, import.meta.url);
   const readers = readdirSync(root, { recursive: true, encoding: "utf8" }).filter(
     (name) => name.endsWith(".ts") && /\bresult\.verdict\b/.test(readFileSync(new URL(name, root), "utf8")),

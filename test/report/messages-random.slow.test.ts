@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import { listItems, mapEntries } from "../../src/report/itf.ts";
 import { fateOf, followMessages } from "../../src/report/messages.ts";
 import { Model } from "../../src/spec/model/model.ts";
-import type { NetworkKind } from "../../src/spec/networks/index.ts";
+import type { NetworkKind } from "../../src/spec/networks.ts";
 import type { Addressed } from "../../src/spec/state/variables.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { Stepper } from "../../src/step/stepper.ts";

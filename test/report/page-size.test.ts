@@ -1,6 +1,6 @@
 /** GitHub shows nothing of a job summary that is too large: no run may have one, whatever failed and however much it says. */
 import { describe, expect, test } from "vitest";
-import { ciMarkdown } from "../../src/gate/documents.ts";
+import { ciMarkdown } from "../../src/ci-gate/documents.ts";
 import { markdownReport } from "../../src/report/formats/markdown.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import type { SearchResult } from "../../src/search/result.ts";

@@ -1,6 +1,6 @@
 /** Search results made by hand, for tests of what is made of them. */
 
-import type { CiRow } from "../../src/gate/gate-text.ts";
+import type { CiRow } from "../../src/ci-gate/gate-text.ts";
 import { checkReport } from "../../src/report/formats/json.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";

@@ -5,7 +5,7 @@ import { STOP } from "../../src/engine/stop.ts";
 import { CONTROL, type SharedMemory } from "../../src/engine/store/memory.ts";
 import { PHASE } from "../../src/search/phase.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import type { NetworkKind } from "../../src/spec/networks/index.ts";
+import type { NetworkKind } from "../../src/spec/networks.ts";
 import type { State } from "../../src/spec/state/state.ts";
 import type { Cell, Network, PerNode } from "../../src/spec/state/variables.ts";
 import type { IdSet, ModelValue } from "../../src/spec/values/ids.ts";

@@ -1,6 +1,6 @@
 /** The audit skips an evaluation only if the same function was verified with the same input and the same result. */
 import { expect, test } from "vitest";
-import { Verified } from "../../src/guard/audit/verified.ts";
+import { Verified } from "../../src/sanitizer/audit/verified.ts";
 import { bundledText } from "../support/engine.ts";
 
 test("the cache answers only for the function and input that it holds", () => {

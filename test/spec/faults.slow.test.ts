@@ -3,7 +3,7 @@ import { Record } from "immutable";
 import { describe, expect, test } from "vitest";
 import type { StandardFaultName } from "../../src/spec/faults/index.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import type { NetworkKind } from "../../src/spec/networks/index.ts";
+import type { NetworkKind } from "../../src/spec/networks.ts";
 import { restarted } from "../../src/spec/state/restart.ts";
 import type { StateView } from "../../src/spec/state/state.ts";
 import { anyOf } from "../../src/spec/values/any-of.ts";

@@ -1,6 +1,6 @@
 import { Map as ImmutableMap, Set as ImmutableSet, is, List, OrderedMap, OrderedSet } from "immutable";
 import { describe, expect, test } from "vitest";
-import { watchOrderReads } from "../../src/guard/patches/order-reads.ts";
+import { watchOrderReads } from "../../src/sanitizer/patches/order-reads.ts";
 import { takeOrderRead } from "../../src/spec/values/order-reads.ts";
 
 watchOrderReads();

@@ -2,7 +2,7 @@
 
 import { conclusionOf } from "../../report/conclusion.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
-import { oneOfEachGroup } from "../../report/shortcuts/shortcuts.ts";
+import { oneOfEachGroup } from "../../report/shortcuts.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import type { CheckedOptions } from "../options/options.ts";

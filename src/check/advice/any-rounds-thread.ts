@@ -1,6 +1,6 @@
 /** The thread program of any-rounds.ts. It declares the model with other parameters, which must not happen in a worker of the search. */
 
-import { mute } from "../../guard/patches/spec-console.ts";
+import { mute } from "../../sanitizer/patches/spec-console.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { openSpec } from "../load/load-spec.ts";
 import { type BoundedModel, type SearchByRounds, searchByRoundsIn } from "./search-by-rounds.ts";

@@ -3,7 +3,7 @@
  * happen in a worker of the search: the spec could keep them in a module variable.
  */
 import { isDeepStrictEqual } from "node:util";
-import { mute } from "../../guard/patches/spec-console.ts";
+import { mute } from "../../sanitizer/patches/spec-console.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { ParameterValues } from "../../walks/batch.ts";
 import { canStart, limitsOf, type Variant, Variants } from "../../walks/variants.ts";

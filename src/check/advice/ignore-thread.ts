@@ -1,7 +1,7 @@
 /** The thread program of ignore.ts. It searches the first levels of a model as if the spec had called `m.ignore`. */
 
 import { STOP } from "../../engine/stop.ts";
-import { mute } from "../../guard/patches/spec-console.ts";
+import { mute } from "../../sanitizer/patches/spec-console.ts";
 import { type Chosen, searchHere } from "../../search/search-here.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { orElse } from "../errors.ts";

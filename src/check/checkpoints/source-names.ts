@@ -6,7 +6,7 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, extname, join, relative } from "node:path";
-import { tokensOf } from "../../guard/lint/syntax.ts";
+import { tokensOf } from "../../sanitizer/lint/syntax.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import { hashOf } from "../load/content-hash.ts";
 import { isTla } from "../load/tla-files.ts";

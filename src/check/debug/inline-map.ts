@@ -4,8 +4,8 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import type { Shifts } from "../../guard/lint/edits.ts";
-import { readPrinted } from "../../guard/printed.ts";
+import type { Shifts } from "../../sanitizer/lint/edits.ts";
+import { readPrinted } from "../../sanitizer/printed.ts";
 import { orElse } from "../errors.ts";
 
 const DIRECTIVE = "//# sourceMappingURL=";

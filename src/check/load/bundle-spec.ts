@@ -1,5 +1,5 @@
 /** Chooses the bundler for a spec's language. The TLA+ front end is loaded only for a TLA+ spec. */
-import type { Rule } from "../../guard/lint/rule.ts";
+import type { Rule } from "../../sanitizer/lint/rule.ts";
 import { wrongOption } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { type Bundle, bundle } from "./bundle.ts";

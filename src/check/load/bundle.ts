@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Rule } from "../../guard/lint/rule.ts";
+import type { Rule } from "../../sanitizer/lint/rule.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { displayPath } from "../paths.ts";

@@ -30,7 +30,7 @@ import { importCandidates } from "./spec-path.ts";
 const PACKAGE_URL = new URL("../../..", import.meta.url);
 const ENTRY_URL = new URL("dist/index.js", PACKAGE_URL).href;
 const WRAPPED_URL = new URL("dist/spec/immutable.js", PACKAGE_URL).href;
-export const RUNTIME_URL = new URL("dist/guard/runtime/index.js", PACKAGE_URL).href;
+export const RUNTIME_URL = new URL("dist/sanitizer/runtime/index.js", PACKAGE_URL).href;
 // The build of Immutable.js that the engine uses; see src/build/pack.js.
 const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
 

@@ -1,9 +1,9 @@
-/** Applies the lint rules of src/guard/lint to a compiled spec. */
+/** Applies the lint rules of src/sanitizer/lint to a compiled spec. */
 import { writeFileSync } from "node:fs";
 import type { Metafile } from "esbuild";
-import { type LintResult, lint } from "../../guard/lint/lint.ts";
-import type { Rule } from "../../guard/lint/rule.ts";
-import { writePrinted } from "../../guard/printed.ts";
+import { type LintResult, lint } from "../../sanitizer/lint/lint.ts";
+import type { Rule } from "../../sanitizer/lint/rule.ts";
+import { writePrinted } from "../../sanitizer/printed.ts";
 import { cached } from "../../util/maps.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { RUNTIME_URL } from "./compile.ts";

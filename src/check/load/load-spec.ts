@@ -1,6 +1,6 @@
 /** Bundles, imports and validates a spec file. Every failure becomes a one-line error. */
-import "../../guard/patches/index.ts";
-import { withoutNondeterminism, withoutNondeterminismNow } from "../../guard/patches/nondeterminism.ts";
+import "../../sanitizer/patches/index.ts";
+import { withoutNondeterminism, withoutNondeterminismNow } from "../../sanitizer/patches/nondeterminism.ts";
 import { asSpecCall, declarationName } from "../../search/spec-calls.ts";
 import { importBundle } from "../../search/threads/import-bundle.ts";
 import { Spec } from "../../spec/define-spec.ts";

@@ -2,7 +2,7 @@
 
 import { resolve } from "node:path";
 import type { Metafile } from "esbuild";
-import type { SourceFile } from "../../guard/lint/parsed-module.ts";
+import type { SourceFile } from "../../sanitizer/lint/parsed-module.ts";
 import { isPackaged } from "../packaged.ts";
 
 /** Node.js modules that let a spec read data from outside its bundle. `module` is listed for createRequire(). */

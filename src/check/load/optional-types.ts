@@ -2,7 +2,7 @@
  * Finds the properties and parameters that a spec's types declare as optional, as in `{ slow?: boolean }`. It scans the source
  * files, because a bundle has no types. Tokens suffice for this, and cost less than parsing TypeScript.
  */
-import { tokensOf } from "../../guard/lint/syntax.ts";
+import { tokensOf } from "../../sanitizer/lint/syntax.ts";
 
 const OPENING: ReadonlySet<string> = new Set(["{", "${", "(", "["]);
 const CLOSING: ReadonlySet<string> = new Set(["}", ")", "]"]);

@@ -1,6 +1,6 @@
 /** Shows the author of a spec a line with a plain object or array, rewritten with `value()` or `List()`. */
 import { readFileSync } from "node:fs";
-import { type Node, partsOf } from "../../guard/lint/syntax.ts";
+import { type Node, partsOf } from "../../sanitizer/lint/syntax.ts";
 import type { Place } from "../../step/trace.ts";
 import { parse } from "./typescript-syntax.ts";
 

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { SourceMap, type SourceMapPayload } from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { beforeEdits, type Shifts } from "../../guard/lint/edits.ts";
-import { readPrinted } from "../../guard/printed.ts";
 import type { Declared } from "../../report/run-info.ts";
+import { beforeEdits, type Shifts } from "../../sanitizer/lint/edits.ts";
+import { readPrinted } from "../../sanitizer/printed.ts";
 import { withoutReloads } from "../../spec/call-site.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";

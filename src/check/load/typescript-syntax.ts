@@ -1,7 +1,7 @@
 /** Parses TypeScript. This is a separate module because the parser plugin is slow to load, and checks seldom need it. */
 import { tsPlugin } from "@sveltejs/acorn-typescript";
 import { Parser } from "acorn";
-import type { Node } from "../../guard/lint/syntax.ts";
+import type { Node } from "../../sanitizer/lint/syntax.ts";
 
 const TypeScriptParser = Parser.extend(tsPlugin());
 

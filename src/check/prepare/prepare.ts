@@ -1,6 +1,6 @@
 /** Runs in the first worker of a check: loads the spec, and validates the options against it. */
 
-import { watchEnvironment } from "../../guard/patches/environment-reads.ts";
+import { watchEnvironment } from "../../sanitizer/patches/environment-reads.ts";
 import type { Prepared } from "../../search/worker-messages.ts";
 import { undeclaredAny } from "../../spec/unlimited/parameters.ts";
 import { asInRelease } from "../../spec/variants/former-models.ts";

@@ -4,7 +4,7 @@
  */
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { reducedNetworks } from "../../engine/ignore/ignore-off.ts";
-import { mute } from "../../guard/patches/spec-console.ts";
+import { mute } from "../../sanitizer/patches/spec-console.ts";
 import type { Model } from "../../spec/model/model.ts";
 import {
   type Claim,

@@ -1,9 +1,10 @@
 /** Measures which branches of a TypeScript spec a check runs. */
-import { type Extent, type Probe, probing } from "../../guard/branches/probes.ts";
-import { afterEdits } from "../../guard/lint/edits.ts";
-import { readPrinted } from "../../guard/printed.ts";
-import { loggedBranches } from "../../guard/runtime/branch-log.ts";
+
 import type { SpecBranch } from "../../report/formats/report-input.ts";
+import { type Extent, type Probe, probing } from "../../sanitizer/lint/branch-probes.ts";
+import { afterEdits } from "../../sanitizer/lint/edits.ts";
+import { readPrinted } from "../../sanitizer/printed.ts";
+import { loggedBranches } from "../../sanitizer/runtime/branch-log.ts";
 import type { Place } from "../../step/trace.ts";
 import type { Bundle } from "../load/bundle.ts";
 import { sourcePlace } from "../load/source-map.ts";

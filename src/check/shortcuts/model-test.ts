@@ -5,7 +5,7 @@ import {
   NEEDED_TO_START,
   type ShortcutTest,
   type UntestedShortcut,
-} from "../../report/shortcuts/shortcuts.ts";
+} from "../../report/shortcuts.ts";
 import { AddressSpaceError } from "../../search/reserve.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";

@@ -1,5 +1,5 @@
 /** The thread program that tests shortcuts. It declares other models than the check, so no worker of the search can run it. */
-import { mute } from "../../guard/patches/spec-console.ts";
+import { mute } from "../../sanitizer/patches/spec-console.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { orElse } from "../errors.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
@@ -45,7 +45,7 @@ export async function test(
 
 /**
  * Runs one search in an extra thread. Returns null after an error, and in a retired thread. There the result could depend
- * on earlier searches, for example through the order of a Set (guard/reuse/identity-hashes.ts).
+ * on earlier searches, for example through the order of a Set (sanitizer/reuse/identity-hashes.ts).
  */
 export async function search(setup: ThreadSetup, task: SearchTask): Promise<LimitedResult | null> {
   const { spec } = await open(setup);

@@ -8,7 +8,7 @@
 import type { Objection, SwitchedOffShortcut } from "../../plan/objection.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts/shortcuts.ts";
+import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Note, Observation } from "../../spec/notes.ts";

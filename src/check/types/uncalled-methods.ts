@@ -3,7 +3,7 @@
  * compiles a copy of each suspect file, in which `!log.isEmpty?.call satisfies never` makes it print the type. That type
  * is `false` only if `isEmpty` is certainly a function.
  *
- * Correct code may test whether another method exists, so those get only a note (guard/lint/constant-conditions.ts).
+ * Correct code may test whether another method exists, so those get only a note (sanitizer/lint/constant-conditions.ts).
  * `isEmpty` is the only predicate of a collection that takes no argument.
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";

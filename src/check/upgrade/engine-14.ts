@@ -1,6 +1,6 @@
 /** The corrections of engine 14. Each looks for its construct in the stored model and in the spec's code. */
-import { keyName, type ParsedModule, propertyName } from "../../guard/lint/parsed-module.ts";
-import { isFunction, type Node, type NodeOf } from "../../guard/lint/syntax.ts";
+import { keyName, type ParsedModule, propertyName } from "../../sanitizer/lint/parsed-module.ts";
+import { isFunction, type Node, type NodeOf } from "../../sanitizer/lint/syntax.ts";
 import type { Correction, Evidence } from "./evidence.ts";
 import { mayCompareIdSets } from "./id-set-flow.ts";
 

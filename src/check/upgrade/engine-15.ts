@@ -2,8 +2,8 @@
  * The corrections of engine 15. Each restarts every search whose spec has its construct, however the spec uses it.
  * The loaded model reveals the forms that the code does not show; see search/checkpoint/corrected.ts.
  */
-import { keyName, type ParsedModule } from "../../guard/lint/parsed-module.ts";
-import { isFunction, type Node } from "../../guard/lint/syntax.ts";
+import { keyName, type ParsedModule } from "../../sanitizer/lint/parsed-module.ts";
+import { isFunction, type Node } from "../../sanitizer/lint/syntax.ts";
 import type { Correction } from "./evidence.ts";
 import { mayCompareIdSets } from "./id-set-flow.ts";
 

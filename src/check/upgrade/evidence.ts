@@ -2,9 +2,9 @@
 
 import { readFileSync } from "node:fs";
 import { relative } from "node:path";
-import { ParsedModule, type SourceFile } from "../../guard/lint/parsed-module.ts";
-import { readPrinted } from "../../guard/printed.ts";
 import { decoded } from "../../report/decoded.ts";
+import { ParsedModule, type SourceFile } from "../../sanitizer/lint/parsed-module.ts";
+import { readPrinted } from "../../sanitizer/printed.ts";
 import type { StoredSearch } from "../../search/checkpoint/checkpoint.ts";
 import type { FoundCheckpoint } from "../checkpoints/checkpoints.ts";
 import type { SearchedSpec } from "../checkpoints/same-spec.ts";

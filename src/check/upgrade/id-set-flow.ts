@@ -6,8 +6,8 @@
  * All fields with one name are treated as one variable, and a function stands for its result. A read by a computed
  * name, and a function such as `Object.values`, may reach any field of its object.
  */
-import { keyName, type ParsedModule, propertyName } from "../../guard/lint/parsed-module.ts";
-import { isFunction, type Node, type NodeOf, PRIMITIVE } from "../../guard/lint/syntax.ts";
+import { keyName, type ParsedModule, propertyName } from "../../sanitizer/lint/parsed-module.ts";
+import { isFunction, type Node, type NodeOf, PRIMITIVE } from "../../sanitizer/lint/syntax.ts";
 import { resultsOf } from "../../spec/syntax-tree.ts";
 
 /** A set of ids, or a list of such sets. */

@@ -5,7 +5,7 @@ import type { RawOptions } from "../../check/options/options.ts";
 import { inSpecs } from "../../check/packaged.ts";
 import { displayPath } from "../../check/paths.ts";
 import { withValues } from "../../check/shortcuts/switch-off.ts";
-import { decisiveOptions } from "../../gate/recorded-check.ts";
+import { decisiveOptions } from "../../ci-gate/recorded-check.ts";
 import type { Side, VersionSource, VersionThread } from "../diff/diff-version.ts";
 import type { Versions } from "../diff/repair/repair-command.ts";
 import type { Subject } from "../diff/repair/subject.ts";

@@ -3,7 +3,7 @@
 import { wrongOption } from "../../check/errors.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { inSpecs } from "../../check/packaged.ts";
-import type { CheckConfig, RecordedCheck } from "../../gate/config.ts";
+import type { CheckConfig, RecordedCheck } from "../../ci-gate/config.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 

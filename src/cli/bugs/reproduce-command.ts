@@ -6,10 +6,10 @@
 
 import { EXIT, wrongOption } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { resources } from "../../command/raw-options.ts";
-import { reportTargets, writeReports } from "../../command/report-files.ts";
-import { documentText, paint, print, printOn, width } from "../../command/terminal.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { resources } from "../../io/raw-options.ts";
+import { reportTargets, writeReports } from "../../io/report-files.ts";
+import { documentText, paint, print, printOn, width } from "../../io/terminal.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import { plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";

@@ -6,10 +6,10 @@ import { UserError } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { switchOff } from "../../check/shortcuts/switch-off.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { attempt } from "../../command/files.ts";
-import { commandFeatures, commandOptions } from "../../command/raw-options.ts";
-import { checkOutput } from "../../command/report-files.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { attempt } from "../../io/files.ts";
+import { commandFeatures, commandOptions } from "../../io/raw-options.ts";
+import { checkOutput } from "../../io/report-files.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { removeFile } from "../../search/system/files.ts";
 

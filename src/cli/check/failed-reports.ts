@@ -2,10 +2,10 @@
 
 import { EXIT, oneLine, UserError } from "../../check/errors.ts";
 import { shellCommand } from "../../check/system/shell.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { givenWords } from "../../command/raw-options.ts";
-import { reportTargets, writeReports } from "../../command/report-files.ts";
-import { print } from "../../command/terminal.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { givenWords } from "../../io/raw-options.ts";
+import { reportTargets, writeReports } from "../../io/report-files.ts";
+import { print } from "../../io/terminal.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 
 /** The options that a report omits from its command. A value of --conf may be a credential. */

@@ -6,7 +6,7 @@ import { loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
 import { runInfo } from "../../check/prepare/model-info.ts";
-import { attempt } from "../../command/files.ts";
+import { attempt } from "../../io/files.ts";
 import { useNotation } from "../../report/notation.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import { dotGraph } from "./dot.ts";

@@ -17,10 +17,10 @@ import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/
 import { typeError, withTypes } from "../../check/types/beside-search.ts";
 import { checkTypes } from "../../check/types/check-types.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { commandFeatures, rawOptions } from "../../command/raw-options.ts";
-import { reportTargets } from "../../command/report-files.ts";
-import { documentText, paint, print, width } from "../../command/terminal.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { commandFeatures, rawOptions } from "../../io/raw-options.ts";
+import { reportTargets } from "../../io/report-files.ts";
+import { documentText, paint, print, width } from "../../io/terminal.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { type Note, type NotePolicy, noteFailure, noteFields } from "../../report/notes.ts";

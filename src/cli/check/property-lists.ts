@@ -1,7 +1,7 @@
 /** Turns `--property A,B` and `--skip-property A,B` into repeated options. Only the spec knows whether "A,B" is one name. */
 import { UserError } from "../../check/errors.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { commandOptions } from "../../command/raw-options.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { commandOptions } from "../../io/raw-options.ts";
 import { commaList } from "../../util/comma-list.ts";
 
 /** With `--max-seconds`, the spec has at least this long to load. */

@@ -6,8 +6,8 @@ import { checkpointIn } from "../../check/checkpoints/checkpoints.ts";
 import { restoredFiles } from "../../check/load/tla-files.ts";
 import { optionWords } from "../../check/options/option-table.ts";
 import { displayPath } from "../../check/paths.ts";
-import { type Arguments, parseArguments } from "../../command/arguments.ts";
-import { commandOptions } from "../../command/raw-options.ts";
+import { type Arguments, parseArguments } from "../../io/arguments.ts";
+import { commandOptions } from "../../io/raw-options.ts";
 import { checkCommand } from "./check-command.ts";
 import { reportingFailure } from "./failed-reports.ts";
 

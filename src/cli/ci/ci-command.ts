@@ -6,38 +6,38 @@ import { SpecThread } from "../../check/load/spec-thread.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath, realPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { repositoryRoot } from "../../command/git.ts";
-import { givenWords, rawOptions, resources } from "../../command/raw-options.ts";
-import { documentText, paint, print, printOn, warn, width } from "../../command/terminal.ts";
-import { type Base, baseOfEnvironment, readBase } from "../../gate/base-revision.ts";
-import { cacheDirectory } from "../../gate/cache-directory.ts";
+import { type Base, baseOfEnvironment, readBase } from "../../ci-gate/base-revision.ts";
+import { cacheDirectory } from "../../ci-gate/cache-directory.ts";
 import {
   branchWarnings,
   type ChangeReport,
   changeLines,
   labelInWords,
   weakerText,
-} from "../../gate/change/change-text.ts";
-import { changeReportOf, gateChangeOf, recordingBranches } from "../../gate/change/review.ts";
-import { type WeakerRule, weakerRuleOf } from "../../gate/change/weaker-rule.ts";
-import { CiCheckpoints } from "../../gate/checkpoints.ts";
-import { rowWithNextSteps } from "../../gate/failure/next-steps.ts";
-import { boundedCheck } from "../../gate/fallback/bounded-check.ts";
-import { runGate } from "../../gate/gate-run.ts";
-import { type CiRow, ciEnd, ciReport, ciRowLines } from "../../gate/gate-text.ts";
-import { configFile, type LoadedConfig, readConfig } from "../../gate/load-config.ts";
-import { footnoteLines } from "../../gate/log/footnotes.ts";
-import { progressOf } from "../../gate/log/progress.ts";
-import { nameColumnsOf } from "../../gate/log/table.ts";
-import { strictWarning, withNoteFlags } from "../../gate/notes.ts";
-import type { CiCheck } from "../../gate/recorded-check.ts";
-import { clearReports, isOnGithub, reportToGithub, writeReports } from "../../gate/reports.ts";
-import { resultCache } from "../../gate/result-cache.ts";
-import { type LookedUp, lookUp } from "../../gate/run-check.ts";
-import { walkFlagsOf, withWalkFlags } from "../../gate/simulation.ts";
-import { ciTypes } from "../../gate/type-checks.ts";
-import { uncoveredIn, uncoveredText } from "../../gate/uncovered.ts";
+} from "../../ci-gate/change/change-text.ts";
+import { changeReportOf, gateChangeOf, recordingBranches } from "../../ci-gate/change/review.ts";
+import { type WeakerRule, weakerRuleOf } from "../../ci-gate/change/weaker-rule.ts";
+import { CiCheckpoints } from "../../ci-gate/checkpoints.ts";
+import { rowWithNextSteps } from "../../ci-gate/failure/next-steps.ts";
+import { boundedCheck } from "../../ci-gate/fallback/bounded-check.ts";
+import { runGate } from "../../ci-gate/gate-run.ts";
+import { type CiRow, ciEnd, ciReport, ciRowLines } from "../../ci-gate/gate-text.ts";
+import { configFile, type LoadedConfig, readConfig } from "../../ci-gate/load-config.ts";
+import { footnoteLines } from "../../ci-gate/log/footnotes.ts";
+import { progressOf } from "../../ci-gate/log/progress.ts";
+import { nameColumnsOf } from "../../ci-gate/log/table.ts";
+import { strictWarning, withNoteFlags } from "../../ci-gate/notes.ts";
+import type { CiCheck } from "../../ci-gate/recorded-check.ts";
+import { clearReports, isOnGithub, reportToGithub, writeReports } from "../../ci-gate/reports.ts";
+import { resultCache } from "../../ci-gate/result-cache.ts";
+import { type LookedUp, lookUp } from "../../ci-gate/run-check.ts";
+import { walkFlagsOf, withWalkFlags } from "../../ci-gate/simulation.ts";
+import { ciTypes } from "../../ci-gate/type-checks.ts";
+import { uncoveredIn, uncoveredText } from "../../ci-gate/uncovered.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { repositoryRoot } from "../../io/git.ts";
+import { givenWords, rawOptions, resources } from "../../io/raw-options.ts";
+import { documentText, paint, print, printOn, warn, width } from "../../io/terminal.ts";
 import { annotation } from "../../report/formats/github.ts";
 import { hang, plural } from "../../report/layout.ts";
 import type { ProgressLine } from "../../report/progress/progress.ts";

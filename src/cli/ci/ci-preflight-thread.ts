@@ -6,9 +6,9 @@ import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters, needsReduce } from "../../check/options/options-for-spec.ts";
-import { checkAllowances } from "../../gate/coverage/coverage.ts";
-import type { CiCheck } from "../../gate/recorded-check.ts";
-import { optionsOf } from "../../gate/recorded-check.ts";
+import { checkAllowances } from "../../ci-gate/coverage/coverage.ts";
+import type { CiCheck } from "../../ci-gate/recorded-check.ts";
+import { optionsOf } from "../../ci-gate/recorded-check.ts";
 
 /** Returns each wrong check with its message. */
 export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, string][]> {

@@ -9,10 +9,10 @@ import type { Bundle } from "../../check/load/bundle.ts";
 import { sourcePlace } from "../../check/load/source-map.ts";
 import type { Source } from "../../conform/explain.ts";
 import type { Condition } from "../../conform/result.ts";
-import { afterEdits } from "../../guard/lint/edits.ts";
-import type { Rule } from "../../guard/lint/rule.ts";
-import { type Node, partsOf } from "../../guard/lint/syntax.ts";
-import { readPrinted } from "../../guard/printed.ts";
+import { afterEdits } from "../../sanitizer/lint/edits.ts";
+import type { Rule } from "../../sanitizer/lint/rule.ts";
+import { type Node, partsOf } from "../../sanitizer/lint/syntax.ts";
+import { readPrinted } from "../../sanitizer/printed.ts";
 
 type Listener = (from: number, to: number, refusal: boolean | null, value: unknown) => void;
 

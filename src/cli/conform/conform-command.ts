@@ -13,8 +13,8 @@ import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { displayPath } from "../../check/paths.ts";
 import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { shellCommand } from "../../check/system/shell.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { commandOptions, givenWords } from "../../command/raw-options.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { commandOptions, givenWords } from "../../io/raw-options.ts";
 import {
   categoryOfEnvironment,
   expectKinds,
@@ -23,8 +23,8 @@ import {
   type Target,
   writeReport,
   writeTexts,
-} from "../../command/report-files.ts";
-import { jsonText, paint, print, warn, width } from "../../command/terminal.ts";
+} from "../../io/report-files.ts";
+import { jsonText, paint, print, warn, width } from "../../io/terminal.ts";
 import { notesText } from "../../report/text/notes-text.ts";
 import { reportConditions } from "./conditions.ts";
 import { FORMATS, type FormatInput } from "./conform-formats.ts";

@@ -1,7 +1,7 @@
 /** The formats of `dscheck conform --report`. Findings are located at lines of the logs, and notes in the spec. */
 
-import { jsonText } from "../../command/terminal.ts";
 import type { LogPlace, LogResult } from "../../conform/result.ts";
+import { jsonText } from "../../io/terminal.ts";
 import { annotationLine } from "../../report/formats/github.ts";
 import { snapshotPage } from "../../report/formats/html.ts";
 import { SARIF_SCHEMA } from "../../report/formats/sarif.ts";

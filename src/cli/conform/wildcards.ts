@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { slashed } from "../../check/paths.ts";
-import { namesIn } from "../../command/files.ts";
+import { namesIn } from "../../io/files.ts";
 
 /** Returns the sorted files that match `word`, or `word` itself if it names a file or matches nothing. */
 export function expandWildcards(word: string): string[] {

@@ -3,9 +3,9 @@
 import { EXIT } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { commandOptions } from "../../command/raw-options.ts";
-import { jsonText, paint, print, width } from "../../command/terminal.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { commandOptions } from "../../io/raw-options.ts";
+import { jsonText, paint, print, width } from "../../io/terminal.ts";
 import { describeText } from "./describe-text.ts";
 
 export async function describeCommand(given: Arguments, json: boolean): Promise<number> {

@@ -9,11 +9,6 @@ import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { displayPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { notePolicyIn, resources } from "../../command/raw-options.ts";
-import { expectKinds, reportTargets, writeTexts } from "../../command/report-files.ts";
-import { specAtRevision } from "../../command/revision/old-spec.ts";
-import { jsonText, paint, print, width } from "../../command/terminal.ts";
 import {
   type DiffInput,
   type DiffReport,
@@ -24,6 +19,11 @@ import { sizeOf, type TransitionSystem, withCommonLabels } from "../../diff/beha
 import { codeChanges } from "../../diff/declared-texts.ts";
 import { type Inclusion, inclusionInParts } from "../../diff/inclusion.ts";
 import type { Observation } from "../../diff/observation.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { notePolicyIn, resources } from "../../io/raw-options.ts";
+import { expectKinds, reportTargets, writeTexts } from "../../io/report-files.ts";
+import { specAtRevision } from "../../io/revision/old-spec.ts";
+import { jsonText, paint, print, width } from "../../io/terminal.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import { SHORTCUTS_OFF } from "../../spec/shortcuts/switch.ts";

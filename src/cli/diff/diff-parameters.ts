@@ -7,9 +7,9 @@
 
 import { wrongOption } from "../../check/errors.ts";
 import type { GivenParameter } from "../../check/options/option-table.ts";
-import type { Arguments } from "../../command/arguments.ts";
 import type { ParameterChange } from "../../diff/behaviour-diff.ts";
 import { changedPairs } from "../../diff/paired.ts";
+import type { Arguments } from "../../io/arguments.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import type { Parameter } from "../../spec/parameters.ts";
 import { commaList } from "../../util/comma-list.ts";

@@ -13,6 +13,7 @@ import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { keysText } from "../../check/options/repeat-keys.ts";
+import type { Outline } from "../../ci-gate/change/change.ts";
 import { behavioursOf, ENDED, replay, type TransitionSystem } from "../../diff/behaviours.ts";
 import { declaredTexts, type SpecCode } from "../../diff/declared-texts.ts";
 import { modelObserver, type Observation } from "../../diff/observation.ts";
@@ -20,10 +21,9 @@ import type { Reductions, Trial } from "../../diff/reductions/reductions-report.
 import type { CutStep } from "../../diff/repair/cut-trace.ts";
 import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
 import { offForObserved } from "../../engine/ignore/ignore-off.ts";
-import type { Outline } from "../../gate/change/change.ts";
-import { readPrinted } from "../../guard/printed.ts";
 import { firstPlan } from "../../plan/plan.ts";
 import { suitsReduce, whyNotReduced } from "../../reduce/reduce-off.ts";
+import { readPrinted } from "../../sanitizer/printed.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../search/attempt/in-thread.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
@@ -162,12 +162,12 @@ export async function parameterOfRounds(
 }
 
 export async function outline(given: GivenParameters, properties: PropertySelection): Promise<Outline> {
-  const { outlineOf } = await import("../../gate/change/outline.ts");
+  const { outlineOf } = await import("../../ci-gate/change/outline.ts");
   return outlineOf(version.loaded!, variantOf(given)!.parameters, properties);
 }
 
 export async function program(): Promise<string> {
-  const { programOf } = await import("../../gate/change/declarations.ts");
+  const { programOf } = await import("../../ci-gate/change/declarations.ts");
   return programOf(version.loaded!.bundle);
 }
 

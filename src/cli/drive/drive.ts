@@ -8,7 +8,7 @@ import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { runReplay } from "../../check/replay/run-replay.ts";
 import { shellWord } from "../../check/system/shell.ts";
-import { readText } from "../../command/files.ts";
+import { readText } from "../../io/files.ts";
 import { scriptFile } from "../../report/formats/script.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { isFields } from "../../step/pattern.ts";

@@ -8,10 +8,10 @@ import { SpecThread } from "../../check/load/spec-thread.ts";
 import { printNote } from "../../check/notes/note-log.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { portOf } from "../../command/port.ts";
-import { rawOptions } from "../../command/raw-options.ts";
-import { documentText, print } from "../../command/terminal.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { portOf } from "../../io/port.ts";
+import { rawOptions } from "../../io/raw-options.ts";
+import { documentText, print } from "../../io/terminal.ts";
 
 /** The default limits of the background search for violations. They are low because the user waits for it. */
 const STATES_MAX = 2_000_000;

@@ -1,7 +1,7 @@
 /** Lays out the help. The text of each option is in the table of arguments.ts. */
 import { documentPath } from "../../check/documents.ts";
 import { type Command, USAGES } from "../../check/options/option-table.ts";
-import { OPTIONS } from "../../command/arguments.ts";
+import { OPTIONS } from "../../io/arguments.ts";
 import { capital, columns, hang } from "../../report/layout.ts";
 import { EXAMPLES, FIRST_EXAMPLES } from "./examples.ts";
 import { exitCodesOf } from "./exit-codes.ts";

@@ -7,10 +7,10 @@ import { basename, dirname, isAbsolute, join, posix, relative, resolve } from "n
 import { EXIT, wrongOption } from "../../check/errors.ts";
 import { realPath, slashed } from "../../check/paths.ts";
 import { shellWord } from "../../check/system/shell.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { attempt } from "../../command/files.ts";
-import { git } from "../../command/git.ts";
-import { print, width } from "../../command/terminal.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { attempt } from "../../io/files.ts";
+import { git } from "../../io/git.ts";
+import { print, width } from "../../io/terminal.ts";
 import { columns } from "../../report/layout.ts";
 import { type Dependency, ownDependency, textsIn } from "./dependency.ts";
 import { type InitFile, initFiles, type Project } from "./init-files.ts";

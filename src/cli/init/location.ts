@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { pathInside, realPath } from "../../check/paths.ts";
-import { git, repositoryRoot } from "../../command/git.ts";
-import { yamlValue } from "../../command/yaml.ts";
+import { git, repositoryRoot } from "../../io/git.ts";
+import { yamlValue } from "../../io/yaml.ts";
 import { manifestIn, textsIn } from "./dependency.ts";
 import { MANAGERS, NPM, type PackageManager } from "./package-managers.ts";
 

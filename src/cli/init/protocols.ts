@@ -6,7 +6,7 @@
  * ignored messages. The walks vary only `nodes`, because each varied budget adds the search of a neighbour, and these
  * searches cost several times as much as the walks.
  */
-import type { CheckConfig } from "../../gate/config.ts";
+import type { CheckConfig } from "../../ci-gate/config.ts";
 
 export interface GateCheck extends Omit<CheckConfig, "spec"> {
   readonly name: string;

@@ -5,7 +5,7 @@ import { posix } from "node:path";
 import { wrongOption } from "../../check/errors.ts";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
 import { SPECS } from "../../check/packaged.ts";
-import type { CheckConfig } from "../../gate/config.ts";
+import type { CheckConfig } from "../../ci-gate/config.ts";
 import { literal } from "../../report/formats/literals.ts";
 import type { Itf } from "../../step/trace.ts";
 import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";

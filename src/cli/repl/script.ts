@@ -8,7 +8,7 @@
 import { createInterface } from "node:readline";
 import { UserError } from "../../check/errors.ts";
 import { withModelOf } from "../../check/upgrade/former-model.ts";
-import { printOn } from "../../command/terminal.ts";
+import { printOn } from "../../io/terminal.ts";
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
 import type { Beginning } from "./repl-thread.ts";
 import { beginSession, type Session } from "./session.ts";

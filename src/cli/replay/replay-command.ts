@@ -6,10 +6,10 @@ import { NoteLog } from "../../check/notes/note-log.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
 import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { notePolicyIn } from "../../command/raw-options.ts";
-import { expectKinds, reportTargets, writeReports } from "../../command/report-files.ts";
-import { jsonText, paint, print, width } from "../../command/terminal.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { notePolicyIn } from "../../io/raw-options.ts";
+import { expectKinds, reportTargets, writeReports } from "../../io/report-files.ts";
+import { jsonText, paint, print, width } from "../../io/terminal.ts";
 import { notesText } from "../../report/text/notes-text.ts";
 import { replayText } from "./replay-text.ts";
 

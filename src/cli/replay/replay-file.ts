@@ -5,10 +5,10 @@ import { orElse, wrongOption } from "../../check/errors.ts";
 import { isScript, specPath } from "../../check/load/spec-path.ts";
 import { isTla } from "../../check/load/tla-files.ts";
 import { type FileRequest, type ReplayRun, runReplay } from "../../check/replay/run-replay.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { readText } from "../../command/files.ts";
-import { portOf } from "../../command/port.ts";
-import { rawOptions } from "../../command/raw-options.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { readText } from "../../io/files.ts";
+import { portOf } from "../../io/port.ts";
+import { rawOptions } from "../../io/raw-options.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
 
 /** The port on which debuggers look for Node.js. */
@@ -64,7 +64,7 @@ export async function requestIn(file: string, violation: string | null): Promise
     throw wrongOption(
       `--violation has no effect on the scenario ${file}; it applies only to the JSON report of a check`,
     );
-  const { readScenario } = await import("../../command/scenario-file.ts");
+  const { readScenario } = await import("../../io/scenario-file.ts");
   try {
     return readScenario(file, text);
   } catch (error) {

@@ -1,10 +1,10 @@
 /** Formats a replay as text: the spec, the trace, the failure in its last state, and whether the claim is met. */
 
 import { differenceText, type ReplayReport } from "../../report/formats/replay-json.ts";
+import { formerModelInWords } from "../../report/former-model.ts";
 import { hang, plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { formerModelInWords } from "../../report/shortcuts/former-model.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
 import type { Violation } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";

@@ -8,9 +8,9 @@ import { type CheckedOptions, checkOptions } from "../../check/options/options.t
 import { checkHere } from "../../check/run/in-this-process.ts";
 import { searchWithTypes } from "../../check/types/beside-search.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
-import type { Arguments } from "../../command/arguments.ts";
-import { rawOptions } from "../../command/raw-options.ts";
-import { reportTargets } from "../../command/report-files.ts";
+import type { Arguments } from "../../io/arguments.ts";
+import { rawOptions } from "../../io/raw-options.ts";
+import { reportTargets } from "../../io/report-files.ts";
 import type { ClusterStorage } from "../../spark/setup/partitions.ts";
 import type { DriverOptions } from "../../spark/spark-driver.ts";
 import { sparkSearch } from "../../spark/spark-search.ts";

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { delimiter, dirname, isAbsolute, join, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { reading, statOf } from "../../check/load/stat.ts";
-import { OPTIONS, takesValue } from "../../command/arguments.ts";
+import { OPTIONS, takesValue } from "../../io/arguments.ts";
 
 /** A parsed TLC command line. */
 export interface TlcRun {

@@ -5,8 +5,8 @@
  * Two conditions suffice. The spec reads the parameter only to pass it to `m.bound` or `m.budget`, or to declare a goal.
  * And an action takes no step if `s.within` of that bound is false. The caller must check the goals in the bounded model.
  */
-import { keyName, ParsedModule, propertyName } from "../../guard/lint/parsed-module.ts";
-import { isFunction, type Node } from "../../guard/lint/syntax.ts";
+import { keyName, ParsedModule, propertyName } from "../../sanitizer/lint/parsed-module.ts";
+import { isFunction, type Node } from "../../sanitizer/lint/syntax.ts";
 
 /** `text` is the bundle as esbuild printed it. */
 export function isOnlyLimit(parameter: string, text: string): boolean {

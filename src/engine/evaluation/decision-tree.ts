@@ -16,7 +16,7 @@ import { headerOf, type SharedMemory } from "../store/memory.ts";
 /**
  * Added to the number of a read that only the audit made. The audit repeats an evaluation under renamings, and may then
  * read slots that the original evaluation did not. The memoized result does not depend on these slots, but the audit's
- * verdict does. So the audit runs again when such a slot holds a new id; see guard/audit/audit.ts.
+ * verdict does. So the audit runs again when such a slot holds a new id; see sanitizer/audit/audit.ts.
  */
 export const BEYOND = 2 ** 30;
 

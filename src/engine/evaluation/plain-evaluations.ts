@@ -2,7 +2,7 @@
  * A fast path for models compiled from TLA+: "plain" evaluations, on the front end's own values and without proxies.
  *
  * Compiled functions are pure, read and assign whole parts, and flag every choice that depends on the order of a
- * scalarset. Only an evaluation with such a choice is audited (guard/audit/plain-audit.ts). If it fails that audit, or
+ * scalarset. Only an evaluation with such a choice is audited (sanitizer/audit/plain-audit.ts). If it fails that audit, or
  * throws, it is repeated on the normal path. `--audit full` and the cross-check always take the normal path.
  */
 

@@ -1,7 +1,7 @@
 /** Operations: changes of a part that an action makes without reading the part. Each distinct operation has an id. */
 
 import { hash, is } from "immutable";
-import type { FifoRules, UnorderedRules } from "../../spec/networks/index.ts";
+import type { FifoRules, UnorderedRules } from "../../spec/networks.ts";
 import { Disabled, type OperationCode, SENDING } from "../../spec/state/state-variable.ts";
 import { applied, storing } from "../evaluation/evaluate-spec.ts";
 import { KEY_OF_ENTRY, KEY_POSITION } from "../split/key-reads.ts";

@@ -141,7 +141,7 @@ export interface SharedMemory {
   readonly files: Int32Array;
   /** Each worker groups its states by partition before it writes a state file. These are the groups' start offsets. */
   readonly groupStarts: Int32Array;
-  /** Hashes of the evaluations that the audit has counted, then of those it has verified; see guard/audit. */
+  /** Hashes of the evaluations that the audit has counted, then of those it has verified; see sanitizer/audit. */
   readonly audited: Int32Array;
   /** For each worker: the number of states that it has deferred until after the barrier, then their ids. */
   readonly deferred: Int32Array;

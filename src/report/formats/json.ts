@@ -31,7 +31,7 @@ import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
 import { type NoteFields, noteFields } from "../notes.ts";
 import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
-import type { Shortcuts } from "../shortcuts/shortcuts.ts";
+import type { Shortcuts } from "../shortcuts.ts";
 import { storyOf } from "../story.ts";
 import { violatedBy } from "../text/findings.ts";
 import { headline } from "../text/trace-text.ts";

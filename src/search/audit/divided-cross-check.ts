@@ -1,11 +1,11 @@
-/** Runs the cross-check (guard/audit/cross-check.ts) in all workers that have a copy of the model. */
+/** Runs the cross-check (sanitizer/audit/cross-check.ts) in all workers that have a copy of the model. */
 
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { auditContext } from "../../guard/audit/audited-evaluation.ts";
-import { crossCheck, type Looked } from "../../guard/audit/cross-check.ts";
-import { settle } from "../../guard/audit/disagreement.ts";
-import { mute } from "../../guard/patches/spec-console.ts";
+import { auditContext } from "../../sanitizer/audit/audited-evaluation.ts";
+import { crossCheck, type Looked } from "../../sanitizer/audit/cross-check.ts";
+import { settle } from "../../sanitizer/audit/disagreement.ts";
+import { mute } from "../../sanitizer/patches/spec-console.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { runningCopy } from "../../spec/values/record-types.ts";
 import type { WorkerContext } from "../context.ts";

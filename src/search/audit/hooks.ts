@@ -1,4 +1,4 @@
-/** Connects one worker to the audit (src/guard/audit). With the audit off, its hooks do nothing. */
+/** Connects one worker to the audit (src/sanitizer/audit). With the audit off, its hooks do nothing. */
 import type { Engine } from "../../engine/engine.ts";
 import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
@@ -6,12 +6,12 @@ import { RESTART_PLACE } from "../../engine/ignore/ignore-watch.ts";
 import type { Learner } from "../../engine/ignore/learner.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { auditArrangement } from "../../guard/audit/arranged-starts.ts";
-import { Audit } from "../../guard/audit/audit.ts";
-import { AuditPlan } from "../../guard/audit/audit-plan.ts";
-import { auditContext, sortedText } from "../../guard/audit/audited-evaluation.ts";
-import { IgnoredAudit } from "../../guard/audit/ignored-audit.ts";
 import { splitsOf } from "../../plan/plan.ts";
+import { auditArrangement } from "../../sanitizer/audit/arranged-starts.ts";
+import { Audit } from "../../sanitizer/audit/audit.ts";
+import { AuditPlan } from "../../sanitizer/audit/audit-plan.ts";
+import { auditContext, sortedText } from "../../sanitizer/audit/audited-evaluation.ts";
+import { IgnoredAudit } from "../../sanitizer/audit/ignored-audit.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { planOf } from "../attempt/options.ts";

@@ -1,6 +1,6 @@
 /** A worker's program for `dscheck tlc -simulate`. All workers walk, and then the first one reports for all. */
 import type { Engine } from "../../engine/engine.ts";
-import { mute } from "../../guard/patches/spec-console.ts";
+import { mute } from "../../sanitizer/patches/spec-console.ts";
 import { configured, type WalkerResults, type Walks } from "../../spec/model/ordered.ts";
 import type { Violation } from "../../step/trace.ts";
 import type { SearchOptions } from "../options.ts";

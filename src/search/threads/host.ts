@@ -5,7 +5,7 @@
 import { setImmediate as immediate, setTimeout as timeout } from "node:timers/promises";
 import { getHeapStatistics } from "node:v8";
 import { parentPort, workerData } from "node:worker_threads";
-import { haveBuiltInsChanged } from "../../guard/reuse/built-ins.ts";
+import { haveBuiltInsChanged } from "../../sanitizer/reuse/built-ins.ts";
 import { areSelfContained } from "../../spec/source-facts.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { collectGarbage, freeReserved } from "../system/reserved.ts";

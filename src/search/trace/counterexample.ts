@@ -18,7 +18,7 @@ import { type Check, instanceOn } from "../../engine/properties/check.ts";
 import type { Checks } from "../../engine/properties/checks.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import type { ActionEvaluation, CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
-import type { Audit } from "../../guard/audit/audit.ts";
+import type { Audit } from "../../sanitizer/audit/audit.ts";
 import { callSite } from "../../spec/call-site.ts";
 import { AssertionFailure, AsymmetryError, IMPURITY, impure, RuleError } from "../../spec/errors.ts";
 import { SENDING } from "../../spec/state/state-variable.ts";

@@ -40,7 +40,7 @@ export function checkUnlimited({ driverHooks, unlimitedBudgets: [first] }: Decla
     );
 }
 
-/** Returns a note for each unlimited fault with whose amount the spec at `spec` computes (guard/lint/fault-amounts.ts). */
+/** Returns a note for each unlimited fault with whose amount the spec at `spec` computes (sanitizer/lint/fault-amounts.ts). */
 export function notesOfAmounts(
   { unlimitedBudgets }: Declarations,
   parameters: Readonly<Record<string, unknown>>,

@@ -3,7 +3,7 @@
  *
  * By symmetry, one order represents all others, but only if nothing else in the initial state depends on an order:
  * - Two calls do not give independent orders. This file notes an id that a spec takes from two calls.
- * - `first()` and the like must not single out an id. guard/audit/arranged-starts.ts tests that.
+ * - `first()` and the like must not single out an id. sanitizer/audit/arranged-starts.ts tests that.
  * - The steps of `m.startAfter` name ids, so the stepper takes them from every order.
  */
 import { cached } from "../../util/maps.ts";

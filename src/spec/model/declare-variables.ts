@@ -6,7 +6,7 @@ import { didYouMean } from "../did-you-mean.ts";
 import { RuleError, SpecError } from "../errors.ts";
 import { UNLIMITED } from "../faults/amounts.ts";
 import { addUnlimitedBudget } from "../faults/unlimited.ts";
-import { NETWORK_KINDS, NETWORK_RULES } from "../networks/index.ts";
+import { NETWORK_KINDS, NETWORK_RULES } from "../networks.ts";
 import { StateVariable, type StateVariableOptions } from "../state/state-variable.ts";
 import type { Bound, Budget, Cell, History, PerNode, PerPair } from "../state/variables.ts";
 import { AnyOf, startsOf } from "../values/any-of.ts";

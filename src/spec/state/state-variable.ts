@@ -18,7 +18,7 @@ import {
   type NetworkKind,
   type NetworkRules,
   type UnorderedRules,
-} from "../networks/index.ts";
+} from "../networks.ts";
 import { type Id, type IdSet, indexOfId, isId, membersOf, nameOfId } from "../values/ids.ts";
 import { show } from "../values/show.ts";
 import type { Ignoring } from "./ignoring.ts";

@@ -1,6 +1,6 @@
 /**
  * A stand-in for a link that may hold extra messages besides the known ones. The audit gives it to an action, to test
- * whether the action can detect ignored messages (guard/audit/ignored-looks.ts). A query such as `some` is answered
+ * whether the action can detect ignored messages (sanitizer/audit/ignored-looks.ts). A query such as `some` is answered
  * directly if the extra messages cannot affect it. If both true and false are possible, `decide` chooses, and the audit
  * evaluates the action with each answer. Unsupported queries call `giveUp`.
  */

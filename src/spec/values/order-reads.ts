@@ -4,7 +4,7 @@
  * `votes.first()`, `votes.find(...)`, a loop over `votes`, or a tie in `maxBy` can single out one of several
  * interchangeable ids. Most such code is symmetric: it computes a sum, or another Set. But a single evaluation cannot
  * prove that. So the read is noted, and the audit repeats the evaluation with the ids in other orders
- * (guard/audit/audit-plan.ts). Reads are noted by the patched methods of Immutable.js (guard/patches/order-reads.ts)
+ * (sanitizer/audit/audit-plan.ts). Reads are noted by the patched methods of Immutable.js (sanitizer/patches/order-reads.ts)
  * and by the arrays of unordered.ts.
  */
 
@@ -13,7 +13,7 @@ import { callSite, type SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
 import { Scoped } from "../scoped.ts";
 
-/** The state of this thread. Only this file and guard/patches/order-reads.ts touch it. */
+/** The state of this thread. Only this file and sanitizer/patches/order-reads.ts touch it. */
 export const orderReads = specScope.object(() => ({ wasRead: false, traversalCount: 0 }));
 
 export function noteOrderRead(site?: OrderSite): void {

@@ -5,7 +5,7 @@ import { readdirSync } from "node:fs";
 import { afterAll, describe, expect, test, vi } from "vitest";
 import { recipeOf } from "../../../src/cli/bugs/driver-build.ts";
 import { nameExecutable, windowsCommands } from "../../../src/cli/bugs/windows-build.ts";
-import { killTree, type Start, windowsStart } from "../../../src/driver/windows/processes.ts";
+import { killTree, type Start, windowsStart } from "../../../src/driver/windows-processes.ts";
 import { Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();

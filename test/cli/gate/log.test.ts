@@ -1,9 +1,9 @@
 /** The table of `dscheck ci`, the lines below it, and its progress in a pipe. */
 import { expect, test } from "vitest";
-import { ciRowLines } from "../../../src/gate/gate-text.ts";
-import { footnoteLines } from "../../../src/gate/log/footnotes.ts";
-import { progressOf } from "../../../src/gate/log/progress.ts";
-import { nameColumnsOf } from "../../../src/gate/log/table.ts";
+import { ciRowLines } from "../../../src/ci-gate/gate-text.ts";
+import { footnoteLines } from "../../../src/ci-gate/log/footnotes.ts";
+import { progressOf } from "../../../src/ci-gate/log/progress.ts";
+import { nameColumnsOf } from "../../../src/ci-gate/log/table.ts";
 import type { Progress } from "../../../src/search/result.ts";
 import { ciRow, PLAIN, reportInput, result, run } from "../../report/results.ts";
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { CheckConfig } from "../../../src/gate/config.ts";
+import type { CheckConfig } from "../../../src/ci-gate/config.ts";
 import { dscheck, Scratch } from "../binary.ts";
 import { ANSWERED, FINAL, pingText } from "./ping.ts";
 

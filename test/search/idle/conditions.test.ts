@@ -2,7 +2,7 @@
 import { Record } from "immutable";
 import { expect, test } from "vitest";
 import type { Model } from "../../../src/spec/model/model.ts";
-import type { NetworkKind } from "../../../src/spec/networks/index.ts";
+import type { NetworkKind } from "../../../src/spec/networks.ts";
 import type { StateView } from "../../../src/spec/state/state.ts";
 import type { Id } from "../../../src/spec/values/ids.ts";
 import { type Explored, explore, modelOf } from "../../support/engine.ts";

@@ -1,7 +1,7 @@
 /** The reduced search on specs whose `m.ignore` has no test. */
 import { expect, test } from "vitest";
 import type { Model } from "../../../src/spec/model/model.ts";
-import type { NetworkKind } from "../../../src/spec/networks/index.ts";
+import type { NetworkKind } from "../../../src/spec/networks.ts";
 import type { ModelValue } from "../../../src/spec/values/ids.ts";
 import { modelOf } from "../../support/engine.ts";
 import { ordinary } from "./agreement.ts";

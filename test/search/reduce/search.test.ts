@@ -8,7 +8,7 @@ import { CONTROL } from "../../../src/engine/store/memory.ts";
 import { assert, defineSpec } from "../../../src/index.ts";
 import { whyNotReduced } from "../../../src/reduce/reduce-off.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
-import type { NetworkKind } from "../../../src/spec/networks/index.ts";
+import type { NetworkKind } from "../../../src/spec/networks.ts";
 import type { StateView } from "../../../src/spec/state/state.ts";
 import type { Budget } from "../../../src/spec/state/variables.ts";
 import type { ModelValue } from "../../../src/spec/values/ids.ts";

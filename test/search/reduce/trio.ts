@@ -1,6 +1,6 @@
 /** A tiny spec of three nodes, in which `a` sends Go to `b` and Up to `c`. Each test adds handlers and properties. */
 import type { Model } from "../../../src/spec/model/model.ts";
-import type { NetworkKind } from "../../../src/spec/networks/index.ts";
+import type { NetworkKind } from "../../../src/spec/networks.ts";
 import type { OrderedId } from "../../../src/spec/values/ids.ts";
 import { modelOf } from "../../support/engine.ts";
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { SpecError } from "../../../src/spec/errors.ts";
 import type { StandardFaultName } from "../../../src/spec/faults/index.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
-import { NETWORK_KINDS, type NetworkKind } from "../../../src/spec/networks/index.ts";
+import { NETWORK_KINDS, type NetworkKind } from "../../../src/spec/networks.ts";
 import type { Network } from "../../../src/spec/state/variables.ts";
 import type { Id, IdSet, ModelValue } from "../../../src/spec/values/ids.ts";
 import { explore, modelOf } from "../../support/engine.ts";

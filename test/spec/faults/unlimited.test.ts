@@ -11,7 +11,7 @@ import {
 } from "../../../src/index.ts";
 import { computesWith } from "../../../src/spec/source-facts.ts";
 import { Stepper } from "../../../src/step/stepper.ts";
-import { lintText } from "../../guard/lint-text.ts";
+import { lintText } from "../../sanitizer/lint-text.ts";
 import { agreed, ordinary } from "../../search/reduce/agreement.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 import { notesMade } from "../../support/notes.ts";

@@ -13,7 +13,7 @@ const SIGNS: readonly RegExp[] = [
   // A mock does not reach the modules that an earlier file has loaded.
   /\bvi\s*\.(?:mock|doMock|resetModules)\(/,
   // These modules patch globals, or load a bundle, which does so too.
-  /\.\.\/src\/guard\/(?:patches|runtime|outer-changes)/,
+  /\.\.\/src\/sanitizer\/(?:patches|runtime|outer-changes)/,
   /\/(?:begin-spec-thread|load-spec)\.ts"|\.\.\/dist\//,
   // These functions change a setting for the rest of the thread's life.
   /\b(?:allowWrites|checkInThisProcess|limitLists|listenToNotes|useTemporaryRoot)\(/,

@@ -4,16 +4,16 @@ import { withNotes } from "../../../check/notes/note-policy.ts";
 import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
 import { checkOptions } from "../../../check/options/options.ts";
 import { interruptible, stopHandlingInterrupts } from "../../../check/system/interrupt.ts";
-import type { Arguments } from "../../../command/arguments.ts";
-import { notePolicyIn, resources } from "../../../command/raw-options.ts";
-import { expectKinds, reportTargets, writeTexts } from "../../../command/report-files.ts";
-import { jsonText, paint, print, width } from "../../../command/terminal.ts";
 import {
   differs,
   type ReductionsInput,
   reductionsReport,
   type Trial,
 } from "../../../diff/reductions/reductions-report.ts";
+import type { Arguments } from "../../../io/arguments.ts";
+import { notePolicyIn, resources } from "../../../io/raw-options.ts";
+import { expectKinds, reportTargets, writeTexts } from "../../../io/report-files.ts";
+import { jsonText, paint, print, width } from "../../../io/terminal.ts";
 import { paintFor } from "../../../report/text/style.ts";
 import { givenTexts, parametersOfOne } from "../diff-parameters.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../diff-version.ts";

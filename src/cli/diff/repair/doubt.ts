@@ -7,8 +7,8 @@
  */
 import { checkOptions } from "../../../check/options/options.ts";
 import { withValues } from "../../../check/shortcuts/switch-off.ts";
-import type { Declaration, Difference, Outline } from "../../../gate/change/change.ts";
-import { declarationChanges, settingChanges } from "../../../gate/change/spec-changes.ts";
+import type { Declaration, Difference, Outline } from "../../../ci-gate/change/change.ts";
+import { declarationChanges, settingChanges } from "../../../ci-gate/change/spec-changes.ts";
 import { isTemporal } from "../../../report/lasso.ts";
 import { listed } from "../../../report/layout.ts";
 import { isOfProperty } from "../../../step/trace.ts";

@@ -5,8 +5,8 @@ import { checkOptions, type RawOptions } from "../../../check/options/options.ts
 import type { CommandHooks } from "../../../check/run/check.ts";
 import { withValues } from "../../../check/shortcuts/switch-off.ts";
 import { shellCommand } from "../../../check/system/shell.ts";
-import { width } from "../../../command/terminal.ts";
 import type { RepairCheck, RepairSearch } from "../../../diff/repair/repair-report.ts";
+import { width } from "../../../io/terminal.ts";
 import { assumptionsOf } from "../../../report/assumptions.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
 import { truncated } from "../../../report/layout.ts";

@@ -2,7 +2,7 @@
 import { Record, Set } from "immutable";
 import { defineSpec } from "../../../../src/spec/define-spec.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
-import type { NetworkKind } from "../../../../src/spec/networks/index.ts";
+import type { NetworkKind } from "../../../../src/spec/networks.ts";
 import { integer } from "../../../../src/spec/parameters.ts";
 import type { Outcome, State } from "../../../../src/spec/state/state.ts";
 import type { ModelValue } from "../../../../src/spec/values/ids.ts";

@@ -1,0 +1,42 @@
+/** Chooses the directory in which `dscheck ci` keeps results and checkpoints. */
+import { accessSync, constants, existsSync, mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { wrongOption } from "../check/errors.ts";
+import { displayPath } from "../check/paths.ts";
+import type { Arguments } from "../io/arguments.ts";
+import { warn } from "../io/terminal.ts";
+
+export interface CacheDirectory {
+  readonly directory: string;
+  /** Only the default directory is used in this way. A failed write to that of `--cache` is an error. */
+  readonly isReadOnly: boolean;
+}
+
+/** Returns null for `--no-cache`. */
+export function cacheDirectory({ values, flags }: Arguments, project: string): CacheDirectory | null {
+  const named = values.get("cache")?.[0];
+  if (flags.has("no-cache")) {
+    if (named !== undefined) throw wrongOption("--cache has no effect with --no-cache; remove one");
+    return null;
+  }
+  if (named !== undefined) return { directory: named, isReadOnly: false };
+  const directory = join(project, "node_modules", ".cache", "dscheck");
+  const why = whyUnwritable(directory);
+  if (why !== null)
+    warn(
+      `cannot write to the cache ${displayPath(directory)} (${why}), so this run stores no results or checkpoints; choose another directory with --cache, or use --no-cache`,
+    );
+  return { directory, isReadOnly: why !== null };
+}
+
+function whyUnwritable(directory: string): string | null {
+  try {
+    mkdirSync(directory, { recursive: true });
+    for (const path of [directory, join(directory, "checkpoints")].filter(existsSync))
+      accessSync(path, constants.W_OK);
+    return null;
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    return code ?? message;
+  }
+}

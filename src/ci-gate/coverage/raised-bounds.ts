@@ -1,0 +1,82 @@
+/** Finds the bound to raise for an action that is never enabled, or a vacuous property, by short searches. */
+import { errorData } from "../../check/error-data.ts";
+import { EXIT, writeInternalError } from "../../check/errors.ts";
+import { allowingReduce } from "../../check/options/implied-reduce.ts";
+import { checkOptions } from "../../check/options/options.ts";
+import { checkApart } from "../../check/run/runner.ts";
+import type { Resources } from "../../io/raw-options.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
+import { listed } from "../../report/layout.ts";
+import type { Warning } from "../../report/warnings.ts";
+import { type CiCheck, optionsOf } from "../recorded-check.ts";
+import { closes } from "./gaps.ts";
+
+/** The time for one search, and for all searches of a run. */
+const SECONDS_MAX = { each: 10, all: 40 } as const;
+
+export class BoundAdviser {
+  readonly #resources: Resources;
+  readonly #signal: AbortSignal;
+  #secondsLeft: number = SECONDS_MAX.all;
+
+  constructor(resources: Resources, signal: AbortSignal) {
+    this.#resources = resources;
+    this.#signal = signal;
+  }
+
+  /** Returns the advice for each gap. `input` is the result that has these gaps. */
+  async adviceFor(
+    check: CiCheck,
+    input: ReportInput,
+    gaps: readonly Warning[],
+  ): Promise<Map<Warning, string>> {
+    const advice = new Map<Warning, string>();
+    for (const [name, value] of raisedValues(input)) {
+      const open = gaps.filter((gap) => !advice.has(gap));
+      if (open.length === 0) break;
+      const field = Object.hasOwn(check.faults ?? {}, name) ? "faults" : "parameters";
+      const found = await this.#search({ ...check, [field]: { ...check[field], [name]: value } });
+      for (const gap of open.filter((one) => found !== null && closes(found, one)))
+        advice.set(gap, `no other check covers it. To cover it, raise ${field}.${name} to ${value}`);
+    }
+    return new Map(gaps.map((gap) => [gap, advice.get(gap) ?? untestedAdvice(gap, input)]));
+  }
+
+  /** Returns null if no time is left, or if the spec refuses the parameters. */
+  async #search(check: CiCheck): Promise<ReportInput | null> {
+    if (this.#secondsLeft <= 0 || this.#signal.aborted) return null;
+    const started = performance.now();
+    try {
+      const given = { ...optionsOf(check), ...this.#resources, maxSeconds: SECONDS_MAX.each };
+      return await checkApart(check.path, allowingReduce(checkOptions(given, "program")), {
+        signal: this.#signal,
+      });
+    } catch (error) {
+      const { code, stack } = errorData(error);
+      if (code === EXIT.internal) writeInternalError(stack!);
+      return null;
+    } finally {
+      this.#secondsLeft -= (performance.now() - started) / 1000;
+    }
+  }
+}
+
+/** Returns each integer parameter plus one. Small values come first, and the faults that are off come last. */
+function raisedValues({ run }: ReportInput): [name: string, value: number][] {
+  const isOff = (name: string): number => Number(run.faultsOff?.includes(name) === true);
+  return Object.entries(run.parameters)
+    .flatMap(([name, value]): [string, number][] =>
+      Number.isInteger(value) ? [[name, Number(value) + 1]] : [],
+    )
+    .sort(([a, x], [b, y]) => isOff(a) - isOff(b) || x - y);
+}
+
+function untestedAdvice({ kind }: Warning, { result }: ReportInput): string {
+  const [condition, field] = kind === "vacuous" ? ["premise", "vacuous"] : ["guard", "neverEnabled"];
+  const reached = result.bounds
+    .filter(({ hit }) => hit)
+    .map(({ name, limit }) => (limit === null ? name : `${name}=${limit}`));
+  const raise =
+    reached.length === 0 ? "" : `, or raise a bound that the search reached (${listed(reached, "or")})`;
+  return `no other check covers it; correct its ${condition}${raise}. Add it to this check's allow.${field} only if it may stay untested`;
+}

@@ -1,0 +1,324 @@
+/** Loads and validates `dscheck.config.ts`. Each error is one line that starts with the file and line number. */
+
+import { readFileSync } from "node:fs";
+import { dirname, relative, resolve } from "node:path";
+import { refuseInMode } from "../check/combinations/refuse.ts";
+import { documentPath } from "../check/documents.ts";
+import { describeThrown, EXIT, UserError } from "../check/errors.ts";
+import { bundle } from "../check/load/bundle.ts";
+import { SpecThread } from "../check/load/spec-thread.ts";
+import { statOfInput } from "../check/load/stat.ts";
+import { foundFiles, mapFiles } from "../check/load/tla-files.ts";
+import { optionFeatures } from "../check/options/option-features.ts";
+import { optionWords } from "../check/options/option-table.ts";
+import { checkOptions } from "../check/options/options.ts";
+import { displayPath, slashed } from "../check/paths.ts";
+import { typeRequest } from "../check/types/type-request.ts";
+import { packagedSpec } from "../io/packaged-spec.ts";
+import { TYPES_MODES, type TypesMode } from "../report/type-check.ts";
+import { didYouMean } from "../spec/did-you-mean.ts";
+import { isFields } from "../step/pattern.ts";
+import type { Place } from "../step/trace.ts";
+import { type CheckConfig, type CiConfig, type CiReport, Config } from "./config.ts";
+import { ALLOWANCES } from "./coverage/coverage.ts";
+import { fallbackMistake } from "./fallback/bounded-check.ts";
+import type { CiCheck } from "./recorded-check.ts";
+import { CHECK_FIELDS, decisiveOptions, optionsOf } from "./recorded-check.ts";
+import { NOTHING_FOUND } from "./simulation.ts";
+
+const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config.js", "dscheck.config.mjs"];
+
+/** Configuration file names that are not supported, because they are not ES modules. They get a specific error. */
+const NO_MODULES = ["dscheck.config.cjs", "dscheck.config.cts", "dscheck.config.json"];
+
+const CI_REPORTS: readonly CiReport[] = ["junit", "sarif", "markdown", "html", "itf", "scenario"];
+
+const CONFIG_FIELDS: readonly (keyof CiConfig)[] = [
+  "checks",
+  "scenarios",
+  "types",
+  "strict",
+  "reportDirectory",
+  "reports",
+];
+
+const COUNTS = ["distinct", "generated", "depth", "traceLength"] as const;
+
+/** A scenario of the configuration. Its name is its path as written there, and its index follows those of the checks. */
+export type CiScenario = Pick<CiCheck, "index" | "name" | "path" | "place" | "at">;
+
+export interface LoadedConfig {
+  /** The absolute path of the configuration. */
+  readonly file: string;
+  readonly directory: string;
+  readonly checks: readonly CiCheck[];
+  readonly scenarios: readonly CiScenario[];
+  readonly types: TypesMode | null;
+  readonly reportDirectory: string;
+  readonly reports: readonly CiReport[];
+}
+
+/** Returns the absolute path of the configuration: `given`, or else the default file in the working directory. */
+export function configFile(given: string | null): string {
+  const names = given === null ? CONFIG_FILES : [given];
+  const found = names.map((name) => resolve(name)).find((path) => isFile(path));
+  if (found !== undefined && !/\.c[jt]s$/.test(found)) return found;
+  const other = found ?? NO_MODULES.map((name) => resolve(name)).find((path) => isFile(path));
+  if (other !== undefined)
+    throw new UserError(
+      EXIT.spec,
+      `${displayPath(other)}: the configuration must be an ES module; rename the file to dscheck.config.js, and write "export default defineConfig({ ... })" in it`,
+    );
+  throw new UserError(
+    EXIT.spec,
+    given === null
+      ? `there is no dscheck.config.ts in ${process.cwd()}; create one (see ${documentPath("guides/CI.md")}), or give another file with --config FILE`
+      : `--config ${given}: there is no such file`,
+  );
+}
+
+/** Loads a configuration in a separate thread, because it is a program and may never finish. */
+export function readConfig(file: string): Promise<LoadedConfig> {
+  const thread = new SpecThread<typeof import("./load-config.ts")>(
+    new URL("./load-config.js", import.meta.url),
+  );
+  return thread.callOnce("loadConfig", file);
+}
+
+export async function loadConfig(file: string): Promise<LoadedConfig> {
+  const bundled = await bundle(file);
+  try {
+    const module = (await import(bundled.url).catch((error: unknown) => {
+      const at = bundled.locateError(error);
+      const place = at === null ? null : { ...at, file: displayPath(at.file) };
+      const where = place === null ? displayPath(file) : `${place.file}:${place.line}`;
+      throw new UserError(EXIT.spec, `${where}: cannot load this file: ${describeThrown(error)}`, place);
+    })) as { readonly default?: unknown };
+    const config = module.default;
+    if (!(config instanceof Config))
+      throw new UserError(
+        EXIT.spec,
+        `${displayPath(file)}:1: the default export must be a configuration; write "export default defineConfig({ ... })"`,
+        { file: displayPath(file), line: 1, column: 1 },
+      );
+    const made = bundled.locateError(config.made);
+    return validated(file, config.definition, made?.line ?? 1);
+  } finally {
+    bundled.dispose();
+  }
+}
+
+/** A gate never takes a packaged spec by itself, because it would then pass after the user's file is deleted. */
+function specRemedy(spec: string, directory: string): string {
+  const packaged = packagedSpec(spec);
+  if (packaged === null) return "give a path that is relative to the configuration";
+  return `to check the packaged spec, write "${slashed(relative(directory, packaged))}"`;
+}
+
+/** Validates the argument of `defineConfig`. */
+function validated(file: string, argument: unknown, callLine: number): LoadedConfig {
+  const source = configSource(file, callLine);
+  const { objectOf, wrong, placeOf, shown } = source;
+  const definition = objectOf(argument, "defineConfig()", CONFIG_FIELDS);
+  const { checks, reportDirectory = "dscheck-report", reports = CI_REPORTS } = definition;
+  if (!Array.isArray(checks) || checks.length === 0)
+    throw wrong("checks", `expected a list of at least one check, got ${show(checks)}`);
+  if (typeof reportDirectory !== "string" || reportDirectory === "")
+    throw wrong("reportDirectory", `expected a directory name, got ${show(reportDirectory)}`);
+  if (!Array.isArray(reports)) throw wrong("reports", `expected a list, got ${show(reports)}`);
+  for (const report of reports as unknown[])
+    if (!CI_REPORTS.some((known) => known === report))
+      throw wrong("reports", `unknown report ${show(report)}; choose from ${CI_REPORTS.join(", ")}`, report);
+  const types = TYPES_MODES.find((mode) => mode === definition.types) ?? null;
+  if (types === null && definition.types !== undefined)
+    throw wrong(
+      "types",
+      `unknown value ${show(definition.types)}; choose from ${TYPES_MODES.join(", ")}`,
+      definition.types,
+    );
+  const { strict } = definition;
+  if (strict !== undefined && typeof strict !== "boolean")
+    throw wrong("strict", `expected true or false, got ${show(strict)}`, "strict");
+  const directory = dirname(file);
+  const read = checks.map((check: unknown, index) => checkOf(check, index));
+  for (const { index, name, signature, spec } of read) {
+    const first = read.findIndex((other) => other.signature === signature);
+    if (first !== index)
+      throw wrong(`checks[${index}]`, `this check is a duplicate of checks[${first}]: ${signature}`, spec);
+    const namesake = read.findIndex((other) => other.name === name);
+    if (namesake !== index)
+      throw wrong(`checks[${index}]`, `checks[${namesake}] has the name ${show(name)} too; rename one`, spec);
+  }
+  return {
+    file,
+    directory,
+    checks: read,
+    scenarios: scenariosOf(definition.scenarios ?? [], read.length, source),
+    types,
+    reportDirectory: resolve(directory, reportDirectory),
+    reports: reports as readonly CiReport[],
+  };
+
+  function checkOf(given: unknown, index: number): CiCheck {
+    const what = `checks[${index}]`;
+    const check = objectOf(given, what, CHECK_FIELDS) as { readonly [K in keyof CheckConfig]?: unknown };
+    const { spec, parameters = {}, counts = {}, allow = {} } = check;
+    const { expect = check.simulate === true ? NOTHING_FOUND : "holds" } = check;
+    if (typeof spec !== "string") throw wrong(what, `spec must be a file name, got ${show(spec)}`);
+    if (check.name !== undefined && !isName(check.name))
+      throw wrong(
+        what,
+        `name must be one line that does not start with "-", such as "restart", got ${show(check.name)}`,
+        spec,
+      );
+    const path = resolve(directory, spec);
+    if (!isFile(path))
+      throw wrong(what, `there is no file ${displayPath(path)}; ${specRemedy(spec, directory)}`, spec);
+    if (!isFields(parameters))
+      throw wrong(what, `parameters must be an object, got ${show(parameters)}`, spec);
+    for (const [name, count] of Object.entries(objectOf(counts, `${what}: counts`, COUNTS)))
+      if (!Number.isSafeInteger(count) || Number(count) < 0)
+        throw wrong(what, `counts.${name} must be a whole number, got ${show(count)}`, spec);
+    for (const [name, names] of Object.entries(objectOf(allow, `${what}: allow`, ALLOWANCES)))
+      if (!Array.isArray(names) || !names.every((one) => typeof one === "string"))
+        throw wrong(what, `allow.${name} must be a list of names, got ${show(names)}`, spec);
+    if (check.allow !== undefined && expect !== "holds")
+      throw wrong(what, `"allow" has no effect if "expect" is ${show(expect)}; remove "allow"`, spec);
+    try {
+      const options = checkOptions(optionsOf({ ...check, parameters, expect }), "program");
+      // This refuses the field types for a spec in another language.
+      typeRequest(path, options, "off");
+      // Only a reduced search may have a fallback. The spec shows later whether `any` selects that search.
+      const implied = check.fallback === undefined ? options.given : { reduce: true, ...options.given };
+      refuseInMode("ci", { ci: { label: "ci" }, ...optionFeatures(implied, "program") }, "program");
+    } catch (error) {
+      if (error instanceof UserError) throw wrong(what, error.message, spec);
+      throw error;
+    }
+    const valid = { ...check, spec, parameters, counts, allow, expect } as CheckConfig & {
+      readonly expect: string;
+    };
+    if (valid.simulate && check.counts !== undefined)
+      throw wrong(
+        what,
+        'the counts of a simulation differ between runs; remove "counts" or "simulate"',
+        spec,
+      );
+    if (valid.reduce && check.counts !== undefined)
+      throw wrong(
+        what,
+        'a reduced search counts no states and finds no shortest trace; remove "counts" or "reduce"',
+        spec,
+      );
+    const mistake = fallbackMistake(valid);
+    if (mistake !== null) throw wrong(what, mistake, valid.name ?? spec);
+    const files = mapFiles(foundFiles(path, valid, directory), displayPath);
+    return {
+      ...valid,
+      ...(typeof strict === "boolean" && { strict: valid.strict ?? strict }),
+      ...(Object.keys(files).length === 0 ? {} : { files }),
+      index,
+      path,
+      name: valid.name ?? signatureOf(valid),
+      signature: signatureOf(valid),
+      place: shown(valid.name ?? spec),
+      at: placeOf(valid.name ?? spec),
+    };
+  }
+}
+
+function scenariosOf(
+  given: unknown,
+  firstIndex: number,
+  { file, wrong, placeOf, shown }: ConfigSource,
+): CiScenario[] {
+  if (!Array.isArray(given) || !given.every((name) => typeof name === "string"))
+    throw wrong("scenarios", `expected a list of file names, got ${show(given)}`, "scenarios");
+  return given.map((name, at) => {
+    const path = resolve(dirname(file), name);
+    const what = `scenarios[${at}]`;
+    if (!isFile(path))
+      throw wrong(
+        what,
+        `there is no file ${displayPath(path)}; give a path that is relative to the configuration`,
+        name,
+      );
+    if (given.indexOf(name) !== at) throw wrong(what, `${name} is listed twice; remove one`, name);
+    return { index: firstIndex + at, name, path, place: shown(name), at: placeOf(name) };
+  });
+}
+
+type ConfigSource = ReturnType<typeof configSource>;
+
+/** Returns the functions that place a value, or an error about it, in the text of the configuration. */
+function configSource(file: string, callLine: number) {
+  const lines = readFileSync(file, "utf8").split("\n");
+  return { file, objectOf, wrong, placeOf, shown };
+
+  function objectOf(
+    given: unknown,
+    what: string,
+    fields: readonly string[],
+  ): Readonly<Record<string, unknown>> {
+    if (!isFields(given)) throw wrong(what, `expected an object, got ${show(given)}`);
+    for (const name of Object.keys(given))
+      if (!fields.includes(name)) throw wrong(what, `unknown field ${name}${didYouMean(name, fields)}`, name);
+    return given;
+  }
+
+  function wrong(what: string, message: string, value: unknown = null): UserError {
+    return new UserError(EXIT.option, `${shown(value)}: ${what}: ${message}`, placeOf(value));
+  }
+
+  /**
+   * Guesses where `value` is in the file. If exactly one line has it as a string or a field name, returns that line.
+   * Otherwise returns the line of the `defineConfig` call.
+   */
+  function placeOf(value: unknown): Place {
+    let found: number[] = [];
+    if (typeof value === "string") {
+      const quoted = [`"${value}"`, `'${value}'`, `\`${value}\``, ` ${value}:`];
+      const linesWith = (texts: readonly string[]): number[] =>
+        lines.flatMap((line, at) => (texts.some((text) => line.includes(text)) ? [at + 1] : []));
+      // A check is often named after a fault, which other lines have as a field.
+      found = linesWith(quoted.map((text) => `name: ${text}`));
+      if (found.length === 0) found = linesWith(quoted);
+    }
+    const line = found.length === 1 ? found[0] : callLine;
+    return { file: displayPath(file), line, column: 1 };
+  }
+
+  function shown(value: unknown): string {
+    return `${displayPath(file)}:${placeOf(value).line}`;
+  }
+}
+
+function isName(value: unknown): boolean {
+  return typeof value === "string" && value.trim() !== "" && !/^-|\p{Cc}/u.test(value);
+}
+
+export function signatureOf(check: CheckConfig & { readonly expect: string }): string {
+  const { spec, parameters = {}, faults = {}, expect } = check;
+  const { expect: _, ...options } = decisiveOptions(check);
+  return [
+    spec,
+    ...Object.entries({ ...parameters, ...faults }).map(([name, value]) => `${name}=${value}`),
+    ...Object.entries(options).flatMap(([name, value]) => {
+      const [flag, ...values] = optionWords({ [name]: value });
+      if (flag === undefined) return [];
+      if (name === "properties" && values.length > 0) return [(value as readonly string[]).join(",")];
+      if (name === "library" || name === "known" || name === "skipProperties")
+        return [`${flag.slice(2)}=${(value as readonly string[]).join(",")}`];
+      return [[flag.slice(2), ...values].join("=")];
+    }),
+    ...(expect === "holds" || expect === NOTHING_FOUND ? [] : [`(${expect})`]),
+  ].join(" ");
+}
+
+function isFile(path: string): boolean {
+  return statOfInput(path)?.isFile() === true;
+}
+
+function show(value: unknown): string {
+  return value === undefined ? "nothing" : (JSON.stringify(value) ?? String(value));
+}

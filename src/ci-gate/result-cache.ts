@@ -1,0 +1,144 @@
+/**
+ * Caches the results of checks, so that a check runs again only when one of its inputs has changed.
+ *
+ * A key is a hash of:
+ * - the source files in the spec's bundle, including those of packages;
+ * - the bundle, which also changes with a tsconfig or when an import resolves to another file;
+ * - the environment variables that the spec may read;
+ * - the parameters and options that affect the verdict, and the budget of a simulation;
+ * - the files and the version of dscheck, and the versions of Immutable.js and Node.js.
+ *
+ * The limits of a search and the number of workers are not in the key: only finished searches are stored, and these
+ * settings do not affect their results. A TypeScript spec that may read files or the network has no key.
+ *
+ * An entry also lists the environment variables and data files that the search read, and is used only if they are
+ * unchanged. An entry whose checksum does not match is ignored with a warning.
+ */
+
+import { randomUUID } from "node:crypto";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { EXIT, UserError } from "../check/errors.ts";
+import { bundleSpec } from "../check/load/bundle-spec.ts";
+import {
+  changedVariable,
+  codeHash,
+  environmentHashes,
+  hashOf,
+  toolHash,
+} from "../check/load/content-hash.ts";
+import { dataFiles } from "../check/load/data-files.ts";
+import { pathInside, slashed } from "../check/paths.ts";
+import { FORMATS } from "../formats.ts";
+import { mayReadData } from "../io/revision/run-time-reads.ts";
+import type { ReportInput } from "../report/formats/report-input.ts";
+import { removeFile, replaceFile } from "../search/system/files.ts";
+import type { CacheDirectory } from "./cache-directory.ts";
+import type { CiCheck } from "./recorded-check.ts";
+import { decisiveOptions } from "./recorded-check.ts";
+
+export interface Key {
+  readonly hash: string;
+  /** Whether the spec may read data files or run a driver. The hash does not cover such files; the cached result lists them. */
+  readonly readsData: boolean;
+}
+
+/**
+ * Returns the cache key of a check, or null if the spec may read input that a key cannot cover. File names are hashed
+ * relative to `root`, which is the working directory or its copy in the base revision. Throws a UserError if the spec
+ * cannot be bundled.
+ */
+export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
+  const bundled = await bundleSpec(check.path, check.files ?? {});
+  try {
+    if (bundled.readers.length > 0) return null;
+    const decides = {
+      format: FORMATS.ciCache,
+      tool: toolHash(),
+      node: process.versions.node,
+      spec: name(root, check.path),
+      files: bundled.inputs.map((file) => [name(root, file), hashOf(readFileSync(file))]).sort(),
+      bundle: await codeHash(bundled),
+      environment: environmentHashes(bundled),
+      parameters: Object.entries({ ...check.parameters, ...check.faults }).sort(([a], [b]) =>
+        a < b ? -1 : 1,
+      ),
+      options: decisiveOptions(check),
+      ...(check.simulate && { budget: [check.maxStates, check.maxSeconds, check.maxMemory] }),
+    };
+    const readsData = bundled.inputs.some(mayReadData);
+    return { hash: hashOf(JSON.stringify(decides)), readsData };
+  } finally {
+    bundled.dispose();
+  }
+}
+
+/** Names a file. The installed dscheck's specs have the same name in the base revision, where they are outside `root`. */
+function name(root: string, file: string): string {
+  const packaged = /\/(node_modules\/dscheck\/specs\/.*)$/.exec(slashed(file))?.[1];
+  return packaged ?? pathInside(root, file) ?? file;
+}
+
+/** Whether a result may be cached. The search must be complete (up to maxDepth), and not an ordered search of TLA+. */
+export function isCacheable({ run, result }: ReportInput): boolean {
+  return (
+    run.implementation?.isCacheable !== false &&
+    result.failure === null &&
+    result.inOrder === undefined &&
+    (result.stopped === null || result.stopped.by === "depth")
+  );
+}
+
+interface Entry {
+  readonly key: string;
+  readonly hash: string;
+  readonly data: ReportInput;
+}
+
+export type ResultCache = ReturnType<typeof resultCache>;
+
+export function resultCache({ directory, isReadOnly }: CacheDirectory, warn: (message: string) => void) {
+  const fileOf = (key: string): string => join(directory, `${key}.json`);
+  return { read, write };
+
+  function read(key: string, spec: string): ReportInput | null {
+    const file = fileOf(key);
+    let text: string;
+    try {
+      text = readFileSync(file, "utf8");
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
+      warn(`cannot read ${file} (${(error as Error).message}); the check runs again`);
+      return null;
+    }
+    try {
+      const entry = JSON.parse(text) as Entry;
+      if (entry.key === key && entry.hash === hashOf(JSON.stringify(entry.data))) {
+        const inputs = entry.data.variablesRead ?? [];
+        return changedVariable(inputs) === null && dataFiles(inputs, spec).changed.length === 0
+          ? entry.data
+          : null;
+      }
+    } catch {
+      // Fall through to the warning.
+    }
+    warn(`${file} is damaged, so it is not used and the check runs again`);
+    return null;
+  }
+
+  /** Stores a result by an atomic rename, because other processes may use the cache at the same time. */
+  function write(key: string, data: ReportInput): void {
+    if (isReadOnly) return;
+    const file = fileOf(key);
+    const partial = `${file}.${randomUUID()}`;
+    try {
+      mkdirSync(directory, { recursive: true });
+      const entry: Entry = { key, hash: hashOf(JSON.stringify(data)), data };
+      writeFileSync(partial, JSON.stringify(entry));
+      replaceFile(partial, file);
+    } catch (error) {
+      removeFile(partial);
+      throw new UserError(EXIT.system, `cannot write to the cache ${directory}: ${(error as Error).message}`);
+    }
+  }
+}
