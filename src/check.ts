@@ -47,7 +47,7 @@ export async function assertHolds(
   const call = new Error();
   Error.captureStackTrace(call, assertHolds);
   return withThreadPoolAwake(async () => {
-    const { refuseExpect, requirePass } = await import("./check/require-pass.ts");
+    const { refuseExpect, requirePass } = await import("./check/run/require-pass.ts");
     refuseExpect(options);
     const finished = await finishedRun(specFileOrUrl, options);
     await requirePass(finished, call);

@@ -5,12 +5,13 @@
 
 import { followPlan } from "../plan/follow-plan.ts";
 import type { Objection } from "../plan/objection.ts";
+import { judged } from "../report/conclusion.ts";
 import { duration, grouped, plural } from "../report/layout.ts";
-import { planOf, withPlan } from "../search/attempt/options.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../search/attempt/outcome.ts";
 import type { LoadedSpec, SearchHooks, SearchOptions } from "../search/options.ts";
+import { withPlan } from "../search/options.ts";
 import type { SearchResult } from "../search/result.ts";
-import { search } from "../search/search.ts";
+import { searchInThreads } from "../search/search.ts";
 import { messageOf } from "../spec/errors.ts";
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import type { SearchStatus } from "./api.ts";
@@ -61,13 +62,13 @@ export function backgroundSearch(session: Session, spec: LoadedSpec, given: Sear
       },
     };
     try {
-      const last = await followPlan<SearchOutcome>(planOf(given), async (plan) => {
-        const result = await search(spec, withPlan(given, plan), hooks);
+      const last = await followPlan<SearchOutcome>(given.plan, async (plan) => {
+        const result = await searchInThreads(spec, withPlan(given, plan), hooks);
         const objection = objectionOfAttempt(result);
         // The Session keeps the messages that a learned test drops, so only this objection needs no reload.
         return { plan, result, objection: objection?.reason === "wrong-drop" ? objection : null };
       });
-      status = statusAfter(resultOfAttempt(last.result), objectionOfAttempt(last.result));
+      status = statusAfter(judged(resultOfAttempt(last.result)), objectionOfAttempt(last.result));
     } catch (error) {
       status = { state: "failed", message: messageOf(error) };
     }
@@ -76,7 +77,7 @@ export function backgroundSearch(session: Session, spec: LoadedSpec, given: Sear
   function statusAfter(result: SearchResult, objection: Objection | null): SearchStatus {
     const { failure, violations } = result;
     if (objection?.reason === "needs-messages") {
-      ignoreOffWanted = [...(given.ignoreOff ?? []), ...objection.networks];
+      ignoreOffWanted = [...given.plan.ignoreOff, ...objection.networks];
       const message = `${failure!.message}. Reload the spec and search again; after the reload, dscheck keeps the messages that m.ignore dropped`;
       return { state: "failed", message, needsReload: true };
     }

@@ -54,8 +54,9 @@ export const REFUSED = "refused";
 export const REFINEMENTS_MAX = 1000;
 
 /** With all messages a model may be infinite, and the error of a false `m.ignore` must still appear. So that search has a limit. */
-const STATES_FACTOR = 20;
-const STATES_MIN = 1_000_000;
+export function statesMaxWithMessages(statesSearched: number): number {
+  return Math.max(1_000_000, 20 * statesSearched);
+}
 
 type Change = Partial<Plan> | typeof REFUSED;
 
@@ -107,7 +108,7 @@ function changeFor(plan: Plan, objection: Objection): Change {
       ? { method: "few-rounds", postponed: { method: plan.method, objection } }
       : afterAnyRounds(plan, objection);
   if (reason !== "false-ignore") return REFUSED;
-  const statesMax = Math.max(STATES_MIN, STATES_FACTOR * objection.statesSearched);
+  const statesMax = statesMaxWithMessages(objection.statesSearched);
   return withMessages({ ...plan, ...(plan.method === "levels" && { statesMax }) }, [objection.network]);
 }
 

@@ -42,6 +42,8 @@ export interface AboutSets {
     | "unfit-steps"
     /** The local steps of one node may never end. */
     | "large-closure"
+    /** The relaxed search must let messages arrive repeatedly. It begins that attempt by itself, without a new plan. */
+    | "needs-lasting-messages"
     /** A bounded model without `m.rounds` has many sets of states, and walks show that it has rounds. */
     | "undeclared-rounds"
     /** The search with inferred rounds has far more sets than the search that it has replaced. */

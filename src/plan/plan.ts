@@ -55,7 +55,10 @@ export interface Plan extends Asked {
   readonly usesTester: boolean;
   /** Whether the relaxed search may take a step that only sends, such as a heartbeat, before the steps that lead to it. */
   readonly sendsEarly: boolean;
-  /** "found": the relaxed search runs only because messages pile up. "tolerated": it had no verdict, so they now may. */
+  /**
+   * Whether an action sends ever more copies of a message. "found": that is the only reason why the relaxed search runs.
+   * "tolerated": the relaxed search had no verdict, so the compact search runs again, and no longer objects to the copies.
+   */
   readonly pileUp: "unseen" | "found" | "tolerated";
   /** An objection that waits while "few-rounds" and "walks" look for a violation. It stays set afterwards. */
   readonly postponed: Postponed | null;
@@ -107,6 +110,11 @@ export function firstPlan(asked: Asked): Plan {
     givenUp: {},
     history: [],
   };
+}
+
+/** Returns the first plan of a method. By default, it has the reductions of a check without options. */
+export function planFor(method: Method, asked: Partial<Omit<Asked, "method">> = {}): Plan {
+  return firstPlan({ method, symmetry: true, skipsIdle: false, ...asked });
 }
 
 /** The rounds of a loaded model. "any-declared" needs a written `m.rounds` with the option `renumber`, on a `bag` network. */

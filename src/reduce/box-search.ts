@@ -4,8 +4,8 @@ import { dismissSpecError } from "../engine/evaluation/evaluate-spec.ts";
 import type { Check } from "../engine/properties/check.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, STATS } from "../engine/store/memory.ts";
+import type { Objection } from "../plan/objection.ts";
 import { objectionIn } from "../plan/objection-error.ts";
-import { planOf } from "../search/attempt/options.ts";
 import { refuseAllOutside } from "../search/bfs/initial-states.ts";
 import type { WorkerContext } from "../search/context.ts";
 import { BoxSpace, type Watchers } from "./box-space.ts";
@@ -35,7 +35,15 @@ const FRUITLESS_MAX = 5000;
 /** By the name of a property, constraint or action: the path to its failure; null if that could not be rebuilt. */
 export type FailurePaths = Map<string, StatePath | null>;
 
-/** Searches from these initial states. Starts again whenever it learns more about local steps or lagging nodes. */
+const NEEDS_LASTING: Objection = {
+  reason: "needs-lasting-messages",
+  because: "the search cannot count the copies of a message",
+};
+
+/**
+ * Searches from these initial states. Makes a new pass whenever it learns more about local steps or lagging nodes. Lasting
+ * messages add behaviours, so the first pass that has them is reported as a new attempt.
+ */
 export function searchBoxes(
   context: WorkerContext,
   starts: readonly Int32Array[],
@@ -49,14 +57,17 @@ export function searchBoxes(
   for (;;) {
     const space = new BoxSpace(engine, components, locality, starts[0], watchers);
     const search = new BoxSearch(context, space, rounds && new Rounds(space, rounds, starts), paths);
+    const relaxation = rounds?.relaxation?.isLasting === false ? rounds.relaxation : null;
     try {
       search.run(starts);
       return search;
     } catch (error) {
-      if (objectionIn(error, ["large-closure"]) && rounds?.relaxation?.isLasting === false) {
+      const largeClosure = relaxation && objectionIn(error, ["large-closure"]);
+      if (largeClosure) {
         dismissSpecError();
-        rounds.relaxation.rules.add("lasting-messages");
+        relaxation.rules.add("lasting-messages");
       } else if (!(error instanceof AssumptionChanged)) throw error;
+      if (relaxation?.isLasting) context.reporter.beganAgain?.(largeClosure ?? NEEDS_LASTING);
       context.stats.fill(0);
     }
   }
@@ -237,7 +248,7 @@ export class BoxSearch {
     const { options, mustStop } = this.#context;
     if (this.paths.size > 0 || mustStop || !this.rounds?.renumbering || !this.rounds.relaxation) return;
     if (!mayGiveWay(options)) return;
-    expectShortSearch(planOf(options), {
+    expectShortSearch(options.plan, {
       boxes: this.store.count,
       localStates: this.space.sets.locals.count,
       deliveries: this.rounds.relaxation.deliveryCount,
@@ -257,7 +268,7 @@ export class BoxSearch {
       throw unfitSteps("no step has involved only one node");
     this.rounds?.taker?.expectNoFailure();
     const mayGiveWay =
-      this.paths.size === 0 && planOf(options).pileUp === "unseen" && options.expectedFailure === undefined;
+      this.paths.size === 0 && options.plan.pileUp === "unseen" && options.expectedFailure === undefined;
     if (this.rounds !== null && (mayGiveWay || this.rounds.relaxation !== null))
       expectNoPileUp(this.rounds, this.space.changes.copiesMax, this.store.count);
     if (this.paths.size === 0) this.#trials?.runIfDue(this.store.count);

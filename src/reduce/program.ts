@@ -10,14 +10,13 @@ import { CONTROL } from "../engine/store/memory.ts";
 import { leadsToRefusal, nextPlan, REFUSED } from "../plan/next-plan.ts";
 import { ObjectionError, objectionIn, withSpecError } from "../plan/objection-error.ts";
 import { isForAnyRounds, type Plan } from "../plan/plan.ts";
-import { methodOn } from "../search/attempt/method.ts";
 import { obstaclesTo } from "../search/attempt/obstacles.ts";
-import { planOf } from "../search/attempt/options.ts";
 import { AUDIT } from "../search/audit/control.ts";
 import { noteMissingSenders, watchSenders } from "../search/audit/senders.ts";
 import { initialStates } from "../search/bfs/initial-states.ts";
 import { type Reporter, WorkerContext, type WorkerSetup } from "../search/context.ts";
 import { nameOfFinding } from "../search/finding-names.ts";
+import { methodOn } from "../search/methods/method-on-model.ts";
 import { REDUCE } from "../search/methods/reduce-control.ts";
 import { PHASE } from "../search/phase.ts";
 import type { Obstacles, PropertyResult } from "../search/result.ts";
@@ -69,7 +68,7 @@ export class ReducedProgram {
   constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
     const { options } = setup;
     const method = methodOn(model, options);
-    this.#plan = { ...planOf(options), method };
+    this.#plan = { ...options.plan, method };
     const isUnlimited = isForAnyRounds(method);
     if (isUnlimited && model.driverHooks === null) expectFitStructure(model);
     const because = whyNotReduced(model, options);

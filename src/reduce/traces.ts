@@ -85,9 +85,10 @@ export function guidedProgram(
   guided: Set<number>,
   reporter: Reporter,
 ): WorkerProgram {
-  const kind: GuidedKind = { name: "guided", guide: "", seed: SEED, known: [], keepsIgnored: false };
+  const task: GuidedKind = { name: "guided", guide: "", seed: SEED, known: [], keepsIgnored: false };
   const memory = engineMemory(engine.model, options, ENGINE_COUNT);
-  const tracing = { ...options, kind, symmetry: false, statesMax: null };
+  const plan = { ...options.plan, method: "simulation", symmetry: false } as const;
+  const tracing = { ...options, plan, task, statesMax: null };
   const program = new WorkerProgram(engine.model, { memory, options: tracing, worker: 0, guided }, reporter);
   // A goal that was reached beside these paths may throw on them.
   program.retireGoals();

@@ -1,9 +1,9 @@
 /**
  * The claim of a check. All formats, the exit code, `--expect` and `ci` take that from `conclusionOf`, which is a pure
- * function of the last search and its settings. Read `verdictOf` and then `kindOf`; in both, the first match decides.
+ * function of the last search and its settings. Read `judged`, `verdictOf` and then `kindOf`; the first match decides.
  * `--strict` and `--types error` may fail a command afterwards, but do not change its conclusion.
  */
-import type { BoundResult, SearchFailure, SearchResult, Verdict } from "../search/result.ts";
+import type { BoundResult, SearchFailure, SearchResult, Unjudged, Verdict } from "../search/result.ts";
 import { isOfProperty, type Violation, type ViolationKind } from "../step/trace.ts";
 import { assumptionsOf } from "./assumptions.ts";
 import { queuedOf } from "./counts.ts";
@@ -58,6 +58,17 @@ export interface Conclusion extends Judgement, ReportedConclusion {
   readonly label: Verdict | "counted";
 }
 
+/** Gives the result of a search its verdict. */
+export function judged({ isAtEnd, beganAgain, ...facts }: Unjudged): SearchResult {
+  return { verdict: verdictOf({ ...facts, verdict: isAtEnd ? verdictAtEnd(facts) : "stopped" }), ...facts };
+}
+
+/** Returns the verdict of a search that has run to its end, unless it has a finding. */
+function verdictAtEnd({ properties, bounds }: Pick<SearchResult, "properties" | "bounds">): Verdict {
+  if (properties.some(({ verdict }) => verdict === "unreached")) return "unreached";
+  return bounds.some(({ hit }) => hit) ? "holds-within" : "holds";
+}
+
 function verdictOf({ failure, violations: [first], stopped, verdict }: SearchResult): Verdict {
   // The spec is wrong or was refused, or the system failed.
   if (failure !== null) return "failed";
@@ -65,10 +76,7 @@ function verdictOf({ failure, violations: [first], stopped, verdict }: SearchRes
   if (first?.kind === "deadlock" || first?.kind === "no-progress") return first.kind;
   // A counterexample is valid even if a limit came later. A "scenario" is a replay in which nothing fails.
   if (first !== undefined) return first.kind === "scenario" ? "stopped" : "violated";
-  if (stopped !== null) return "stopped";
-  // Only a search that ran to its end gives one of the others: "unreached" if no state reaches some goal, else
-  // "holds-within" if a bound has blocked a step or a state, else "holds".
-  return verdict;
+  return stopped === null ? verdict : "stopped";
 }
 
 function kindOf(run: RunInfo, result: SearchResult, { verdict, isPass }: Judgement): ConclusionKind {

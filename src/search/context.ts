@@ -10,11 +10,11 @@ import { STOP } from "../engine/stop.ts";
 import { Barrier } from "../engine/store/barrier.ts";
 import { CONTROL, type SharedMemory, statsOf } from "../engine/store/memory.ts";
 import { Savepoint } from "../engine/store/savepoint.ts";
+import type { Objection } from "../plan/objection.ts";
 import { searchedView } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { FailedPath } from "../step/causes.ts";
 import type { Cause, Violation } from "../step/trace.ts";
-import { planOf } from "./attempt/options.ts";
 import { AuditHooks } from "./audit/hooks.ts";
 import { statesAt } from "./bfs/levels.ts";
 import { type ViewFilter, viewFilter } from "./bfs/view-filter.ts";
@@ -27,7 +27,7 @@ import type { Storage } from "./disk/storage.ts";
 import { FormulaSearch } from "./liveness/formula-search.ts";
 import { TemporalSearch } from "./liveness/temporal-search.ts";
 import { watchBroadcasts } from "./methods/all-to-all.ts";
-import { traitsOf } from "./methods/search-kind.ts";
+import { hasTrait } from "./methods/search-kind.ts";
 import type { SearchOptions } from "./options.ts";
 import type { Phase, PhaseId, Phases } from "./phase.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
@@ -44,6 +44,8 @@ export interface Reporter {
   readonly causes: (place: number, causes: readonly Cause[]) => void;
   /** Reports the first spec error that this worker found. */
   readonly refusal: (refusal: PendingSpecError) => void;
+  /** Reports that the program has begun another attempt by itself, so that it can keep what it has learned. */
+  readonly beganAgain?: (objection: Objection) => void;
   /** Asks for the second worker of a reduced search. */
   readonly wantsTester?: () => void;
   /** Reports why the search starts from the beginning instead of resuming the checkpoint. */
@@ -91,8 +93,8 @@ export class WorkerContext {
 
   constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
     const { memory, options, worker, storage = null } = setup;
-    const engine = new Engine(model, memory, options, worker);
-    const view = traitsOf(options.kind).appliesView ? searchedView(model.frontEnd, options.trustsView) : null;
+    const engine = new Engine(model, memory, { ...options, symmetry: options.plan.symmetry }, worker);
+    const view = hasTrait(options, "applies-view") ? searchedView(model.frontEnd, options.trustsView) : null;
     this.engine = engine;
     this.control = memory.control;
     this.options = options;
@@ -112,11 +114,11 @@ export class WorkerContext {
     }
     this.specErrors = new SpecErrors(memory.control);
     this.savepoint = options.checkpoint === undefined ? null : new Savepoint(memory);
-    const learner = model.learnedNetworks.size === 0 ? null : new Learner(engine, planOf(options).learned);
+    const learner = model.learnedNetworks.size === 0 ? null : new Learner(engine, options.plan.learned);
     engine.ignored.learned = learner;
     engine.noteSpecErrors(this.specErrors);
     watchBroadcasts(engine);
-    if (options.skipsIdle) engine.idle = new IdleSteps(engine, this.specErrors);
+    if (options.plan.skipsIdle) engine.idle = new IdleSteps(engine, this.specErrors);
     const hasWholeLevels = () => view === null && !this.isOnDisk && !this.resultData.isSampled;
     const finalChecks = { hasWholeLevels, learner, isFirst: worker === 0 };
     this.audit = new AuditHooks(engine, options, this.specErrors, finalChecks);

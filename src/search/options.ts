@@ -2,14 +2,16 @@
 import type { Plan } from "../plan/plan.ts";
 import type { Observation } from "../spec/notes.ts";
 import type { PropertySelection } from "../spec/selection.ts";
-import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import type { Violation } from "../step/trace.ts";
 import type { CheckpointOptions } from "./checkpoint/options.ts";
-import type { SearchKind } from "./methods/search-kind.ts";
+import type { Task } from "./methods/search-kind.ts";
 import type { Progress } from "./result.ts";
 
 export interface SearchOptions {
-  readonly kind: SearchKind;
+  /** The method and the reductions. */
+  readonly plan: Plan;
+  /** The program to run, if the method has several. */
+  readonly task?: Task;
   /** The maximum number of worker threads; at least 1. */
   readonly workers: number;
   /**
@@ -17,14 +19,17 @@ export interface SearchOptions {
    * loaded the spec. "large": once the search is known to be large. "needed" (the default): as the work pays for each.
    */
   readonly others?: "together" | "ready" | "large" | "needed";
-  readonly symmetry: boolean;
   readonly deadlock: boolean;
   readonly properties: PropertySelection;
   /** Stop when this many distinct states are stored. */
   readonly statesMax: number | null;
+  /** Set if the limit on states applies only between levels. A sample always completes its levels. */
+  readonly completesLevels?: true;
   /** Do not expand states at this depth. */
   readonly depthMax: number | null;
   readonly secondsMax: number | null;
+  /** When `secondsMax` ends, in the milliseconds of `sharedNow`. The main thread sets it for the workers. */
+  readonly endsAt?: number;
   /** The limit on the resident memory of the process. */
   readonly memoryBytesMax: number;
   /** Continue after a violation, until every property is decided. */
@@ -35,8 +40,6 @@ export interface SearchOptions {
   readonly auditsIgnore?: true;
   /** False disables the splitting of Sets and Maps. */
   readonly split?: false;
-  /** Whether to skip idle steps (engine/idle). `deadlock` must then be false. */
-  readonly skipsIdle?: boolean;
   /** How many cases a compact search tests itself, if not the default of reduce/rounds/apart/tests-apart.ts. */
   readonly ownTestsMax?: number;
   /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */
@@ -51,14 +54,20 @@ export interface SearchOptions {
   readonly expectedFailure?: string;
   /** The time limit that messages name, if `secondsMax` is only this search's share of it. */
   readonly secondsGiven?: number | null;
-  /** The networks on which `m.ignore` is switched off; absent for none. */
-  readonly ignoreOff?: readonly IgnoreOff[];
-  /** Read it with `planOf`, which supplies the first plan. Set it with `withPlan`, which also adapts the other options. */
-  readonly plan?: Plan;
   /** The search asks for a split if Sets and Maps have this many values in a level. If absent, it never does. */
   readonly splitFrom?: number;
   /** Absent if no checkpoint is written. */
   readonly checkpoint?: CheckpointOptions;
+}
+
+/** Returns the options of the attempt with this plan. */
+export function withPlan(options: SearchOptions, plan: Plan): SearchOptions {
+  return { ...options, plan, statesMax: options.statesMax ?? plan.statesMax };
+}
+
+/** The time in milliseconds, on a clock that all threads share. */
+export function sharedNow(): number {
+  return performance.timeOrigin + performance.now();
 }
 
 /** A spec as workers load it: the URL of its bundled module, and the checked parameter values. */

@@ -14,7 +14,6 @@ import { appliedView } from "../spec/model/front-end.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";
 import { note } from "../spec/notes.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
-import { planOf } from "./attempt/options.ts";
 import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
 import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
@@ -130,7 +129,7 @@ export class ResultData {
     if (depth > 0 && levels[2 * depth + 1] === 0) depth--;
     const actionNames = model.actions.map(({ name }) => name);
     const networks = [...model.learnedNetworks].map(({ name }) => name);
-    const { rounds, keptTypes } = planOf(this.#options).learned ?? FIRST_ATTEMPT;
+    const { rounds, keptTypes } = this.#options.plan.learned ?? FIRST_ATTEMPT;
     return {
       stop: this.stop,
       ...given,
@@ -245,10 +244,9 @@ export class ResultData {
 
   /** Whether sampling has skipped states of an expanded level. */
   get isSampled(): boolean {
-    const { kind } = this.#options;
-    if (kind.name === "guided") return true;
+    if (this.#options.task?.name === "guided") return true;
     const { control, levels } = this.#engine.memory;
-    const width = sampleOf(kind)?.width ?? Number.POSITIVE_INFINITY;
+    const width = sampleOf(this.#options)?.width ?? Number.POSITIVE_INFINITY;
     for (let depth = 0; depth < control[CONTROL.levelCount] - 1; depth++)
       if (levels[2 * depth + 1] > width) return true;
     return false;

@@ -1,7 +1,7 @@
 /** The result of a search, as plain data that can cross threads and be printed. */
 
 import type { WholeReader } from "../engine/split/whole-reads.ts";
-import type { Suspicion } from "../plan/objection.ts";
+import type { Objection, Suspicion } from "../plan/objection.ts";
 import type { Attempt, Method } from "../plan/plan.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
@@ -103,6 +103,14 @@ export interface SetCounts {
 }
 
 export type StateCounts = SearchResult["states"];
+
+/** The result as a search returns it. `judged` in report/conclusion.ts gives it a verdict. */
+export interface Unjudged extends Omit<SearchResult, "verdict"> {
+  /** Whether the workers have finished, and no limit has stopped them. */
+  readonly isAtEnd: boolean;
+  /** The objections after which the program has begun another attempt by itself; absent if none. */
+  readonly beganAgain?: readonly Objection[];
+}
 
 export interface SearchResult {
   readonly verdict: Verdict;

@@ -4,15 +4,15 @@ import { queuesToKeep } from "../engine/ignore/ignore-off.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { Violation } from "../step/trace.ts";
 import { FOR_MESSAGES, followPlanHere } from "./attempt/in-thread.ts";
-import { planOf, withPlan } from "./attempt/options.ts";
 import type { WorkerSetup } from "./context.ts";
 import type { SearchOptions } from "./options.ts";
+import { withPlan } from "./options.ts";
 import { reserve } from "./reserve.ts";
 import { memoryNeeds, type Outcomes, WorkerProgram } from "./worker.ts";
 
 export type Chosen = Pick<
   SearchOptions,
-  "kind" | "properties" | "deadlock" | "statesMax" | "memoryBytesMax"
+  "plan" | "properties" | "deadlock" | "statesMax" | "memoryBytesMax"
 > &
   Partial<SearchOptions>;
 
@@ -27,7 +27,6 @@ export interface Searched extends Outcomes {
 
 const DEFAULTS = {
   others: "together",
-  symmetry: true,
   depthMax: null,
   secondsMax: null,
   keepGoing: true,
@@ -45,7 +44,7 @@ export function searchHere(
   reasons = FOR_MESSAGES,
 ): Searched {
   const options = { ...DEFAULTS, ...chosen, workers: 1 };
-  return followPlanHere(planOf(options), reasons, (plan) => {
+  return followPlanHere(options.plan, reasons, (plan) => {
     const attempt = typeof subject === "function" ? subject() : { model: subject };
     // For a split model, this call returns the unsplit model, so its result must not be searched.
     attempt.model.switchIgnoreOff(plan.ignoreOff);

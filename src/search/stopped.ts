@@ -1,7 +1,7 @@
 /** The message for a search that stopped before it had a verdict, at a limit or because a table was full. */
 
 import { type Full, STOP } from "../engine/stop.ts";
-import { sampleOf } from "./methods/search-kind.ts";
+import { hasTrait, sampleOf } from "./methods/search-kind.ts";
 import type { SearchOptions } from "./options.ts";
 import type { SearchResult } from "./result.ts";
 
@@ -54,14 +54,15 @@ export function stoppedAt(
       : `symmetry reduction takes most of the time, because many ids differ only in how they refer to each other (for example, nodes in a ring); try --no-symmetry${isTla ? "" : ", or declare the ids with m.orderedIds()"}`;
   const [by] = Object.entries(STOP).find(([, value]) => value === stop) as [never, number];
   const count = (n: number): string => n.toLocaleString("en-US");
-  const stored =
-    options.kind.name === "reduced" ? "sets of states" : `distinct states, depth ${count(states.depth)}`;
+  const stored = hasTrait(options, "counts-sets")
+    ? "sets of states"
+    : `distinct states, depth ${count(states.depth)}`;
   const where = `${count(states.distinct)} ${stored}, ${count(states.queued)} queued`;
   if (stop === STOP.bounds) return { by, message: undecidedText(undecided), growing: "", undecided };
   const [why, advice] = reasonOf(stop, full, options);
   const claims = unshown.map((network) => `, and m.ignore(${network}) was not fully tested`).join("");
   // Walks store no states, so they have no counts.
-  const reason = options.kind.name === "walks" ? `${why} during random walks` : `${why}: ${where}`;
+  const reason = options.task?.name === "walk-batch" ? `${why} during random walks` : `${why}: ${where}`;
   const text = `${reason}; no verdict${claims}`;
   const fewerWorkers =
     stop === STOP.memory && crowding !== undefined
@@ -87,7 +88,7 @@ function undecidedText(undecided: readonly Undecided[]): string {
 }
 
 function reasonOf(stop: number, full: Full, options: SearchOptions): [why: string, advice: string] {
-  const { kind, secondsGiven, secondsMax, statesMax, depthMax, memoryBytesMax } = options;
+  const { task, secondsGiven, secondsMax, statesMax, depthMax, memoryBytesMax } = options;
   switch (stop) {
     case STOP.interrupt:
       return ["interrupted", ""];
@@ -107,8 +108,8 @@ function reasonOf(stop: number, full: Full, options: SearchOptions): [why: strin
         "Raise --max-states or lower the bounds",
       ];
     case STOP.sample:
-      if (kind.name === "tlc-walks") return ["random walks found nothing", ""];
-      return [`only a sample of about ${sampleOf(kind)!.width} states at each depth was explored`, ""];
+      if (task?.name === "tlc-walks") return ["random walks found nothing", ""];
+      return [`only a sample of about ${sampleOf(options)!.width} states at each depth was explored`, ""];
     case STOP.disk:
       return [
         `stopped because the disk that holds ${options.checkpoint!.directory} is nearly full`,

@@ -1,19 +1,14 @@
-/** Builds the result of a search from the workers' outcomes or, if they did not finish, from their counters. */
+/** Builds the result of a search, but not its verdict, from the workers' outcomes or, if they did not finish, from their counters. */
 
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import type { Violation } from "../step/trace.ts";
 import type { Halt } from "./attempt/outcome.ts";
 import { REDUCE } from "./methods/reduce-control.ts";
-import { isDepthFirst, type SearchKind, sampleOf } from "./methods/search-kind.ts";
+import { hasTrait, isDepthFirst, sampleOf } from "./methods/search-kind.ts";
 import type { SearchOptions } from "./options.ts";
-import {
-  type Sample,
-  type SearchResult,
-  type StateCounts,
-  UNDECLARED_ROUNDS,
-  type Verdict,
-} from "./result.ts";
+import type { Unjudged } from "./result.ts";
+import { type Sample, type SearchResult, type StateCounts, UNDECLARED_ROUNDS } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { stoppedAt } from "./stopped.ts";
 
@@ -39,7 +34,7 @@ export function resultOf(
   ended: Ended,
   options: SearchOptions,
   { seconds, peakBytes }: { readonly seconds: number; readonly peakBytes: number },
-): SearchResult {
+): Unjudged {
   const { control, violations, givenUp } = ended;
   const outcomes = ended.outcomes && withFirstViolation(ended.outcomes, violations);
   const failure = ended.failure ?? outcomes?.failure ?? null;
@@ -52,13 +47,13 @@ export function resultOf(
   const { generated, distinct, queued, boundTerminal } = counted;
   const [first] = violations;
   const isCutShort = first !== undefined && first.kind !== "temporal" && !options.keepGoing;
-  const wasDepthFirst = outcomes === null ? isDepthFirst(options.kind) : outcomes.isDepthFirst;
+  const wasDepthFirst = outcomes === null ? isDepthFirst(options) : outcomes.isDepthFirst;
   const depth = isCutShort && !wasDepthFirst ? first.trace.length - 1 : counted.depth;
   const states = { generated, distinct, queued, boundTerminal, depth };
   const working = options.others === "together" ? options.workers : 1 + control[CONTROL.joined];
-  const sampled = sampledBy(options.kind, outcomes);
+  const sampled = sampledBy(options, outcomes);
   return {
-    verdict: failure !== null ? "failed" : verdictOf(outcomes, violations, stop),
+    isAtEnd: outcomes !== null && stop === STOP.none,
     symmetry: outcomes?.symmetry ?? [],
     workers: options.workers,
     states,
@@ -110,7 +105,7 @@ export function resultOf(
     ),
     failure,
     ...(sampled && { sampled }),
-    ...(options.kind.name === "reduced" && countedAsSets(states, ended)),
+    ...(hasTrait(options, "counts-sets") && countedAsSets(states, ended)),
   };
 }
 
@@ -156,9 +151,9 @@ function countedAsSets(
 }
 
 /** Returns the sample that a search has explored; null if it has skipped no state. */
-function sampledBy(kind: SearchKind, outcomes: Outcomes | null): Sample | null {
-  if (kind.name !== "tlc-walks") return outcomes?.isSampled === true ? sampleOf(kind) : null;
-  const { seed, depth } = kind.walks;
+function sampledBy(options: SearchOptions, outcomes: Outcomes | null): Sample | null {
+  if (options.task?.name !== "tlc-walks") return outcomes?.isSampled === true ? sampleOf(options) : null;
+  const { seed, depth } = options.task.walks;
   return { width: 1, seed, walks: { count: outcomes?.walkCount ?? 0, depth } };
 }
 
@@ -181,17 +176,4 @@ function countedSoFar({ control, memory, actions, failure }: Ended): Counted {
   if (failure !== null) return counted;
   const levels = Array.from({ length: control[CONTROL.levelCount] }, (_, at) => memory.levels[2 * at + 1]);
   return { ...counted, levels, actions: coverageOf(memory, actions) };
-}
-
-function verdictOf(outcomes: Outcomes | null, violations: readonly Violation[], stop: number): Verdict {
-  const [first] = violations;
-  if (first !== undefined) return verdictOfViolation(first);
-  if (stop !== STOP.none || outcomes === null) return "stopped";
-  if (outcomes.properties.some((property) => property.verdict === "unreached")) return "unreached";
-  return outcomes.bounds.some((bound) => bound.hit) ? "holds-within" : "holds";
-}
-
-function verdictOfViolation({ kind }: Violation): Verdict {
-  if (kind === "action-error" || kind === "property-error") return "failed";
-  return kind === "deadlock" || kind === "no-progress" ? kind : "violated";
 }

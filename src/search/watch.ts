@@ -12,6 +12,7 @@ import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
 import { DISK } from "./disk/control.ts";
 import { LIVENESS } from "./liveness/control.ts";
+import { hasTrait } from "./methods/search-kind.ts";
 import { WALKS } from "./methods/walks-control.ts";
 import type { SearchHooks, SearchOptions } from "./options.ts";
 import { PHASE } from "./phase.ts";
@@ -128,6 +129,11 @@ export class Watch {
     return this.secondsBefore + (performance.now() - this.#started) / 1000;
   }
 
+  /** See `SearchOptions.endsAt`. */
+  get endsAt(): number {
+    return performance.timeOrigin + this.#started + this.#limitMs;
+  }
+
   /** Whether the user has interrupted, and no checkpoint requires an orderly stop. */
   get isHurried(): boolean {
     return this.#hooks.signal?.aborted === true && this.#options.checkpoint === undefined;
@@ -236,7 +242,7 @@ export class Watch {
     this.#askedAt ??= now;
     this.#limit = reason;
     // Pairs with the load in walks/walk-numbers.ts. While one worker shrinks a failure, no interrupt stops the others.
-    if (this.#options.kind.name === "walks") Atomics.store(control, WALKS.isClosed, 1);
+    if (this.#options.task?.name === "walk-batch") Atomics.store(control, WALKS.isClosed, 1);
     if (control[CONTROL.interrupt] !== STOP.none) return;
     // Once all states are explored, a limit stops only the audit, after a grace period. Traces are still built.
     if (control[CONTROL.explored] === 0 || this.#auditedFor(now) > CALL_GRACE_MS)
@@ -245,8 +251,8 @@ export class Watch {
 
   /** Whether only its time limit stops a simulation. That is a pass, so it matters whether a running call returns. */
   get #endsSimulation(): boolean {
-    const { kind, memoryBytesMax } = this.#options;
-    if (kind.name !== "walks" && kind.name !== "sample") return false;
+    const { task, memoryBytesMax } = this.#options;
+    if (task?.name !== "walk-batch" && task?.name !== "sample") return false;
     const isUrgent = this.#hooks.signal?.aborted === true || this.#peakBytes > memoryBytesMax;
     return this.#limit === STOP.seconds && !isUrgent;
   }
@@ -254,7 +260,8 @@ export class Watch {
   /** Returns the name of a spec's function that has used up its grace period, or null. */
   #unendedCall(now: number, askedAt: number): string | null {
     // Giving up after a walk has failed would lose the failure.
-    const isShrinking = this.#options.kind.name === "walks" && this.#watched.control[CONTROL.explored] !== 0;
+    const isShrinking =
+      this.#options.task?.name === "walk-batch" && this.#watched.control[CONTROL.explored] !== 0;
     if (!this.#endsSimulation) return this.#calls.unended(now, isShrinking ? LONG_GRACE_MS : CALL_GRACE_MS);
     const share = Math.min(SIMULATED_GRACE_SHARE * (askedAt - this.#started), LONG_GRACE_MS);
     const ownGraceMs = isShrinking ? LONG_GRACE_MS : Math.max(CALL_GRACE_MS, share);
@@ -307,7 +314,7 @@ export class Watch {
     if (onProgress === undefined) return;
     const { control } = memory;
     const distinct = total(memory, STATS.distinct);
-    const countsSets = this.#options.kind.name === "reduced";
+    const countsSets = hasTrait(this.#options, "counts-sets");
     const depth = countsSets ? 0 : Math.max(0, control[CONTROL.depth]);
     // A worker writes the width of a level before it publishes the new depth.
     for (let at = this.#levels.length; at <= depth && memory.levels[2 * at + 1] > 0; at++)

@@ -1,6 +1,8 @@
 /** The data that the main thread of a search and its workers exchange. */
+
 import type { Full } from "../engine/stop.ts";
 import type { MemoryBuffers } from "../engine/store/memory.ts";
+import type { Objection } from "../plan/objection.ts";
 import type { Method } from "../plan/plan.ts";
 import type { OuterChange } from "../sanitizer/outer-changes.ts";
 import type { Model } from "../spec/model/model.ts";
@@ -19,6 +21,7 @@ export type WorkerMessage =
   | { readonly type: "schema"; readonly schema: CheckpointSchema }
   /** The search restarts instead of resuming its checkpoint. */
   | { readonly type: "restart"; readonly why: string }
+  | { readonly type: "began again"; readonly objection: Objection }
   | { readonly type: "wants tester" }
   | { readonly type: "growing"; readonly growing: string }
   | { readonly type: "observed"; readonly observation: Observation }

@@ -7,7 +7,7 @@ import type { Violation } from "../step/trace.ts";
 import type { Halt } from "./attempt/outcome.ts";
 import type { SearchOptions } from "./options.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";
-import type { SearchResult } from "./result.ts";
+import type { Unjudged } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import type { WorkerMessage } from "./worker-messages.ts";
 
@@ -73,7 +73,7 @@ export class WorkerReports {
   }
 
   /** Adds the findings that have no trace, because an interrupt, a limit or an error came first. */
-  withUnconfirmed(result: SearchResult, { keepGoing }: SearchOptions): SearchResult {
+  withUnconfirmed(result: Unjudged, { keepGoing }: SearchOptions): Unjudged {
     const { violations, failure } = result;
     if (violations.length > 0 && !keepGoing) return result;
     // The workers also record an action as failed if its driver dies. That is the search's error, and no finding.

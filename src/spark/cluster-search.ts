@@ -4,7 +4,7 @@
  */
 import { CONTROL_WORDS } from "../engine/store/memory.ts";
 import type { SearchOptions } from "../search/options.ts";
-import type { SearchResult } from "../search/result.ts";
+import type { Unjudged } from "../search/result.ts";
 import { type Ended, resultOf } from "../search/summary.ts";
 import type { Violation } from "../step/trace.ts";
 import type { Found } from "./blocks/exchange.ts";
@@ -46,12 +46,12 @@ export type AskCoordinator = <Name extends keyof Coordinator>(
 /** `outcomes` is null if the spec failed. */
 export type ClusterFound = Pick<Ended, "outcomes" | "violations" | "failure">;
 
-/** Converts the cluster's findings into an ordinary SearchResult. */
+/** Converts the cluster's findings into the result of an ordinary search. */
 export function resultOnCluster(
   found: ClusterFound,
   options: SearchOptions,
   spent: { readonly seconds: number; readonly peakBytes: number },
-): SearchResult {
+): Unjudged {
   const control = new Int32Array(CONTROL_WORDS);
   return resultOf({ ...found, control, memory: null, actions: [], givenUp: null }, options, spent);
 }

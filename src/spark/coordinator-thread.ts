@@ -28,12 +28,12 @@ export async function open(request: CheckRequest, given: SearchOptions) {
   if ("refused" in prepared) throw thrownFrom(prepared.refused as ErrorData);
   const { model, loadInfo, spec } = prepared;
   refuseOnCluster(model, given.properties);
-  model.switchIgnoreOff(given.ignoreOff);
-  const needsProof = given.symmetry && given.trustsSymmetry !== true;
+  model.switchIgnoreOff(given.plan.ignoreOff);
+  const needsProof = given.plan.symmetry && given.trustsSymmetry !== true;
   const asymmetry = needsProof ? model.frontEnd?.findAsymmetry(given.properties) : null;
   /** Why the SYMMETRY of a TLA+ spec must not be applied; null if it may be, or is off anyway. */
   const symmetryOff = asymmetry ? unproved(asymmetry) : null;
-  const options = { ...given, symmetry: given.symmetry && symmetryOff === null };
+  const options = symmetryOff === null ? given : { ...given, plan: { ...given.plan, symmetry: false } };
   coordinator = coordinatorOf(model, options, reserveTables(model, options.memoryBytesMax));
   return { loadInfo, parameters: spec.parameters, layout: layoutOf(model), symmetryOff, copies };
 }

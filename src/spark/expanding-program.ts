@@ -7,7 +7,6 @@ import { readFileSync, readSync, writeSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { beginSpecThread } from "../search/begin-spec-thread.ts";
 import { failureOf } from "../search/failure-of.ts";
-import { LEVELS } from "../search/methods/search-kind.ts";
 import type { SearchOptions } from "../search/options.ts";
 import { callMemory } from "../search/spec-calls.ts";
 import type { SourceLocation } from "../spec/call-site.ts";
@@ -27,8 +26,7 @@ import { beginSeeing, type Seen, seenSoFar } from "./seen.ts";
 /** The contents of job.json, which the Spark driver sends to the cluster along with the spec. */
 export interface Job {
   readonly parameters: Readonly<Record<string, ParameterValue>>;
-  /** A cluster has only one kind of search, so the job names none. */
-  readonly options: Omit<SearchOptions, "kind">;
+  readonly options: SearchOptions;
   /** The path of the spec's bundle on the user's machine, for locations in messages. */
   readonly bundle: string;
   /** The result of `layoutOf` on the user's machine. */
@@ -113,7 +111,7 @@ async function begin(): Promise<void> {
   beginSeeing(new Map(job.copies.map(([name, copy]) => [name, readFileSync(new URL(copy, SEARCH))])));
   beginSpecThread(callMemory(1), 0);
   const { default: spec } = (await import(SPEC.href)) as { readonly default: Spec };
-  model = spec.instantiate(job.parameters).switchIgnoreOff(job.options.ignoreOff);
+  model = spec.instantiate(job.parameters).switchIgnoreOff(job.options.plan.ignoreOff);
 }
 
 function expanding(): Expander {
@@ -121,7 +119,7 @@ function expanding(): Expander {
     throw new SpecError(
       "the spec has other variables or actions on a Spark executor than on this machine; it must not depend on the machine that loads it",
     );
-  const options = { ...job.options, kind: LEVELS };
+  const { options } = job;
   expander ??= new Expander(model!, options, reserveTables(model!, options.memoryBytesMax));
   return expander;
 }

@@ -34,7 +34,7 @@ export class LevelTables {
   #exchange: Exchange;
 
   constructor(model: Model, options: SearchOptions, memory: SharedMemory) {
-    this.engine = new Engine(model, memory, { ...options, workers: 1 }, 0);
+    this.engine = new Engine(model, memory, { ...options, symmetry: options.plan.symmetry, workers: 1 }, 0);
     const { parts } = this.engine;
     this.specErrors = new SpecErrors(memory.control);
     this.engine.noteSpecErrors(this.specErrors);

@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import type { SearchWith } from "../check/attempts/search-for-verdict.ts";
+import type { SearchOnce } from "../check/attempts/run-attempts.ts";
 import { searchedSpec } from "../check/checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../check/errors.ts";
 import { locator } from "../check/load/source-map.ts";
@@ -33,7 +33,7 @@ interface SparkHooks extends SearchHooks {
 }
 
 /** Returns a search function that starts and stops its own Spark driver. */
-export function sparkSearch(options: DriverOptions, storage: ClusterStorage, notify: Notify): SearchWith {
+export function sparkSearch(options: DriverOptions, storage: ClusterStorage, notify: Notify): SearchOnce {
   return async (spec, search, hooks) => {
     const stopped = stoppedBy(hooks, storage);
     let driver: SparkDriver | null = null;
@@ -87,7 +87,7 @@ export async function searched(
   );
   try {
     const { loadInfo, parameters, layout, symmetryOff, copies } = await thread.call("open", ask, given);
-    const options = symmetryOff === null ? given : { ...given, symmetry: false };
+    const options = symmetryOff === null ? given : { ...given, plan: { ...given.plan, symmetry: false } };
     // Warn now, and not only in the report: without symmetry, the search may take days longer.
     if (symmetryOff !== null) process.stderr.write(`dscheck: ${symmetryOff.message}\n`);
     onLoaded?.(loadInfo);
@@ -107,8 +107,7 @@ export async function searched(
     const bundle = ask.bundle.file;
     const mentioned = about.environment.map(([name]) => name);
     const environment = environmentToSend(bundle, mentioned);
-    const { kind: _, ...jobOptions } = options;
-    const files = filesOf(scratch, { parameters, options: jobOptions, bundle, layout, environment }, copies);
+    const files = filesOf(scratch, { parameters, options, bundle, layout, environment }, copies);
     const askCoordinator = ((name, ...given) => thread.call("ask", name, ...given)) as AskCoordinator;
     const now = { ...presentSpec(about, ask.bundle), schema: await askCoordinator("schema") };
     const notebook = new Notebook(about.path);
@@ -160,8 +159,9 @@ function storageFor(
 ): ClusterStorage {
   const { switchedOff, search } = asked;
   const storage = switchedOff ? within(all, `shortcuts-off-${switchedOff.shortcuts.length}`) : all;
-  if (options.symmetry !== search.symmetry) return within(storage, "symmetry-off");
-  return options.ignoreOff?.length ? within(storage, `ignore-off-${options.ignoreOff.length}`) : storage;
+  if (options.plan.symmetry !== search.plan.symmetry) return within(storage, "symmetry-off");
+  const { length } = options.plan.ignoreOff;
+  return length > 0 ? within(storage, `ignore-off-${length}`) : storage;
 }
 
 function within(storage: ClusterStorage, name: string): ClusterStorage {

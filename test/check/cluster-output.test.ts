@@ -8,7 +8,10 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 test("a spec's standard output does not corrupt the frames", () => {
-  scratch.write("job.json", JSON.stringify({ parameters: {}, options: {}, environment: [], copies: [] }));
+  scratch.write(
+    "job.json",
+    JSON.stringify({ parameters: {}, options: { plan: { ignoreOff: [] } }, environment: [], copies: [] }),
+  );
   scratch.write(
     "spec.mjs",
     `import { stdout } from "node:process";

@@ -4,7 +4,7 @@ import { checkOptions } from "../../src/check/options/options.ts";
 import { simulate } from "../../src/check/simulate/simulate.ts";
 import type { Search } from "../../src/check/simulate/state.ts";
 import { causesInWords } from "../../src/report/text/findings.ts";
-import type { SearchKind } from "../../src/search/methods/search-kind.ts";
+import type { Task } from "../../src/search/methods/search-kind.ts";
 import type { SearchResult } from "../../src/search/result.ts";
 import { type Candidate, emptyReport } from "../../src/walks/batch.ts";
 import { result, run, violation } from "../report/results.ts";
@@ -26,19 +26,19 @@ function candidate(walk: number, failure: string, isHalfShrunk = false): Candida
 
 /** Runs a timed simulation whose walks report `candidates`. If it `isInterrupted`, no confirmation ends in time. */
 async function simulated(candidates: readonly Candidate[], isInterrupted = false) {
-  const kinds: SearchKind[] = [];
-  const foundBy = (kind: SearchKind): SearchResult => {
-    if (kind.name === "sample") return stoppedBy(kind.widthMax === undefined ? "states" : "sample");
+  const kinds: Task[] = [];
+  const foundBy = (task: Task | undefined): SearchResult => {
+    if (task?.name === "sample") return stoppedBy(task.widthMax === undefined ? "states" : "sample");
     if (isInterrupted) return stoppedBy("interrupt");
-    if (kind.name !== "guided") return result({ verdict: "stopped" });
-    const { failure } = candidates.find(({ route }) => route!.guide === kind.guide)!;
+    if (task?.name !== "guided") return result({ verdict: "stopped" });
+    const { failure } = candidates.find(({ route }) => route!.guide === task.guide)!;
     return result({ verdict: "violated", violations: [violation({ property: failure })] });
   };
-  const search: Search = async (_, { onWalks }, { kind }) => {
-    kinds.push(kind);
-    if (kind.name === "walks")
+  const search: Search = async (_, { onWalks }, { task }) => {
+    kinds.push(task!);
+    if (task?.name === "walk-batch")
       for (const one of candidates) onWalks!({ ...emptyReport(), walks: 1, steps: 9, candidate: one });
-    return { found: foundBy(kind), loadedInfo };
+    return { found: foundBy(task), loadedInfo };
   };
   const given = { simulate: true, continue: true, maxSeconds: 600, maxStates: 10 * candidates.length };
   return { ...(await simulate(checkOptions(given, "program"), 1, {}, search)), kinds };
@@ -49,7 +49,7 @@ const TWO = [candidate(0, "NoLoss"), candidate(1, "TotalOrder")];
 test("with a time limit, one batch of walks has both of its failures confirmed", async () => {
   const { kinds, found } = await simulated(TWO);
   expect(kinds.filter(({ name }) => name !== "sample")).toMatchObject([
-    { name: "walks", batch: { channel: expect.any(String) } },
+    { name: "walk-batch", batch: { channel: expect.any(String) } },
     { name: "guided", guide: "0.0" },
     { name: "guided", guide: "0.1" },
   ]);

@@ -118,10 +118,10 @@ test.for([{ stopped: { by: "interrupt" } }, { failure: { kind: "system" } }])(
 );
 
 test("the repetition has the reductions that the stored search ended up with", async () => {
-  const usual = { ...DEFAULTS, depthMax: 2, ignoreOff: [] };
+  const usual = { ...DEFAULTS, depthMax: 2 };
   expect((await repeated({}, {})).asked).toMatchObject([{ ...usual, plan: { splits: "when-large" } }]);
   const stored = { model: { plans: {} }, manifest: { symmetryOff: {}, idleOff: "a reason" } };
   expect((await repeated(stored, {})).asked).toMatchObject([
-    { ...usual, plan: { splits: expect.any(Object) }, symmetry: false, skipsIdle: false },
+    { ...usual, plan: { splits: expect.any(Object), symmetry: false, skipsIdle: false } },
   ]);
 });

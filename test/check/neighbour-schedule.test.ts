@@ -18,11 +18,11 @@ const CUT = result({ verdict: "stopped", stopped: { by: "states", message: "", g
 async function simulated(maxStates: number) {
   const rounds: string[] = [];
   let listings = 0;
-  const search: Search = async ({ parameters, varies, hasNeighbours }, { onWalks }, { kind, statesMax }) => {
+  const search: Search = async ({ parameters, varies, hasNeighbours }, { onWalks }, { task, statesMax }) => {
     if (varies && !hasNeighbours) listings++;
-    if (kind.name === "walks") {
-      rounds.push(`walks ${(kind.batch as WalkBatch).statesMax}`);
-      onWalks!({ ...emptyReport(), walks: 1, steps: (kind.batch as WalkBatch).statesMax! - 1 });
+    if (task?.name === "walk-batch") {
+      rounds.push(`walks ${(task.batch as WalkBatch).statesMax}`);
+      onWalks!({ ...emptyReport(), walks: 1, steps: (task.batch as WalkBatch).statesMax! - 1 });
       return { found: result({ verdict: "stopped" }), loadedInfo };
     }
     const raised = parameters.at(0)?.name;

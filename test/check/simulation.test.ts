@@ -5,7 +5,7 @@ import { isMet } from "../../src/check/exit-code.ts";
 import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
 import { simulate } from "../../src/check/simulate/simulate.ts";
 import { judgementOf } from "../../src/report/conclusion.ts";
-import type { SearchKind } from "../../src/search/methods/search-kind.ts";
+import type { Task } from "../../src/search/methods/search-kind.ts";
 import type { PropertyResult, SearchResult } from "../../src/search/result.ts";
 import { TLA_DECLARATION } from "../../src/search/spec-calls.ts";
 import type { WalkBatch } from "../../src/walks/batch.ts";
@@ -21,9 +21,9 @@ const CANDIDATE = { walk: 0, failure: "Safe", route: { guide: "0.1", keepsIgnore
 
 const searched = (found: SearchResult) => ({ found, loadedInfo: null });
 
-function labelOf(kind: SearchKind): string | number {
-  if (kind.name === "sample") return kind.widthMax ?? kind.width;
-  return kind.name === "guided" ? kind.guide : kind.name;
+function labelOf(task: Task | undefined): string | number {
+  if (task?.name === "sample") return task.widthMax ?? task.width;
+  return task?.name === "guided" ? task.guide : task ? "walks" : "levels";
 }
 
 /** Runs a simulation whose searches of states give these results in turn. */
@@ -32,15 +32,15 @@ async function simulated(results: SearchResult[], walksFail = false, more: RawOp
   const timeLimits = new Set<unknown>();
   const options = checkOptions({ simulate: true, ...more }, "program");
   const { found } = await simulate(options, 1, {}, async (_, { onWalks }, round) => {
-    const { kind } = round;
-    rounds.push(labelOf(kind));
+    const { task } = round;
+    rounds.push(labelOf(task));
     timeLimits.add(round.secondsMax);
-    if (kind.name !== "walks") return searched(results.shift()!);
-    timeLimits.add((kind.batch as WalkBatch).shrinkSecondsMax);
+    if (task?.name !== "walk-batch") return searched(results.shift()!);
+    timeLimits.add((task.batch as WalkBatch).shrinkSecondsMax);
     onWalks!({
       ...emptyReport(),
       walks: 1,
-      steps: ((kind.batch as WalkBatch).statesMax ?? 2) - 1,
+      steps: ((task.batch as WalkBatch).statesMax ?? 2) - 1,
       ...(walksFail && { candidate: CANDIDATE }),
     });
     return searched(result({ verdict: "stopped" }));
@@ -104,12 +104,12 @@ test("an interrupt during shrinking keeps the violation", async () => {
   const options = checkOptions({ simulate: true }, "program");
   const interrupted = result({ verdict: "stopped", stopped: { by: "interrupt", message: "", growing: "" } });
   const { found } = await simulate(options, 1, { signal: interrupt.signal }, async (_, hooks, round) => {
-    if (round.kind.name === "walks") {
+    if (round.task?.name === "walk-batch") {
       interrupt.abort();
       hooks.onWalks!({ ...emptyReport(), walks: 1, candidate: CANDIDATE });
     }
     if (hooks.signal?.aborted) return searched(interrupted);
-    return searched(round.kind.name === "guided" ? VIOLATED : SKIPPED);
+    return searched(round.task?.name === "guided" ? VIOLATED : SKIPPED);
   });
   expect(found.verdict).toBe("violated");
 });
@@ -190,10 +190,10 @@ async function withProgressReports(reports: Partial<WalkReport>[]) {
     checkOptions(given, "program"),
     1,
     {},
-    async (_, { onWalks }, { kind }) => {
-      if (kind.name !== "walks")
-        return searched(kind.name === "guided" ? VIOLATED : { ...AT_LIMIT, properties });
-      firstWalks.push((kind.batch as WalkBatch).firstWalk);
+    async (_, { onWalks }, { task }) => {
+      if (task?.name !== "walk-batch")
+        return searched(task?.name === "guided" ? VIOLATED : { ...AT_LIMIT, properties });
+      firstWalks.push((task.batch as WalkBatch).firstWalk);
       onWalks!({ ...emptyReport(), walks: 8, steps: 9, scope, ...reports.shift() });
       return searched(result({ verdict: "stopped" }));
     },

@@ -110,7 +110,7 @@ test("check() names the options by their fields, and a mode that is false select
     "skipIdle turns the deadlock check off, so it cannot be combined with deadlock: true",
   );
   const unselected = { simulate: false, vary: false, resume: false, skipIdle: true, deadlock: false };
-  expect(checkOptions(unselected, "program").search.skipsIdle).toBe(true);
+  expect(checkOptions(unselected, "program").search.plan.skipsIdle).toBe(true);
 });
 
 test("the row of ci refuses a budget of states without a simulation, and a simulation that must hold", () => {

@@ -32,9 +32,9 @@ async function causesOfBatch(changes: Partial<WalkBatch>): Promise<CausedFailure
   const onWalks = ({ candidate }: WalkReport): void => {
     if (candidate?.route?.caused !== undefined) causes.push(candidate.route.caused);
   };
-  const kind = { name: "walks", batch, keepsIgnored: false } as const;
+  const task = { name: "walk-batch", batch, keepsIgnored: false } as const;
   const { failure } = await spec.search(
-    { kind, workers: 1, deadlock: false },
+    { task, workers: 1, deadlock: false },
     { bugs: "trunc,snapshot", direct: "" },
     { onWalks },
   );

@@ -10,7 +10,7 @@ function engineOf(): Engine {
     m.cell("y", 0);
     m.action("Set", (s) => s.set(x, 1));
   });
-  const engine = new Engine(model, memoryFor(model), DEFAULTS, 0);
+  const engine = new Engine(model, memoryFor(model), { ...DEFAULTS, symmetry: true }, 0);
   engine.begin(1024);
   engine.refresh();
   return engine;

@@ -7,8 +7,8 @@
  */
 
 import { STOP } from "../../src/engine/stop.ts";
-import type { SearchOptions } from "../../src/search/options.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
+import type { TestOptions } from "../support/engine.ts";
 import { explore, memoryFor } from "../support/engine.ts";
 
 export type Values = Readonly<Record<string, number | boolean | string>>;
@@ -33,7 +33,7 @@ export interface Failures {
   readonly isComplete: boolean;
 }
 
-function failuresOf(spec: Comparison["spec"], values: Values, options: Partial<SearchOptions>): Failures {
+function failuresOf(spec: Comparison["spec"], values: Values, options: TestOptions): Failures {
   const model = spec.instantiate(spec.resolve(values));
   const { violations, stop } = explore(model, { ...options, audit: false }, memoryFor(model, BYTES_MAX));
   const names = new Set(violations.map(({ property }) => property ?? "deadlock"));

@@ -11,7 +11,7 @@ import type { RecordedCheck } from "../../src/ci-gate/config.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { isTemporal, type PropertyDefinition } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { bundled, DEFAULTS } from "../support/engine.ts";
+import { bundled } from "../support/engine.ts";
 import { FairOracle } from "../support/fair-oracle.ts";
 import { Oracle } from "../support/oracle.ts";
 import { Reference } from "../support/reference.ts";
@@ -60,10 +60,7 @@ async function searchResult(row: RecordedCheck) {
     // A search that finds a violation in the level where it reaches its limit reports the violation, with the counts so far.
     // With twice the limit these counts are above STATES_MAX.
     const options = { symmetry, deadlock, properties, statesMax: 2 * STATES_MAX, audit: false };
-    const { states, levels, failure, verdict, ignoreOff } = await spec.search(
-      { ...DEFAULTS, ...options },
-      parameters,
-    );
+    const { states, levels, failure, verdict, ignoreOff } = await spec.search(options, parameters);
     expect(failure).toBeNull();
     const { distinct, generated } = states;
     return verdict === "stopped" || distinct > STATES_MAX

@@ -9,7 +9,12 @@ import { PATTERN_RUNS } from "../support/patterns.ts";
 
 test.each(PATTERN_RUNS)("the oracle finds what is recorded for $id: $shows", async (run) => {
   const oracle = new Oracle(await run.model(), { depthMax: run.steps, statesMax: 200_000 });
-  const { distinct, violations } = oracle.expected({ ...DEFAULTS, keepGoing: true, depthMax: run.steps });
+  const { distinct, violations } = oracle.expected({
+    ...DEFAULTS,
+    symmetry: true,
+    keepGoing: true,
+    depthMax: run.steps,
+  });
   const found = violations
     .filter(({ property }) => run.properties?.includes(property) ?? true)
     .map(({ property, steps }) => [`violated:${property}`, steps]);

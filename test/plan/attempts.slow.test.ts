@@ -1,10 +1,12 @@
 /** The searches that a check starts, in their order. `vitest -u` rewrites attempts.txt; read its diff as prose. */
+
 import { createRequire } from "node:module";
 import { afterAll, expect, test } from "vitest";
-import type { SearchWith } from "../../src/check/attempts/search-for-verdict.ts";
+import type { SearchOnce } from "../../src/check/attempts/run-attempts.ts";
 import type { CheckRequest } from "../../src/check/prepare/prepare.ts";
 import { type Attempt, splitsOf } from "../../src/plan/plan.ts";
-import { planOf } from "../../src/search/attempt/options.ts";
+import { judged } from "../../src/report/conclusion.ts";
+import { kindOf } from "../../src/search/methods/search-kind.ts";
 import type { SearchOptions } from "../../src/search/options.ts";
 import type { SearchResult } from "../../src/search/result.ts";
 import { Scratch } from "../cli/binary.ts";
@@ -13,24 +15,24 @@ import { CASES, type Case } from "./cases.ts";
 const require = createRequire(import.meta.url);
 const { checkHere } = require("../../dist/check/run/in-this-process.js");
 const { checkOptions } = require("../../dist/check/options/options.js");
-const { splittingSearch } = require("../../dist/check/attempts/splitting-search.js");
+const { searchInThreads } = require("../../dist/search/search.js");
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 function inWords(options: SearchOptions, { options: { switchedOff } }: CheckRequest): string {
-  const plan = planOf(options);
+  const { plan } = options;
   const words = [
-    options.kind.name,
+    kindOf(options).name,
     plan.givenUp.rounds && "without rounds",
     ["relaxed", "basic", "few-rounds", "walks"].includes(plan.method) && plan.method,
     !plan.sendsEarly && "no early sends",
     splitsOf(plan) && "split",
     plan.splits === "never" && "never split",
     plan.learned && `learned test ${plan.learned.rounds}`,
-    options.skipsIdle && "skips idle steps",
-    !options.symmetry && "no symmetry",
-    ...(options.ignoreOff ?? []).map(({ network }) => `all messages of ${network}`),
+    plan.skipsIdle && "skips idle steps",
+    !plan.symmetry && "no symmetry",
+    ...plan.ignoreOff.map(({ network }) => `all messages of ${network}`),
     ...(switchedOff?.shortcuts ?? []).map(({ shortcut }) => `without "${shortcut}"`),
     options.statesMax !== null && `at most ${options.statesMax} states`,
   ];
@@ -48,11 +50,13 @@ function ending({ verdict, failure, states, reduce }: SearchResult): string {
 
 async function attemptsOf({ name, text, cfg, options }: Case): Promise<string> {
   const lines = [`# ${name}`];
-  const search: SearchWith = async (spec, now, hooks) => {
+  const search: SearchOnce = async (spec, now, hooks) => {
     lines.push(inWords(now, (await spec.ask) as CheckRequest));
     // A tiny spec has too few tests of numberings to need a tester.
-    const outcome = await splittingSearch(spec, { ownTestsMax: 0, ...now }, hooks);
-    lines.push(`    ${ending(outcome.abandoned ?? outcome)}`);
+    const outcome = await searchInThreads(spec, { ownTestsMax: 0, ...now }, hooks);
+    const found = outcome.abandoned ?? outcome;
+    for (const { reason } of found.beganAgain ?? []) lines.push(`begins again after ${reason}`);
+    lines.push(`    ${ending(judged(found))}`);
     return outcome;
   };
   if (cfg !== undefined) scratch.write("spec.cfg", cfg);

@@ -1,6 +1,6 @@
 /** Properties of the table of plans, on every plan that any sequence of objections reaches. */
+
 import { expect, test } from "vitest";
-import { storedPlan } from "../../src/check/checkpoints/stored-plan.ts";
 import { nextPlan, REFINEMENTS_MAX, REFUSED } from "../../src/plan/next-plan.ts";
 import type { Objection, Reason } from "../../src/plan/objection.ts";
 import {
@@ -8,13 +8,14 @@ import {
   isForAnyRounds,
   isRefuting,
   type Plan,
+  planFor,
   type RoundsOfModel,
   reducedMethod,
   splitsOf,
 } from "../../src/plan/plan.ts";
-import { withPlan } from "../../src/search/attempt/options.ts";
 import type { Manifest } from "../../src/search/checkpoint/checkpoint-file.ts";
-import { DEFAULTS } from "../support/engine.ts";
+import { marksOf, storedPlan } from "../../src/search/checkpoint/stored-plan.ts";
+import type { IgnoreOff } from "../../src/spec/state/ignoring.ts";
 
 const network = { network: "net", because: "" };
 
@@ -33,6 +34,7 @@ const DETAILS: Record<Reason, object> = {
   "unfit-model": {},
   "unfit-steps": {},
   "large-closure": {},
+  "needs-lasting-messages": {},
   "undeclared-rounds": {},
   "many-sets": {},
   "breaks-rounds": {},
@@ -109,15 +111,27 @@ test("inferred rounds get two turns, and refuse no spec", () => {
   expect(refused.map(({ reason }) => reason)).toEqual(["unlimited-rounds"]);
 });
 
-test("a checkpoint restores the reductions of its plan", () => {
-  const checkpoint = { directory: "", everySeconds: 1, resume: false, isDisk: false };
-  for (const plan of reachable("none").filter(({ asked }) => asked.method === "levels")) {
-    const model = { ignoreOff: plan.ignoreOff, learned: plan.learned, plans: splitsOf(plan) };
-    const manifest = { ...withPlan({ ...DEFAULTS, checkpoint }, plan).checkpoint, search: { model } };
+function manifestOf(plan: Plan): Manifest {
+  const model = { ignoreOff: plan.ignoreOff, learned: plan.learned, plans: splitsOf(plan) };
+  return JSON.parse(JSON.stringify({ ...marksOf(plan), states: 70_000, search: { model } }));
+}
+
+test("a checkpoint restores every plan of a search that can write one", () => {
+  const plans = reachable("none").filter(({ asked }) => asked.method === "levels");
+  expect(plans.some(({ statesMax }) => statesMax !== null)).toBe(true);
+  for (const plan of plans) {
     // The description of the check has the shortcuts.
-    const expected = { ...plan, shortcutsOff: [], statesMax: null, history: [] };
-    expect(storedPlan(firstPlan(plan.asked), manifest as unknown as Manifest)).toEqual(expected);
+    const expected = { ...plan, shortcutsOff: [], history: [] };
+    expect(storedPlan(firstPlan(plan.asked), manifestOf(plan))).toEqual(expected);
   }
+});
+
+test("a checkpoint of 0.8.0 gets a new limit if it follows a false m.ignore", () => {
+  const first = planFor("levels");
+  const limitWith = (off: IgnoreOff) =>
+    storedPlan(first, manifestOf({ ...first, ignoreOff: [off] })).statesMax;
+  expect(limitWith({ network: "net", because: "x" })).toBeNull();
+  expect(limitWith({ network: "net", because: "x", refusal: "false" })).toBe(1_400_000);
 });
 
 test.for<[Reason, unknown]>([

@@ -2,16 +2,17 @@
  * What the audit must find: functions that single out one of several interchangeable ids, or are impure, however late
  * they do so. Every kind of function has a model that is right, and one in which it is wrong in its last states alone.
  */
+
 import { Set as ImmutableSet } from "immutable";
 import { describe, expect, test } from "vitest";
 import { type IdSet, type Model, type ModelValue, type State, value } from "../../src/index.ts";
-import type { SearchOptions } from "../../src/search/options.ts";
+import type { TestOptions } from "../support/engine.ts";
 import { bundledText, explore, modelOf } from "../support/engine.ts";
 
 type Node = ModelValue<"node">;
 
 /** What a search throws, as a text; "fine" if nothing. */
-function told(declare: (m: Model) => void, options: Partial<SearchOptions> = {}): string {
+function told(declare: (m: Model) => void, options: TestOptions = {}): string {
   try {
     explore(modelOf(declare), { deadlock: false, ...options });
     return "fine";

@@ -2,6 +2,7 @@
  * A search that is taken up from a savepoint, by a process that knows nothing else, finds what an uninterrupted one finds:
  * at every level, for models in which something is known only to who has seen the levels before.
  */
+
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { StateSpace } from "../../src/engine/state-space.ts";
@@ -9,17 +10,17 @@ import { STOP } from "../../src/engine/stop.ts";
 import { CONTROL } from "../../src/engine/store/memory.ts";
 import { BreadthFirst } from "../../src/search/bfs/breadth-first.ts";
 import type { StoredSearch } from "../../src/search/checkpoint/checkpoint.ts";
-import type { SearchOptions } from "../../src/search/options.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
 import cases, { CASE_NAMES, REFUSALS } from "../fixtures/engine-cases.ts";
 import { declareTable } from "../fixtures/random-spec.ts";
+import type { TestOptions } from "../support/engine.ts";
 import { type Explored, explore, modelOf } from "../support/engine.ts";
 import { seedCount } from "../support/full.ts";
 import { lasting, resumed, resumedAfterKill } from "../support/resumption.ts";
 import { table } from "../support/tables.ts";
 
-function expectResumable(model: Model, options: Partial<SearchOptions> = {}): Explored {
+function expectResumable(model: Model, options: TestOptions = {}): Explored {
   const whole = explore(model, options);
   for (let depth = 0; depth <= whole.depth; depth++) {
     const found = resumed(model, options, { depthMax: depth });

@@ -2,15 +2,16 @@
  * One of several interchangeable ids that a spec picks by its place in an order. Each spec here is small, has a violation that
  * only a search of all names finds, and held once: what one name does was remembered for the others.
  */
+
 import { Map as ImmutableMap } from "immutable";
 import { describe, expect, test } from "vitest";
 import { type Model, type ModelValue, value } from "../../src/index.ts";
-import type { SearchOptions } from "../../src/search/options.ts";
+import type { TestOptions } from "../support/engine.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 type Node = ModelValue<"node">;
 
-function verdict(declare: (m: Model) => void, options: Partial<SearchOptions> = {}): string {
+function verdict(declare: (m: Model) => void, options: TestOptions = {}): string {
   try {
     return (
       explore(modelOf(declare), options)

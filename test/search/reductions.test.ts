@@ -1,13 +1,14 @@
 /** What a reduction of a spec rests on is checked in every search, and nothing is said to hold where that fails. */
+
 import { describe, expect, test } from "vitest";
-import type { SearchOptions } from "../../src/search/options.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import mergedWriters from "../fixtures/merged-writers.ts";
 import { exploreOnCluster } from "../support/cluster.ts";
+import type { TestOptions } from "../support/engine.ts";
 import { type Explored, explore, modelOf, reusedMemory } from "../support/engine.ts";
 import { MemoryStorage } from "../support/storage.ts";
 
-type Search = (model: Model, options: Partial<SearchOptions>) => Explored | Promise<Explored>;
+type Search = (model: Model, options: TestOptions) => Explored | Promise<Explored>;
 
 const SEARCHES: readonly (readonly [string, Search])[] = [
   ["in memory", (model, options) => explore(model, options)],
@@ -20,7 +21,7 @@ const SEARCHES: readonly (readonly [string, Search])[] = [
   ],
   [
     "at random",
-    (model, options) => explore(model, { ...options, kind: { name: "sample", width: 100, seed: 1 } }),
+    (model, options) => explore(model, { ...options, task: { name: "sample", width: 100, seed: 1 } }),
   ],
   [
     "on a cluster",

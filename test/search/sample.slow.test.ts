@@ -37,7 +37,7 @@ test("a sample finds only real violations, and a complete sample finds all of th
     fc.property(table, fc.integer({ min: 1, max: 6 }), fc.nat(), (made, width, seed) => {
       const oracle = oracleOf(JSON.stringify(made));
       const options = { symmetry: true, keepGoing: false, deadlock: true };
-      const outcomes = explore(oracle.model, { ...options, kind: { name: "sample", width, seed } });
+      const outcomes = explore(oracle.model, { ...options, task: { name: "sample", width, seed } });
       expectTraces(outcomes.violations, oracle);
       const all = oracle.expected({ ...options, keepGoing: true, depthMax: null });
       for (const { property, trace } of outcomes.violations) {
@@ -66,7 +66,7 @@ test("any number of workers leaves out the same states", {
       const found = [];
       for (const workers of [1, 3]) {
         const result = await spec.search(
-          { keepGoing: true, workers, kind: { name: "sample", width: 4, seed } },
+          { keepGoing: true, workers, task: { name: "sample", width: 4, seed } },
           { table: text, crowded: workers === 3 },
         );
         const { seconds: _seconds, memory: _memory, workers: _workers, ...rest } = result;

@@ -92,7 +92,7 @@ test("a sampled search builds its trace although a skipped state has a shortcut 
     m.invariant("Short", (s) => s.get(at) < 6);
   });
   const lengths = Array.from({ length: 30 }, (_, seed) =>
-    explore(model, { kind: { name: "sample", width: 1, seed } }).violations.map(
+    explore(model, { task: { name: "sample", width: 1, seed } }).violations.map(
       ({ trace }) => trace.length - 1,
     ),
   );

@@ -12,7 +12,7 @@ import {
   publishCalls,
 } from "../../src/search/spec-calls.ts";
 import { Watch } from "../../src/search/watch.ts";
-import { DEFAULTS } from "../support/engine.ts";
+import { DEFAULTS, searchOptions } from "../support/engine.ts";
 
 afterEach(() => vi.useRealTimers());
 
@@ -79,8 +79,8 @@ describe("a call that begins just before the time limit of a simulation", () => 
     vi.useFakeTimers();
     const [control, calls, giveUp] = [new Int32Array(CONTROL_WORDS), callMemory(1), vi.fn()];
     publishCalls(calls, 0);
-    const kind = { name: "sample", width: 1000, seed: 1 } as const;
-    const options = { ...DEFAULTS, kind, secondsMax: 40, memoryBytesMax: 2 ** 40 };
+    const task = { name: "sample", width: 1000, seed: 1 } as const;
+    const options = searchOptions({ task, secondsMax: 40, memoryBytesMax: 2 ** 40 });
     const watched = { control, calls, giveUp, useWorkers: vi.fn(), onMemory: vi.fn(), conclude: vi.fn() };
     const interrupt = new AbortController();
     const watch = new Watch(watched, options, { signal: interrupt.signal });

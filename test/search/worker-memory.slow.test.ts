@@ -96,7 +96,7 @@ test("workers leave random walks when memory becomes scarce, and the first one c
   const interrupt = new AbortController();
   const onWalks = vi.fn();
   const { stopped } = await spec.search(
-    { workers: 3, memoryBytesMax, secondsMax: 60, kind: { name: "walks", batch, keepsIgnored: false } },
+    { workers: 3, memoryBytesMax, secondsMax: 60, task: { name: "walk-batch", batch, keepsIgnored: false } },
     {},
     {
       onWalks,

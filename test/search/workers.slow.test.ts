@@ -1,8 +1,9 @@
 /** The search in worker threads, as users run it: the same results with any number of workers. */
+
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { SearchOptions } from "../../src/search/options.ts";
 import type { SearchResult } from "../../src/search/result.ts";
 import cases from "../fixtures/engine-cases.ts";
+import type { TestOptions } from "../support/engine.ts";
 import { type BundledSpec, bundled, bundledText, explore } from "../support/engine.ts";
 import { smallOrLarge } from "../support/full.ts";
 
@@ -21,7 +22,7 @@ function lasting({ seconds: _, memory: __, workers: ___, ...rest }: SearchResult
 async function searched(
   name: string,
   size = 3,
-  options: Partial<SearchOptions> = {},
+  options: TestOptions = {},
   workers: readonly number[] = [1, 2, 4],
 ): Promise<SearchResult> {
   const results: SearchResult[] = [];
@@ -97,7 +98,7 @@ describe("every number of workers", { tags: "costly" }, () => {
   });
 });
 
-test.each<[string, number, Partial<SearchOptions>]>([
+test.each<[string, number, TestOptions]>([
   ["one-cell", 16, { deadlock: false }],
   ["growth", 300, { deadlock: false }],
   ["many-paths", 3, { keepGoing: true }],

@@ -5,7 +5,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { SearchWith } from "../../src/check/attempts/search-for-verdict.ts";
+import type { SearchOnce } from "../../src/check/attempts/run-attempts.ts";
 import type { CheckReport } from "../../src/report/formats/json.ts";
 
 export const EXECUTORS = "local-cluster[2,1,1024]";
@@ -78,7 +78,7 @@ export async function startSpark(settings: readonly string[] = [], master = EXEC
     storage,
     async check(path, raw, { storage: url = storage(), partitions = 2, onLevel = () => {} } = {}) {
       const options = built.checkOptions({ ...raw, audit: false, maxMemory: "512MiB" }, "program");
-      const searchWith: SearchWith = (spec, search, hooks) =>
+      const searchWith: SearchOnce = (spec, search, hooks) =>
         built.searched(async () => driver, { url, partitions }, spec, search, { ...hooks, notify: () => {} });
       return lasting(
         (await built.checkHere(path, options, { onProgress: ({ depth }) => onLevel(depth) }, searchWith))

@@ -2,8 +2,6 @@
 
 import { followPlan } from "../../src/plan/follow-plan.ts";
 import { objectionIn } from "../../src/plan/objection-error.ts";
-import { planOf } from "../../src/search/attempt/options.ts";
-import type { SearchOptions } from "../../src/search/options.ts";
 import type { Found } from "../../src/spark/blocks/exchange.ts";
 import { type Cluster, searchOn } from "../../src/spark/cluster-search.ts";
 import { coordinatorOf } from "../../src/spark/coordinator.ts";
@@ -12,7 +10,8 @@ import { Expander, type Level, type Marked } from "../../src/spark/expander.ts";
 import { Merge } from "../../src/spark/merge.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { DEFAULTS, type Explored, reusedMemory } from "./engine.ts";
+import type { TestOptions } from "./engine.ts";
+import { type Explored, reusedMemory, searchOptions } from "./engine.ts";
 
 export interface Tasks {
   readonly partitions: number;
@@ -80,12 +79,8 @@ class ClusterHere implements Cluster {
 }
 
 /** The same as `explore`, by a cluster. */
-export async function exploreOnCluster(
-  model: Model,
-  given: Partial<SearchOptions>,
-  tasks: Tasks,
-): Promise<Explored> {
-  const last = await followPlan<Promise<Explored>>(planOf({ ...DEFAULTS, ...given }), async (plan) => {
+export async function exploreOnCluster(model: Model, given: TestOptions, tasks: Tasks): Promise<Explored> {
+  const last = await followPlan<Promise<Explored>>(searchOptions(given).plan, async (plan) => {
     const result = exploreOnce(model.switchIgnoreOff(plan.ignoreOff), given, tasks);
     const objection = await result.then(
       () => null,
@@ -96,8 +91,8 @@ export async function exploreOnCluster(
   return last.result;
 }
 
-async function exploreOnce(model: Model, given: Partial<SearchOptions>, tasks: Tasks): Promise<Explored> {
-  const options = { ...DEFAULTS, ...given, audit: false as const, workers: 1 };
+async function exploreOnce(model: Model, given: TestOptions, tasks: Tasks): Promise<Explored> {
+  const options = searchOptions({ ...given, audit: false, workers: 1 });
   takeSpecError();
   const head = coordinatorOf(model, options, reusedMemory(model, 5));
   const cluster = new ClusterHere(() => new Expander(model, options, reusedMemory(model, 6)), tasks);

@@ -8,9 +8,10 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { searchByPlan } from "../../src/check/attempts/search-by-plan.ts";
+import { runAttempts } from "../../src/check/attempts/run-attempts.ts";
 import { splittingOf } from "../../src/engine/split/split-model.ts";
 import { reserveMemory, type SharedMemory, STATS, savepointWords } from "../../src/engine/store/memory.ts";
+import { type Asked, planFor } from "../../src/plan/plan.ts";
 import type { SearchOutcome } from "../../src/search/attempt/outcome.ts";
 import type { Checkpoint } from "../../src/search/checkpoint/checkpoint.ts";
 import { PARTITIONS } from "../../src/search/disk/state-bytes.ts";
@@ -28,9 +29,8 @@ import type { ParameterValue } from "../../src/spec/parameters.ts";
 const MIB = 2 ** 20;
 
 export const DEFAULTS: SearchOptions = {
-  kind: { name: "levels" },
+  plan: planFor("levels"),
   workers: 1,
-  symmetry: true,
   deadlock: true,
   properties: null,
   statesMax: null,
@@ -41,6 +41,17 @@ export const DEFAULTS: SearchOptions = {
   audit: true,
   others: "together",
 };
+
+/** A test may give the fields of a first plan instead of a plan. A task implies its method. */
+export type TestOptions = Partial<SearchOptions & Asked>;
+
+export function searchOptions({ method, symmetry, skipsIdle, ...given }: TestOptions): SearchOptions {
+  if (given.plan && (method ?? symmetry ?? skipsIdle) !== undefined)
+    throw new Error("give a plan or its fields, but not both");
+  const ofTask = given.task?.name === "ordered" ? "ordered" : "simulation";
+  const asked = { symmetry: symmetry ?? true, skipsIdle: skipsIdle ?? false };
+  return { ...DEFAULTS, plan: planFor(method ?? (given.task ? ofTask : "levels"), asked), ...given };
+}
 
 /** The model that a function declares. */
 export function modelOf(declare: (m: Model) => void): Model {
@@ -94,7 +105,7 @@ export function reusedMemory(model: Model, which = 0, isOnDisk = false): SharedM
  */
 export function explore(
   model: Model,
-  options: Partial<SearchOptions> = {},
+  options: TestOptions = {},
   memory = reusedMemory(model),
   storage: Storage | null = null,
   kept: (() => Checkpoint) | null = null,
@@ -107,7 +118,7 @@ export function explore(
     takeSpecError();
     return { model, memory, storage, openCheckpoint, copy: splittingOf(model).declared };
   };
-  return searchHere(attempt, { ...DEFAULTS, crossCheck: true, ...options });
+  return searchHere(attempt, searchOptions({ crossCheck: true, ...options }));
 }
 
 /** What a search in this thread found. */
@@ -118,12 +129,12 @@ const require = createRequire(import.meta.url);
 type SearchModule = typeof import("../../src/search/search.ts");
 type BundleModule = typeof import("../../src/check/load/bundle.ts");
 const built = {
-  search: (require("../../dist/search/search.js") as SearchModule).search,
+  search: (require("../../dist/search/search.js") as SearchModule).searchInThreads,
   bundle: (require("../../dist/check/load/bundle.js") as BundleModule).bundle,
 };
 
 type Search<Outcome> = (
-  options?: Partial<SearchOptions>,
+  options?: TestOptions,
   parameters?: Readonly<Record<string, ParameterValue>>,
   hooks?: SearchHooks,
 ) => Promise<Outcome>;
@@ -140,13 +151,11 @@ export interface BundledSpec {
 export async function bundled(file: string): Promise<BundledSpec> {
   const path = /[\\/]/.test(file) ? file : fileURLToPath(new URL(`../fixtures/${file}.ts`, import.meta.url));
   const { url, dispose } = await built.bundle(path);
-  const defaults = { ...DEFAULTS, memoryBytesMax: 8192 * MIB };
+  const complete = (options: TestOptions) => searchOptions({ memoryBytesMax: 8192 * MIB, ...options });
   const searchOnce: Search<SearchOutcome> = (options = {}, parameters = {}, hooks = {}) =>
-    built.search({ moduleUrl: url, parameters }, { ...defaults, ...options }, hooks);
-  const search: Search<SearchResult> = (options = {}, parameters = {}, hooks = {}) =>
-    searchByPlan({ ...defaults, ...options }, hooks, (now) => searchOnce(now, parameters, hooks)).then(
-      ({ result }) => result,
-    );
+    built.search({ moduleUrl: url, parameters }, complete(options), hooks);
+  const search: Search<SearchResult> = async (options = {}, parameters = {}, hooks = {}) =>
+    (await runAttempts({ moduleUrl: url, parameters }, complete(options), hooks, built.search)).result;
   return { search, searchOnce, dispose };
 }
 

@@ -11,12 +11,12 @@ import {
   storedWords,
 } from "../../src/search/checkpoint/checkpoint.ts";
 import type { CheckpointOptions } from "../../src/search/checkpoint/options.ts";
-import type { SearchOptions } from "../../src/search/options.ts";
 import type { Model } from "../../src/spec/model/model.ts";
+import type { TestOptions } from "./engine.ts";
 import { DEFAULTS, type Explored, explore, memoryFor, reusedMemory } from "./engine.ts";
 import { MemoryStorage } from "./storage.ts";
 
-type Options = Partial<SearchOptions>;
+type Options = TestOptions;
 
 const IN_MEMORY: CheckpointOptions = { directory: "", everySeconds: 0, resume: false, isDisk: false };
 
@@ -27,7 +27,7 @@ export function keeping(statesInMemory: number, resume = false): CheckpointOptio
 
 /** What another process would read from a file. */
 function keptIn(model: Model, options: Options, memory: SharedMemory): () => Checkpoint {
-  const outline = schemaOf(new Engine(model, memory, { ...DEFAULTS, ...options }, 0));
+  const outline = schemaOf(new Engine(model, memory, { ...DEFAULTS, symmetry: true, ...options }, 0));
   const savepoint = new Savepoint(memory);
   const saved = savepoint.of(savepoint.read()!);
   const search = JSON.parse(JSON.stringify(storedSearch(outline, saved))) as StoredSearch;

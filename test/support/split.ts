@@ -1,25 +1,21 @@
 /** Searches in this thread that split variables as early as they can, and random models of Sets and Maps for them. */
+
 import { is, List, Map, Set } from "immutable";
 import type { Splits } from "../../src/engine/split/plan.ts";
 import { splitModel } from "../../src/engine/split/split-model.ts";
 import { splitsOf } from "../../src/plan/plan.ts";
 import { followPlanHere } from "../../src/search/attempt/in-thread.ts";
-import { planOf } from "../../src/search/attempt/options.ts";
-import type { SearchOptions } from "../../src/search/options.ts";
 import { Record } from "../../src/spec/immutable.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { State, StateView } from "../../src/spec/state/state.ts";
 import type { Id, ModelValue } from "../../src/spec/values/ids.ts";
 import { changed, value } from "../../src/spec/values/value.ts";
+import type { TestOptions } from "./engine.ts";
 import { DEFAULTS, type Explored, explore, modelOf } from "./engine.ts";
 
 /** Throws a RuleError where the command would search whole values again. */
-export function exploreSplit(
-  model: Model,
-  options: Partial<SearchOptions> = {},
-  plans: Splits = {},
-): Explored {
-  return followPlanHere(planOf(DEFAULTS), ["large-collection"], (plan) =>
+export function exploreSplit(model: Model, options: TestOptions = {}, plans: Splits = {}): Explored {
+  return followPlanHere(DEFAULTS.plan, ["large-collection"], (plan) =>
     explore(splitModel(model, splitsOf(plan) ?? plans), { splitFrom: 1, ...options }),
   );
 }

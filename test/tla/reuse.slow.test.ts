@@ -1,7 +1,8 @@
 /** A TLA+ search reuses values and skips reads. Each case has a result that a stale value or a missed read would change. */
+
 import { describe, expect, test } from "vitest";
-import type { SearchOptions } from "../../src/search/options.ts";
 import { AsymmetryError } from "../../src/spec/errors.ts";
+import type { TestOptions } from "../support/engine.ts";
 import { explore } from "../support/engine.ts";
 import type { TlaCase } from "./models.ts";
 import { modelOf } from "./support.ts";
@@ -9,7 +10,7 @@ import { modelOf } from "./support.ts";
 const { raw } = String;
 
 /** Searches without the cross-check, which would find in a small model what a shortcut has missed. */
-function searched(one: TlaCase, options: Partial<SearchOptions> = {}) {
+function searched(one: TlaCase, options: TestOptions = {}) {
   const { generated, distinct, violations } = explore(modelOf(one), {
     deadlock: false,
     crossCheck: false,

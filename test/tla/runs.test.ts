@@ -1,36 +1,37 @@
 /** Formulas that read or change the run: the level, statistics, registers, Print, POSTCONDITION, _POSSIBLE and ALIAS. */
+
 import { expect, test, vi } from "vitest";
 import { exitCodeOf } from "../../src/check/exit-code.ts";
-import { judgementOf } from "../../src/report/conclusion.ts";
-import type { SearchOptions } from "../../src/search/options.ts";
+import { judged, judgementOf } from "../../src/report/conclusion.ts";
 import { resultOf } from "../../src/search/summary.ts";
 import type { Violation } from "../../src/step/trace.ts";
 import { specOfTla } from "../../src/tla/spec.ts";
-import { DEFAULTS, explore } from "../support/engine.ts";
+import type { TestOptions } from "../support/engine.ts";
+import { explore, searchOptions } from "../support/engine.ts";
 import { filesOf, type TlaCase } from "./models.ts";
 import { QUEUED, RUNS, ring, summaryOf } from "./runs.ts";
 import { modelOf, recorded } from "./support.ts";
 
 const { raw } = String;
 
-function checked(one: TlaCase, options: Partial<SearchOptions> = {}) {
+function checked(one: TlaCase, options: TestOptions = {}) {
   const lines: string[] = [];
   const log = vi.spyOn(console, "log").mockImplementation((_, line) => void lines.push(line));
   try {
     const { violations, ...outcomes } = explore(modelOf(one), options);
     const ended = { control: new Int32Array(0), memory: null, actions: [], failure: null, givenUp: null };
-    const result = resultOf(
-      { ...ended, outcomes, violations },
-      { ...DEFAULTS, ...options },
-      { seconds: 0, peakBytes: 0 },
-    );
+    const unjudged = resultOf({ ...ended, outcomes, violations }, searchOptions(options), {
+      seconds: 0,
+      peakBytes: 0,
+    });
+    const result = judged(unjudged);
     return { ...result, lines, code: exitCodeOf(judgementOf(result)) };
   } finally {
     log.mockRestore();
   }
 }
 
-const DEPTH_FIRST = { kind: { name: "ordered", dump: undefined, isDepthFirst: true } } as const;
+const DEPTH_FIRST = { task: { name: "ordered", dump: undefined, isDepthFirst: true } } as const;
 
 const TLC = recorded("runs");
 

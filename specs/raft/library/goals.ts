@@ -1,4 +1,4 @@
-/** States that a check should reach. If it does not, the properties have held for too little, and the report says so. */
+/** States that a check should reach. If one is not reached, the properties may hold only vacuously, and the report says so. */
 import type { Model, StateView } from "dscheck";
 import { FOLLOWING, type PropertyName } from "./plan.ts";
 import type { System } from "./system.ts";

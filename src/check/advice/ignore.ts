@@ -2,8 +2,8 @@
  * Decides for which networks a report advises `m.ignore`. Learning its test may repeat the search and save no state, so a
  * trial on the first levels decides. It cannot foresee a drop that only a later level shows to be wrong.
  */
+import { planFor } from "../../plan/plan.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { LEVELS } from "../../search/methods/search-kind.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
@@ -55,13 +55,14 @@ async function savesStates(
 ): Promise<boolean> {
   const { depth, states } = firstLevels(result.levels);
   if (depth < 1) return false;
-  const { properties, deadlock, symmetry, memoryBytesMax } = options.search;
+  const { properties, deadlock, plan, memoryBytesMax } = options.search;
   const search = {
-    kind: LEVELS,
+    plan: planFor("levels", {
+      symmetry: plan.symmetry && result.symmetryOff === undefined,
+      skipsIdle: result.skipIdle?.applied === true,
+    }),
     properties,
     deadlock,
-    symmetry: symmetry && result.symmetryOff === undefined,
-    skipsIdle: result.skipIdle?.applied === true,
     depthMax: depth,
     statesMax: states,
     memoryBytesMax: Math.min(memoryBytesMax, TRIAL.memoryBytesMax),

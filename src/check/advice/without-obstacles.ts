@@ -6,12 +6,12 @@
 import type { Objection, Reason } from "../../plan/objection.ts";
 import { listed } from "../../report/layout.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
-import { resultOfAttempt, type SearchOutcome } from "../../search/attempt/outcome.ts";
-import type { SearchOptions } from "../../search/options.ts";
+import { resultOfAttempt } from "../../search/attempt/outcome.ts";
+import type { UnloadedSpec } from "../../search/options.ts";
 import type { Obstacles, SearchResult } from "../../search/result.ts";
-import { NeverLoaded, RefusedSpec } from "../../search/search.ts";
+import { NeverLoaded, RefusedSpec, searchInThreads } from "../../search/search.ts";
 import { filterOf, isNameList } from "../../spec/selection.ts";
-import { searchByPlan } from "../attempts/search-by-plan.ts";
+import { runAttempts, SPLIT_FROM } from "../attempts/run-attempts.ts";
 import { decisive, wordsFor } from "../options/check-words.ts";
 import { type CheckedOptions, checkOptions } from "../options/options.ts";
 import { shellCommand } from "../system/shell.ts";
@@ -27,7 +27,9 @@ export interface Obstructed {
   readonly result: SearchResult;
   readonly options: CheckedOptions;
   /** Runs one search of the spec, without restarts. */
-  readonly search: (options: CheckedOptions, now: SearchOptions) => Promise<SearchOutcome>;
+  /** Returns the spec as a trial with these options loads it. */
+  readonly specFor: (options: CheckedOptions) => UnloadedSpec;
+  readonly signal: AbortSignal | undefined;
 }
 
 type Fields = Pick<RunInfo, "obstacles"> & { readonly furtherObstacle?: string };
@@ -88,10 +90,12 @@ function trialOptions(advised: CheckedOptions, { reduction }: Obstacles): Checke
 }
 
 /** The trial ends as soon as it loses the reduction. */
-async function tryAdvice({ result, search }: Obstructed, options: CheckedOptions) {
+async function tryAdvice({ result, specFor, signal }: Obstructed, options: CheckedOptions) {
+  const search = { ...options.search, splitFrom: SPLIT_FROM };
+  const hooks = signal ? { signal } : {};
   let furtherObstacle: string | undefined;
-  const { result: trial } = await searchByPlan(options.search, {}, async (now) => {
-    const outcome = await search(options, now);
+  const { result: trial } = await runAttempts(specFor(options), search, hooks, async (spec, now) => {
+    const outcome = await searchInThreads(spec, now, hooks);
     if ("objection" in outcome) furtherObstacle ??= obstacleIn(outcome.objection, result);
     return furtherObstacle === undefined ? outcome : { ...resultOfAttempt(outcome), failure: null };
   });

@@ -9,9 +9,12 @@ import { plural } from "../../report/layout.ts";
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 
-/** Turns the result of a search without a false `m.ignore` into the error about that test, unless it has a finding. */
-export function withRefusal(result: SearchResult): SearchResult {
-  const refused = result.ignoreOff?.find(({ refusal }) => refusal !== undefined);
+/**
+ * Turns the result of a search without a false `m.ignore` into the error about that test, unless it has a finding. The
+ * caller reports the tests of `offBefore` itself.
+ */
+export function withRefusal(result: SearchResult, offBefore: readonly IgnoreOff[] = []): SearchResult {
+  const refused = result.ignoreOff?.find((one) => one.refusal !== undefined && !offBefore.includes(one));
   if (refused === undefined || outranksRefusal(result)) return result;
   // A simulation may end with the result of a neighbour's search, which already is that error.
   if (result.failure?.message.startsWith(`${refused.refusal}. `) === true) return result;

@@ -22,8 +22,8 @@ export function allowingReduce(options: CheckedOptions): CheckedOptions {
 export function withReduce(options: CheckedOptions): CheckedOptions {
   const { checkpoint, ...search } = options.search;
   const asked = { ...requiredOptions(options), reduce: true };
-  const { kind, deadlock } = checkOptions(asked, options.caller).search;
-  return { ...options, given: asked, search: { ...search, kind, deadlock } };
+  const { plan, deadlock } = checkOptions(asked, options.caller).search;
+  return { ...options, given: asked, search: { ...search, plan, deadlock } };
 }
 
 /** A search whose checkpoints are optional runs without them if the model allows none. */

@@ -70,7 +70,7 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     throw wrongOption(
       `${label("known")} has no effect: ${spec.name} has no m.implementation, and only the findings of a library have names; remove the option`,
     );
-  if (!options.search.symmetry && options.files.refines !== undefined && model.arrangedSets.size > 0)
+  if (!options.search.plan.symmetry && options.files.refines !== undefined && model.arrangedSets.size > 0)
     throw wrongOption(
       `${label("symmetry")} would check refinement for only one order of the ids, because ${spec.name} calls arrange(); remove the option, or return all initial states from m.initial()`,
     );
@@ -123,7 +123,7 @@ function checkSwitchedOff(spec: Spec, model: Model, options: CheckedOptions): vo
 
 /** Whether the options ask for an ordinary search of any number of rounds, and no depth ends it. */
 export function needsReduce(model: Model, { search, seed }: CheckedOptions): boolean {
-  const isEndless = seed === null && search.kind.name !== "reduced" && search.depthMax === null;
+  const isEndless = seed === null && search.plan.method !== "reduce" && search.depthMax === null;
   return isEndless && unlimitedRoundsOf(model) !== null;
 }
 
@@ -173,8 +173,8 @@ function searchFeatures(options: CheckedOptions): Features {
   const { search, caller } = options;
   return {
     ...optionFeatures(requiredOptions(options), caller),
-    ...(search.kind.name === "ordered" && search.kind.dump && { tlcDump: { label: "-dump" } }),
-    ...(search.kind.name === "tlc-walks" && { tlcSimulate: { label: "-simulate" } }),
+    ...(search.task?.name === "ordered" && search.task.dump && { tlcDump: { label: "-dump" } }),
+    ...(search.task?.name === "tlc-walks" && { tlcSimulate: { label: "-simulate" } }),
   };
 }
 

@@ -6,6 +6,7 @@
  */
 
 import type { SwitchedOffShortcut } from "../../plan/objection.ts";
+import { firstPlan } from "../../plan/plan.ts";
 import type { NotePolicy, TlaFiles } from "../../report/run-info.ts";
 import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
@@ -32,7 +33,7 @@ export interface CheckedOptions {
   /** Set if a simulation has changed the parameters that the user gave. */
   readonly hasOtherParameters?: true;
   readonly caller: Caller;
-  /** A simulation runs several searches with these options, and gives each its own kind. */
+  /** A simulation runs several searches with these options, and gives each its own task. */
   readonly search: SearchOptions;
   readonly parameters: readonly GivenParameter[];
   readonly files: TlaFiles;
@@ -85,8 +86,8 @@ export interface CheckedOptions {
 type By = GivenParameter["by"];
 type GivenOptions = Omit<RawOptions, By | "onProgress" | "signal">;
 
-/** The options that choose the kind of search. They decide the defaults and the effect of other options. */
-interface SearchKind {
+/** The options that decide the defaults and the effect of other options. */
+interface MainOptions {
   readonly properties: PropertySelection;
   /** The seed of a simulation; null for a complete search. */
   readonly seed: number | null;
@@ -99,8 +100,8 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
   refuseUnknownOptions(raw);
   refuseCombinations(optionFeatures(raw, caller), caller);
   const reader = new OptionReader(raw, caller);
-  const kind = readSearchKind(reader);
-  const search = readSearchOptions(reader, kind);
+  const main = readMainOptions(reader);
+  const search = readSearchOptions(reader, main);
   const expect = reader.expectation("expect");
   const expectedFailure = expect?.outcome === "deadlock" ? "deadlock" : (expect?.name ?? null);
   return {
@@ -108,12 +109,12 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     search: expectedFailure === null ? search : { ...search, expectedFailure },
     parameters: reader.parameters(),
     files: reader.files(),
-    given: givenOptions(raw, kind.seed),
+    given: givenOptions(raw, main.seed),
     fullStates: reader.flag("fullStates", false),
     expect,
     types: reader.choice("types", TYPES_MODES),
     ...readNotePolicy(reader),
-    seed: kind.seed,
+    seed: main.seed,
     ...readSimulation(reader),
     ...(reader.flag("requireProgress", false) && { requiresProgress: true }),
     ...(raw.known !== undefined && { known: knownNames(reader) }),
@@ -134,7 +135,7 @@ function refuseUnknownOptions(raw: RawOptions): void {
       throw wrongOption(`check() has no option ${key}${didYouMean(key, Object.keys(OPTION_TABLE))}`);
 }
 
-function readSearchKind(reader: OptionReader): SearchKind {
+function readMainOptions(reader: OptionReader): MainOptions {
   const properties = reader.names("properties") ?? readFilter(reader);
   const isSimulated = reader.flag("simulate", false);
   const seed = reader.count("seed", 0, SEED_MAX);
@@ -172,20 +173,19 @@ function readNotePolicy(reader: OptionReader): Pick<CheckedOptions, "notePolicy"
   return isStrict || allowed.length > 0 ? { notePolicy: { isStrict, allowed } } : {};
 }
 
-function readSearchOptions(reader: OptionReader, kind: SearchKind): SearchOptions {
-  const { properties, checkpoint, trustsSymmetry } = kind;
-  const isSimulated = kind.seed !== null;
+function readSearchOptions(reader: OptionReader, main: MainOptions): SearchOptions {
+  const { properties, checkpoint, trustsSymmetry } = main;
+  const isSimulated = main.seed !== null;
   const skipsIdle = reader.flag("skipIdle", false);
   const reduces = reader.flag("reduce", false);
+  const method = isSimulated ? "simulation" : reduces ? "reduce" : "levels";
   const statesMax = reader.count("maxStates", 1, Number.MAX_SAFE_INTEGER);
   const workers = reader.count("workers", 1, 1024);
   return {
-    kind: { name: reduces ? "reduced" : "levels" },
+    plan: firstPlan({ method, symmetry: reader.flag("symmetry", true), skipsIdle }),
     workers: workers ?? processorCount(),
     ...(workers !== null && { others: "large" }),
-    symmetry: reader.flag("symmetry", true),
     deadlock: reader.flag("deadlock", !skipsIdle && !reduces),
-    ...(skipsIdle && { skipsIdle }),
     properties,
     statesMax,
     depthMax:

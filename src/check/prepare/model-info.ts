@@ -37,7 +37,7 @@ export function runInfo(
   const roundsBudget = unlimitedRoundsOf(model);
   const ofQuorums = assumedOfQuorums(model.idSets, spec.location, progressChecks(model, options));
   const assumed = [
-    ...(roundsBudget !== null && search.kind.name === "reduced" ? [LARGE_ROUNDS] : []),
+    ...(roundsBudget !== null && search.plan.method === "reduce" ? [LARGE_ROUNDS] : []),
     ...model.assumed,
     ...ofQuorums,
   ];
@@ -132,7 +132,7 @@ function frontEndInfo(
     ),
     ...(search.trustsSymmetry && { trustsSymmetry: true }),
     remarks: [
-      ...partialRemarks(search.symmetry ? frontEnd.partialSymmetry : null),
+      ...partialRemarks(search.plan.symmetry ? frontEnd.partialSymmetry : null),
       ...viewRemarks(frontEnd.view, applied !== null),
       ...frontEnd.unused,
     ].map((remark) => ({

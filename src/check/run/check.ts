@@ -9,7 +9,7 @@ import { withNotePolicy } from "../notes/note-policy.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { withHugePages } from "../system/huge-pages.ts";
-import { searchWithTypes } from "../types/beside-search.ts";
+import { RunningTypeCheck } from "../types/beside-search.ts";
 import { typeRequest } from "../types/type-request.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { type CheckRunner, checkAndFree, checkApart, startRunner } from "./runner.ts";
@@ -54,17 +54,26 @@ export async function runCheck(
   const { checkpoint } = options.search;
   const release = checkpoint === undefined ? null : await holdCheckpoint(checkpoint);
   try {
-    const finished = await searchWithTypes(request, signal, async (compiled) => {
-      // After `onEnding`, an interrupt may end this process without removing the compiler's files.
-      const all = { ...hooks, ...(onEnding && { onEnding: () => void compiled.then(onEnding) }) };
-      if (started !== null) return started.check(path, options, all);
-      const gainsHugePages = !isDebugged() && withHugePages(process.env) !== null;
-      return (gainsHugePages ? checkApart : checkAndFree)(path, options, all);
-    });
+    const types = new RunningTypeCheck(request, signal);
+    // After `onEnding`, an interrupt may end this process without removing the compiler's files.
+    const all = { ...hooks, ...(onEnding && { onEnding: () => void types.compiled.then(onEnding) }) };
+    const finished = await types.addTo(checkSomewhere(started, path, options, all));
     return withNotePolicy(finished, options.notePolicy);
   } finally {
     release?.();
   }
+}
+
+/** Each of the three ways leads to `checkHere`, in a child process or in this one. */
+async function checkSomewhere(
+  started: CheckRunner | null,
+  path: string,
+  options: CheckedOptions,
+  hooks: CheckHooks,
+): Promise<FinishedRun> {
+  if (started !== null) return started.check(path, options, hooks);
+  const gainsHugePages = !isDebugged() && withHugePages(process.env) !== null;
+  return gainsHugePages ? checkApart(path, options, hooks) : checkAndFree(path, options, hooks);
 }
 
 /** Locks the checkpoint directory. The parent process holds the lock, as it outlives the child that searches. */

@@ -6,7 +6,7 @@ import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isNameList, type PropertySelection } from "../../spec/selection.ts";
 import type { FailureProgress } from "../attempts/failure-progress.ts";
-import type { LastSearch } from "../attempts/search-for-verdict.ts";
+import type { LastSearch } from "../attempts/reach-verdict.ts";
 import { mayHaveRepair } from "../compare/repair.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import { fileWarnings } from "../load/data-files.ts";

@@ -8,20 +8,18 @@ import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { warningsOf } from "../../report/warnings.ts";
-import type { SearchHooks, SearchOptions } from "../../search/options.ts";
+import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { search as searchInThreads } from "../../search/search.ts";
 import { adviserFor } from "../advice/adviser.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
-import { type SearchWith, searchForVerdict } from "../attempts/search-for-verdict.ts";
-import { splittingSearch } from "../attempts/splitting-search.ts";
+import { reachVerdict } from "../attempts/reach-verdict.ts";
+import type { SearchOnce } from "../attempts/run-attempts.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
 import { bundleSpec } from "../load/bundle-spec.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
-import { isTla } from "../load/tla-files.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { displayPath } from "../paths.ts";
-import { type SpecToCheck, unloadedSpec } from "../prepare/unloaded-spec.ts";
+import { unloadedSpec } from "../prepare/unloaded-spec.ts";
 import { withoutPass } from "../simulate/outcome.ts";
 import { describeRun, explainResult } from "./explain.ts";
 
@@ -49,7 +47,7 @@ export async function checkHere(
   path: string,
   asked: CheckedOptions,
   hooks: CheckHooks,
-  searchWith: SearchWith = isTla(path) ? searchInThreads : splittingSearch,
+  searchOnce?: SearchOnce,
 ): Promise<FinishedRun> {
   const recorder = asked.recordsBranches && new (await import("./branch-recorder.ts")).BranchRecorder();
   const bundling = bundleSpec(path, asked.files, recorder ? [recorder.rule] : []);
@@ -58,12 +56,13 @@ export async function checkHere(
   const adviser = adviserFor(path, bundling, asked, hooks.signal);
   try {
     const { advising } = adviser;
-    const last = await searchForVerdict(spec, { path, hooks, progress, searchWith, advising });
+    const last = await reachVerdict(spec, { path, hooks, progress, searchOnce, advising });
     const { options, found } = last;
     const bundled = await bundling;
     const described = describeRun(spec.file, last, bundled);
     const result = await explainResult(described, last, bundled, progress);
-    const run = await adviser.advised({ run: described, result, options, search: trialsOf(spec, hooks) });
+    const specFor = (trial: CheckedOptions) => unloadedSpec({ ...spec, options: trial });
+    const run = await adviser.advised({ run: described, result, options, specFor, signal: hooks.signal });
     return {
       ...concluded(run, options.neverPasses ? withoutPass(result) : result, options),
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,
@@ -89,10 +88,4 @@ function concluded(run: RunInfo, result: SearchResult, { expect, fullStates }: C
     expected,
   };
   return { run, result, expected, fullStates, report: checkReport(run, result, ending, fullStates) };
-}
-
-/** Returns the search with which the adviser tries a command. It reports no progress. */
-function trialsOf(spec: SpecToCheck, { signal }: CheckHooks) {
-  return (options: CheckedOptions, now: SearchOptions) =>
-    splittingSearch(unloadedSpec({ ...spec, options }), now, signal ? { signal } : {});
 }

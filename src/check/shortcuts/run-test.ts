@@ -16,13 +16,13 @@ import type { ThreadSetup } from "./test-thread.ts";
 
 /** Returns the request that tests the claim that every selected property holds. */
 export function requestForPass(run: RunInfo, { search }: CheckedOptions): TestRequest {
-  const { properties, deadlock, symmetry, memoryBytesMax } = search;
+  const { properties, deadlock, plan, memoryBytesMax } = search;
   const checksTemporal =
-    search.kind.name !== "reduced" && run.declared.properties.some(({ kind }) => isTemporal(kind));
+    plan.method !== "reduce" && run.declared.properties.some(({ kind }) => isTemporal(kind));
   const claim = {
     properties,
     deadlock,
-    symmetry,
+    symmetry: plan.symmetry,
     memoryBytesMax,
     checksTemporal,
     violations: [],

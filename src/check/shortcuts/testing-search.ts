@@ -9,7 +9,6 @@ import type { Objection, SwitchedOffShortcut } from "../../plan/objection.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts.ts";
-import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Note, Observation } from "../../spec/notes.ts";
 import { type HiddenRead, hiddenReadsIn } from "../../spec/shortcuts/hidden-fields.ts";
@@ -33,9 +32,6 @@ interface Check {
 }
 
 const NO_TESTS: TestResult = { tests: [], jointTests: [], untested: [], hidden: [] };
-
-/** `watch` adds to the hooks of an exhaustive search. */
-type Search<Last> = (watch: (hooks: SearchHooks) => SearchHooks) => Promise<Last>;
 
 interface ObservedSearch extends Searched {
   readonly notebook: { readonly observations: readonly Observation[] };
@@ -62,15 +58,19 @@ export class ShortcutTester {
     );
   }
 
-  /** Runs a search, and tests the shortcuts that it had on. */
-  async tested<Last extends ObservedSearch>(
+  /** Call this before a search. The result's `watch` must add to the hooks of that search. */
+  begin(options: CheckedOptions): EarlyTest {
+    this.#isSearching = true;
+    return new EarlyTest(options, this.#test, this.#check.signal);
+  }
+
+  /** Tests the shortcuts that a search had on. */
+  async finish<Last extends ObservedSearch>(
     options: CheckedOptions,
-    search: Search<Last>,
+    last: Last,
+    early: EarlyTest,
   ): Promise<TestedSearch<Last>> {
     const { signal } = this.#check;
-    const early = new EarlyTest(options, this.#test, signal);
-    this.#isSearching = true;
-    const last = await search(early.watch).catch(early.cancel);
     this.#isSearching = false;
     const { loadedInfo: run, found } = last;
     if (run === null) return { searched: last, objection: null };

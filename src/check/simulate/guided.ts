@@ -27,8 +27,7 @@ export function isCut({ failure, stopped }: SearchResult): boolean {
 
 function guidedBy(state: SimulationState, key: GuideKey, known = state.findings.known): SearchChanges {
   return {
-    kind: { name: "guided", ...key, seed: state.seed, known },
-    symmetry: false,
+    task: { name: "guided", ...key, seed: state.seed, known },
     workers: 1,
     statesMax: null,
     // A fair run may make a path longer than a walk.

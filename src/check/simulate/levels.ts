@@ -57,16 +57,16 @@ export async function searchLevels(
   limit: Pick<SampleKind, "widthMax"> = {},
 ): Promise<{ readonly searched: Searched; readonly outcome: Outcome }> {
   const { findings } = state;
-  const kind: SampleKind = { name: "sample", ...key, seed: state.seed, ...limit };
+  const task: SampleKind = { name: "sample", ...key, seed: state.seed, ...limit };
   const onFound = (properties: readonly string[]): void => {
     const failure = findings.firstUnknown(properties);
     if (failure !== undefined) state.noteSuspect({ failure, key, parameters: {} }, "confirming");
   };
-  let searched = await searchWith(state, { kind }, until, { onFound });
+  let searched = await searchWith(state, { task }, until, { onFound });
   const { stopped, unconfirmed } = searched.found;
   // The time ran out between a finding and its trace.
   if (stopped?.by === "seconds" && !stopped.unended && findings.firstUnknown(unconfirmed) !== undefined)
-    searched = await searchWith(state, { kind }, state.confirmUntil, { onFound });
+    searched = await searchWith(state, { task }, state.confirmUntil, { onFound });
   state.noteHolding(searched);
   state.settleSuspect();
   const outcome = record(state, key, searched);

@@ -12,7 +12,7 @@ import { withSelection } from "../options/options.ts";
 import { type DepthKey, keysText } from "../options/repeat-keys.ts";
 import { type Ending, endedBy, type Outcome } from "./ending.ts";
 import { withParameters } from "./findings.ts";
-import { record, searchWith, WHOLE_LEVELS } from "./one-search.ts";
+import { record, searchWith } from "./one-search.ts";
 import { isExhaustive } from "./outcome.ts";
 import type { Neighbour, Searched, SimulationState } from "./state.ts";
 
@@ -85,7 +85,7 @@ export async function searchNeighbours(
 
 /** Runs the search that a key names, and records its findings. */
 export async function searchToDepth(state: SimulationState, key: DepthKey): Promise<Outcome> {
-  const changes = { kind: WHOLE_LEVELS, depthMax: key.depth, statesMax: null };
+  const changes = { depthMax: key.depth, statesMax: null };
   return record(state, key, await searchWith(state, changes, state.secondsMax));
 }
 
@@ -135,7 +135,6 @@ async function searchKeepingFindings(
   const onFound = ([failure]: readonly string[]): void =>
     state.noteSuspect({ failure, key, parameters: {} }, "confirming");
   const changes = {
-    kind: WHOLE_LEVELS,
     memoryBytesMax: MEMORY_SHARE * memoryBytesMax,
     statesMax: Number.isFinite(statesMax) ? Math.ceil(statesMax) : null,
   };
@@ -143,7 +142,7 @@ async function searchKeepingFindings(
   const { stopped, unconfirmed } = searched.found;
   if (unconfirmed === undefined || stopped?.by === "interrupt" || stopped?.unended !== undefined)
     return searched;
-  return searchWith(state, { kind: WHOLE_LEVELS }, state.confirmUntil, { onFound });
+  return searchWith(state, {}, state.confirmUntil, { onFound });
 }
 
 function noteOutcome(neighbour: Neighbour, found: SearchResult): void {

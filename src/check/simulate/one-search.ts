@@ -1,7 +1,7 @@
 /** Runs one search of a simulation, and records its findings. */
 
+import { firstPlan, type Plan } from "../../plan/plan.ts";
 import { changesOf } from "../../report/text/simulation-text.ts";
-import type { LevelsKind } from "../../search/methods/search-kind.ts";
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 import { EXIT_BOUND, type SearchResult } from "../../search/result.ts";
 import { TLA_DECLARATION } from "../../search/spec-calls.ts";
@@ -12,10 +12,8 @@ import { CauseBook } from "./cause-book.ts";
 import { endedBy, type Outcome } from "./ending.ts";
 import type { Searched, SimulationState } from "./state.ts";
 
-/** The counts of such a search do not depend on the timing of its workers. */
-export const WHOLE_LEVELS: LevelsKind = { name: "levels", completesLevels: true };
-
-export type SearchChanges = Pick<SearchOptions, "kind"> & Partial<SearchOptions>;
+/** Without a task, the search expands whole levels, so that its counts do not depend on the timing of its workers. */
+export type SearchChanges = Partial<Omit<SearchOptions, "plan">>;
 
 /** Searches with the user's options and `changes`, at most until the time `until`. */
 export async function searchWith(
@@ -27,6 +25,8 @@ export async function searchWith(
   const { options } = state;
   const search = {
     ...options.search,
+    plan: planOfSearch(options.search.plan, changes),
+    completesLevels: true as const,
     secondsMax: Number.isFinite(until) ? until - state.seconds : null,
     secondsGiven: options.search.secondsMax,
     ...changes,
@@ -36,18 +36,25 @@ export async function searchWith(
       ...progress,
       seconds: state.seconds,
       ...(state.neighbour && { neighbour: changesOf(state.neighbour) }),
-      ...(search.kind.name === "walks" &&
+      ...(search.task?.name === "walk-batch" &&
         state.widest && { walks: state.totals.coverage(state.widest.found) }),
-      ...(search.kind.name === "walks" && state.totals.shrinking && { shrinking: state.totals.shrinking }),
+      ...(search.task?.name === "walk-batch" &&
+        state.totals.shrinking && { shrinking: state.totals.shrinking }),
     });
   const asked: CheckedOptions = state.widest === null ? options : { ...options, hasNeighbours: true };
   const raw = await state.search(asked, { ...state.hooks, onProgress, ...hooks }, search);
-  const isReloading = state.widest !== null && !state.neighbour && search.kind.name !== "guided";
+  const isReloading = state.widest !== null && !state.neighbour && search.task?.name !== "guided";
   const searched = isReloading ? withoutSlowLoad(raw) : raw;
   state.peakBytes = Math.max(state.peakBytes, searched.found.memory.peakBytes);
   state.latest = searched;
   state.findings.causes ??= causeBookFor(options, searched);
   return searched;
+}
+
+function planOfSearch({ asked }: Plan, { task }: SearchChanges): Plan {
+  if (task === undefined) return firstPlan({ ...asked, method: "levels" });
+  // A guide names real states, and not their representatives.
+  return firstPlan({ ...asked, method: "simulation", symmetry: asked.symmetry && task.name !== "guided" });
 }
 
 /** Each search loads the spec again. An earlier load has returned, so a limit that interrupts this one is only a limit. */

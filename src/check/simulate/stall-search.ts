@@ -1,6 +1,6 @@
 /** A stall is no proof. So before one is reported, a short exhaustive search tries to decide its property. */
 import type { Violation } from "../../step/trace.ts";
-import { type SearchChanges, searchWith, WHOLE_LEVELS } from "./one-search.ts";
+import { type SearchChanges, searchWith } from "./one-search.ts";
 import type { SimulationState } from "./state.ts";
 
 const STATES_MAX = 20_000;
@@ -18,7 +18,6 @@ const SECONDS_MAX = 20;
 export async function decideStall(state: SimulationState, stall: Violation): Promise<Violation | null> {
   const { latest, options } = state;
   const changes: SearchChanges = {
-    kind: WHOLE_LEVELS,
     properties: [stall.property],
     deadlock: false,
     keepGoing: false,

@@ -1,6 +1,6 @@
 /** The batches of random walks of a simulation. A batch ends at a limit or, unless it is a continuing batch, at its first failure. */
 import { randomUUID } from "node:crypto";
-import type { WalksKind } from "../../search/methods/search-kind.ts";
+import type { WalkBatchKind } from "../../search/methods/search-kind.ts";
 import { BATCH_STATES_MAX, type WalkBatch, type WalkReport } from "../../walks/batch.ts";
 import type { Dependencies, VariedFailure } from "../../walks/dependencies/dependencies.ts";
 import { mayHaveTurns } from "../../walks/turns/turn-walks.ts";
@@ -141,13 +141,13 @@ export async function explanationOf(
 ): Promise<Dependencies | null> {
   const { latest, findings, ignoreOff } = state;
   const batch = { ...batchOf(state, onlyWalk(0)), explains };
-  const kind: WalksKind = {
-    name: "walks",
+  const task: WalkBatchKind = {
+    name: "walk-batch",
     batch,
     keepsIgnored: findings.keepsIgnored || ignoreOff !== undefined,
   };
   const reports: WalkReport[] = [];
-  await searchWith(state, { kind, workers: 1 }, state.confirmUntil, {
+  await searchWith(state, { task, workers: 1 }, state.confirmUntil, {
     onWalks: (report: WalkReport) => reports.push(report),
   });
   state.latest = latest;
@@ -202,8 +202,8 @@ async function takeContinuingBatch(
   };
   const signal = AbortSignal.any([queue.signal, ...(state.hooks.signal ? [state.hooks.signal] : [])]);
   const batch = { ...batchOf(state, walks), channel: randomUUID() };
-  const kind: WalksKind = { name: "walks", batch, keepsIgnored };
-  const walked = await searchWith(state, { kind }, until, { onWalks, signal }).finally(() => queue.drained());
+  const task: WalkBatchKind = { name: "walk-batch", batch, keepsIgnored };
+  const walked = await searchWith(state, { task }, until, { onWalks, signal }).finally(() => queue.drained());
   return outcomeOfBatch(state, walked, queue.outcome, queue.outcome !== null);
 }
 
@@ -223,8 +223,8 @@ async function walkToFirstFailure(
     if (ends.failing !== null && ends.failing === report.candidate)
       state.noteSuspect(suspectOf(ends.failing, keepsIgnored), "shrinking");
   };
-  const kind: WalksKind = { name: "walks", batch: batchOf(state, walks), keepsIgnored };
-  const walked = await searchWith(state, { kind }, until, { onWalks });
+  const task: WalkBatchKind = { name: "walk-batch", batch: batchOf(state, walks), keepsIgnored };
+  const walked = await searchWith(state, { task }, until, { onWalks });
   const { walk, first, failing } = ends;
   if (walk !== null) state.nextWalk = walk + 1;
   // The walk is taken again, to look for the harm that follows a warning.

@@ -11,26 +11,28 @@ import type { TypeRequest } from "./type-request.ts";
 
 type ReportedRun = Pick<ReportInput, "run" | "report">;
 
-/**
- * Runs the compiler and `search` at the same time, and adds the types to the search's result. The argument of `search`
- * resolves when the compiler has ended and its temporary files are gone; it never rejects.
- */
-export async function searchWithTypes<Run extends ReportedRun>(
-  request: TypeRequest | null,
-  signal: AbortSignal | undefined,
-  search: (compiled: Promise<CheckedTypes | null>) => Promise<Run>,
-): Promise<Run> {
-  if (request === null) return search(Promise.resolve(null));
-  const ending = new AbortController();
-  // Start the compiler first: a process that has reserved memory for a search may be unable to start another.
-  const checking = checkTypes(request, signal ? AbortSignal.any([signal, ending.signal]) : ending.signal);
-  const compiled = checking.catch(() => null);
-  try {
-    const searched = await search(compiled);
-    return withTypes(searched, (await checking).types);
-  } finally {
-    ending.abort();
-    await compiled;
+/** Create this before the search: a process that has reserved memory for a search may be unable to start another. */
+export class RunningTypeCheck {
+  /** Resolves when the compiler has ended and its temporary files are gone. It never rejects. */
+  readonly compiled: Promise<CheckedTypes | null>;
+  readonly #checking: Promise<CheckedTypes> | null;
+  readonly #ending = new AbortController();
+
+  constructor(request: TypeRequest | null, signal: AbortSignal | undefined) {
+    const signals = signal ? [signal, this.#ending.signal] : [this.#ending.signal];
+    this.#checking = request && checkTypes(request, AbortSignal.any(signals));
+    this.compiled = Promise.resolve(this.#checking).catch(() => null);
+  }
+
+  /** Waits for the run and the compiler, and adds the types to the result. Ends the compiler if the run throws. */
+  async addTo<Run extends ReportedRun>(running: Promise<Run>): Promise<Run> {
+    try {
+      const run = await running;
+      return this.#checking === null ? run : withTypes(run, (await this.#checking).types);
+    } finally {
+      this.#ending.abort();
+      await this.compiled;
+    }
   }
 }
 

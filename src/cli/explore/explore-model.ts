@@ -83,7 +83,7 @@ export async function loadLiveModel(
     const search = backgroundSearch(
       session,
       { moduleUrl: loaded.bundle.url, parameters },
-      { ...options.search, ignoreOff: model.ignoreOff },
+      { ...options.search, plan: { ...options.search.plan, ignoreOff: model.ignoreOff } },
     );
     return {
       spec: loaded.spec,

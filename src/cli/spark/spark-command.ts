@@ -6,7 +6,7 @@ import { statOfInput } from "../../check/load/stat.ts";
 import { withNotePolicy } from "../../check/notes/note-policy.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
 import { checkHere } from "../../check/run/in-this-process.ts";
-import { searchWithTypes } from "../../check/types/beside-search.ts";
+import { RunningTypeCheck } from "../../check/types/beside-search.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { rawOptions } from "../../io/raw-options.ts";
@@ -40,9 +40,9 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
       printsText: hasText(json, targets),
     };
     const path = specPath(given.spec!);
-    const finished = await searchWithTypes(typeRequest(path, options), hooks.signal, () =>
-      checkHere(path, options, hooks, sparkSearch(spark, storage, notify)),
-    );
+    const search = sparkSearch(spark, storage, notify);
+    const types = new RunningTypeCheck(typeRequest(path, options), hooks.signal);
+    const finished = await types.addTo(checkHere(path, options, hooks, search));
     return withNotePolicy(continuedOnSpark(finished, given), options.notePolicy);
   });
   return report.exitCode;

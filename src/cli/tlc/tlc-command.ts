@@ -17,8 +17,10 @@ import { attempt } from "../../io/files.ts";
 import { commandFeatures, formatOf } from "../../io/raw-options.ts";
 import { writeReport } from "../../io/report-files.ts";
 import { print } from "../../io/terminal.ts";
+import { firstPlan, type Plan } from "../../plan/plan.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
-import { LEVELS, type SearchKind } from "../../search/methods/search-kind.ts";
+import type { Task } from "../../search/methods/search-kind.ts";
+import type { SearchOptions } from "../../search/options.ts";
 import { NO_MESSAGE_FIELDS } from "../../spec/front-end/guesses.ts";
 import { SEED } from "../../spec/model/front-end.ts";
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
@@ -86,7 +88,7 @@ async function check(
 ): Promise<FinishedRun> {
   const seed = seedOf(run);
   const walks = run.given.has("-simulate") ? walksOf(run, seed ?? randomInt(2 ** 31)) : undefined;
-  const kind = kindOf(run, walks);
+  const task = taskOf(run, walks);
   for (const why of new Set(run.ignored.values()))
     noteIgnored([...run.ignored].flatMap(([flag, its]) => (its === why ? flag : [])).join(", "), why);
   for (const property of unsupportedJavaOptions(process.env))
@@ -107,7 +109,7 @@ async function check(
     given: { ...options.given, seed: walks?.seed ?? seed },
     search: {
       ...options.search,
-      kind,
+      ...(task && withTask(options.search.plan, task)),
       checksAtLimit: false,
       ...(isCheckpointOptional && { checkpoint: { ...options.search.checkpoint!, isOptional: true } }),
     },
@@ -146,11 +148,15 @@ function seedOf({ given }: TlcRun): number | undefined {
   return text === undefined ? undefined : Number(BigInt.asUintN(31, BigInt(text)));
 }
 
-function kindOf(run: TlcRun, walks: Walks | undefined): SearchKind {
+function withTask({ asked }: Plan, task: Task): Pick<SearchOptions, "plan" | "task"> {
+  return { plan: firstPlan({ ...asked, method: task.name === "ordered" ? "ordered" : "simulation" }), task };
+}
+
+function taskOf(run: TlcRun, walks: Walks | undefined): Task | null {
   if (walks !== undefined) return { name: "tlc-walks", walks };
   const { isDepthFirst } = run;
   const dump = dumpOf(run);
-  return dump !== undefined || isDepthFirst ? { name: "ordered", dump, isDepthFirst } : LEVELS;
+  return dump !== undefined || isDepthFirst ? { name: "ordered", dump, isDepthFirst } : null;
 }
 
 function walksOf(run: TlcRun, seed: number): Walks {

@@ -23,7 +23,7 @@ import { displayPath } from "../../check/paths.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import { searchWithTypes } from "../../check/types/beside-search.ts";
+import { RunningTypeCheck } from "../../check/types/beside-search.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { commandFeatures, commandOptions } from "../../io/raw-options.ts";
@@ -94,12 +94,11 @@ async function watchUntilInterrupted(
       if (changed.length > 0) onSave(changed);
     };
     try {
-      const checked = await searchWithTypes(request, interrupted, (compiled) => {
-        void compiled.then((found) => {
-          if (current === run && found?.types.notChecked === null) watchTyped(found.files);
-        });
-        return run.check(path, options, { onProgress, onRead });
+      const types = new RunningTypeCheck(request, interrupted);
+      void types.compiled.then((found) => {
+        if (current === run && found?.types.notChecked === null) watchTyped(found.files);
       });
+      const checked = await types.addTo(run.check(path, options, { onProgress, onRead }));
       if (current === run) await done(withNotePolicy(checked, options.notePolicy));
     } catch (error) {
       if (current === run) await fail(error);

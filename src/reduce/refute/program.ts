@@ -9,7 +9,6 @@ import { CONTROL } from "../../engine/store/memory.ts";
 import { NOTHING_FOUND, type Reason } from "../../plan/objection.ts";
 import { ObjectionError, objectionIn, withSpecError } from "../../plan/objection-error.ts";
 import type { Plan } from "../../plan/plan.ts";
-import { planOf } from "../../search/attempt/options.ts";
 import { type Reporter, WorkerContext, type WorkerSetup } from "../../search/context.ts";
 import { PHASE } from "../../search/phase.ts";
 import type { PropertyResult } from "../../search/result.ts";
@@ -64,7 +63,7 @@ export class RefutingProgram {
 
   constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
     const { options } = setup;
-    this.#plan = planOf(options);
+    this.#plan = options.plan;
     this.#statesLeft = options.statesMax ?? Number.POSITIVE_INFINITY;
     keepMessages(model, false);
     if (model.roundsDefinition === null && !this.#plan.postponed!.objection.hasNoClock)

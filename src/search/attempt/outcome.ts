@@ -1,6 +1,6 @@
 /** How one attempt ends. The main thread imports this file, so it must not load the engine. */
 import type { Objection } from "../../plan/objection.ts";
-import type { SearchFailure, SearchResult } from "../result.ts";
+import type { SearchFailure, Unjudged } from "../result.ts";
 
 /** The error that has ended a worker's search. If `objection` is set, the spec may be fine. */
 export interface Halt extends SearchFailure {
@@ -10,26 +10,32 @@ export interface Halt extends SearchFailure {
 export interface Objected {
   readonly objection: Objection;
   /** The result if no attempt follows. Its failure says why the search has ended. */
-  readonly abandoned: SearchResult;
+  readonly abandoned: Unjudged;
 }
 
-export type SearchOutcome = SearchResult | Objected;
+export type SearchOutcome = Unjudged | Objected;
 
 /** Returns the outcome of a search that has this result, and that `halt` has ended unless it is null. */
-export function outcomeOf(result: SearchResult, halt: Halt | null): SearchOutcome {
+export function outcomeOf(result: Unjudged, halt: Halt | null): SearchOutcome {
   if (halt === null) return result;
   const { objection, ...failure } = halt;
   return objection === undefined ? result : { objection, abandoned: { ...result, failure } };
 }
 
 /** An attempt with an objection counts as failed. */
-export function resultOfAttempt(outcome: SearchOutcome): SearchResult {
+export function resultOfAttempt(outcome: SearchOutcome): Unjudged {
   return "objection" in outcome ? outcome.abandoned : outcome;
 }
 
 export function objectionOfAttempt(outcome: SearchOutcome): Objection | null {
-  if ("objection" in outcome) return outcome.objection;
-  return outcome.failure && objectionOfFailure(outcome.failure, outcome.states.distinct);
+  return "objection" in outcome ? outcome.objection : objectionOfError(outcome);
+}
+
+export function objectionOfError({
+  failure,
+  states,
+}: Pick<Unjudged, "failure" | "states">): Objection | null {
+  return failure && objectionOfFailure(failure, states.distinct);
 }
 
 /** An error is an objection too, because a reduction may have caused it. */

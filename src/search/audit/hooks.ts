@@ -14,7 +14,6 @@ import { auditContext, sortedText } from "../../sanitizer/audit/audited-evaluati
 import { IgnoredAudit } from "../../sanitizer/audit/ignored-audit.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { planOf } from "../attempt/options.ts";
 import { BFS } from "../bfs/control.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import type { SearchOptions } from "../options.ts";
@@ -65,7 +64,7 @@ export class AuditHooks {
       isFull:
         options.audit === "full" ||
         model.picksByOrder ||
-        memoizesCalls(model, splitsOf(planOf(options)) !== undefined),
+        memoizesCalls(model, splitsOf(options.plan) !== undefined),
     });
     const audit = new Audit(auditContext(engine), this.#plan, specErrors);
     this.audit = audit;

@@ -6,7 +6,7 @@ import { BFS } from "../bfs/control.ts";
 import { expectSameAsWhole } from "../bfs/slow-collections.ts";
 import type { WorkerContext, WorkerSetup } from "../context.ts";
 import { finish } from "../finish.ts";
-import { traitsOf } from "../methods/search-kind.ts";
+import { hasTrait } from "../methods/search-kind.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { firstTarget } from "../trace/phases.ts";
 import { AUDIT } from "./control.ts";
@@ -26,7 +26,7 @@ export function auditPhases(context: WorkerContext, { copy = null }: WorkerSetup
 /** Audits the digests of a real library, unless the search has no verdict anyway. */
 function auditDigests(context: WorkerContext): void {
   const { control, engine, options } = context;
-  if (options.audit === false || !traitsOf(options.kind).auditsDigests) return;
+  if (options.audit === false || !hasTrait(options, "audits-digests")) return;
   if (control[CONTROL.stoppedBy] !== STOP.none) return;
   const claim = (count: number): number => {
     control[AUDIT.digestCount] = count;

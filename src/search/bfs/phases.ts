@@ -11,7 +11,8 @@ import { CHECKPOINT } from "../checkpoint/control.ts";
 import type { WorkerContext, WorkerSetup } from "../context.ts";
 import { growingVariables } from "../finish.ts";
 import { checkIfDue, stopExploration } from "../liveness/partial-checks.ts";
-import { sampleOf } from "../methods/search-kind.ts";
+import { hasTrait, sampleOf } from "../methods/search-kind.ts";
+import type { SearchOptions } from "../options.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { insertGrowing, SLOTS_FIRST } from "../table-growth.ts";
 import { BreadthFirst } from "./breadth-first.ts";
@@ -25,7 +26,7 @@ export function bfsPhases(context: WorkerContext, { worker, onSteps, guided = nu
   const breadthFirst = new BreadthFirst(engine, {
     deadlock: options.deadlock,
     worker,
-    sample: sampleOf(options.kind),
+    sample: sampleOf(options),
     guided,
     isFull: () => disk?.states.isFull() ?? false,
     ...(onSteps && { onSteps: () => onSteps(engine.space, engine.parts) }),
@@ -90,9 +91,8 @@ export function start(
 
 export function limitStates({ control, options }: WorkerContext): void {
   // A simulation's search stops only between levels, so that its counts do not depend on the timing of the workers.
-  const { kind, statesMax } = options;
-  const completesLevels = sampleOf(kind) !== null || (kind.name === "levels" && kind.completesLevels);
-  control[BFS.statesMax] = completesLevels ? 0 : Math.min(statesMax ?? 0, 2 ** 31 - 1);
+  const completesLevels = sampleOf(options) !== null || options.completesLevels;
+  control[BFS.statesMax] = completesLevels ? 0 : Math.min(options.statesMax ?? 0, 2 ** 31 - 1);
 }
 
 /** Applies the VIEW, if any, to the level that was just completed. `first` is the id of its first state. */
@@ -177,11 +177,18 @@ export function expandLevel(context: WorkerContext): PhaseId {
   return PHASE.explore;
 }
 
+function maySplit(options: SearchOptions): boolean {
+  const { splits } = options.plan;
+  // A resumed search keeps the split of its checkpoint, even with --no-split.
+  const isAllowed = splits === "when-large" ? options.split !== false : splits !== "never";
+  return isAllowed && hasTrait(options, "splits");
+}
+
 /** Throws a SplitWanted if the states at `depth` show that splitting Sets and Maps would speed up the search. */
 export function endIfSlow(context: WorkerContext, depth: number): void {
   const { splitFrom } = context.options;
-  if (splitFrom === undefined || context.isOnDisk || context.resultData.total(STATS.distinct) > STORED_MAX)
-    return;
+  if (splitFrom === undefined || !maySplit(context.options)) return;
+  if (context.isOnDisk || context.resultData.total(STATS.distinct) > STORED_MAX) return;
   const width = context.engine.memory.levels[2 * depth + 1];
   const states = () => context.statesAt(depth, Number.POSITIVE_INFINITY);
   const statesBefore = () => context.statesAt(Math.max(0, depth - 1), Number.POSITIVE_INFINITY);
@@ -203,7 +210,7 @@ function reportGrowth(context: WorkerContext, depth: number): void {
 export function mustEndLevels({ engine, control, options, resultData }: WorkerContext): boolean {
   const { levels } = engine.memory;
   const next = control[CONTROL.levelCount] - 1;
-  const widthMax = options.kind.name === "sample" ? options.kind.widthMax : undefined;
+  const widthMax = options.task?.name === "sample" ? options.task.widthMax : undefined;
   if (levels[2 * next + 1] === 0) return true;
   if (engine.findings.violations().length > 0 && !options.keepGoing) return true;
   if (options.statesMax !== null && resultData.total(STATS.distinct) >= options.statesMax)

@@ -40,8 +40,20 @@ export interface StoredFile {
   readonly crc32: number;
 }
 
+/** The fields of a manifest that come from the plan; see stored-plan.ts. */
+export interface PlanMarks {
+  /** Set if splitting variables has failed, so that a resumed search must not try again. */
+  readonly staysWhole?: true;
+  /** Set if the spec is not symmetric, so that the states are stored without symmetry reduction. */
+  readonly symmetryOff?: Remark;
+  /** Why the search takes all steps in spite of `--skip-idle`. */
+  readonly idleOff?: string;
+  /** The limit on states that the plan has set. */
+  readonly statesMax?: number;
+}
+
 /** The content of `checkpoint.json`. Older formats are converted to it. */
-export interface Manifest {
+export interface Manifest extends PlanMarks {
   readonly format: number;
   readonly diskFormat: number;
   /** See src/formats.ts. */
@@ -56,12 +68,6 @@ export interface Manifest {
   readonly seconds: number;
   /** See SearchHooks.aboutCheckpoint. */
   readonly about: unknown;
-  /** Set if splitting variables has failed, so that a resumed search must not try again. */
-  readonly staysWhole?: true;
-  /** Set if the spec is not symmetric, so that the states are stored without symmetry reduction. */
-  readonly symmetryOff?: Remark;
-  /** Why the search takes all steps in spite of `--skip-idle`. */
-  readonly idleOff?: string;
   /** Null in format 1, which cannot be resumed. */
   readonly search: StoredSearch | null;
 }

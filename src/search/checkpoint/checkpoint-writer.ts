@@ -1,4 +1,5 @@
 /** Writes the checkpoints of one search, one at a time, from the main thread while the workers continue. */
+
 import { randomUUID } from "node:crypto";
 import { type FileHandle, open, readdir, rm, rmdir } from "node:fs/promises";
 import { endianness } from "node:os";
@@ -7,10 +8,12 @@ import { crc32 } from "node:zlib";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
 import { Savepoint } from "../../engine/store/savepoint.ts";
 import { ENGINE, FORMATS } from "../../formats.ts";
+import type { Plan } from "../../plan/plan.ts";
 import { type DirectoryWatch, directoryWatch } from "../disk/directory-watch.ts";
 import { numberInName, StateFiles } from "../disk/state-files.ts";
 import { replaceFile } from "../system/files.ts";
 import { type CheckpointSchema, storedSearch, storedWords } from "./checkpoint.ts";
+import type { PlanMarks } from "./checkpoint-file.ts";
 import {
   isOurs,
   MANIFEST,
@@ -21,6 +24,7 @@ import {
 } from "./checkpoint-file.ts";
 import { CHECKPOINT } from "./control.ts";
 import type { CheckpointOptions } from "./options.ts";
+import { marksOf } from "./stored-plan.ts";
 
 /** How long the writer waits for a new in-memory savepoint. After that, it writes the existing savepoint. */
 const MEETING_MS = 5000;
@@ -63,7 +67,7 @@ export interface WriterHooks {
 export class CheckpointWriter {
   readonly #directory: string;
   readonly #everyMs: number;
-  readonly #marks: Pick<CheckpointOptions, "staysWhole" | "symmetryOff" | "idleOff">;
+  readonly #marks: PlanMarks;
   readonly #hooks: WriterHooks;
   #memory: SharedMemory | null = null;
   #savepoint: Savepoint | null = null;
@@ -85,16 +89,9 @@ export class CheckpointWriter {
   /** The state files that are already synced to disk, by name. They no longer change. */
   readonly #synced = new Map<string, StoredFile>();
 
-  constructor(
-    { directory, everySeconds, staysWhole, symmetryOff, idleOff }: CheckpointOptions,
-    hooks: WriterHooks,
-  ) {
+  constructor({ directory, everySeconds }: CheckpointOptions, plan: Plan, hooks: WriterHooks) {
     this.#directory = directory;
-    this.#marks = {
-      ...(staysWhole && { staysWhole }),
-      ...(symmetryOff && { symmetryOff }),
-      ...(idleOff && { idleOff }),
-    };
+    this.#marks = marksOf(plan);
     // Keep the state files of an existing checkpoint until a new one is written, even if the search restarts.
     const before = readManifest(directory)?.stateFiles ?? [];
     this.#named = new Set(before.map(({ name }) => numberInName(name)!));

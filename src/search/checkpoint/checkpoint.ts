@@ -216,7 +216,10 @@ export class CheckpointError extends Error {
 const RESUMABLE: readonly string[] = ["states", "seconds", "memory", "interrupt", "capacity", "disk"];
 
 /** Returns whether resuming a search with this result could find more. `keepGoing`: see SearchOptions. */
-export function isResumable({ failure, stopped, verdict }: SearchResult, keepGoing: boolean): boolean {
+export function isResumable(
+  { failure, stopped, violations }: Omit<SearchResult, "verdict">,
+  keepGoing: boolean,
+): boolean {
   if (failure !== null) return failure.kind === "system" || failure.kind === "internal";
-  return (verdict === "stopped" || keepGoing) && stopped !== null && RESUMABLE.includes(stopped.by);
+  return (violations.length === 0 || keepGoing) && stopped !== null && RESUMABLE.includes(stopped.by);
 }

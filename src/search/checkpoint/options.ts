@@ -1,6 +1,3 @@
-/** The settings of a search that writes checkpoints. */
-import type { Remark } from "../../spec/model/front-end.ts";
-
 export interface CheckpointOptions {
   readonly directory: string;
   /** The minimum time between two checkpoints. */
@@ -8,12 +5,6 @@ export interface CheckpointOptions {
   readonly resume: boolean;
   /** State files up to this number (default 0) belong to an older search. They stay until a new checkpoint exists. */
   readonly filesBefore?: number;
-  /** Set if splitting variables has failed. Checkpoints record it, so that a resumed search does not try again. */
-  readonly staysWhole?: true;
-  /** Why SYMMETRY is not applied. The checkpoints record it. */
-  readonly symmetryOff?: Remark;
-  /** Why idle steps are not skipped. The checkpoints record it. */
-  readonly idleOff?: string;
   /** Set if the user has not asked for checkpoints. The search then runs even if it cannot write them. */
   readonly isOptional?: true;
   /** Whether states that do not fit in memory go to the directory. */

@@ -55,12 +55,13 @@ export class FormulaSearch {
   }
 
   /** Returns how many states of the first levels are to be checked before the last level is expanded; 0 for none. */
-  statesDueEarly({ keepGoing, kind }: SearchOptions): number {
+  statesDueEarly(options: SearchOptions): number {
+    const { keepGoing } = options;
     const { memory, findings } = this.#engine;
     const { control, levels } = memory;
     const depth = control[CONTROL.levelCount] - 1;
     if (!this.isNeeded || levels[2 * depth + 1] === 0) return 0;
-    if (sampleOf(kind) !== null || (!keepGoing && findings.violations().length > 0)) return 0;
+    if (sampleOf(options) !== null || (!keepGoing && findings.violations().length > 0)) return 0;
     return depth === this.#depthMax || (!keepGoing && hasQuadrupled(memory, EARLY_FROM))
       ? this.#statesMax
       : 0;

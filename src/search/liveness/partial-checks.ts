@@ -9,11 +9,13 @@
  * Counts of states decide what a check covers, so the result is the same on every machine, unless a limit on time or
  * memory applies. Such a limit ends a check after a grace period; see watch.ts.
  */
+
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { endExploration } from "../audit/phases.ts";
 import { BFS } from "../bfs/control.ts";
 import type { WorkerContext } from "../context.ts";
+import { kindOf } from "../methods/search-kind.ts";
 import type { PhaseId } from "../phase.ts";
 import { LIVENESS } from "./control.ts";
 
@@ -88,7 +90,7 @@ function beginCheck({ control, temporal }: WorkerContext, levelCount: number): P
 function isWorthChecking(context: WorkerContext, limit: number): boolean {
   const { temporal, options, engine } = context;
   if (!temporal.isNeeded || !LIMITS.has(limit) || options.checksAtLimit === false) return false;
-  if (options.kind.name !== "levels" || hasErrors(context)) return false;
+  if (kindOf(options).name !== "levels" || hasErrors(context)) return false;
   // The lasso of a decided property needs the data of the check that decided it.
   if (engine.checks.all.some((check) => engine.findings.decisionOf(check) !== null)) return false;
   return options.keepGoing || engine.findings.violations().length === 0;

@@ -9,6 +9,7 @@ import { Stepper } from "../../step/stepper.ts";
 import type { Violation } from "../../step/trace.ts";
 import { BFS } from "../bfs/control.ts";
 import { hasQuadrupled, rangeOf, takeRange } from "../bfs/levels.ts";
+import { kindOf } from "../methods/search-kind.ts";
 import type { SearchOptions } from "../options.ts";
 import { PHASE, type PhaseId } from "../phase.ts";
 import { TRACE } from "../trace/control.ts";
@@ -66,9 +67,10 @@ export class TemporalSearch {
   }
 
   /** Returns how many states of the first levels are to be checked before the last level is expanded; 0 for none. */
-  statesDueEarly({ keepGoing, kind, expectedFailure }: SearchOptions): number {
+  statesDueEarly(options: SearchOptions): number {
+    const { keepGoing, expectedFailure } = options;
     const { memory, findings } = this.#engine;
-    if (!this.isNeeded || kind.name !== "levels" || !hasQuadrupled(memory, EARLY_FROM)) return 0;
+    if (!this.isNeeded || kindOf(options).name !== "levels" || !hasQuadrupled(memory, EARLY_FROM)) return 0;
     // With --continue, the search would go on whatever the check finds.
     if (keepGoing || findings.violations().length > 0) return 0;
     const isExpected = ({ check }: TemporalProperty): boolean =>

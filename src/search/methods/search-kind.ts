@@ -1,28 +1,21 @@
 /**
- * The kinds of search, as plain data that can cross threads. To add a kind, add a member to SearchKind. The compiler then
- * demands its row in TRAITS, and a case in every switch over the kinds.
+ * The kind of a search says which program its workers run. It follows from the plan's method. A method that consists of
+ * several programs also needs a task, which names one of them and has its input.
  */
+import type { Method, Plan } from "../../plan/plan.ts";
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
 
-export type SearchKind =
-  | LevelsKind
-  | ReducedKind
-  | SampleKind
-  | GuidedKind
-  | WalksKind
-  | OrderedKind
-  | TlcWalksKind;
+export type Task = SampleKind | GuidedKind | WalkBatchKind | OrderedKind | TlcWalksKind;
 
-/** The exhaustive breadth-first search. A TLA+ spec that depends on TLC's order gets the ordered search instead. */
-export interface LevelsKind {
-  readonly name: "levels";
-  /** Set if the limit on states applies only between levels. */
-  readonly completesLevels?: true;
-}
+export type SearchKind = Task | KindWithoutInput;
 
-/** The exhaustive search of `--reduce`, which stores sets of states (reduce/). It has one worker. */
-export interface ReducedKind {
-  readonly name: "reduced";
+interface KindWithoutInput {
+  /**
+   * "levels": the exhaustive breadth-first search. A TLA+ spec that depends on TLC's order gets the ordered search instead.
+   * "reduced": the exhaustive search of sets of states (reduce/program.ts).
+   * "refuting": the search for a violation before a refusal of any number of rounds (reduce/refute).
+   */
+  readonly name: "levels" | "reduced" | "refuting";
 }
 
 /** A breadth-first search that expands about `width` states of each level, chosen by a hash of their content and `seed`. */
@@ -52,8 +45,8 @@ export interface GuidedKind {
 }
 
 /** One batch of the random walks of `--simulate`. The workers store no states, and report to `SearchHooks.onWalks`. */
-export interface WalksKind {
-  readonly name: "walks";
+export interface WalkBatchKind {
+  readonly name: "walk-batch";
   /** A WalkBatch (walks/batch.ts). The search only passes it to the walks. */
   readonly batch: object;
   /** Whether written `m.ignore` tests are off. Learned tests are always off. */
@@ -74,32 +67,67 @@ export interface TlcWalksKind {
   readonly walks: Walks;
 }
 
-export const LEVELS: LevelsKind = { name: "levels" };
-
-/** The ways in which the shared parts of a search depend on its kind. */
-export interface Traits {
-  /** Whether Sets and Maps may be split. A simulation chooses by hashes of values, which a split would change. */
-  readonly maySplit: boolean;
-  /** Whether the first worker loads a second copy of the spec, for the cross-check. */
-  readonly loadsCopy: boolean;
-  /** Whether the VIEW of a TLA+ spec applies. It could drop a state of a guide. */
-  readonly appliesView: boolean;
-  /** Whether the digests of a real library are audited. */
-  readonly auditsDigests: boolean;
+interface MethodRow {
+  /** The kind of a search without a task; absent if the method needs a task. */
+  readonly kind?: KindWithoutInput;
+  readonly tasks?: readonly Task["name"][];
 }
 
-const TRAITS: Readonly<Record<SearchKind["name"], Traits>> = {
-  levels: { maySplit: true, loadsCopy: true, appliesView: true, auditsDigests: true },
-  reduced: { maySplit: false, loadsCopy: false, appliesView: false, auditsDigests: false },
-  sample: { maySplit: false, loadsCopy: true, appliesView: true, auditsDigests: true },
-  guided: { maySplit: false, loadsCopy: false, appliesView: false, auditsDigests: false },
-  walks: { maySplit: false, loadsCopy: false, appliesView: false, auditsDigests: false },
-  ordered: { maySplit: false, loadsCopy: true, appliesView: true, auditsDigests: false },
-  "tlc-walks": { maySplit: false, loadsCopy: false, appliesView: true, auditsDigests: false },
+const REDUCED: MethodRow = { kind: { name: "reduced" } };
+const REFUTING: MethodRow = { kind: { name: "refuting" } };
+
+const KINDS: Readonly<Record<Method, MethodRow>> = {
+  levels: { kind: { name: "levels" } },
+  ordered: { kind: { name: "levels" }, tasks: ["ordered"] },
+  simulation: { tasks: ["sample", "guided", "walk-batch", "tlc-walks"] },
+  reduce: REDUCED,
+  sets: REDUCED,
+  rounds: REDUCED,
+  compact: REDUCED,
+  basic: REDUCED,
+  relaxed: REDUCED,
+  "few-rounds": REFUTING,
+  walks: REFUTING,
 };
 
-export function traitsOf({ name }: SearchKind): Traits {
-  return TRAITS[name];
+interface Planned {
+  readonly plan: Plan;
+  readonly task?: Task;
+}
+
+export function kindOf({ plan: { method }, task }: Planned): SearchKind {
+  const { kind, tasks } = KINDS[method];
+  if (task === undefined && kind !== undefined) return kind;
+  if (task !== undefined && tasks?.includes(task.name)) return task;
+  throw new Error(`bug in dscheck: the method ${method} has the task ${task?.name}`);
+}
+
+/** The ways in which the shared parts of a search depend on its kind. */
+type Trait =
+  /** Sets and Maps may be split. A simulation chooses by hashes of values, which a split would change. */
+  | "splits"
+  /** The first worker loads a second copy of the spec, for the cross-check. */
+  | "loads-copy"
+  /** The VIEW of a TLA+ spec applies. It could drop a state of a guide. */
+  | "applies-view"
+  /** The digests of a real library are audited. */
+  | "audits-digests"
+  /** The search has one worker, whose counters of states count sets of states. */
+  | "counts-sets";
+
+const TRAITS: Readonly<Record<SearchKind["name"], readonly Trait[]>> = {
+  levels: ["splits", "loads-copy", "applies-view", "audits-digests"],
+  reduced: ["counts-sets"],
+  refuting: ["counts-sets"],
+  sample: ["loads-copy", "applies-view", "audits-digests"],
+  guided: [],
+  "walk-batch": [],
+  ordered: ["loads-copy", "applies-view"],
+  "tlc-walks": ["applies-view"],
+};
+
+export function hasTrait(search: Planned, trait: Trait): boolean {
+  return TRAITS[kindOf(search).name].includes(trait);
 }
 
 /** The search expands about `width` states of each level, chosen by a hash of their content and `seed`. */
@@ -111,22 +139,12 @@ export interface Sample {
 }
 
 /** Returns the sample of each level that a search expands; null if it expands whole levels, or has no levels. */
-export function sampleOf(kind: SearchKind): Sample | null {
-  switch (kind.name) {
-    case "sample":
-      return { width: kind.width, seed: kind.seed };
-    case "guided":
-      // A path has one state at each depth.
-      return { width: 1, seed: kind.seed };
-    case "levels":
-    case "reduced":
-    case "walks":
-    case "ordered":
-    case "tlc-walks":
-      return null;
-  }
+export function sampleOf({ task }: Planned): Sample | null {
+  if (task?.name === "sample") return { width: task.width, seed: task.seed };
+  // A path has one state at each depth.
+  return task?.name === "guided" ? { width: 1, seed: task.seed } : null;
 }
 
-export function isDepthFirst(kind: SearchKind): boolean {
-  return kind.name === "ordered" && kind.isDepthFirst;
+export function isDepthFirst({ task }: Planned): boolean {
+  return task?.name === "ordered" && task.isDepthFirst;
 }

@@ -18,7 +18,7 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
   const counts = { generated, distinct, queue: queued, initial: generated - steps, diameter: depth + 1 };
   if (outcomes.walkCount) Object.assign(counts, { traces: outcomes.walkCount });
   const isViolated = outcomes.hasFindings;
-  const normalStop = options.kind.name === "tlc-walks" ? STOP.sample : STOP.none;
+  const normalStop = options.task?.name === "tlc-walks" ? STOP.sample : STOP.none;
   for (const property of model.checkedProperties(options.properties)) {
     const { name, role, location } = property;
     if (role === undefined) continue;

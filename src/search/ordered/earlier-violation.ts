@@ -1,7 +1,9 @@
 /** Reports a violation of a TLA+ spec in place of an error that follows it. src/tla/run/before-error.ts has the rule. */
+
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { TraceStep } from "../../step/trace.ts";
+import { kindOf } from "../methods/search-kind.ts";
 import type { SearchOptions } from "../options.ts";
 import type { Explained } from "../trace/counterexample.ts";
 import { plainViolationOf, withReplay } from "./ordered-trace.ts";
@@ -13,7 +15,7 @@ import { plainViolationOf, withReplay } from "./ordered-trace.ts";
 export function orEarlierViolation(found: Explained, model: Model, options: SearchOptions): Explained {
   const { violation: error, path } = found;
   const { frontEnd } = model;
-  if (frontEnd === null || options.keepGoing || options.kind.name !== "levels") return found;
+  if (frontEnd === null || options.keepGoing || kindOf(options).name !== "levels") return found;
   if (path === null || (error.kind !== "action-error" && error.kind !== "assertion")) return found;
   const properties = model.checkedProperties(options.properties);
   const finding = supposing(() => frontEnd.run.violationBeforeError(path.states, properties));

@@ -9,7 +9,8 @@ import { appliedView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Counts, OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
 import { isOfProperty, type Violation } from "../../step/trace.ts";
-import { isDepthFirst, type SearchKind, sampleOf } from "../methods/search-kind.ts";
+import type { Task } from "../methods/search-kind.ts";
+import { isDepthFirst, sampleOf } from "../methods/search-kind.ts";
 import type { SearchOptions } from "../options.ts";
 import { EXIT_BOUND, type PropertyResult } from "../result.ts";
 import { constraintBound, type Outcomes, ResultData } from "../result-data.ts";
@@ -28,35 +29,25 @@ interface Order {
 }
 
 /** Returns the option or construct that requires the ordered search, or null. */
-export function orderOf({ frontEnd }: Model, kind: SearchKind): Order | null {
+export function orderOf({ frontEnd }: Model, task: Task | undefined): Order | null {
   const ofSpec = frontEnd?.run.order ?? null;
-  switch (kind.name) {
-    case "ordered":
-      if (kind.isDepthFirst && frontEnd?.hasBehaviour) return { name: "StateDeque", location: null };
-      return kind.dump === undefined ? ofSpec : { name: "-dump", location: null };
-    case "tlc-walks":
-      return { name: "-simulate", location: null };
-    case "levels":
-    case "reduced":
-    case "sample":
-    case "guided":
-    case "walks":
-      return ofSpec;
-  }
+  if (task?.name === "tlc-walks") return { name: "-simulate", location: null };
+  if (task?.name !== "ordered") return ofSpec;
+  if (task.isDepthFirst && frontEnd?.hasBehaviour) return { name: "StateDeque", location: null };
+  return task.dump === undefined ? ofSpec : { name: "-dump", location: null };
 }
 
 export function orderedOptions(model: Model, options: SearchOptions): Omit<OrderedOptions, "mustStop"> {
-  const { kind } = options;
-  const dump = kind.name === "ordered" ? kind.dump : undefined;
+  const dump = options.task?.name === "ordered" ? options.task.dump : undefined;
   return {
     properties: model.checkedProperties(options.properties),
     dump: dump && { ...dump, open: dumpFile },
     deadlock: options.deadlock && model.frontEnd!.checksDeadlock,
-    isDepthFirst: isDepthFirst(kind),
+    isDepthFirst: isDepthFirst(options),
     keepGoing: options.keepGoing,
     usesView: appliedView(model.frontEnd, options.trustsView) !== null,
-    symmetry: options.trustsSymmetry ? "trusted" : options.symmetry,
-    sample: sampleOf(kind),
+    symmetry: options.trustsSymmetry ? "trusted" : options.plan.symmetry,
+    sample: sampleOf(options),
   };
 }
 
@@ -74,7 +65,7 @@ export function searchInOrder(engine: Engine, options: SearchOptions): OrderedRe
     stats[STATS.distinct] = distinct;
     stats[STATS.expanded] = distinct - queue;
     if (depth !== null) {
-      control[CONTROL.depth] = isDepthFirst(options.kind) ? diameter - 1 : depth;
+      control[CONTROL.depth] = isDepthFirst(options) ? diameter - 1 : depth;
       if (depth === options.depthMax) control[CONTROL.interrupt] ||= STOP.depth;
       if (distinct >= (options.statesMax ?? Number.POSITIVE_INFINITY))
         control[CONTROL.interrupt] ||= STOP.states;
@@ -88,15 +79,15 @@ export function searchInOrder(engine: Engine, options: SearchOptions): OrderedRe
 export function reportOf(engine: Engine, options: SearchOptions, found: OrderedResult): OrderedReport {
   const { model } = engine;
   const { control } = engine.memory;
-  const isWalks = options.kind.name === "tlc-walks";
+  const isWalks = options.task?.name === "tlc-walks";
   const wasDepthFirst = found.isDepthFirst === true;
   const searched =
-    options.kind.name === "ordered" ? { ...options.kind, isDepthFirst: wasDepthFirst } : options.kind;
+    options.task?.name === "ordered" ? { ...options.task, isDepthFirst: wasDepthFirst } : options.task;
   const order = orderOf(model, searched) ?? REPEATED;
   const { counts, levels, end } = found;
   if ((counts.traces ?? counts.distinct) === 0 && found.findings.length === 0)
     throw new SpecError("no state is explored: no state satisfies the initial predicate and the constraints");
-  const isSampled = levels.some((width) => width > (sampleOf(options.kind)?.width ?? width));
+  const isSampled = levels.some((width) => width > (sampleOf(options)?.width ?? width));
   const isOpen = options.keepGoing || found.findings.every(({ kind }) => kind === "temporal");
   const asked = end === "stopped" ? control[CONTROL.interrupt] : STOP.none;
   // Random walks normally run until the time limit, so that limit does not count as an early stop.

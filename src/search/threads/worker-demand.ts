@@ -36,7 +36,7 @@ export interface SearchSoFar {
   readonly workers: number;
 }
 
-type Limits = Pick<SearchOptions, "kind" | "workers" | "others" | "depthMax" | "statesMax">;
+type Limits = Pick<SearchOptions, "task" | "workers" | "others" | "depthMax" | "statesMax">;
 
 /** Returns the number of workers that the search should have now. Workers never leave, so a lower number has no effect. */
 export function workersWanted(search: SearchSoFar, limits: Limits): number {
@@ -48,10 +48,10 @@ export function workersWanted(search: SearchSoFar, limits: Limits): number {
 
 /** Forecasts the states that are still to expand. The growth rate of the levels is expected to fall evenly. */
 function statesLeft({ depth, widthAt, expanded, queued }: SearchSoFar, limits: Limits): number {
-  const { kind, depthMax, statesMax } = limits;
+  const { task, depthMax, statesMax } = limits;
   const toPeak = depth < 2 ? 0 : Math.min(depth, LEVELS_TO_PEAK_MAX);
   const levelCount = Math.min(2 * toPeak, (depthMax ?? Number.POSITIVE_INFINITY) - depth - 1);
-  const widthMax = kind.name === "sample" ? kind.width : Number.POSITIVE_INFINITY;
+  const widthMax = task?.name === "sample" ? task.width : Number.POSITIVE_INFINITY;
   let width = widthAt(depth);
   let later = 0;
   for (let level = 1; level <= levelCount; level++) {

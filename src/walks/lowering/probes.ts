@@ -3,7 +3,9 @@
  * path, or by new walks. All run in the calling thread, without an audit, because they only choose the bounds of a printed command. Their limits count states
  * and steps, so every run gives the same result.
  */
+
 import { CapacityError } from "../../engine/parts/capacity-error.ts";
+import { planFor } from "../../plan/plan.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import { type AttemptSetup, searchHere } from "../../search/search-here.ts";
 import type { Spec } from "../../spec/define-spec.ts";
@@ -64,10 +66,9 @@ export class Probes {
     this.#known = { variant: variants.given, violation };
     this.#random = new Random(seed, 0);
     this.#options = {
-      kind: { name: "levels" },
+      plan: planFor("levels", { symmetry: options.plan.symmetry }),
       workers: 1,
       others: "together",
-      symmetry: options.symmetry,
       deadlock: violation.kind === "deadlock",
       properties: isDeclared ? [violation.property] : [],
       statesMax: STATES_MAX,

@@ -1,14 +1,15 @@
 /** Compares a search that skips idle steps with one that takes them all. */
+
 import { expect } from "vitest";
 import { objectionIn } from "../../../src/plan/objection-error.ts";
-import type { SearchOptions } from "../../../src/search/options.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
+import type { TestOptions } from "../../support/engine.ts";
 import { type Explored, explore } from "../../support/engine.ts";
 
 export const ALL_STEPS = { deadlock: false, keepGoing: true } as const;
 
 /** Returns the search, or the reason for which it asked to restart with all steps. */
-export function skipping(model: Model, options: Partial<SearchOptions> = {}): Explored | string {
+export function skipping(model: Model, options: TestOptions = {}): Explored | string {
   try {
     return explore(model, { ...ALL_STEPS, ...options, skipsIdle: true });
   } catch (error) {

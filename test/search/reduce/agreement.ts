@@ -1,7 +1,8 @@
 /** Runs both searches on a tiny spec, in this thread. */
+
 import { expect } from "vitest";
-import type { SearchOptions } from "../../../src/search/options.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
+import type { TestOptions } from "../../support/engine.ts";
 import { type Explored, explore } from "../../support/engine.ts";
 import { findingsOf } from "./findings.ts";
 import { type Reduced, searched, stateCountOf } from "./reduced.ts";
@@ -9,12 +10,12 @@ import { withAllAmounts } from "./subsumed.ts";
 
 const OPTIONS = { keepGoing: true, deadlock: false, crossCheck: false, audit: false };
 
-export function ordinary(model: Model, options: Partial<SearchOptions> = {}): Explored {
+export function ordinary(model: Model, options: TestOptions = {}): Explored {
   return explore(model, { ...OPTIONS, ...options });
 }
 
 /** Expects the verdicts, coverage and bounds of the ordinary search. Without rounds, also expects as many states. */
-export function agreed(model: Model, options: Partial<SearchOptions> = {}): Reduced {
+export function agreed(model: Model, options: TestOptions = {}): Reduced {
   const expected = ordinary(model, options);
   const search = (): Reduced => searched(model, { ...OPTIONS, ...options });
   const found = withAllAmounts(search(), search, expected);

@@ -1,11 +1,12 @@
 /** Compares a reduced search with the ordinary search and with the reference search. */
+
 import { expect } from "vitest";
 import { EMPTY_LINK } from "../../../src/engine/parts/part-values.ts";
 import { STOP } from "../../../src/engine/stop.ts";
-import type { SearchOptions } from "../../../src/search/options.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import { Stepper } from "../../../src/step/stepper.ts";
+import type { TestOptions } from "../../support/engine.ts";
 import { explore } from "../../support/engine.ts";
 import { Reference } from "../../support/reference.ts";
 import { findingsOf } from "./findings.ts";
@@ -19,7 +20,7 @@ const REFERENCE_STATES_MAX = 400;
 export function compare(declare: () => Model, seed: number): number | null {
   const model = declare();
   const properties = model.properties.filter(({ kind }) => !isTemporal(kind)).map(({ name }) => name);
-  const options: Partial<SearchOptions> = {
+  const options: TestOptions = {
     properties,
     statesMax: STATES_MAX,
     keepGoing: true,

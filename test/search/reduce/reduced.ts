@@ -1,4 +1,5 @@
 /** The reduced search in this thread, and the states that its sets contain. */
+
 import type { SharedMemory } from "../../../src/engine/store/memory.ts";
 import { NOTHING_FOUND, type Reason } from "../../../src/plan/objection.ts";
 import { ObjectionError, objectionIn } from "../../../src/plan/objection-error.ts";
@@ -9,14 +10,15 @@ import { ReducedProgram } from "../../../src/reduce/program.ts";
 import { OF_ROUNDS } from "../../../src/reduce/reduce-off.ts";
 import { RefutingProgram } from "../../../src/reduce/refute/program.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../../src/search/attempt/in-thread.ts";
-import { methodOn } from "../../../src/search/attempt/method.ts";
-import { planOf, withPlan } from "../../../src/search/attempt/options.ts";
+import { methodOn } from "../../../src/search/methods/method-on-model.ts";
 import type { SearchOptions } from "../../../src/search/options.ts";
+import { withPlan } from "../../../src/search/options.ts";
 import { type Outcomes, wipeMemory } from "../../../src/search/worker.ts";
 import { takeSpecError } from "../../../src/spec/errors.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { Violation } from "../../../src/step/trace.ts";
-import { DEFAULTS, type Explored, reusedMemory } from "../../support/engine.ts";
+import type { TestOptions } from "../../support/engine.ts";
+import { type Explored, reusedMemory, searchOptions } from "../../support/engine.ts";
 
 /** `distinct` counts sets of states. */
 export interface Reduced extends Explored {
@@ -26,7 +28,7 @@ export interface Reduced extends Explored {
   readonly roundsOff?: string | undefined;
 }
 
-export interface ReducedOptions extends Partial<SearchOptions> {
+export interface ReducedOptions extends TestOptions {
   /** Changes the first plan, which infers no rounds of a bounded model. */
   readonly first?: Partial<Plan>;
   /** Whether a relaxed search may follow an exact one. */
@@ -54,8 +56,8 @@ export function reduced(
   { first, mayRelax, mayRefute, onPlan, ...options }: ReducedOptions = {},
   memory = reusedMemory(model, 1),
 ): Reduced | string {
-  const given: SearchOptions = { ...DEFAULTS, kind: { name: "reduced" }, deadlock: false, ...options };
-  const asked: Plan = { ...planOf(given), infersRounds: "never", ...first };
+  const given: SearchOptions = searchOptions({ method: "reduce", deadlock: false, ...options });
+  const asked: Plan = { ...given.plan, infersRounds: "never", ...first };
   const method = methodOn(model, withPlan(given, asked));
   let last = asked;
   try {
@@ -99,7 +101,7 @@ function reducedOnce(model: Model, options: SearchOptions, memory: SharedMemory)
   const violations: Violation[] = [];
   const explanations: string[] = [];
   takeSpecError();
-  const Program = isRefuting(planOf(options).method) ? RefutingProgram : ReducedProgram;
+  const Program = isRefuting(options.plan.method) ? RefutingProgram : ReducedProgram;
   const program = new Program(
     model,
     { memory, worker: 0, options },

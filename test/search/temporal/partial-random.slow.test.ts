@@ -1,7 +1,8 @@
 /** A search that stops at a limit reports exactly the violations that lie within its expanded levels. */
+
 import { expect, test } from "vitest";
-import type { SearchOptions } from "../../../src/search/options.ts";
 import randomFair from "../../fixtures/random-fair.ts";
+import type { TestOptions } from "../../support/engine.ts";
 import { explore } from "../../support/engine.ts";
 import { FairOracle } from "../../support/fair-oracle.ts";
 
@@ -18,7 +19,7 @@ test(`${COUNT} random systems, stopped at every depth and within a level`, {
     const oracle = new FairOracle(model, 5000);
     const isViolated = model.properties.map((one) => oracle.verdictOf(one) === "violated");
     const depths = Array.from({ length: oracle.nodes.at(-1)!.depth + 1 }, (_, depthMax) => ({ depthMax }));
-    const limits: Partial<SearchOptions>[] = [...depths, { statesMax: Math.ceil(oracle.nodes.length / 8) }];
+    const limits: TestOptions[] = [...depths, { statesMax: Math.ceil(oracle.nodes.length / 8) }];
     for (const limit of limits) {
       const [reduced, full] = [true, false].map((symmetry) => {
         const found = explore(model, { ...limit, symmetry, deadlock: false, keepGoing: true, audit: false });

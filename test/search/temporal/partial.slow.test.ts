@@ -1,8 +1,9 @@
 /** Temporal properties in a search that is not complete: at each limit, and while the search grows. */
+
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { originOf } from "../../../src/report/text/trace-text.ts";
-import type { SearchOptions } from "../../../src/search/options.ts";
 import waitingClient from "../../fixtures/waiting-client.ts";
+import type { TestOptions } from "../../support/engine.ts";
 import { type BundledSpec, bundled, explore } from "../../support/engine.ts";
 import { resumed } from "../../support/resumption.ts";
 
@@ -16,7 +17,7 @@ const OPTIONS = { deadlock: false, audit: false } as const;
 const ENDLESS = { most: 1_000_000, blinks: true, isFair: false };
 const LASSO = [{ kind: "temporal", property: "Served", ending: { loopTo: 2 } }];
 
-test.each<[string, Partial<SearchOptions>]>([
+test.each<[string, TestOptions]>([
   ["depth", { depthMax: 4 }],
   ["states", { statesMax: 5000 }],
   ["states", { statesMax: 5000, workers: 3 }],

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import type { SearchOptions } from "../../../src/search/options.ts";
 import { workersWanted } from "../../../src/search/threads/worker-demand.ts";
+import type { TestOptions } from "../../support/engine.ts";
 import { DEFAULTS } from "../../support/engine.ts";
 
 const SMALL_RAFT = [1, 1, 3, 6, 11, 16, 31, 61, 106, 162, 223, 281, 342, 390, 396, 357];
 const LARGE_RAFT = [1, 1, 3, 6, 13, 24, 41, 58, 89, 166, 336, 634, 1132, 2072, 3952, 7410];
 
 /** Asks for the workers of 16 cores, at the start of the last level. */
-function wanted(widths: number[], seconds: number, options: Partial<SearchOptions> = {}, workers = 1) {
+function wanted(widths: number[], seconds: number, options: TestOptions = {}, workers = 1) {
   const depth = widths.length - 1;
   const expanded = widths.slice(0, depth).reduce((sum, width) => sum + width);
   const search = {

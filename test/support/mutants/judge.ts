@@ -1,9 +1,10 @@
 /** Decides whether a shortcut lets a mutant pass. The spec's own parameters switch the shortcuts off, not dscheck's test. */
+
 import { STOP } from "../../../src/engine/stop.ts";
-import type { SearchOptions } from "../../../src/search/options.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import { switchNameOf } from "../../../src/spec/shortcuts/switch.ts";
 import { searched as searchSets } from "../../search/reduce/reduced.ts";
+import type { TestOptions } from "../engine.ts";
 import { explore, memoryFor } from "../engine.ts";
 import { checkEdited, type EditedFile, loadEdited } from "./edited-spec.ts";
 import type { Subject, Values } from "./subjects.ts";
@@ -27,11 +28,11 @@ interface Searched {
   readonly isComplete: boolean;
 }
 
-function search(spec: Spec, values: Values, options: Partial<SearchOptions> = {}): Searched {
+function search(spec: Spec, values: Values, options: TestOptions = {}): Searched {
   const all = { audit: false, crossCheck: false, keepGoing: false, statesMax: STATES_MAX, ...options };
   try {
     const model = spec.instantiate(spec.resolve(values));
-    const run = options.kind?.name === "reduced" ? searchSets : explore;
+    const run = options.method === "reduce" ? searchSets : explore;
     const { violations, properties, stop } = run(model, all, memoryFor(model, BYTES_MAX));
     const unreached = properties.find(({ verdict }) => verdict === "unreached");
     return { failure: violations[0]?.property ?? unreached?.name ?? null, isComplete: stop === STOP.none };
@@ -47,7 +48,7 @@ export async function judge(
   const { values, reduce = false, searched, sampled } = subject;
   const spec = await loadEdited(subject.spec, mutant).catch(String);
   if (typeof spec === "string") return { outcome: "fails", why: spec };
-  const reduced = search(spec, values, reduce ? { kind: { name: "reduced" }, statesMax: SETS_MAX } : {});
+  const reduced = search(spec, values, reduce ? { method: "reduce", statesMax: SETS_MAX } : {});
   if (reduced.failure !== null) return { outcome: "fails", why: reduced.failure };
   if (!reduced.isComplete) return { outcome: "endless" };
   for (const off of [...searched, ...sampled]) {

@@ -2,7 +2,7 @@
 
 import { Trials } from "../../../src/cli/diff/reductions/trials.ts";
 import type { Trial } from "../../../src/diff/reductions/reductions-report.ts";
-import { LEVELS } from "../../../src/search/methods/search-kind.ts";
+import { planFor } from "../../../src/plan/plan.ts";
 import { searchHere } from "../../../src/search/search-here.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import type { ParameterValue } from "../../../src/spec/parameters.ts";
@@ -23,7 +23,7 @@ export function trialOf(
   const model = declare([]);
   const { violations: known, properties: verdicts } = searchHere(model, {
     ...settings,
-    kind: LEVELS,
+    plan: planFor("levels"),
     properties: null,
   });
   return new Trials(declare, { ...settings, known, verdicts }).without(off ?? [...model.shortcutsOn.keys()]);

@@ -1,11 +1,12 @@
 /** Searches a variant of Raft in this thread, with and without the reductions, and compares the verdicts. */
+
 import { defineRaft } from "../../../specs/raft/define.ts";
 import type { Feature } from "../../../specs/raft/feature.ts";
 import { testShortcuts } from "../../../src/check/shortcuts/test-shortcuts.ts";
 import { STOP } from "../../../src/engine/stop.ts";
-import type { SearchOptions } from "../../../src/search/options.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import { SpecError } from "../../../src/spec/errors.ts";
+import type { TestOptions } from "../engine.ts";
 import { explore, memoryFor } from "../engine.ts";
 import type { Values } from "./settings.ts";
 
@@ -46,7 +47,7 @@ export function hidingShortcuts(replace: Replace, values: Values): string[] {
 export function verdictsOf(
   replace: Replace,
   values: Values,
-  options: Partial<SearchOptions>,
+  options: TestOptions,
   claims: Claims = {},
 ): Verdicts {
   const spec = specOf(replace, claims);
@@ -60,7 +61,7 @@ export function verdictsOf(
 }
 
 export const unreducedVerdicts = (replace: Replace, values: Values): Verdicts =>
-  verdictsOf(replace, { ...values, unreduced: "all" }, { kind: { name: "sample", width: WIDTH, seed: 1 } });
+  verdictsOf(replace, { ...values, unreduced: "all" }, { task: { name: "sample", width: WIDTH, seed: 1 } });
 
 export interface Compared {
   /**

@@ -9,7 +9,7 @@ import type { Model } from "../../../src/spec/model/model.ts";
 import type { IgnoreOff } from "../../../src/spec/state/ignoring.ts";
 import type { TraceStep, Violation } from "../../../src/step/trace.ts";
 import { expectOutcomes, expectTraces } from "../agreement.ts";
-import { bundledText, DEFAULTS, type Explored, explore } from "../engine.ts";
+import { bundledText, type Explored, explore } from "../engine.ts";
 import { FairOracle } from "../fair-oracle.ts";
 import { oracleOf } from "../oracle.ts";
 import { lasting, onDisk, resumed, resumedOnDisk } from "../resumption.ts";
@@ -145,8 +145,7 @@ export async function compareThreads(text: string, depthMax: number | null): Pro
   const here = unlessRefused(() => explore(model, options));
   const same = ({ seconds: _, memory: __, workers: ___, ...rest }: SearchResult): unknown => rest;
   const spec = await bundledText(text);
-  const search = (workers: number): Promise<SearchResult> =>
-    spec.search({ ...DEFAULTS, ...options, workers });
+  const search = (workers: number): Promise<SearchResult> => spec.search({ ...options, workers });
   try {
     const alone = await search(1);
     if (here === null) {

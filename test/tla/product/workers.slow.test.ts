@@ -8,7 +8,7 @@ import { filesOf } from "../temporal/cases.ts";
 
 // Threads import the built package.
 const require = createRequire(import.meta.url);
-const { search } =
+const { searchInThreads: search } =
   require("../../../dist/search/search.js") as typeof import("../../../src/search/search.ts");
 const { bundleTla } =
   require("../../../dist/check/load/tla-bundle.js") as typeof import("../../../src/check/load/tla-bundle.ts");

@@ -1,7 +1,8 @@
 /** The searches that test a shortcut. Only states limit them, so their results do not depend on the machine. */
+
 import { STOP } from "../../../engine/stop.ts";
+import { planFor } from "../../../plan/plan.ts";
 import { FOR_MESSAGES } from "../../../search/attempt/in-thread.ts";
-import { LEVELS } from "../../../search/methods/search-kind.ts";
 import type { SearchOptions } from "../../../search/options.ts";
 import { type AttemptSetup, type Chosen, type Searched, searchHere } from "../../../search/search-here.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
@@ -13,8 +14,8 @@ import { isRetiredLemma } from "../../upgrade/retired-lemma.ts";
 import { makeRoomForSearch, SEARCH_BYTES_MAX } from "./test-memory.ts";
 
 /** The settings and the results of the check whose shortcuts are tested. */
-export interface Claim
-  extends Pick<SearchOptions, "properties" | "deadlock" | "symmetry" | "memoryBytesMax"> {
+export interface Claim extends Pick<SearchOptions, "properties" | "deadlock" | "memoryBytesMax"> {
+  readonly symmetry: boolean;
   readonly checksTemporal: boolean;
   /** Set if only a contradiction within this many steps matters. */
   readonly depthMax?: number | undefined;
@@ -73,19 +74,19 @@ export function runTask(spec: Spec, task: SearchTask): LimitedResult {
 
 /** Searches the first levels. `declare` returns a new model. Throws if the spec breaks a rule. */
 export function searchLevels(declare: () => Model, claim: Claim, statesMax: number): LimitedResult {
-  return search(declare, claim, { kind: LEVELS, statesMax });
+  return search(declare, claim, { statesMax });
 }
 
 /** Searches a sample of each level. It seldom contains a loop, and a temporal property would switch `m.ignore` off. */
 function searchSample(declare: () => Model, claim: Claim, { width, statesMax }: SampleSize): LimitedResult {
-  const kind = { name: "sample", width, seed: 1 } as const;
-  return search(declare, { ...claim, checksTemporal: false }, { kind, statesMax });
+  const task = { name: "sample", width, seed: 1 } as const;
+  return search(declare, { ...claim, checksTemporal: false }, { task, statesMax });
 }
 
 function search(
   declare: () => Model,
   claim: Claim,
-  limits: Pick<Chosen, "kind" | "statesMax">,
+  limits: Pick<Chosen, "task" | "statesMax">,
 ): LimitedResult {
   const model = declare();
   const checked = model
@@ -97,7 +98,7 @@ function search(
     properties: checked.map(({ name }) => name),
     deadlock: claim.deadlock,
     depthMax: claim.depthMax ?? null,
-    symmetry: claim.symmetry,
+    plan: planFor(limits.task ? "simulation" : "levels", { symmetry: claim.symmetry }),
     memoryBytesMax: Math.min(claim.memoryBytesMax, SEARCH_BYTES_MAX),
     keepGoing: claim.violations.length > 0,
     // Without a shortcut, the model has messages on which the check has not tested `m.ignore`.

@@ -2,6 +2,7 @@
  * Searches a spec without some of its reductions, for a violation or a value that it lacks with them. It runs in the
  * thread that has loaded the spec.
  */
+
 import { EXIT, UserError } from "../../../check/errors.ts";
 import { invariantNameOf, PreservedValues } from "../../../diff/reductions/preserved-values.ts";
 import {
@@ -11,7 +12,7 @@ import {
   type Trial,
 } from "../../../diff/reductions/reductions-report.ts";
 import { STOP } from "../../../engine/stop.ts";
-import { LEVELS } from "../../../search/methods/search-kind.ts";
+import { planFor } from "../../../plan/plan.ts";
 import type { PropertyResult } from "../../../search/result.ts";
 import { type Searched, searchHere } from "../../../search/search-here.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
@@ -57,7 +58,7 @@ export class Trials {
     const { statesMax, memoryBytesMax, deadlock } = this.#settings;
     const common = { memoryBytesMax, deadlock };
     const model = this.#modelWithout(off);
-    const searched = searchHere(model, { ...common, kind: LEVELS, properties: null, statesMax });
+    const searched = searchHere(model, { ...common, plan: planFor("levels"), properties: null, statesMax });
     const first = this.#trialOf(off, model, searched);
     if (first.isComplete || first.losses.some(({ preserved }) => preserved === null)) return first;
 
@@ -65,7 +66,8 @@ export class Trials {
     const safety = model.checkedProperties(null).filter(({ kind }) => !isTemporal(kind));
     const sampled = searchHere(this.#modelWithout(off), {
       ...common,
-      kind: { name: "sample", width: Math.ceil(statesMax / STATES_PER_WIDTH), seed: 1 },
+      plan: planFor("simulation"),
+      task: { name: "sample", width: Math.ceil(statesMax / STATES_PER_WIDTH), seed: 1 },
       properties: safety.map(({ name }) => name),
       statesMax: statesMax * SAMPLE_STATES_FACTOR,
     });
@@ -87,7 +89,7 @@ export class Trials {
     if (properties.length === 0) return;
     const { memoryBytesMax } = this.#settings;
     const searched = searchHere(model, {
-      kind: LEVELS,
+      plan: planFor("levels"),
       properties,
       deadlock: false,
       statesMax: null,

@@ -49,7 +49,7 @@ export class Tester {
   readonly #tests: ActionTests;
 
   constructor(model: Model, given: SearchOptions) {
-    const options = { ...given, workers: 1 };
+    const options = { ...given, symmetry: given.plan.symmetry, workers: 1 };
     const definition = model.roundsDefinition!;
     const engine = new Engine(model, engineMemory(model, options, 1), options, 0);
     engine.begin(STATE_SLOTS);

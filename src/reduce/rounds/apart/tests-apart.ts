@@ -6,7 +6,6 @@
 import { STOP } from "../../../engine/stop.ts";
 import { CONTROL } from "../../../engine/store/memory.ts";
 import { ObjectionError } from "../../../plan/objection-error.ts";
-import { planOf } from "../../../search/attempt/options.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import type { Assumed, TestTaker } from "../renumbering/action-tests.ts";
 import type { Case } from "../renumbering/patterns.ts";
@@ -36,7 +35,7 @@ export class TestsApart implements TestTaker {
 
   takes(one: Case, assumed: Assumed): boolean {
     const { engine, options, reporter } = this.#context;
-    if (!planOf(options).usesTester || this.#kept.has(one.instance.action.ordinal)) return false;
+    if (!options.plan.usesTester || this.#kept.has(one.instance.action.ordinal)) return false;
     if (this.#caseCount++ < (options.ownTestsMax ?? OWN_TESTS)) return false;
     if (this.#tester === null) reporter.wantsTester?.();
     this.#tester ??= new Tester(engine.model, options);

@@ -2,14 +2,15 @@
  * A relaxed search of a bounded model whose rounds are inferred. It gives the result of an exact search, or throws an
  * objection, and the search without rounds then runs. docs/internals/bounded-rounds.md has the argument.
  */
+
 import { CapacityError } from "../../../engine/parts/capacity-error.ts";
 import { STOP } from "../../../engine/stop.ts";
 import { CONTROL } from "../../../engine/store/memory.ts";
 import { ObjectionError } from "../../../plan/objection-error.ts";
-import { planOf } from "../../../search/attempt/options.ts";
 import { BFS } from "../../../search/bfs/control.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import type { SearchOptions } from "../../../search/options.ts";
+import { sharedNow } from "../../../search/options.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { holdingObservations, type Observation, observe } from "../../../spec/notes.ts";
 import type { BoxSearch } from "../../box-search.ts";
@@ -24,7 +25,7 @@ import { unrepeatedIn } from "./real-coverage.ts";
 const BOXES_MAX = { first: 200_000, second: 4_000_000 };
 const LEVELS_MAX = 500;
 
-/** The rest of a time limit is left for the search without rounds. */
+/** This attempt's share of the time that is left. The search without rounds gets the rest. */
 const TIME_SHARE = 0.5;
 
 /** No other search could continue after these. */
@@ -46,8 +47,8 @@ export class BoundedRun {
 
   /** Returns a function for `Watchers.onSize`. */
   limits({ control, options }: WorkerContext): (boxCount: number) => void {
-    const boxesMax = Math.min(BOXES_MAX[planOf(options).turn], options.statesMax ?? Infinity);
-    const endsAt = performance.now() + 1000 * TIME_SHARE * (options.secondsMax ?? Infinity);
+    const boxesMax = Math.min(BOXES_MAX[options.plan.turn], options.statesMax ?? Infinity);
+    const endsAt = sharedNow() + TIME_SHARE * ((options.endsAt ?? Infinity) - sharedNow());
     return (boxCount) => {
       if (boxCount >= boxesMax)
         throw new ObjectionError({
@@ -56,7 +57,7 @@ export class BoundedRun {
         });
       if (control[CONTROL.depth] >= LEVELS_MAX)
         throw breaksRounds("a value may grow forever if messages arrive repeatedly");
-      if (performance.now() > endsAt) throw breaksRounds("the search used half of the time limit");
+      if (sharedNow() > endsAt) throw breaksRounds("the search used half of the time that was left");
     };
   }
 
@@ -90,7 +91,11 @@ export class BoundedRun {
     throw breaksRounds(`the search ${fact}, but dscheck found no real trace for that`);
   }
 
-  /** If a step reads a budget, the amount that it has read decides whether the budget refuses it. A failed claim does not. */
+  /**
+   * Corrects which budgets count as reached. The search tries a step that calls `s.left` with every amount of that budget,
+   * also with amounts that the state lacks. So the budget counts only if a step has spent more than it read, or if a step
+   * that read nothing found it empty.
+   */
   #correctBudgets({ control, engine }: WorkerContext, remarks: Remarks): void {
     const { overspent, spentUnread } = this.relaxed.amounts;
     for (const budget of engine.model.variables.filter(({ role }) => role === "budget")) {

@@ -3,7 +3,6 @@ import type { Engine } from "../../../engine/engine.ts";
 import { reducedNetworks } from "../../../engine/ignore/ignore-off.ts";
 import { STATS, statsOf } from "../../../engine/store/memory.ts";
 import { ObjectionError } from "../../../plan/objection-error.ts";
-import { planOf } from "../../../search/attempt/options.ts";
 import type { SearchOptions } from "../../../search/options.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
@@ -21,7 +20,7 @@ export function watchForRounds(
   { model, findings, memory }: Engine,
   options: SearchOptions,
 ): (boxCount: number) => void {
-  const { infersRounds, turn } = planOf(options);
+  const { infersRounds, turn } = options.plan;
   const large = LARGE_BOXES[turn];
   let isWatching =
     infersRounds === "when-large" && (options.statesMax ?? Infinity) > large && mayInfer(model, options);

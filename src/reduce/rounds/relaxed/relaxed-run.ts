@@ -1,9 +1,8 @@
 /** The parts of a reduced search's program that only a relaxed search needs: its set-up, its goals, and its end. */
 import type { Check } from "../../../engine/properties/check.ts";
 import { ObjectionError } from "../../../plan/objection-error.ts";
-import { hasWrittenRenumbering } from "../../../search/attempt/method.ts";
-import { planOf } from "../../../search/attempt/options.ts";
 import type { WorkerContext } from "../../../search/context.ts";
+import { hasWrittenRenumbering } from "../../../search/methods/method-on-model.ts";
 import { addedInWords, type RelaxedRounds } from "../../../search/methods/relaxed.ts";
 import type { SearchOptions } from "../../../search/options.ts";
 import type { RoundsDefinition } from "../../../spec/model/definitions.ts";
@@ -40,7 +39,7 @@ export class RelaxedRun {
     const declared = model.roundsDefinition!;
     const { name, network, role, place } = declared.network;
     if (role === "channel") throw breaksRounds(`${name} is a ${network} network`, null, place);
-    this.relaxation = new Relaxation(planOf(options).sendsEarly, inferred);
+    this.relaxation = new Relaxation(options.plan.sendsEarly, inferred);
     if (network !== "bag") this.relaxation.rules.add("lasting-messages");
     this.definition = { ...declared, forget: learnedForget(declared, this.relaxation) };
     this.amounts = new AnyAmounts(model, () => this.relaxation.rules.add("any-amounts"));

@@ -171,7 +171,7 @@ test.each(UNREAL)(
 
 test.each([
   [{ statesMax: 2 }, /reached 2 sets/],
-  [{ secondsMax: 0 }, /half of the time limit/],
+  [{ endsAt: 0 }, /half of the time that was left/],
 ])("the search without rounds gets its turn at the limit %j", (limit, because) => {
   expect(
     (

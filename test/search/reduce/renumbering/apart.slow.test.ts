@@ -1,8 +1,10 @@
 /** The tests of numberings give the same results in the search, in a tester, and in a second worker. */
+
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { judged } from "../../../../src/report/conclusion.ts";
 import { REDUCE } from "../../../../src/search/methods/reduce-control.ts";
-import type { SearchOptions } from "../../../../src/search/options.ts";
+import type { TestOptions } from "../../../support/engine.ts";
 import { bundledText } from "../../../support/engine.ts";
 
 const LEASE = readFileSync(new URL("../../../fixtures/last-won.ts", import.meta.url), "utf8");
@@ -17,13 +19,13 @@ function awaitTester() {
 }`;
 
 /** `onGrant` is a statement at the start of that handler. */
-async function searchWith(onGrant: string, options: Partial<SearchOptions>) {
+async function searchWith(onGrant: string, options: TestOptions) {
   const text = LEASE.replace('"node", 4', '"node", 3').replace(
     "return me.term === term &&",
     `awaitTester(); ${onGrant}; $&`,
   );
   const spec = await bundledText(`${TOP}\n${text}`);
-  const reduced = { kind: { name: "reduced" }, deadlock: false, ownTestsMax: 0 } as const;
+  const reduced = { method: "reduce", deadlock: false, ownTestsMax: 0 } as const;
   return spec.searchOnce({ ...reduced, ...options }, { terms: "any" }).finally(spec.dispose);
 }
 
@@ -38,7 +40,7 @@ test.each([
     for (const workers of [1, 2]) {
       const found = await searchWith(onGrant, { workers });
       if ("objection" in found) throw new Error(JSON.stringify(found.objection));
-      expect([found.verdict, found.workers]).toEqual([verdict, workers]);
+      expect([judged(found).verdict, found.workers]).toEqual([verdict, workers]);
       results.push([
         found.reduce,
         found.violations.map(({ trace }) => trace.map((step) => ({ ...step, location: null }))),

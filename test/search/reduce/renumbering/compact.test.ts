@@ -1,9 +1,10 @@
 /** The compact search for any number of rounds. Each faulty spec would hold if one guard of a method were missing. */
+
 import { describe, expect, test } from "vitest";
 import { NO_BOX } from "../../../../src/reduce/box-store.ts";
 import { BoxQueue } from "../../../../src/reduce/rounds/box-queue.ts";
-import type { SearchOptions } from "../../../../src/search/options.ts";
 import type { Model } from "../../../../src/spec/model/model.ts";
+import type { TestOptions } from "../../../support/engine.ts";
 import { modelOf } from "../../../support/engine.ts";
 import { tracedIn } from "../agreement.ts";
 import { searched } from "../reduced.ts";
@@ -30,7 +31,7 @@ const TRIO: Variant = { ...PAIR, nodeCount: 3 };
 const leading = acting("Lead", (me) => me.scratch === 1 && me.set("leads", true));
 const withoutData = holding((me) => me.data === 0);
 
-function outcomeOf(model: Model, options: Partial<SearchOptions> = {}): string {
+function outcomeOf(model: Model, options: TestOptions = {}): string {
   const found = checked(model, options);
   if (typeof found === "string") return found;
   if (found.violations.length > 0) return `violates ${tracedIn(found)}`;

@@ -1,11 +1,12 @@
 /** The compact search must not be much larger than the basic one. */
+
 import { expect, test } from "vitest";
 import { callsSoFar } from "../../../../src/engine/evaluation/call-frame.ts";
-import type { SearchOptions } from "../../../../src/search/options.ts";
 import spec from "../../../fixtures/last-won.ts";
+import type { TestOptions } from "../../../support/engine.ts";
 import { BASIC, checked } from "./endless.ts";
 
-function costOf(options: Partial<SearchOptions>) {
+function costOf(options: TestOptions) {
   const before = callsSoFar();
   const found = checked(spec.instantiate({ terms: "any" }), options);
   if (typeof found === "string") throw new Error(found);

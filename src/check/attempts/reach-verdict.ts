@@ -1,37 +1,41 @@
 /**
  * Runs the attempts of one check. This file follows the objections that change the check's options: it selects `--reduce`,
- * switches shortcuts off, or starts a simulation again. search-by-plan.ts follows all others. plan/next-plan.ts decides both.
+ * switches shortcuts off, or starts a simulation again. run-attempts.ts follows all others. plan/next-plan.ts decides both.
  */
 import { type Attempted, followPlan } from "../../plan/follow-plan.ts";
 import { attemptsOf } from "../../plan/next-plan.ts";
-import { type Attempt, firstPlan, type Plan } from "../../plan/plan.ts";
-import { planOf } from "../../search/attempt/options.ts";
+import type { Attempt, Plan } from "../../plan/plan.ts";
 import type { Bundle } from "../load/bundle.ts";
 import { UNLIMITED_ROUNDS, withReduce } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import type { SpecToCheck } from "../prepare/unloaded-spec.ts";
 import { asInCheckpoint, switchOff } from "../shortcuts/switch-off.ts";
 import { ShortcutTester } from "../shortcuts/testing-search.ts";
-import { hasUnlimitedRounds, type ModelSearched, type Surroundings, searchModel } from "./search-model.ts";
-
-export type { SearchWith } from "./search-model.ts";
+import {
+  hasUnlimitedRounds,
+  type ModelSearched,
+  type Surroundings,
+  searchOrSimulate,
+} from "./search-or-simulate.ts";
 
 export interface LastSearch extends ModelSearched {
   readonly options: CheckedOptions;
 }
 
-export async function searchForVerdict(spec: SpecToCheck, surroundings: Surroundings): Promise<LastSearch> {
+export async function reachVerdict(spec: SpecToCheck, surroundings: Surroundings): Promise<LastSearch> {
   const tester = new ShortcutTester({ ...spec, signal: surroundings.hooks.signal });
   const asked = await asInCheckpoint(spec.options);
   let seconds = 0;
   const { plan, result, objection } = await followPlan<LastSearch | null>(
-    planFor(asked),
+    { ...asked.search.plan, shortcutsOff: asked.switchedOff?.shortcuts ?? [] },
     async (plan, before) => {
       const options = optionsFor(plan, asked, secondsLeft(asked, before));
       try {
-        const { searched, objection } = await tester.tested(options, (watch) =>
-          searchModel({ ...spec, options }, plan, surroundings, watch),
+        const early = tester.begin(options);
+        const last = await searchOrSimulate({ ...spec, options }, plan, surroundings, early.watch).catch(
+          early.cancel,
         );
+        const { searched, objection } = await tester.finish(options, last, early);
         seconds += searched.found.seconds;
         return {
           plan: searched.plan,
@@ -52,13 +56,8 @@ export async function searchForVerdict(spec: SpecToCheck, surroundings: Surround
   return { ...result, found: { ...result.found, seconds, attempts } };
 }
 
-function planFor({ search, seed, switchedOff }: CheckedOptions): Plan {
-  const first = firstPlan({ ...planOf(search).asked, ...(seed !== null && { method: "simulation" }) });
-  return { ...first, shortcutsOff: switchedOff?.shortcuts ?? [] };
-}
-
 function optionsFor(plan: Plan, asked: CheckedOptions, secondsMax: number | null): CheckedOptions {
-  const selected = plan.asked.method === planFor(asked).method ? asked : withReduce(asked);
+  const selected = plan.asked.method === asked.search.plan.method ? asked : withReduce(asked);
   const newlyOff = plan.shortcutsOff.slice(asked.switchedOff?.shortcuts.length ?? 0);
   const { checkpoint, secondsGiven = asked.search.secondsMax } = selected.search;
   const search = {

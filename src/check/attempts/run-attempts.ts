@@ -1,43 +1,67 @@
 /** Searches one model in worker threads, with one plan after another. */
 import { type Attempted, followPlan } from "../../plan/follow-plan.ts";
+import { attemptsOf } from "../../plan/next-plan.ts";
 import { isRefuting, type Plan } from "../../plan/plan.ts";
-import { planOf, withPlan } from "../../search/attempt/options.ts";
+import { judged } from "../../report/conclusion.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../../search/attempt/outcome.ts";
-import type { SearchHooks, SearchOptions } from "../../search/options.ts";
-import type { SearchResult } from "../../search/result.ts";
-import { resumedPlan, withNewCheckpoint } from "../checkpoints/stored-plan.ts";
+import {
+  type LoadedSpec,
+  type SearchHooks,
+  type SearchOptions,
+  type UnloadedSpec,
+  withPlan,
+} from "../../search/options.ts";
+import type { SearchResult, Unjudged } from "../../search/result.ts";
+import { searchInThreads } from "../../search/search.ts";
+import { resumedPlan, withNewCheckpoint } from "../checkpoints/resumed-plan.ts";
 import { writeInternalError } from "../errors.ts";
 import { withRefusal } from "./false-ignore.ts";
 import { afterRefuting } from "./refuting.ts";
 
-export async function searchByPlan(
+/**
+ * A Set or Map is split by key once it has this many values in one level (fewer under symmetry). A restart costs about as
+ * much as searching that many values.
+ */
+export const SPLIT_FROM = 80;
+
+/** Runs one attempt: with threads of this process, or on a cluster. */
+export type SearchOnce<Spec = UnloadedSpec> = (
+  spec: Spec,
+  options: SearchOptions,
+  hooks: SearchHooks,
+) => Promise<SearchOutcome>;
+
+export async function runAttempts<Spec extends LoadedSpec | UnloadedSpec>(
+  spec: Spec,
   given: SearchOptions,
   hooks: SearchHooks,
-  search: (options: SearchOptions) => Promise<SearchOutcome>,
+  searchOnce: SearchOnce<Spec> = searchInThreads,
 ): Promise<Attempted<SearchResult>> {
   let options = given;
   let exhaustive: SearchResult | null = null;
-  const first = await resumedPlan(planOf(given), given);
-  const last = await followPlan<SearchResult>(first, async (plan, before) => {
+  const last = await followPlan<SearchResult>(await resumedPlan(given), async (plan, before) => {
     const whyWhole = plan.splits === "never" ? before?.result.failure : null;
     // Report a bug here, so that every command shows it, however this attempt ends.
     if (whyWhole?.kind === "internal") writeInternalError(whyWhole.message);
     if (before !== null) options = await withNewCheckpoint(options, before.plan, plan, hooks);
-    const outcome = await search(withPlan(options, plan));
-    const result = { ...resultOfAttempt(outcome), ...(whyWhole && { whyWhole }) };
+    const outcome = await searchOnce(spec, withPlan(options, plan), hooks);
+    const found = resultOfAttempt(outcome);
+    const result = { ...judged(found), ...(whyWhole && { whyWhole }) };
     const objection = objectionOfAttempt(outcome);
     // The whole simulation must start again, because its walks must keep the messages too.
     const isForCaller = plan.method === "simulation" && objection?.reason === "false-ignore";
-    const attempt = {
-      plan: { ...plan, method: result.method ?? plan.method },
-      result,
-      objection: isForCaller ? null : objection,
-    };
+    const attempt = { plan: asCarriedOut(plan, found), result, objection: isForCaller ? null : objection };
     if (isRefuting(plan.method)) return afterRefuting(attempt, exhaustive!);
     exhaustive = result;
     return attempt;
   });
-  return { ...last, result: withRefusal(withGivenUp(last.result, last.plan)) };
+  return { ...last, result: withRefusal(withGivenUp(last.result, last.plan), given.plan.ignoreOff) };
+}
+
+/** Adds the method that the loaded model has selected, and the attempts that the program has begun by itself. */
+function asCarriedOut(plan: Plan, { method = plan.method, beganAgain = [] }: Unjudged): Plan {
+  const history = beganAgain.flatMap((objection) => attemptsOf({ ...plan, method, history: [] }, objection));
+  return { ...plan, method, history: [...plan.history, ...history] };
 }
 
 /** Adds to a result which reductions its plan has given up, and why. */

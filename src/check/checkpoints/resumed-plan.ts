@@ -1,6 +1,7 @@
-/** A checkpoint stores the plan of its search (`withPlan` writes it). An attempt with another plan cannot use its states. */
+/** A resumed search continues with the plan of its checkpoint. An attempt with another plan cannot use its states. */
+
 import type { Plan } from "../../plan/plan.ts";
-import type { Manifest } from "../../search/checkpoint/checkpoint-file.ts";
+import { storedPlan } from "../../search/checkpoint/stored-plan.ts";
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 
 const OTHER_FORMAT =
@@ -15,22 +16,8 @@ function whyUnusable(stored: Plan, next: Plan): string {
   return next.splits === "when-large" ? LACKS_MESSAGES : OTHER_FORMAT;
 }
 
-/** Adds the decisions that a checkpoint has stored to the first plan of its check. */
-export function storedPlan(first: Plan, { idleOff, symmetryOff, staysWhole, search }: Manifest): Plan {
-  const { ignoreOff = [], learned, plans } = search?.model ?? {};
-  return {
-    ...first,
-    symmetry: first.symmetry && symmetryOff === undefined,
-    skipsIdle: first.skipsIdle && idleOff === undefined,
-    ignoreOff,
-    learned,
-    splits: plans ?? (staysWhole ? "never" : "when-large"),
-    givenUp: { skipIdle: idleOff, symmetry: symmetryOff },
-  };
-}
-
-/** Returns `first` unless the search resumes a checkpoint. */
-export async function resumedPlan(first: Plan, { checkpoint }: SearchOptions): Promise<Plan> {
+/** Returns the plan of the options, unless the search resumes a checkpoint. */
+export async function resumedPlan({ plan: first, checkpoint }: SearchOptions): Promise<Plan> {
   if (checkpoint?.resume !== true) return first;
   const { readManifest } = await import("../../search/checkpoint/checkpoint-file.ts");
   const manifest = readManifest(checkpoint.directory);

@@ -1,13 +1,14 @@
 /** The method that a plan has on a loaded model. */
+
 import { type Method, type RoundsOfModel, reducedMethod } from "../../plan/plan.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import type { SearchOptions } from "../options.ts";
-import { planOf } from "./options.ts";
+import { hasTrait } from "./search-kind.ts";
 
 export function methodOn(model: Model, options: SearchOptions): Method {
-  const { method } = planOf(options);
-  return options.kind.name === "reduced" ? reducedMethod(method, roundsOf(model)) : method;
+  const { method } = options.plan;
+  return hasTrait(options, "counts-sets") ? reducedMethod(method, roundsOf(model)) : method;
 }
 
 function roundsOf(model: Model): RoundsOfModel {
