@@ -2,9 +2,10 @@
 /**
  * Measures which bugs of find/bugs.js a strategy finds, how soon, and with how long a trace. Build first.
  *
- *   node bench/find.js [--deep | --liveness | --tla CHECKOUTS] [--repaired] [--only REGEXP] [--seeds 1] [--seconds 60] [--workers 2]
+ *   node bench/find.js [--paper | --deep | --liveness | --tla CHECKOUTS] [--repaired] [--only REGEXP] [--seeds 1] [--seconds 60] [--workers 2]
  *                      [--strategies simulate,uniform,exhaustive] [--against REVISION]
  *
+ * `--paper` takes the mistakes of find/paper, and runs `--simulate --vary` at the default size.
  * `--deep` takes the short list of deep bugs, and `--liveness` those of find/liveness.js. `--repaired` removes the
  * defects, and fails if a violation or "no progress" is found.
  * `--tla` takes the public specs of find/tla/cases.js from a directory that holds each repository as OWNER/NAME. Its
@@ -18,6 +19,8 @@ import { parseArgs } from "node:util";
 import { build } from "esbuild";
 import { BUGS, DEEP_BUGS } from "./find/bugs.js";
 import { LARGE_LIVENESS_BUGS, LIVENESS_BUGS } from "./find/liveness.js";
+import { MISTAKES } from "./find/paper/mistakes.js";
+import { varyIn } from "./find/paper/strategy.js";
 import { TLA_CASES } from "./find/tla/cases.js";
 import { simulateIn, tlc } from "./find/tla/strategies.js";
 import { BenchError, measuredRun } from "./measured-run.js";
@@ -26,7 +29,7 @@ import { withRevision } from "./revision.js";
 /**
  * @typedef {import("./find/bugs.js").Bug} Bug
  * @typedef {{ seconds: number, verdict: string, found: { property: string, steps: number } | null, stepsPerCpuSecond?: number }} Run
- * @typedef {{ name: string, property: string, isHeldOut?: boolean }} Row
+ * @typedef {{ name: string, property?: string, steps?: number, isHeldOut?: boolean }} Row
  */
 
 /**
@@ -39,6 +42,7 @@ const UNIFORM = join(ROOT, "node_modules/.cache/dscheck-uniform.mjs");
 
 const { values: options } = parseArgs({
   options: {
+    paper: { type: "boolean" },
     deep: { type: "boolean" },
     liveness: { type: "boolean" },
     tla: { type: "string" },
@@ -111,17 +115,21 @@ function rateOf(runs) {
   return rates.length === 0 ? null : median(rates);
 }
 
-/** `rows` has the rates of each bug, by strategy. @param {(number | null)[][]} rows */
-function printRatios(rows) {
+/**
+ * Prints a figure relative to that of the last strategy.
+ * @param {string} title
+ * @param {(number | null)[][]} rows The figures of each bug, by strategy.
+ */
+function printRatios(title, rows) {
   const whole = /** @type {number[][]} */ (rows.filter((rates) => rates.length > 1 && !rates.includes(null)));
   if (whole.length === 0) return;
   const ratios = whole[0].map((_, at) => median(whole.map((rates) => rates[at] / rates[rates.length - 1])));
   const cells = ratios.map((ratio) => ratio.toFixed(2));
-  console.log(`| relative steps a CPU second, median of ${whole.length} | ${cells.join(" | ")} |`);
+  console.log(`| relative ${title}, median of ${whole.length} | ${cells.join(" | ")} |`);
 }
 
 /** Names the property only if it is not the selected one. @type {(bug: Row, runs: Run[]) => string} */
-function cellOf({ property }, runs) {
+function cellOf({ property, steps: scenarioSteps }, runs) {
   const found = runs.flatMap((one) => one.found ?? []);
   const count = `${found.length}/${runs.length}`;
   const rate = rateOf(runs);
@@ -132,7 +140,7 @@ function cellOf({ property }, runs) {
   return [
     count,
     `${seconds} s`,
-    `${median(found.map(({ steps }) => steps))} steps`,
+    `${median(found.map(({ steps }) => steps))} steps${scenarioSteps ? ` (scenario: ${scenarioSteps})` : ""}`,
     ...others,
     ...rates,
   ].join(", ");
@@ -147,12 +155,14 @@ async function printTable(bugs, strategies) {
   /** @type {Row[][]} */
   const foundBy = strategies.map(() => []);
   const rateRows = [];
+  const timeRows = [];
   console.log(
     `| bug (* held out) | ${strategies.map(([name]) => name).join(" | ")} |\n|---|${"---|".repeat(strategies.length)}`,
   );
   for (const bug of bugs) {
     const cells = [];
     const rates = [];
+    const times = [];
     for (const [at, [, strategy]] of strategies.entries()) {
       const runs = [];
       for (let seed = 1; seed <= Number(options.seeds); seed++) runs.push(await strategy(bug, seed));
@@ -161,8 +171,10 @@ async function printTable(bugs, strategies) {
         process.exitCode = 1;
       cells.push(cellOf(bug, runs));
       rates.push(rateOf(runs));
+      times.push(foundBy[at].includes(bug) ? median(runs.map(({ seconds }) => seconds)) : null);
     }
     rateRows.push(rates);
+    timeRows.push(times);
     console.log(`| ${bug.name}${bug.isHeldOut ? " *" : ""} | ${cells.join(" | ")} |`);
   }
   /** @param {Row[]} some */
@@ -170,7 +182,8 @@ async function printTable(bugs, strategies) {
   console.log(
     `| found with at least half of the seeds, of ${counts(bugs)} | ${foundBy.map(counts).join(" | ")} |`,
   );
-  printRatios(rateRows);
+  printRatios("steps a CPU second", rateRows);
+  printRatios("time until the violation", timeRows);
 }
 
 /**
@@ -208,6 +221,22 @@ async function compareOnTla(checkouts) {
   await compare(cases, known, (tree) => simulateIn(tree, setting));
 }
 
+async function compareOnPaper() {
+  if (options.deep || options.liveness || options.tla !== undefined)
+    throw new BenchError("--paper has its own bugs; remove --deep, --liveness and --tla");
+  const setting = { seconds: options.seconds, workers: options.workers, signal: interrupt.signal };
+  const correct = [...new Set(MISTAKES.map(({ spec }) => spec))].map((spec) => ({
+    name: spec,
+    spec,
+    says: "",
+    edits: [],
+  }));
+  /** @type {import("./find/paper/mistakes.js").Mistake[]} */
+  const all = options.repaired ? correct : MISTAKES;
+  const cases = all.filter(({ name }) => new RegExp(options.only).test(name));
+  await compare(cases, { simulate: () => varyIn(ROOT, setting) }, (tree) => varyIn(tree, setting));
+}
+
 async function compareOnTypeScript() {
   if (options.liveness && options.strategies.split(",").includes("uniform"))
     throw new BenchError(
@@ -230,4 +259,5 @@ async function compareOnTypeScript() {
   await compare(selectedBugs(), known, (tree) => checkIn(tree, true));
 }
 
-await (options.tla === undefined ? compareOnTypeScript() : compareOnTla(options.tla));
+if (options.paper) await compareOnPaper();
+else await (options.tla === undefined ? compareOnTypeScript() : compareOnTla(options.tla));

@@ -1,0 +1,28 @@
+spec: zab-blind-3.ts
+parameters: { nodes: 5, maxEpoch: 2, requests: 1 }
+steps:
+  - "Lead(n1)"
+  - "Follow(n2, n1)"
+  - "OnCEpoch(n2->n1)"
+  - "Follow(n3, n1)"
+  - "OnCEpoch(n3->n1)"
+  - "OnNewEpoch(n1->n2)"
+  - "OnAckE(n2->n1)"
+  - "OnNewEpoch(n1->n3)"
+  - "OnAckE(n3->n1)"
+  - "OnNewLeader(n1->n2)"
+  - "OnAckLd(n2->n1)"
+  - "ClientRequest(n1)"
+  - "Timeout(n1)"
+  - "Lead(n1)"
+  - "Follow(n4, n1)"
+  - "OnCEpoch(n4->n1)"
+  - "Follow(n5, n1)"
+  - "OnCEpoch(n5->n1)"
+  - "OnNewEpoch(n1->n4)"
+  - "OnAckE(n4->n1)"
+  - "OnNewEpoch(n1->n5)"
+  - "OnAckE(n5->n1)"
+  - "OnNewLeader(n1->n4)"
+  - "OnAckLd(n4->n1)"
+expect: violated:DeliveredOnQuorum
