@@ -1,8 +1,9 @@
 /** The plain data that the main thread and the workers exchange for one batch of walks. */
-import type { FixedSizes } from "../search/methods/simulation-result.ts";
+import type { FinderMethod, FixedSizes } from "../search/methods/simulation-result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { CausedFailure, KnownCauses } from "./causes/traced.ts";
 import type { Dependencies, VariedFailure } from "./dependencies/dependencies.ts";
+import type { FinderOrder, TrackReport } from "./finder/order.ts";
 import type { Answers } from "./progress/answers.ts";
 
 export type ParameterValues = Readonly<Record<string, ParameterValue>>;
@@ -50,6 +51,8 @@ export interface WalkBatch {
   readonly dependencies?: Dependencies;
   /** If set, the batch takes no walks, but looks for a further dependency that explains this failure. */
   readonly explains?: VariedFailure;
+  /** If set, the batch runs the bug finder instead of the numbered walks; see finder/finder.ts. */
+  readonly finder?: FinderOrder;
   /** The progress test takes this many times its usual steps, on as many times fewer walks. */
   readonly patience: number;
   /** The names of the failures that are already reported. */
@@ -99,6 +102,8 @@ export interface WalkScope {
   readonly temporal: readonly string[];
   /** The networks from which walks drop messages by a written `m.ignore` test. */
   readonly dropping: readonly string[];
+  /** Whether the model is written in TypeScript, and its nodes exchange messages through a network. */
+  readonly suitsFinder?: boolean;
 }
 
 /** The work of one worker since its last report. */
@@ -123,6 +128,8 @@ export interface WalkReport {
   readonly reached: Set<string>;
   /** Set in a worker's first report. */
   scope?: WalkScope;
+  /** Only the bug finder sets this, and leaves the counts at 0. */
+  track?: TrackReport;
   /** It replaces an earlier candidate of the same walk. */
   candidate?: Candidate;
   /** The number of a walk that has ended the batch because its progress test needs more patience. */
@@ -133,7 +140,10 @@ export interface WalkReport {
 
 /** The failure of a walk, which a search has yet to confirm. */
 export interface Candidate {
+  /** The number of the walk or, in the bug finder, the rank of the slice. */
   readonly walk: number;
+  /** Set by the bug finder. */
+  readonly method?: FinderMethod;
   readonly failure: string;
   /** Null until the worker has converted the path. On a library, that takes driver commands. */
   readonly route: Route | null;

@@ -3,7 +3,6 @@
  * no symmetry reduction. Every order here depends on contents and never on ids, so all threads take the same walks.
  */
 import type { Engine } from "../engine/engine.ts";
-import { ROW } from "../engine/evaluation/evaluation-tree.ts";
 import type { Instance } from "../engine/evaluation/instances.ts";
 import { toItfName } from "../engine/itf.ts";
 import { ROW as PART_ROW } from "../engine/parts/part-table.ts";
@@ -12,6 +11,7 @@ import { equalWords } from "../engine/parts/words.ts";
 import type { Model } from "../spec/model/model.ts";
 import { membersOf, nameOfId } from "../spec/values/ids.ts";
 import { groups } from "../util/maps.ts";
+import { type Effect, Evaluations } from "./evaluations.ts";
 import { type Move, NO_NODE, type Offer, type Step } from "./system.ts";
 
 export type Ids = Int32Array;
@@ -30,11 +30,15 @@ interface LinkOffers {
 export class ModelSteps {
   readonly nodes: readonly string[];
   readonly moves: readonly Move[];
+  readonly evaluations: Evaluations;
   readonly #engine: Engine;
+  readonly #scratch: Ids;
   readonly #localOffers: readonly Offer[];
   readonly #links: readonly LinkOffers[];
   /** By slot: the node that owns it alone, or NO_NODE. */
   readonly #ownerAt: readonly number[];
+  /** The results of `handlersOf`. */
+  readonly #handlers = new Map<number, readonly Move[]>();
   /** By operation: its results by part. */
   #results: Map<number, number>[] = [];
   #resultCount = 0;
@@ -42,6 +46,8 @@ export class ModelSteps {
   constructor(engine: Engine) {
     const { model, transitions } = engine;
     this.#engine = engine;
+    this.evaluations = new Evaluations(engine);
+    this.#scratch = new Int32Array(model.slotCount);
     this.nodes = nodeNames(model);
     this.moves = transitions.instances.map((instance) => moveOf(instance, this.nodes));
     const slotOf = ({ ordinal }: Move): number => transitions.instances[ordinal].slot;
@@ -62,18 +68,37 @@ export class ModelSteps {
   }
 
   offersOf(state: Ids, move: Move): readonly Offer[] {
-    const { parts, transitions, memory } = this.#engine;
+    const { transitions } = this.#engine;
     const instance = transitions.instances[move.ordinal];
     if (instance.slot < 0) return [{ move, message: -1, content: 0 }];
-    const { members } = parts.kinds[parts.kindAt[instance.slot]];
     const offers: Offer[] = [];
     for (const message of transitions.messagesFor(instance, state))
-      offers.push({
-        move,
-        message,
-        content: memory.arena[parts.rowOf(members, message) + PART_ROW.hashHigh],
-      });
+      offers.push({ move, message, content: this.contentOf(instance.slot, message) });
     return offers.length < 2 ? offers : offers.sort((a, b) => a.content - b.content);
+  }
+
+  /** Returns the moves that may take a message. They include the faults of its network. */
+  handlersOf(link: number, message: number): readonly Move[] {
+    const key = link + message * this.#scratch.length;
+    let handlers = this.#handlers.get(key);
+    if (handlers === undefined) {
+      const { transitions } = this.#engine;
+      const moves = this.#links.find(({ slot }) => slot === link)?.moves ?? [];
+      handlers = moves.filter(({ ordinal }) => transitions.receives(transitions.instances[ordinal], message));
+      this.#handlers.set(key, handlers);
+    }
+    return handlers;
+  }
+
+  /** Whether a move receives from a FIFO link. */
+  isFifo({ ordinal }: Move): boolean {
+    return this.#engine.transitions.instances[ordinal].action.receive?.network.role === "channel";
+  }
+
+  /** Returns a hash of a message that is the same in every engine. */
+  contentOf(link: number, message: number): number {
+    const { parts, memory } = this.#engine;
+    return memory.arena[parts.rowOf(parts.kinds[parts.kindAt[link]].members, message) + PART_ROW.hashHigh];
   }
 
   offers(state: Ids): Offer[] {
@@ -93,26 +118,28 @@ export class ModelSteps {
   }
 
   steps(state: Ids, offer: Offer): readonly Step<Ids>[] {
-    const { transitions } = this.#engine;
-    const row = transitions.evaluate(transitions.instances[offer.move.ordinal], offer.message, state);
-    const { rows } = transitions.trees;
+    const { outcomes, threw } = this.evaluations.of(state, offer.move, offer.message);
     const steps: Step<Ids>[] = [];
     let stutters = false;
-    let at = row + ROW.reads + rows[row + ROW.readCount];
-    for (let left = rows[row + ROW.outcomes]; left > 0; left--) {
-      const isFault = rows[at] !== 0;
-      const writes = rows.subarray(at + 2, at + 2 + 2 * rows[at + 1]);
-      at += 2 + writes.length;
-      const to = this.#applied(state, writes);
-      if (to === null) continue;
-      if (equalWords(state, 0, to, to.length)) {
+    for (const outcome of outcomes) {
+      if (!this.apply(state, outcome, this.#scratch)) continue;
+      if (equalWords(state, 0, this.#scratch, state.length)) {
         stutters = true;
         continue;
       }
-      const [node, spendsBudget] = [this.#actor(offer.move, writes), this.#spends(writes)];
-      steps.push({ offer, outcome: steps.length, to, node, isFault, spendsBudget, threw: false });
+      const { isFault, spendsBudget, writes } = outcome;
+      const [to, node] = [this.#scratch.slice(), this.#actor(offer.move, writes)];
+      steps.push({
+        offer,
+        outcome: steps.length,
+        to,
+        node,
+        isFault,
+        spendsBudget,
+        threw: false,
+        effect: outcome,
+      });
     }
-    const threw = rows[row + ROW.error] !== 0;
     if (threw || (stutters && this.failsByStuttering(state, offer.move.kind)))
       steps.push({
         offer,
@@ -131,22 +158,22 @@ export class ModelSteps {
     return false;
   }
 
-  /** Returns the state after the writes of an outcome (see CompiledOutcome), or null if one is not possible. */
-  #applied(state: Ids, writes: Int32Array): Ids | null {
+  /** Writes the state after an outcome to `to`. Returns false if one of its writes is not possible. */
+  apply(state: Ids, { writes, spendsBudget }: Effect, to: Ids): boolean {
     const { ignored, transitions } = this.#engine;
     // Late in a walk most budgets are empty, so test them before the state is copied.
-    for (let n = 0; n < writes.length; n += 2)
+    for (let n = 0; spendsBudget && n < writes.length; n += 2)
       if (transitions.isBudget[writes[n]] === 1 && this.#result(writes[n + 1], state[writes[n]]) < 0)
-        return null;
-    const to = state.slice();
+        return false;
+    for (let slot = 0; slot < state.length; slot++) to[slot] = state[slot];
     for (let n = 0; n < writes.length; n += 2) {
       to[writes[n]] = this.#result(writes[n + 1], to[writes[n]]);
-      if (to[writes[n]] < 0) return null;
+      if (to[writes[n]] < 0) return false;
     }
     for (let n = 0; n < writes.length; n += 2)
       for (const link of ignored.linksAt[writes[n]])
         to[link.slot] = ignored.without(link, to[link.slot], to[link.receiver]);
-    return to;
+    return true;
   }
 
   #result(code: number, part: number): number {
@@ -161,14 +188,8 @@ export class ModelSteps {
     return result;
   }
 
-  #spends(writes: Int32Array): boolean {
-    for (let n = 0; n < writes.length; n += 2)
-      if (this.#engine.transitions.isBudget[writes[n]] === 1) return true;
-    return false;
-  }
-
   /** Returns the node that takes a step. If no argument names one, it is the first node whose variable is written. */
-  #actor({ role, from, to }: Move, writes: Int32Array): number {
+  #actor({ role, from, to }: Move, writes: readonly number[]): number {
     let node = role === "delivery" ? to : from;
     for (let n = 0; n < writes.length && node === NO_NODE; n += 2) node = this.#ownerAt[writes[n]];
     return node;

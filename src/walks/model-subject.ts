@@ -5,21 +5,16 @@ import type { SearchOptions } from "../search/options.ts";
 import { reserve } from "../search/reserve.ts";
 import { memoryNeeds, wipeMemory } from "../search/worker.ts";
 import type { Model } from "../spec/model/model.ts";
-import type { Route, WalkBatch, WalkScope } from "./batch.ts";
+import type { WalkBatch, WalkScope } from "./batch.ts";
 import { withoutFaults, withSingleFaults } from "./fewer-faults.ts";
-import { guideOf } from "./guide.ts";
-import {
-  type Lowering,
-  type Reproduced,
-  reproducedIn,
-  withSmallestParameters,
-} from "./lowering/along-path.ts";
+import { type Reproduced, withSmallestParameters } from "./lowering/along-path.ts";
 import type { Ids } from "./model-steps.ts";
 import { keepMessages, ModelSystem } from "./model-system.ts";
 import { type ProgressFinding, pathOf } from "./progress/progress-test.ts";
 import { Reproduction } from "./progress/reproduction.ts";
 import { ProgressSampling, type SampledTest, testedProperties } from "./progress/sampling.ts";
 import type { Random } from "./random.ts";
+import { FILL_WHILE_SHRINKING, routeOf, shrinkToRoutes } from "./routes.ts";
 import { drawSchedule } from "./schedule.ts";
 import { Shrinker } from "./shrink.ts";
 import { depthOfWalks, type Shrinking, type Subject, type WalkerSetup } from "./subject.ts";
@@ -42,8 +37,7 @@ const FEWER_FAULTS = { period: 8, phase: 2 } as const;
 const ENGINE_BYTES = { min: 2 ** 26, max: 2 ** 30 } as const;
 
 /** An engine is emptied when its parts fill this share of their table. The rest is room for the shrinker. */
-const FILL_BETWEEN_WALKS = 0.1;
-const FILL_WHILE_SHRINKING = 0.6;
+export const FILL_BETWEEN_WALKS = 0.1;
 
 export class ModelSubject implements Subject<Ids> {
   readonly varied: WalkScope["varied"];
@@ -175,7 +169,7 @@ export class ModelSubject implements Subject<Ids> {
     const isOver = (): boolean => shrinking.mustStop() || system.engine.parts.fill > FILL_WHILE_SHRINKING;
     const reproduction = new Reproduction(finding, this.#batch.known, isOver);
     const report = (found: Reproduced): void =>
-      onRoute({ ...this.#routeOf(found, true), testsProgress: true });
+      onRoute({ ...routeOf(found, this.#setup.given, true), testsProgress: true });
     const isReported = (found: Reproduced): boolean => {
       const path = reproduction.completed(found.system, found.path, random);
       if (path !== null) report({ ...found, path });
@@ -198,35 +192,16 @@ export class ModelSubject implements Subject<Ids> {
 
   shrink(path: Path<Ids>, shrinking: Shrinking): void {
     if (this.#finding !== null) return this.#shrinkProgress(path.start, this.#finding, shrinking);
-    const { random, mustStop: isStopped, onRoute } = shrinking;
-    let { keepsIgnored } = this.#last;
-    const keeping = keepsIgnored ? this.#keeping.get(this.#last.variant) : undefined;
-    const variant = keeping ?? this.#last.variant;
-    const system = this.#systems.get(variant)!;
-    const mustStop = (): boolean => isStopped() || system.engine.parts.fill > FILL_WHILE_SHRINKING;
-    const lowering = (keeps: boolean): Lowering => ({
-      systemOf: (other) => this.#newSystem(other, keeps, null),
-      random,
-      depthMax: depthOfWalks(this.#setup.options),
-      mustStop,
-    });
-    let best: Reproduced = { variant, system, path };
-    onRoute(this.#routeOf(best, keepsIgnored));
-    best = { ...best, path: new Shrinker(system, random, mustStop).shrunk(path) };
-    // Prefer a path with m.ignore, because a scenario and an exhaustive search apply it.
-    const dropping = keeping && reproducedIn(this.#last.variant, best, lowering(false));
-    if (dropping) [best, keepsIgnored] = [dropping, false];
-    onRoute(this.#routeOf(best, keepsIgnored));
-    if (this.#variants === null) return;
-    onRoute(
-      this.#routeOf(withSmallestParameters(best, this.#variants, lowering(keepsIgnored)), keepsIgnored),
-    );
-  }
-
-  #routeOf({ variant, system, path }: Reproduced, keepsIgnored: boolean): Route {
-    const given = this.#setup.given.parameters;
-    const changed = Object.entries(variant.parameters).filter(([name, value]) => given[name] !== value);
-    return { guide: guideOf(system, path), keepsIgnored, parameters: Object.fromEntries(changed) };
+    const { variant: walked, keepsIgnored } = this.#last;
+    const variant = this.#lastWalked;
+    const setting = {
+      setup: this.#setup,
+      variants: this.#variants,
+      newSystem: (other: Variant, keeps: boolean) => this.#newSystem(other, keeps, null),
+      keepsIgnored,
+      dropping: variant === walked ? undefined : walked,
+    };
+    shrinkToRoutes({ variant, system: this.#systems.get(variant)!, path }, setting, shrinking);
   }
 
   /** Reuses the memory of `old`, if that is given. */
@@ -236,7 +211,7 @@ export class ModelSubject implements Subject<Ids> {
     if (old !== null) wipeMemory(old.engine.memory);
     const engineCount = this.#walked.length + this.#withFewerFaults.length + this.#keeping.size;
     const memory = old?.engine.memory ?? engineMemory(model, options, engineCount);
-    return new ModelSystem(model, memory, { ...options, known: this.#batch.known });
+    return new ModelSystem(model, memory, { ...options, known: this.#batch.known, isOnlyWalked: true });
   }
 }
 

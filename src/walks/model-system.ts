@@ -24,6 +24,10 @@ export interface ModelSystemOptions {
   readonly deadlock: boolean;
   /** The names of the failures that are already reported. Walks pass them. */
   readonly known: readonly string[];
+  /** Set if the caller uses the system only to find failures, and not the reads of its properties. */
+  readonly isOnlyWalked?: boolean;
+  /** Whether the parts get signatures, from which a search can tell that two states are symmetric. */
+  readonly signsParts?: boolean;
 }
 
 export { DEADLOCK };
@@ -38,6 +42,8 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
   readonly startFailures: readonly (string | null)[];
   /** The share of the table of parts that the initial states fill. */
   readonly fillAtStart: number;
+  /** Unlike `networksReadByChecks`, this does not depend on what the system was used for. */
+  readonly networksReadAtStart: readonly number[];
   checkPath: ((path: Path<Ids>) => string | null) | null = null;
   /** Gets the state after each step that is checked. */
   onStep: ((to: Ids) => void) | null = null;
@@ -53,9 +59,11 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
     const engine = new Engine(
       model,
       memory,
-      { symmetry: false, properties: options.properties, workers: 1 },
+      { symmetry: options.signsParts === true, properties: options.properties, workers: 1 },
       0,
     );
+    // Many invariants get two records, and return after a look at the first. The second must not become part of the memo key.
+    engine.checks.notesUnused = options.isOnlyWalked !== true;
     engine.begin(STATE_SLOTS);
     engine.refresh();
     super(engine);
@@ -72,11 +80,26 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
       return this.#checks.find((check) => this.#fails(check, start, null))?.name ?? null;
     });
     this.fillAtStart = engine.parts.fill;
+    this.networksReadAtStart = this.networksReadByChecks;
+  }
+
+  /** The ordinals of the networks that a property or a constraint has read so far. */
+  get networksReadByChecks(): number[] {
+    const { model, checks } = this.engine;
+    const isRead = (slot: number): boolean =>
+      checks.reads.projectionOf(checks.all, slot).positions?.length !== 0;
+    return model.variables.flatMap(({ network, slots, ordinal }) =>
+      network !== null && slots.some(isRead) ? ordinal : [],
+    );
   }
 
   check(from: Ids, { to, offer, threw }: Step<Ids>): Checked {
+    return this.checkStep(from, to, offer.move.kind, threw);
+  }
+
+  /** `from` must be an initial state, or a state that has passed its checks. */
+  checkStep(from: Ids, to: Ids, action: number, threw: boolean): Checked {
     const { model, checks, findings } = this.engine;
-    const action = offer.move.kind;
     this.stepCount++;
     this.onStep?.(to);
     if (threw) {
@@ -87,7 +110,9 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
     const changed = this.#changed.fill(0);
     for (let slot = 0; slot < to.length; slot++)
       if (from[slot] !== to[slot]) changed[slot >>> 5] |= 1 << slot;
+    const affected = this.checksAffected(from, to);
     for (const check of this.#checks) {
+      if (check.kind === "invariant" && (affected & check.bit) === 0) continue;
       const fails =
         check.kind === "step"
           ? findings.evaluateStep(check, action, from, to) !== 0
@@ -95,6 +120,28 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
       if (fails) return { failure: check.name };
     }
     return isInside(checks, to) ? "inside" : "outside";
+  }
+
+  /** Returns the bits of the checks that have ever read a field which differs in the two states. */
+  checksAffected(from: Ids, to: Ids): number {
+    const { checks, parts } = this.engine;
+    let affected = 0;
+    for (let slot = 0; slot < to.length; slot++)
+      if (from[slot] !== to[slot])
+        affected |= checks.reads.maskOfChange(parts.kindAt[slot], from[slot], to[slot]);
+    return affected;
+  }
+
+  /** Like `checkStep`, for a step to a state that is known to pass. */
+  checkStepProperties(from: Ids, to: Ids, action: number): Checked {
+    const { findings } = this.engine;
+    this.stepCount++;
+    this.onStep?.(to);
+    this.makeRoom();
+    for (const check of this.#checks)
+      if (check.kind === "step" && findings.evaluateStep(check, action, from, to) !== 0)
+        return { failure: check.name };
+    return "inside";
   }
 
   protected override failsByStuttering(state: Ids, action: number): boolean {

@@ -3,6 +3,8 @@
  * these types, so they know nothing about a protocol, the engine or the form of a state.
  */
 
+import type { Effect } from "./evaluations.ts";
+
 /** Stands for the node of a move that has no id among its arguments. */
 export const NO_NODE = -1;
 
@@ -40,6 +42,8 @@ export interface Step<State> {
   readonly spendsBudget: boolean;
   /** Whether the action threw. `to` is then the state before the step. */
   readonly threw: boolean;
+  /** Only the steps of a model have this, unless they fail without changing the state. */
+  readonly effect?: Effect;
 }
 
 /** The result of checking a step: a failure's name, a state that a constraint excludes, or a state to continue from. */

@@ -14,6 +14,7 @@ import { CauseChannel } from "./causes/cause-channel.ts";
 import { Coverage } from "./coverage.ts";
 import { explain } from "./dependencies/explain.ts";
 import { warningsOf } from "./failure-names.ts";
+import { Finder } from "./finder/finder.ts";
 import { LiveSubject } from "./live/live-subject.ts";
 import { ModelSubject } from "./model-subject.ts";
 import { PlainSubject } from "./plain/plain-subject.ts";
@@ -27,6 +28,7 @@ import { WalkNumbers } from "./walk-numbers.ts";
 export function walkBatch(setup: WalkerSetup, batch: WalkBatch): void {
   if (batch.explains !== undefined)
     return setup.post({ ...emptyReport(), explanation: explain(setup, batch, batch.explains) });
+  if (batch.finder !== undefined) return new Finder(setup, batch, batch.finder).run();
   const { driverHooks, frontEnd } = setup.given.model;
   if (driverHooks !== null) new Walker(setup, batch, new LiveSubject(setup, batch)).run();
   else if (frontEnd === null) new Walker(setup, batch, new ModelSubject(setup, batch)).run();
@@ -197,5 +199,9 @@ function scopeOf(
     warnings: warningsOf(model, options.properties).map(({ name }) => name),
     temporal: testedProperties(model, options),
     dropping: [...new Set(dropping)],
+    suitsFinder:
+      model.driverHooks === null &&
+      model.frontEnd === null &&
+      model.actions.some(({ receive }) => receive !== null),
   };
 }

@@ -48,7 +48,7 @@ function run(instance: number, message: number, ids: Int32Array): number[] {
     reads.push(at);
     seen = seen * 5 + idAt(at, ids) * 11 + 1;
   }
-  return [0, seen & 0xff, 0, 0, reads.length, ...reads];
+  return [0, seen & 0xff, 0, 0, 0, reads.length, ...reads];
 }
 
 const readsOf = (record: Int32Array, at: number): number[] => [
@@ -91,13 +91,13 @@ describe("memoized evaluations", () => {
   test("that read something else in a state that agrees with an earlier one are refused", () => {
     const [{ runs: tree }, { runs: other }] = workersOf();
     const at = (): number => 1;
-    tree.add(0, -1, at, [0, 0, 0, 0, 2, 1, 2]);
-    expect(() => other.add(0, -1, at, [0, 0, 0, 0, 2, 1, 3])).toThrow(NotDeterministicError);
-    expect(() => other.add(0, -1, at, [0, 0, 0, 0, 1, 1])).toThrow(NotDeterministicError);
-    expect(() => other.add(0, -1, at, [0, 0, 0, 0, 3, 1, 2, 3])).toThrow(NotDeterministicError);
-    expect(() => other.add(0, -1, at, [0, 0, 0, 0, 0])).toThrow(NotDeterministicError);
+    tree.add(0, -1, at, [0, 0, 0, 0, 0, 2, 1, 2]);
+    expect(() => other.add(0, -1, at, [0, 0, 0, 0, 0, 2, 1, 3])).toThrow(NotDeterministicError);
+    expect(() => other.add(0, -1, at, [0, 0, 0, 0, 0, 1, 1])).toThrow(NotDeterministicError);
+    expect(() => other.add(0, -1, at, [0, 0, 0, 0, 0, 3, 1, 2, 3])).toThrow(NotDeterministicError);
+    expect(() => other.add(0, -1, at, [0, 0, 0, 0, 0, 0])).toThrow(NotDeterministicError);
     // Equal reads are the same run, found by both workers at once.
-    expect(() => other.add(0, -1, at, [0, 0, 0, 0, 2, 1, 2])).not.toThrow();
+    expect(() => other.add(0, -1, at, [0, 0, 0, 0, 0, 2, 1, 2])).not.toThrow();
   });
 
   test("are distinguished by the audit's further reads, until the audit stops asking for them", () => {
@@ -108,7 +108,7 @@ describe("memoized evaluations", () => {
       return at === 0 ? 0 : other.rows[at + ROW.boundsHit]!;
     };
     const add = (ids: readonly number[], reads: readonly number[], bounds: number): number =>
-      runs.add(0, -1, (at) => idOf(at, Int32Array.from(ids)), [0, bounds, 0, 0, reads.length, ...reads]);
+      runs.add(0, -1, (at) => idOf(at, Int32Array.from(ids)), [0, bounds, 0, 0, 0, reads.length, ...reads]);
     add([1, 5, 0, 0], [0, BEYOND + 1], 7);
     expect(found(1, 5, 9, 9)).toBe(7);
     expect(found(1, 6, 9, 9)).toBe(0);
@@ -124,7 +124,7 @@ describe("memoized evaluations", () => {
 
   test("that find no room stay available to their caller, and are dropped together at a barrier", () => {
     const [{ tree, runs }] = workersOf(3 * 4096, 3 * 2 ** 14);
-    const long = [0, 9, 0, 0, 1, 2, ...Array.from({ length: 3000 }, () => 5)];
+    const long = [0, 9, 0, 0, 0, 1, 2, ...Array.from({ length: 3000 }, () => 5)];
     const ids = (n: number): Int32Array => Int32Array.of(0, 0, n, 0);
     let n = 0;
     for (; runs.add(1, -1, () => n, long) !== 0; n++) expect(runs.find(1, -1, ids(n), idAt)).not.toBe(0);

@@ -52,6 +52,7 @@ export function adviserFor(
       ...(next === null ? [] : [outlookOf(next, result)]),
       ...(looksFurther && kind !== "counted" ? await beyond(check) : []),
       ...(await needs.ofGoals(run, result, options)),
+      ...(kind === "nothing-found" && options.printsText === true ? await afterSimulation(check) : []),
       ...byRounds,
       ...obstacleAdvice(tried, result),
       ...(looksFurther ? strongestCheck(path, run, options) : []),
@@ -68,6 +69,11 @@ export function adviserFor(
 
   async function beyond(check: Obstructed): Promise<Advice[]> {
     return (await import("./beyond.ts")).beyondOf({ ...check, bundle: bundleData(await bundling) }, signal);
+  }
+
+  async function afterSimulation(check: Obstructed): Promise<Advice[]> {
+    const { afterNothingFound } = await import("./nothing-found.ts");
+    return afterNothingFound({ ...check, bundle: bundleData(await bundling) }, signal);
   }
 
   /** It has no command, because other parameters would check another protocol. */

@@ -1,5 +1,5 @@
 /**
- * The thread program that tests the commands of beyond.ts. It declares the model with other parameters, which must not
+ * The thread program that tests the commands of beyond.ts and nothing-found.ts. It declares the model with other parameters, which must not
  * happen in a worker of the search: the spec could keep them in a module variable.
  */
 import { isDeepStrictEqual } from "node:util";
@@ -10,6 +10,7 @@ import { canStart, limitsOf, type Variant, Variants } from "../../walks/variants
 import { orElse } from "../errors.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { type LoadedFile, openSpec } from "../load/load-spec.ts";
+import type { GivenParameter } from "../options/option-table.ts";
 import { type CheckedOptions, checkOptions } from "../options/options.ts";
 import { variantFor } from "../prepare/prepare.ts";
 import { neighboursOf } from "../simulate/vary.ts";
@@ -39,6 +40,33 @@ export async function firstAccepted({
     if (found !== null) return found;
   }
   return null;
+}
+
+export interface WideningRequest extends Omit<CandidatesRequest, "candidates" | "searched"> {
+  readonly base: Candidate;
+  readonly changes: readonly GivenParameter[];
+}
+
+export interface Widened extends Candidate {
+  /** The names of the parameters that were changed. */
+  readonly changed: readonly string[];
+}
+
+/** Applies each change that the spec accepts beside the earlier ones. Adds `--vary` if that has an effect. */
+export async function widened({ file, bundle, base, changes }: WideningRequest): Promise<Widened> {
+  mute(true);
+  const loaded = await openSpec(file, openBundle(bundle));
+  const variantOf = (candidate: Candidate): Variant => variantFor(loaded, optionsOf(candidate));
+  let best: Widened = { ...base, changed: [] };
+  for (const change of changes) {
+    const parameters = [...best.parameters.filter(({ name }) => name !== change.name), change];
+    const wider = { ...best, parameters, changed: [...best.changed, change.name] };
+    // A spec may refuse a value with any error.
+    if (orElse(() => canStart(variantOf(wider)), false)) best = wider;
+  }
+  if (optionsOf(best).varies) return best;
+  const varied = { ...best, given: { ...best.given, vary: true } };
+  return { ...best, ...orElse(() => varying(loaded.spec, variantOf(varied), varied), null) };
 }
 
 /** Returns null if the command would not look further. Throws if it would be refused. */

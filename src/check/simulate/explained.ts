@@ -40,6 +40,7 @@ export async function withdrawIfExplained(
     retries: [...known.retries, ...found.retries],
   };
   findings.withdrawViolations();
+  state.totals.finder.foundBy = undefined;
   state.settleSuspect();
   reviseNeighbours(state);
   return true;

@@ -1,13 +1,14 @@
 /**
- * Alternates between walks and sampled levels. With a time limit, walks get three quarters of the time. Without one,
- * only counts of states decide what runs next, so the result is the same on every machine.
+ * Alternates between walks, the bug finder and sampled levels. With a time limit, the first two get three quarters of the
+ * time. Without one, only counts of states decide what runs next, so the result is the same on every machine.
  *
- * While a neighbour of `--vary` is not fully searched, walks get half of the time. Without a time limit, neighbours begin
- * after a few walks, and their budget of states grows with the walks. They take no steps from the walks' budget.
+ * While a neighbour of `--vary` is not fully searched, walks get half of their time. Without a time limit, neighbours and the
+ * finder have budgets that grow with the walks. They take no steps from the walks' budget.
  */
 import type { Outcome } from "./ending.ts";
+import { canFind, confirmUnexpected, findUntil } from "./finder.ts";
 import { sampleLevels, WIDENING } from "./levels.ts";
-import { openNeighbours, searchNeighbours } from "./neighbours.ts";
+import { leaveToFinder, openNeighbours, searchNeighbours } from "./neighbours.ts";
 import type { SimulationState } from "./state.ts";
 import { walkUntil } from "./walks.ts";
 
@@ -30,12 +31,35 @@ const EARLY_STATES = 10_000;
 /** A search stores at least this many states in the time in which a walk takes one step. */
 const SEARCHED_PER_STEP = 10;
 
+/** With `--vary`, the bug finder starts after this many states of walks. These find the shallow bugs. */
+const OPENING_STATES = 1000;
+
+/**
+ * With `--vary`, the finder gets this share of a cycle. It gets less if the walks matter more: if they test temporal
+ * properties, or if the check expects a failure. At a fixed size, it gets this share of the walks' time.
+ */
+const FINDER_SHARE = { varied: 0.85, besideWalks: 0.45, fixed: 0.5 } as const;
+
+/** With `--max-states`: the finder's work for each state of the walks, and the least work that is worth its start. */
+const FINDER_WORK = { varied: 6, fixed: 1, min: 20_000 } as const;
+
 /** A library's model seems large if its walks have found this many views, and one for each so many steps. */
 const MANY_VIEWS = 1_000;
 const STEPS_PER_VIEW_MAX = 100;
 
-export function alternate(state: SimulationState): Promise<Outcome> {
-  return state.options.search.secondsMax === null ? alternateByStates(state) : alternateByTime(state);
+export async function alternate(state: SimulationState): Promise<Outcome> {
+  const ending = await (state.options.search.secondsMax === null
+    ? alternateByStates(state)
+    : alternateByTime(state));
+  return ending ?? confirmUnexpected(state);
+}
+
+/**
+ * A seed names the walks, and a check may expect the failure that they or the neighbours find. So the finder replaces none of
+ * them in such a check. Without a time limit, it comes after them all.
+ */
+function expectsFailure({ options: { expect } }: SimulationState): boolean {
+  return expect !== null && ["violated", "deadlock", "no-progress"].includes(expect.outcome);
 }
 
 async function alternateByStates(state: SimulationState): Promise<Outcome> {
@@ -44,20 +68,43 @@ async function alternateByStates(state: SimulationState): Promise<Outcome> {
   for (let states = CYCLE_STATES; hasWork(state); states *= WIDENING) {
     const outcome =
       (await walkThenSearchNeighbours(state, states)) ??
-      (wantsSample(state) ? await sampleLevels(state, state.width!, state.secondsMax) : null);
+      (wantsSample(state) ? await sampleLevels(state, state.width!, state.secondsMax) : null) ??
+      (state.canWalk && !expectsFailure(state) && WIDENING * states <= state.statesMax
+        ? await findWithin(state, states)
+        : null);
     if (outcome !== null) return outcome;
   }
-  return null;
+  return findWithin(state, state.totals.stateCount);
+}
+
+/** Gives the finder the work that goes with `states` states of walks, which may be infinitely many. */
+async function findWithin(
+  state: SimulationState,
+  states: number,
+  until = state.secondsMax,
+): Promise<Outcome> {
+  const work = finderWorkFor(state, states);
+  return work < FINDER_WORK.min ? null : findUntil(state, until, Number.isFinite(work) ? work : null);
+}
+
+function finderWorkFor({ options }: SimulationState, states: number): number {
+  return states * (options.varies ? FINDER_WORK.varied : FINDER_WORK.fixed);
+}
+
+/** Call it after the first walks, which say whether the finder applies. */
+function replaceNeighbours(state: SimulationState): void {
+  const willFind = canFind(state) && finderWorkFor(state, state.statesMax) >= FINDER_WORK.min;
+  if (willFind && !expectsFailure(state)) leaveToFinder(state);
 }
 
 /** Walks until all walks have visited `states` states, or to the end of their budget if no search waits. */
 async function walkThenSearchNeighbours(state: SimulationState, states: number): Promise<Outcome> {
   const until = state.secondsMax;
-  const isAwaited = state.width !== null || openNeighbours(state).length > 0;
-  return (
-    (await walkUntil(state, { until, ...(isAwaited && { untilStates: states }) })) ??
-    (await searchNeighbours(state, until, budgetOfNeighbours(state, states)))
-  );
+  const isAwaited = state.width !== null || openNeighbours(state).length > 0 || canFind(state);
+  const outcome = await walkUntil(state, { until, ...(isAwaited && { untilStates: states }) });
+  if (outcome !== null) return outcome;
+  replaceNeighbours(state);
+  return searchNeighbours(state, until, budgetOfNeighbours(state, states));
 }
 
 /** Keeps a huge neighbour from delaying the others and the walks. `states` is the number that the walks have had. */
@@ -71,10 +118,38 @@ async function alternateByTime(state: SimulationState): Promise<Outcome> {
   for (let seconds = CYCLE_SECONDS; hasWork(state); seconds *= 2) {
     const end = Math.min(state.seconds + seconds, state.secondsMax);
     const outcome =
-      (await beginWithNeighbours(state, end - state.seconds)) ?? (await runCycle(state, end - state.seconds));
+      (await beginWithFinder(state, end)) ??
+      (await beginWithNeighbours(state, end - state.seconds)) ??
+      (await runCycle(state, end - state.seconds));
     if (outcome !== null) return outcome;
   }
   return null;
+}
+
+/** With `--vary`, no search gives a verdict, so the finder comes first. `end` is the end of the cycle. */
+async function beginWithFinder(state: SimulationState, end: number): Promise<Outcome> {
+  if (!state.options.varies || !mayHaveFinder(state)) return null;
+  const opening = await walkUntil(state, { until: end, untilStates: OPENING_STATES });
+  if (opening !== null) return opening;
+  replaceNeighbours(state);
+  const needsWalks = state.totals.scope.temporal.length > 0 || expectsFailure(state);
+  const share = needsWalks ? FINDER_SHARE.besideWalks : FINDER_SHARE.varied;
+  return findWithin(state, state.statesMax, state.seconds + share * (end - state.seconds));
+}
+
+/** Whether the finder may get some of a limited time. Unlike `canFind`, this needs no walk. */
+function mayHaveFinder(state: SimulationState): boolean {
+  const isOtherExpected = expectsFailure(state) && state.options.expect!.outcome !== "violated";
+  return !isOtherExpected && !isOnLibrary(state) && state.widest!.loadedInfo?.declared.notation === undefined;
+}
+
+/** Walks until the time `until`, unless they become stale. The finder takes the second part of that time. */
+async function walkAndFind(state: SimulationState, until: number, endsIfStale: boolean): Promise<Outcome> {
+  if (state.options.varies || !mayHaveFinder(state)) return walkUntil(state, { until, endsIfStale });
+  const middle = until - FINDER_SHARE.fixed * (until - state.seconds);
+  const outcome = await walkUntil(state, { until: middle, endsIfStale });
+  if (outcome !== null || (endsIfStale && state.seconds < middle)) return outcome;
+  return (await findWithin(state, state.statesMax, until)) ?? walkUntil(state, { until, endsIfStale });
 }
 
 /** Walks come first, because they find most bugs sooner. `seconds` is the length of the cycle. */
@@ -120,9 +195,9 @@ async function runCycle(state: SimulationState, seconds: number): Promise<Outcom
   const start = state.seconds;
   const cycle = { middle: start + seconds / 2, shareEnd: start + WALK_SHARE * seconds, end: start + seconds };
   return (
-    (state.width === null ? null : await walkUntil(state, { until: cycle.shareEnd, endsIfStale: true })) ??
+    (state.width === null ? null : await walkAndFind(state, cycle.shareEnd, true)) ??
     (await sampleUntil(state, endOfLevels(state, cycle))) ??
-    (await walkUntil(state, { until: cycle.end }))
+    (await walkAndFind(state, cycle.end, false))
   );
 }
 

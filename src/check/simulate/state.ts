@@ -4,7 +4,7 @@ import type { ExplainedFailure, SearchedNeighbour } from "../../search/methods/s
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 import type { FoundFailure, SearchResult } from "../../search/result.ts";
 import { isTargeted } from "../../spec/selection.ts";
-import { type Holding, holdingWith } from "../../walks/batch.ts";
+import { type Candidate, type Holding, holdingWith } from "../../walks/batch.ts";
 import { type Dependencies, NO_DEPENDENCIES } from "../../walks/dependencies/dependencies.ts";
 import { isStallName } from "../../walks/failure-names.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -75,6 +75,8 @@ export class SimulationState {
   /** The neighbour that is being searched. */
   neighbour: Neighbour | null = null;
   nextWalk = 0;
+  /** A failure of the bug finder that is not the one which the check expects; see finder.ts. */
+  unexpected: Candidate | null = null;
   /** See the fields of `WalkBatch` with these names. */
   readonly holding: Holding[] = [];
   readonly refuted = new Set<string>();

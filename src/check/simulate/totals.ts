@@ -5,9 +5,11 @@ import type { SearchResult } from "../../search/result.ts";
 import { emptyReport, type WalkReport, type WalkScope } from "../../walks/batch.ts";
 import { stallName } from "../../walks/failure-names.ts";
 import { addAnswer, addAnswers, isTested, obstaclesOf } from "../../walks/progress/answers.ts";
+import { FinderTotals } from "./finder-totals.ts";
 
 export class WalkTotals {
   readonly sum = emptyReport();
+  readonly finder = new FinderTotals();
   scope: WalkScope = { varied: {}, checked: [], warnings: [], temporal: [], dropping: [] };
   /** The failure of a walk that a worker was shrinking at the last report, to learn its cause. */
   shrinking: string | undefined;
@@ -55,10 +57,12 @@ export class WalkTotals {
 
   /** Returns the result of a sampled search, with the actions and goals that the walks have covered. */
   mergedInto(result: SearchResult): SearchResult {
-    const { taken, reached } = this.sum;
+    const { taken } = this.sum;
+    const reached = new Set([...this.sum.reached, ...this.finder.reached]);
+    const found = this.finder.taken;
     const actions = Object.entries(result.coverage.actions).map(([name, { enabled, generated }]) => {
       const names = [name, ...(this.scope.alternatives?.get(name) ?? [])];
-      const count = names.reduce((sum, one) => sum + (taken.get(one) ?? 0), 0);
+      const count = names.reduce((sum, one) => sum + (taken.get(one) ?? (found.has(one) ? 1 : 0)), 0);
       return [name, { enabled: enabled + count, generated: generated + count }];
     });
     return {
@@ -81,6 +85,7 @@ export class WalkTotals {
     const { walks, steps, cutWalks, skippedWalks, newValues, progressTests, fairSteps } = this.sum;
     const { varied, fixed, givenSizes, checked, undivided = [] } = this.scope;
     const { properties } = this.mergedInto(result);
+    const finder = this.finder.coverage;
     const goals = properties.filter(({ kind, verdict }) => kind === "reachable" && verdict === "undecided");
     return {
       walks,
@@ -95,6 +100,7 @@ export class WalkTotals {
       values: newValues,
       lastNew: this.#lastNew,
       neverTaken: this.#neverTaken(result),
+      ...(finder && { finder }),
       ...(undivided.length > 0 && { undivided }),
       neverReached: goals.map(({ name }) => name),
       ...(Object.keys(varied).length > 0 && { varied }),
@@ -104,7 +110,8 @@ export class WalkTotals {
   }
 
   #neverTaken({ coverage, bounds }: SearchResult): string[] {
-    const { taken, walks } = this.sum;
+    const { walks } = this.sum;
+    const taken = new Set([...this.sum.taken.keys(), ...this.finder.taken]);
     const { alternatives } = this.scope;
     // In TLA+, a step that leaves a constraint is disabled. A search counts it like any other, so only walks can tell.
     const isConstrained = bounds.some(({ kind, hit }) => kind === "constraint" && hit);

@@ -167,7 +167,7 @@ async function takeBatch(
   return { outcome: await takeContinuingBatch(state, walks, until, keepsIgnored), isEndedByWalk: false };
 }
 
-function batchOf(state: SimulationState, walks: Walks): WalkBatch {
+export function batchOf(state: SimulationState, walks: Walks): WalkBatch {
   const { options, findings } = state;
   return {
     choice: options.varied ?? "cluster",
@@ -253,7 +253,7 @@ async function walkToFirstFailure(
  * An error or a limit that has ended a batch of walks also ends the simulation. An error counts even beside a violation.
  * `confirmed`: the outcome of confirming the batch's failures. `hasRoute`: whether such a failure has ended the batch.
  */
-function outcomeOfBatch(
+export function outcomeOfBatch(
   state: SimulationState,
   walked: Searched,
   confirmed: Outcome,

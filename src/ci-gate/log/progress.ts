@@ -43,6 +43,6 @@ export function progressOf(
 }
 
 function workInWords({ walks, distinct, queued, countsSets }: Progress): string {
-  if (walks !== undefined) return `${short(walks.walks)} walks`;
+  if (walks !== undefined) return `${short(walks.walks + (walks.finder?.walks ?? 0))} walks`;
   return `${short(distinct)} ${countsSets ? "sets" : "states"}, ${short(queued)} queued`;
 }

@@ -89,6 +89,8 @@ export interface ActionResult<Stored = ActionOutcome> {
   /** In the order in which the action returned them. Empty if the action threw. */
   readonly outcomes: readonly Stored[];
   readonly boundsHit: readonly Bound[];
+  /** Whether `within` has returned true, as it does in a step that starts a term. */
+  readonly passedBound: boolean;
   /** The arguments for which a bound was hit. */
   readonly bounded: readonly unknown[];
   /** Whether a computed range hit a bound, so that arguments may be missing. */
@@ -135,8 +137,8 @@ export function evaluateAction(
   source.close();
   if (source.looksForReceived && error === null && needsMessage(instance, message, parts))
     noteMissedMessage(instance.action);
-  const { boundsHit } = source;
-  return { outcomes, boundsHit, bounded, isRangeBounded, error, argument, readsOrder };
+  const { boundsHit, passedBound } = source;
+  return { outcomes, boundsHit, passedBound, bounded, isRangeBounded, error, argument, readsOrder };
 }
 
 /** Calls an action for a debugger: with one argument, without proxies, and without the tests of its result. */
@@ -175,7 +177,7 @@ function needsMessage(instance: Instance, message: unknown, parts: PartSource): 
   );
 }
 
-type Performed = Made & Omit<ActionResult, "outcomes" | "boundsHit">;
+type Performed = Made & Omit<ActionResult, "outcomes" | "boundsHit" | "passedBound">;
 
 function perform(
   instance: Instance,

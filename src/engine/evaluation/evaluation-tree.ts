@@ -11,8 +11,17 @@ import type { DecisionTree } from "./decision-tree.ts";
  * The outcomes follow the reads. Each outcome is a fault flag, a count, and that many (slot, code) pairs.
  * `knownAt` is 1 + the last version of the action groups in which the key of the instance's group was found to cover
  * all reads of the row. The test is not repeated while that version is current.
+ * `passedBound` is 1 if `within` has returned true.
  */
-export const ROW = { outcomes: 0, boundsHit: 1, error: 2, knownAt: 3, readCount: 4, reads: 5 } as const;
+export const ROW = {
+  outcomes: 0,
+  boundsHit: 1,
+  error: 2,
+  knownAt: 3,
+  passedBound: 4,
+  readCount: 5,
+  reads: 6,
+} as const;
 
 export class EvaluationTree {
   /** The array that holds the row returned last: shared memory or, for an unmemoized row, a private buffer. */

@@ -92,6 +92,7 @@ export function partsOf(value: (slot: number) => unknown): ObservedParts {
 export class ObservedSource implements Source, FieldReader {
   readonly isProperty: boolean;
   readonly boundsHit: Bound[] = [];
+  passedBound = false;
   discarded: readonly Call[] | null = null;
   onRead: ((slot: number) => void) | null = null;
   readonly calls: Map<Operation, Call> | null;
@@ -175,8 +176,9 @@ export class ObservedSource implements Source, FieldReader {
     return [...(this.#proxies?.values() ?? [])].includes(given);
   }
 
-  hitBound(bound: Bound): void {
-    this.boundsHit.push(bound);
+  noteBound(bound: Bound, isWithin: boolean): void {
+    if (isWithin) this.passedBound = true;
+    else this.boundsHit.push(bound);
   }
 
   assertOpen(): void {

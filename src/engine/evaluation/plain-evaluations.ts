@@ -84,7 +84,7 @@ class PlainSource implements Source {
     return this.#values.valueOf(slot, this.#parts.rename(this.#parts.kindAt[slot], id, this.#renaming));
   }
 
-  hitBound(): void {}
+  noteBound(): void {}
 
   assertOpen(): void {}
 }

@@ -58,6 +58,8 @@ export class Checks {
   readonly all: Check[] = [];
   readonly reads: ReadSets;
   readonly plain: PlainEvaluations | null;
+  /** See `Recorder.notesUnused`. Only the audit needs such reads, so walks switch them off. */
+  notesUnused = true;
   /** The audit's hook; see ActionEvaluations.onEvaluation. It must copy any state array that it wants to keep. */
   onEvaluation: ((evaluation: CheckEvaluation) => readonly Read[]) | null = null;
   /** See ActionEvaluations.onOrderRead. */
@@ -402,6 +404,7 @@ export class Checks {
     isReversed = false,
   ): { answer: CheckAnswer; reads: readonly Read[]; listed: readonly StateVariable[] } {
     const recorder = new Recorder();
+    recorder.notesUnused = this.notesUnused;
     const [from, to] = [this.#values.observed(before, isReversed), this.#values.observed(after, isReversed)];
     const answer = ask(check.question, bound, from, to, recorder);
     return { answer, reads: recorder.reads, listed: recorder.listed };

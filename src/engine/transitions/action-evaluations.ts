@@ -198,11 +198,15 @@ export class ActionEvaluations {
 
   /** Returns the action instances that can receive a message from a link, leaving out loss and duplication faults. */
   receiversOf(link: number, message: number): readonly Instance[] {
-    const kind = this.parts.kindAt[link];
-    return this.instances.filter(({ slot, action: { receive, transport } }) => {
-      const isOfLink = slot === link && transport === null;
-      return isOfLink && (receive!.type === null || receive!.type === this.#messageType(kind, message));
-    });
+    return this.instances.filter(
+      (instance) =>
+        instance.slot === link && instance.action.transport === null && this.receives(instance, message),
+    );
+  }
+
+  /** Whether an instance that receives from a link takes messages of this type. */
+  receives({ slot, action: { receive } }: Instance, message: number): boolean {
+    return receive!.type === null || receive!.type === this.#messageType(this.parts.kindAt[slot], message);
   }
 
   #messageType(kind: number, message: number): string {
@@ -226,7 +230,7 @@ export class ActionEvaluations {
     } catch (error) {
       if (!(error instanceof RuleError)) throw error;
       this.onSpecError(instance.action.ordinal, error);
-      return this.trees.addUnmemoized(rowOf({ outcomes: [], boundsHit: 0, error }, []));
+      return this.trees.addUnmemoized(rowOf({ outcomes: [], boundsHit: 0, passedBound: false, error }, []));
     }
   }
 
@@ -234,7 +238,7 @@ export class ActionEvaluations {
     const wrote = mapped(outcomes, ({ length }) => length > 0);
     this.refused.note(instance.action.ordinal, wrote, 0);
     this.groups.noteReads(instance, reads);
-    const rows = [outcomes.length, 0, 0, 0, reads.length];
+    const rows = [outcomes.length, 0, 0, 0, 0, reads.length];
     for (const read of reads) rows.push(read);
     for (const steps of outcomes) {
       // The flag is read only after the search has ended.
@@ -333,11 +337,12 @@ export class ActionEvaluations {
       for (const { steps } of evaluation.outcomes)
         for (const slot of this.recordedOften(steps)) recorder.note(0, slot, null);
     // List the fields explicitly, because spreading `evaluation` would take a tenth of the whole call's time.
-    const { outcomes, bounded, isRangeBounded, error, argument, readsOrder } = evaluation;
+    const { outcomes, passedBound, bounded, isRangeBounded, error, argument, readsOrder } = evaluation;
     const { reads } = recorder;
     return {
       outcomes,
       boundsHit,
+      passedBound,
       bounded,
       isRangeBounded,
       error,
@@ -423,15 +428,19 @@ function withoutOverwritten(operations: readonly Operation[]): readonly Operatio
   return remaining.reverse();
 }
 
-function rowOf(
-  {
-    outcomes,
+type RowFacts = Pick<ReducedEvaluation, "outcomes"> &
+  Pick<ActionEvaluation, "boundsHit" | "passedBound" | "error">;
+
+function rowOf({ outcomes, boundsHit, passedBound, error }: RowFacts, reads: readonly number[]): number[] {
+  const rows = [
+    outcomes.length,
     boundsHit,
-    error,
-  }: Pick<ReducedEvaluation, "outcomes"> & Pick<ActionEvaluation, "boundsHit" | "error">,
-  reads: readonly number[],
-): number[] {
-  const rows = [outcomes.length, boundsHit, error === null ? 0 : 1, 0, reads.length, ...reads];
+    error === null ? 0 : 1,
+    0,
+    passedBound ? 1 : 0,
+    reads.length,
+    ...reads,
+  ];
   for (const { steps, fault } of outcomes) {
     rows.push(fault === null ? 0 : 1, steps.length / 2);
     for (const word of steps) rows.push(word);

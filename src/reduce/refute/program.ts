@@ -27,15 +27,16 @@ import { unnoticed } from "../rounds/infer/sample-walk.ts";
 import { goalsOf, guidedProgram, hashesAlong, systemFor, traceReporter } from "../traces.ts";
 import { AimedWalks } from "./aimed-walks.ts";
 import { Effort } from "./effort.ts";
+import { failureWithFewDelays } from "./few-delays.ts";
 import { failureOfLongWalks } from "./long-walks.ts";
 
 /** The units of work of each search; see effort.ts. */
-const WORK = { fewRounds: 10_000, aimedWalks: 120_000, longWalks: 2000 };
+const WORK = { fewRounds: 10_000, aimedWalks: 120_000, longWalks: 2000, fewDelays: 150_000 };
 
 /** Without rounds, the walks have no aim. And a declaration, such as a fifo network, is no sign of a mistake. */
-const LITTLE_WORK = { fewRounds: 2000, aimedWalks: 5000, longWalks: 1000 };
+const LITTLE_WORK = { fewRounds: 2000, aimedWalks: 5000, longWalks: 1000, fewDelays: 5000 };
 
-/** The aimed walks on a spec with fewer action instances get less work, by the square of the ratio. Raft on three nodes has more. */
+/** The aimed walks and the searches with few delays on a spec with fewer action instances get less work, by the square of the ratio. Raft on three nodes has more. */
 const FULL_INSTANCES = 40;
 
 const WORK_AFTER: Partial<Record<Reason, Partial<typeof WORK>>> = {
@@ -114,6 +115,7 @@ export class RefutingProgram {
         failureIn: (system, mustStop) => new AimedWalks(system, actions).failure(mustStop),
       },
       { work: work.longWalks, failureIn: failureOfLongWalks },
+      { work: share * work.fewDelays, failureIn: failureWithFewDelays },
     ];
   }
 

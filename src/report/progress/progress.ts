@@ -191,12 +191,13 @@ export function progressText(progress: Progress, perSecond: number): string {
   if (found !== undefined && found.stage !== "continuing" && progress.audited === undefined)
     return `${stageText(found)}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
   if (progress.walks !== undefined) {
-    const { walks, steps, lastNew } = progress.walks;
-    const counts = `${short(walks)} walks  ${short(steps)} steps  ${short(perSecond)}/s`;
-    const doing =
-      progress.shrinking === undefined
+    const { walks, steps, lastNew, finder } = progress.walks;
+    const counts = `${short(walks + (finder?.walks ?? 0))} walks  ${short(steps + (finder?.steps ?? 0))} steps  ${short(perSecond)}/s`;
+    const novelty =
+      finder === undefined
         ? `last new value at ${clock(lastNew?.seconds ?? 0)}`
-        : `shrinking ${progress.shrinking}`;
+        : `${short(finder.states)} states with few delays`;
+    const doing = progress.shrinking === undefined ? novelty : `shrinking ${progress.shrinking}`;
     return `${counts}  ${doing}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
   }
   if (progress.audited !== undefined) {

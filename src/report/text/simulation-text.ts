@@ -10,6 +10,7 @@ import type { Violation } from "../../step/trace.ts";
 import { isTemporal } from "../lasso.ts";
 import { duration, grouped, listed, plural } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
+import { finderFailureInWords, finderInWords } from "./finder-text.ts";
 
 /** Describes the walks. After a violation or an error, the gaps in coverage do not matter. */
 export function walksInWords(result: SearchResult): string[] {
@@ -35,7 +36,8 @@ export function walksInWords(result: SearchResult): string[] {
   const values = Object.entries(varied).map(([name, all]) => `${name}=${all.join("/")}`);
   if (values.length > 0) texts.push(`tried ${values.join(", ")}`);
   if (fixed !== undefined) texts.push(fixedInWords(fixed));
-  if (violations.length > 0 || failure !== null || unconfirmed !== undefined) return texts;
+  if (violations.length > 0 || failure !== null || unconfirmed !== undefined)
+    return [...texts, ...finderFailureInWords(simulation)];
   const unchecked = properties.filter(
     ({ name, kind, role }) =>
       (isTemporal(kind) && !progress?.properties.includes(name)) || role !== undefined,
@@ -43,6 +45,7 @@ export function walksInWords(result: SearchResult): string[] {
   const names = unchecked.map(({ name }) => (checked.includes(name) ? `the liveness part of ${name}` : name));
   return [
     ...texts,
+    ...finderInWords(simulation),
     ...(cutWalks === 0 ? [] : [`--max-depth cut ${percent(cutWalks / walks)} of the walks short`]),
     noveltyInWords(simulation),
     ...gapsInWords(simulation),

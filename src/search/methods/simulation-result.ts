@@ -35,6 +35,8 @@ export interface WalkCoverage {
   /** The actions and goals that neither a walk nor the search of levels has covered. */
   readonly neverTaken: readonly string[];
   readonly neverReached: readonly string[];
+  /** Set if the bug finder has run. Its walks are not among `walks`. */
+  readonly finder?: FinderCoverage;
   /** In TLA+: the actions whose inner actions walks cannot count, so that `neverTaken` may lack some of those. */
   readonly undivided?: readonly string[];
   /** With `--vary`: the values that each varied parameter had. */
@@ -43,6 +45,31 @@ export interface WalkCoverage {
   readonly fixed?: FixedSizes;
   /** With `--vary`: the parameters that were varied like a number of nodes, with their given values. */
   readonly givenSizes?: Readonly<Record<string, number>>;
+}
+
+export type FinderMethod = "delays" | "paced-walks";
+
+/** The work of the bug finder: its searches with few delays, and its paced walks. */
+export interface FinderCoverage {
+  readonly walks: number;
+  readonly steps: number;
+  /** The states that the searches have stored. Several searches may have stored the same state. */
+  readonly states: number;
+  readonly undelayed: readonly UndelayedCoverage[];
+  /** Set if the finder has found a failure. The counts then lack the batch that has found it. */
+  readonly foundBy?: FinderMethod;
+}
+
+/** The runs that a search has followed in which all messages arrive before the next local step, in the order of sending. */
+export interface UndelayedCoverage {
+  /** The number of members of the largest set of ids. */
+  readonly nodes: number;
+  /** The actions whose steps spend a budget, use a bound, or are faults. */
+  readonly events: readonly string[];
+  /** Set if the search has not ended: it has followed the runs with at most this many such steps of each action. */
+  readonly eachUpTo?: number;
+  /** Set if the search has ended: the values of all its parameters. */
+  readonly endedWith?: Readonly<Record<string, number | boolean | string>>;
 }
 
 /** The failures of a library that have one cause. */

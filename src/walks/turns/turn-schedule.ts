@@ -5,7 +5,7 @@
  *
  * An event is a local step that spends a budget. The schedule knows no protocol, and only orders enabled steps.
  */
-import { type Random, Urn } from "../random.ts";
+import { drawnFor, type Random, Urn } from "../random.ts";
 import { MixedSchedule } from "../schedule.ts";
 import type { Offer, Step, System } from "../system.ts";
 import type { Schedule } from "../walk.ts";
@@ -25,6 +25,9 @@ const OUTSIDER_SHARE = 0.15;
 /** The probability that a node falls silent before the last event of its turn. */
 const SILENT_END_SHARE = 0.5;
 
+/** The probability that a node belongs to an audience. */
+const HEARD_SHARE = 0.35;
+
 /** The weight of a kind of event that the turn has already had. */
 const REPEATED = 0.1;
 
@@ -41,6 +44,8 @@ interface Turn {
   eventsLeft: number;
   stepCount: number;
   isSilent: boolean;
+  /** Once the node has gained a power, only some nodes may hear it: those that this salt selects. Null for all. */
+  audience: number | null;
 }
 
 export class TurnSchedule implements Schedule {
@@ -51,13 +56,16 @@ export class TurnSchedule implements Schedule {
   readonly #silence: number;
   /** The probability that a turn has an absent node. */
   readonly #absence: number;
+  /** The probability that only some nodes hear a node that has gained a power. */
+  readonly #narrowing: number;
   /** By message: whether it waits. That is decided when the message first appears. */
   readonly #waits = new Map<number, boolean>();
   #turn: Turn | null = null;
   #turnCount = 0;
 
-  constructor(random: Random) {
+  constructor(random: Random, narrowing = 0) {
     this.#random = random;
+    this.#narrowing = narrowing;
     this.#afterwards = new MixedSchedule(random);
     this.#silence = random.pick([0, 0.2, 0.9]);
     this.#absence = random.pick([0, 0.5]);
@@ -87,6 +95,7 @@ export class TurnSchedule implements Schedule {
       eventsLeft: random.pick([2, 2, 3, 3, 4]),
       stepCount: 0,
       isSilent: false,
+      audience: null,
     };
   }
 
@@ -103,15 +112,18 @@ export class TurnSchedule implements Schedule {
   #notePowers(turn: Turn, events: readonly Step<unknown>[]): void {
     const countBefore = turn.powers.size;
     for (const { offer } of events) turn.powers.add(offer.move.kind);
-    if (turn.stepCount > 0 && turn.powers.size > countBefore)
-      turn.isSilent ||= this.#random.chance(this.#silence);
+    if (turn.stepCount === 0 || turn.powers.size === countBefore) return;
+    if (this.#narrowing > 0 && this.#random.chance(this.#narrowing)) turn.audience ??= this.#random.salt();
+    else turn.isSilent ||= this.#random.chance(this.#silence);
   }
 
-  #mustWait({ node, absent, isSilent }: Turn, { move, content }: Offer): boolean {
+  #mustWait({ node, absent, isSilent, audience }: Turn, { move, content }: Offer): boolean {
     if (move.role !== "delivery") return false;
     const message = content + move.ordinal;
-    if (!this.#waits.has(message))
-      this.#waits.set(message, move.to === absent || (isSilent && move.from === node));
+    if (!this.#waits.has(message)) {
+      const isUnheard = isSilent || (audience !== null && drawnFor(audience, move.to) >= HEARD_SHARE);
+      this.#waits.set(message, move.to === absent || (isUnheard && move.from === node));
+    }
     return this.#waits.get(message)!;
   }
 

@@ -68,7 +68,7 @@ test("a refusal names each obstacle with its line, and its command finds the bug
     declaring('m.invariant("Quiet", { i: nodes }, (s, { i }) => s.mailbox(net, i).size < 99);'),
   ];
   // The limit ends the check's own search for the bug.
-  const { code, text } = command(edits, "--set requests=0 --set maxTerm=any --max-states 30");
+  const { code, text } = command(edits, "--set requests=0 --set maxTerm=any --max-states 5");
   expect(code).toBe(EXIT.rule);
   expect(text).toMatch(/OnVoteReply at raft\.ts:\d+:\d+ has an effect/);
   expect(text).toMatch(/Quiet at raft\.ts:\d+:\d+ reads the network/);

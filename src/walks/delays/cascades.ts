@@ -1,0 +1,249 @@
+/**
+ * A cascade is a local step together with all deliveries that it causes, in the order of sending. The search stores only
+ * the states between cascades. A cascade may deviate in three ways:
+ *
+ * - A delay: a parcel stays in flight, and starts a cascade of its own later. On a FIFO link, the whole link waits.
+ * - A cut: from a broadcast on, some of its receivers hear nothing of the cascade.
+ * - A late arrival: a message that an earlier cascade has left in flight starts a cascade. Such messages do not make
+ *   states differ, so this is much cheaper than a delay. But a state has only the messages of the first run to it.
+ *
+ * No message is ever removed, so every step is a real step. A message that would have no effect stays in flight too.
+ * Cf. Drăgoi and others, "Testing consensus implementations using communication closure", OOPSLA 2020.
+ */
+import { changesVariable, type Effect, isEvent } from "../evaluations.ts";
+import type { Move } from "../system.ts";
+import type { Expansion, OnSuccessor, Pending } from "./expansion.ts";
+import type { Links, Parcel } from "./links.ts";
+import type { Stepping } from "./stepping.ts";
+
+export interface Deviations {
+  /** The number of parcels that may be delayed at a time. */
+  readonly delaysMax: number;
+  readonly hasCuts: boolean;
+  readonly hasLateArrivals: boolean;
+}
+
+/** Some protocols never become quiet. After this many steps, the remaining parcels wait for the next cascade. */
+const CASCADE_STEPS_MAX = 100;
+
+/** A state keeps at most this many refused parcels, the newest ones. */
+const REFUSED_MAX = 12;
+
+/** A cut has one bit for each node, and all subsets of the receivers are tried. */
+const CUT_NODES_MAX = 30;
+const CUT_RECEIVERS_MAX = 7;
+
+/** When a parcel has entered the queue: for the first time, after it was refused, or in an earlier cascade. */
+const AGE = { fresh: 0, refused: 1, earlier: 2 } as const;
+
+/** "idle": the only ways to receive a message have no effect, apart from faults. */
+type Delivery = "taken" | "idle" | "refused";
+
+export class Cascades implements Expansion {
+  readonly #stepping: Stepping;
+  readonly #links: Links;
+  readonly #deviations: Deviations;
+  readonly #isCompared: (link: number) => boolean;
+  /** The parcels to deliver, and their ages. A branch uses a range, and overwrites only what lies behind it. */
+  readonly #queue: Parcel[] = [];
+  readonly #ages: number[] = [];
+  #onSuccessor: OnSuccessor = () => {};
+  // The choices of the branch that is being followed. A function that changes one restores it before it returns.
+  #delayed: readonly Parcel[] = [];
+  #cutCount = 0;
+  /** The nodes that hear nothing, as bits. */
+  #cutOff = 0;
+  #hasEvent = false;
+  #hasFault = false;
+  #isLate = false;
+
+  /** `isCompared`: whether states differ if this link differs. A message without effect is then delivered all the same. */
+  constructor(
+    stepping: Stepping,
+    links: Links,
+    deviations: Deviations,
+    isCompared: (link: number) => boolean,
+  ) {
+    this.#stepping = stepping;
+    this.#links = links;
+    this.#deviations = deviations;
+    this.#isCompared = isCompared;
+  }
+
+  expand({ cutCount, delayed, refused }: Pending, onSuccessor: OnSuccessor): void {
+    const stepping = this.#stepping;
+    this.#onSuccessor = onSuccessor;
+    this.#cutCount = cutCount;
+    this.#cutOff = 0;
+    this.#hasEvent = false;
+    this.#hasFault = false;
+    this.#isLate = false;
+    const depth = this.#deviations.hasLateArrivals ? this.#sendAhead() : 0;
+    let end = 0;
+    for (const parcel of refused) end = this.#enqueue(end, parcel, AGE.earlier);
+    this.#delayed = delayed;
+    for (const move of this.#links.localMoves) this.#take(depth, move, -1, 0, end);
+    for (const parcel of delayed) {
+      this.#delayed = delayed.filter((other) => other !== parcel);
+      this.#deliver(depth, parcel, 0, end);
+    }
+    this.#delayed = delayed;
+    // A cascade that was too long continues without a local step.
+    for (const parcel of refused) this.#deliver(depth, parcel, 0, end);
+    if (!this.#deviations.hasLateArrivals) return;
+    this.#isLate = true;
+    for (const parcel of this.#links.parcelsIn(stepping.stateAt(0)))
+      if (!delayed.includes(parcel) && !refused.includes(parcel)) this.#deliver(depth, parcel, 0, end);
+  }
+
+  /** Takes the local steps that only send, such as heartbeats, so that their messages can arrive late. Returns their number. */
+  #sendAhead(): number {
+    const stepping = this.#stepping;
+    let depth = 0;
+    for (const move of this.#links.localMoves) {
+      if (!stepping.allowsStep(depth)) break;
+      const effect = stepping
+        .evaluate(depth, move, -1)
+        .outcomes.find((one) => this.#onlyAddsMessage(one, depth));
+      if (effect !== undefined && stepping.apply(depth, effect) && stepping.check(depth, move, -1)) depth++;
+    }
+    return depth;
+  }
+
+  #onlyAddsMessage(effect: Effect, depth: number): boolean {
+    const { variables, sends } = effect;
+    if (variables.length > 0 || sends.length === 0 || isEvent(effect) || this.#isCompared(sends[0]))
+      return false;
+    return !this.#links.isInFlight(this.#links.parcelOf(sends[0], sends[1]), this.#stepping.stateAt(depth));
+  }
+
+  /** Delivers the parcels of the queue from `first` to `end`, in all allowed ways. */
+  #settle(depth: number, first: number, end: number): void {
+    const links = this.#links;
+    let refusedCount = 0;
+    let at = first;
+    let last = end;
+    while (refusedCount < last - at && depth < CASCADE_STEPS_MAX) {
+      const parcel = this.#queue[at];
+      const age = this.#ages[at++];
+      if ((this.#cutOff >>> links.receiverOf(parcel)) & 1 || this.#isBehindDelay(parcel)) continue;
+      if (age === AGE.fresh && this.#delayed.length < this.#deviations.delaysMax)
+        this.#delay(depth, parcel, at, last);
+      const outcome = this.#deliver(depth, parcel, at, last);
+      if (outcome === "taken") return;
+      if (outcome === "idle") continue;
+      last = this.#enqueue(last, parcel, Math.max(age, AGE.refused));
+      refusedCount++;
+    }
+    this.#report(depth, at, last);
+  }
+
+  #isBehindDelay(parcel: Parcel): boolean {
+    return this.#links.isFifo(parcel) && this.#delayed.includes(parcel);
+  }
+
+  #delay(depth: number, parcel: Parcel, first: number, end: number): void {
+    const delayed = this.#delayed;
+    if (delayed.includes(parcel)) return;
+    this.#delayed = [...delayed, parcel];
+    this.#settle(depth, first, end);
+    this.#delayed = delayed;
+  }
+
+  /** Follows each way to receive a parcel. */
+  #deliver(depth: number, parcel: Parcel, first: number, end: number): Delivery {
+    const link = this.#links.linkOf(parcel);
+    const state = this.#stepping.stateAt(depth);
+    // A handler must not see a message that has left the network, for example by a disconnect or by `m.ignore`.
+    if (!this.#links.isInFlight(parcel, state)) return "idle";
+    const message = this.#links.messageOf(parcel, state);
+    let result: Delivery = "refused";
+    for (const move of this.#links.handlersOf(parcel, message)) {
+      // The link may have further messages.
+      const last = this.#links.isFifo(parcel) ? this.#enqueue(end, parcel, AGE.fresh) : end;
+      const taken = this.#take(depth, move, message, first, last, this.#isCompared(link));
+      if (result !== "taken" && taken !== "refused") result = taken;
+    }
+    return result;
+  }
+
+  /** Follows each outcome of a move. */
+  #take(depth: number, move: Move, message: number, first: number, end: number, takesIdle = false): Delivery {
+    const stepping = this.#stepping;
+    if (!stepping.allowsStep(depth)) return "taken";
+    let result: Delivery = "refused";
+    for (const effect of stepping.evaluate(depth, move, message).outcomes) {
+      if ((effect.isFault && this.#hasFault) || !stepping.apply(depth, effect)) continue;
+      const isIdle =
+        message >= 0 &&
+        effect.sends.length === 0 &&
+        !changesVariable(effect, stepping.stateAt(depth), stepping.stateAt(depth + 1));
+      if (isIdle && !takesIdle) {
+        if (result === "refused") result = "idle";
+      } else if (stepping.check(depth, move, message)) {
+        this.#continueAfter(depth + 1, effect, first, end);
+        if (!effect.isFault) result = "taken";
+      }
+    }
+    return result;
+  }
+
+  #continueAfter(depth: number, effect: Effect, first: number, end: number): void {
+    const hadEvent = this.#hasEvent;
+    const hadFault = this.#hasFault;
+    this.#hasEvent ||= isEvent(effect);
+    this.#hasFault ||= effect.isFault;
+    const { sends } = effect;
+    let last = end;
+    let receivers = 0;
+    for (let n = 0; n < sends.length; n += 2) {
+      const parcel = this.#links.parcelOf(sends[n], sends[n + 1]);
+      const receiver = this.#links.receiverOf(parcel);
+      last = this.#enqueue(last, parcel, AGE.fresh);
+      if (receiver >= 0 && receiver < CUT_NODES_MAX) receivers |= 1 << receiver;
+    }
+    this.#settle(depth, first, last);
+    const isBroadcast = (receivers & (receivers - 1)) !== 0 && sends.length <= 2 * CUT_RECEIVERS_MAX;
+    if (isBroadcast && this.#cutOff === 0 && this.#deviations.hasCuts)
+      this.#cut(depth, receivers, first, last);
+    this.#hasEvent = hadEvent;
+    this.#hasFault = hadFault;
+  }
+
+  /** Continues the cascade once for each non-empty subset of the receivers. */
+  #cut(depth: number, receivers: number, first: number, end: number): void {
+    this.#cutCount++;
+    for (let subset = receivers; subset !== 0; subset = (subset - 1) & receivers) {
+      this.#cutOff = subset;
+      this.#settle(depth, first, end);
+    }
+    this.#cutOff = 0;
+    this.#cutCount--;
+  }
+
+  #enqueue(end: number, parcel: Parcel, age: number): number {
+    this.#queue[end] = parcel;
+    this.#ages[end] = age;
+    return end + 1;
+  }
+
+  /**
+   * A handler may refuse a stale message forever, and such messages would make most states differ. So the search stops
+   * offering a message if it is still refused after a later event.
+   */
+  #report(depth: number, first: number, end: number): void {
+    const state = this.#stepping.stateAt(depth);
+    const refused: Parcel[] = [];
+    this.#stepping.isTruncated ||= end - first > REFUSED_MAX;
+    for (let at = Math.max(first, end - REFUSED_MAX); at < end; at++) {
+      const parcel = this.#queue[at];
+      const isStale = this.#ages[at] === AGE.earlier && this.#hasEvent && !this.#links.isFifo(parcel);
+      if (!isStale && !refused.includes(parcel)) refused.push(parcel);
+    }
+    const delayed =
+      this.#delayed.length === 0
+        ? this.#delayed
+        : this.#delayed.filter((parcel) => this.#links.isInFlight(parcel, state));
+    this.#onSuccessor(depth, { cutCount: this.#cutCount, delayed, refused }, this.#isLate);
+  }
+}

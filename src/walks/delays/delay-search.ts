@@ -1,0 +1,210 @@
+/**
+ * A search with few delays. Most bugs of consensus protocols need several terms, but hardly any reordering of messages.
+ *
+ * The search finds the size that a bug needs by itself: it runs on a model with generous limits, and expands the cheapest
+ * runs first (cost.ts). Every step is a real step and is checked. The search skips most runs, so it can only find failures.
+ * It looks for no deadlock, because its own rules stop runs.
+ */
+import { equalWords, withRoomFor } from "../../engine/parts/words.ts";
+import type { Ids } from "../model-steps.ts";
+import type { ModelSystem } from "../model-system.ts";
+import type { Path, Step } from "../system.ts";
+import { Cascades, type Deviations } from "./cascades.ts";
+import { COSTS, costOfEvents, eventsAfter, peakOf } from "./cost.ts";
+import { type Expansion, NOTHING_PENDING, type Pending } from "./expansion.ts";
+import { Interleavings } from "./interleavings.ts";
+import { Links } from "./links.ts";
+import { SeenStates } from "./seen-states.ts";
+import { StateIdentity } from "./state-identity.ts";
+import { type QueuedState, StateQueue } from "./state-queue.ts";
+import { StepFailed, Stepping, type TakenStep } from "./stepping.ts";
+
+export type DelayRules = {
+  /** Set if the search completes one size after the other, instead of preferring short runs. It must have no deviations. */
+  readonly isBySize?: true;
+} /** See cascades.ts. */ & (
+  | ({ readonly order: "fixed" } & Deviations)
+  /** See interleavings.ts. */
+  | { readonly order: "any"; readonly delaysMax: number }
+);
+
+/** The parent of an initial state. Its choice is its index among the initial states. */
+const NO_PARENT = -1;
+
+/** The state of a search that is discarded when it begins again. */
+class Progress {
+  readonly seen = new SeenStates();
+  /** By cost. */
+  readonly queues: StateQueue[] = [];
+  /** The lowest cost that a queued state may have. */
+  cost = 0;
+  /** By the number of events of the most frequent kind: the queued states. */
+  readonly queuedByPeak: number[] = [];
+  /** Two words for each stored state: the number of its parent, and its place among that parent's successors. */
+  origins: Int32Array = new Int32Array(1024);
+  storedCount = 0;
+}
+
+export class DelaySearch {
+  readonly stepping: Stepping;
+  /** The ordinals of the actions that have had an event. */
+  readonly eventKinds = new Set<number>();
+  readonly #system: ModelSystem;
+  readonly #rules: DelayRules;
+  readonly #depthMax: number;
+  readonly #links: Links;
+  #identity!: StateIdentity;
+  #expansion!: Expansion;
+  #progress!: Progress;
+  #networksReadCount = 0;
+
+  /** No run has more than `depthMax` steps. */
+  constructor(system: ModelSystem, rules: DelayRules, depthMax: number) {
+    this.stepping = new Stepping(system);
+    this.#system = system;
+    this.#rules = rules;
+    this.#depthMax = depthMax;
+    this.#links = new Links(system);
+    this.#begin();
+  }
+
+  get stateCount(): number {
+    return this.#progress.seen.count;
+  }
+
+  get hasEnded(): boolean {
+    return this.#progress.cost === this.#progress.queues.length;
+  }
+
+  /**
+   * A search by size has followed all its runs that have at most this many events of each kind. The result is
+   * Infinity if it has ended, and -1 if there is no such number.
+   */
+  get eventsCovered(): number {
+    if (!this.#rules.isBySize || this.stepping.isTruncated) return -1;
+    // A check that reads a network would notice the messages without effect, which the search has left in flight.
+    if (this.#system.networksReadByChecks.some((network) => !this.stepping.networksRead.has(network)))
+      return -1;
+    return this.hasEnded
+      ? Number.POSITIVE_INFINITY
+      : this.#progress.queuedByPeak.findIndex((count) => count > 0) - 1;
+  }
+
+  get bytes(): number {
+    const { queues, seen, origins } = this.#progress;
+    return queues.reduce((sum, { bytes }) => sum + bytes, seen.bytes + origins.byteLength);
+  }
+
+  /** Expands one state. The search must not have ended. Returns a path that ends with a failure, or null. */
+  advance(): Path<Ids> | null {
+    const progress = this.#progress;
+    const queued = progress.queues[progress.cost].shift(this.stepping.stateAt(0));
+    progress.queuedByPeak[peakOf(queued.events)]--;
+    try {
+      this.#expand(queued);
+    } catch (error) {
+      if (error instanceof StepFailed) return this.#pathTo(queued.number, error);
+      throw error;
+    }
+    while (!this.hasEnded && progress.queues[progress.cost].isEmpty) progress.cost++;
+    if (this.stepping.networksRead.size > this.#networksReadCount) this.#begin();
+    return null;
+  }
+
+  #expand(parent: QueuedState): void {
+    const { stepping } = this;
+    const costs = this.#rules.isBySize ? COSTS.bySize : COSTS.byLength;
+    let choice = 0;
+    stepping.begin(this.#depthMax - parent.depth);
+    this.#expansion.expand(parent, (depth, { cutCount, delayed, refused }, isLate) => {
+      const events = eventsAfter(parent.events, stepping, depth, isLate);
+      const added =
+        costs.transition + cutCount - parent.cutCount + costOfEvents(events, parent.events.length, costs);
+      const number = this.#progress.storedCount;
+      const child = { number, depth: parent.depth + depth, events, cutCount, delayed, refused };
+      this.#store(stepping.stateAt(depth), child, this.#progress.cost + added, parent.number, choice++);
+    });
+  }
+
+  /** The search begins again when an action reads a further network, because that network then makes states differ. */
+  #begin(): void {
+    const { stepping } = this;
+    const rules = this.#rules;
+    const identity = new StateIdentity(
+      this.#system,
+      this.#links,
+      (network) => rules.order === "any" || stepping.networksRead.has(network),
+    );
+    this.#identity = identity;
+    this.#networksReadCount = stepping.networksRead.size;
+    this.#expansion =
+      rules.order === "any"
+        ? new Interleavings(stepping, this.#links, rules.delaysMax)
+        : new Cascades(stepping, this.#links, rules, (link) => identity.isCompared(link));
+    this.#progress = new Progress();
+    for (const [index, start] of this.#system.starts.entries()) {
+      const queued = { ...this.#pendingAt(start), number: this.#progress.storedCount, depth: 0, events: [] };
+      if (this.#system.startFailures[index] === null) this.#store(start, queued, 0, NO_PARENT, index);
+    }
+  }
+
+  /** An initial state may have messages in flight. */
+  #pendingAt(start: Ids): Pending {
+    if (this.#rules.order === "any") return NOTHING_PENDING;
+    return { ...NOTHING_PENDING, refused: this.#links.parcelsIn(start) };
+  }
+
+  #store(state: Ids, queued: QueuedState, cost: number, parent: number, choice: number): void {
+    const progress = this.#progress;
+    // A state may have runs with different events. `eventsCovered` is true only if they count as different states.
+    const { low, high } = this.#identity.of(state, queued, this.#rules.isBySize ? queued.events : []);
+    if (!progress.seen.add(low, high, cost)) return;
+    const number = progress.storedCount++;
+    progress.origins = withRoomFor(progress.origins, 2 * number + 1);
+    progress.origins[2 * number] = parent;
+    progress.origins[2 * number + 1] = choice;
+    while (progress.queues.length <= cost) progress.queues.push(new StateQueue());
+    progress.queues[cost].push(state, queued);
+    const peak = peakOf(queued.events);
+    progress.queuedByPeak[peak] = (progress.queuedByPeak[peak] ?? 0) + 1;
+    for (const kind of queued.events) this.eventKinds.add(kind);
+  }
+
+  /** No state is kept after its expansion. So this repeats the expansions from an initial state on. */
+  #pathTo(number: number, failed: StepFailed): Path<Ids> {
+    const { stepping } = this;
+    const { origins } = this.#progress;
+    const choices: number[] = [];
+    for (let at = number; at !== NO_PARENT; at = origins[2 * at]) choices.unshift(origins[2 * at + 1]);
+    const start = choices.shift()!;
+    const taken: TakenStep[] = [];
+    let state = this.#system.starts[start];
+    let pending = this.#pendingAt(state);
+    for (const choice of choices) {
+      let index = 0;
+      stepping.stateAt(0).set(state);
+      stepping.begin(this.#depthMax - taken.length);
+      this.#expansion.expand(pending, (depth, next) => {
+        if (index++ !== choice) return;
+        taken.push(...stepping.stepsTo(depth));
+        [state, pending] = [stepping.stateAt(depth).slice(), next];
+      });
+    }
+    return { start, steps: this.#realSteps(start, [...taken, ...failed.steps]), failure: failed.failure };
+  }
+
+  /** Leaves out the stuttering steps, such as a send of a message that is still in flight. */
+  #realSteps(start: number, taken: readonly TakenStep[]): Step<Ids>[] {
+    const system = this.#system;
+    const steps: Step<Ids>[] = [];
+    for (const { move, message, to } of taken) {
+      const from = steps.at(-1)?.to ?? system.starts[start];
+      const offer = system.offersOf(from, move).find((one) => one.message === message)!;
+      const step = system
+        .steps(from, offer)
+        .find((one) => (to === null ? one.threw : !one.threw && equalWords(one.to, 0, to, to.length)));
+      if (step !== undefined) steps.push(step);
+    }
+    return steps;
+  }
+}

@@ -1,0 +1,31 @@
+/** The plain data that the main thread and the workers exchange for a batch of the bug finder. */
+import type { FinderMethod, UndelayedCoverage } from "../../search/methods/simulation-result.ts";
+
+/** A batch has at most this many tracks. */
+export const TRACKS_MAX = 256;
+
+export interface FinderOrder {
+  /**
+   * The work of all tracks together, in steps of the search with few delays. Unless a time limit ends the batch, the
+   * result is then the same for any number of workers. If this is null, the batch ends at its time limit.
+   */
+  readonly workMax: number | null;
+  /** The number of the earlier batches. Each batch takes other walks. */
+  readonly round: number;
+  /** An Int32 for each track: 1 once a worker has claimed it. */
+  readonly claims: SharedArrayBuffer;
+}
+
+/** What one track has covered since the batch began. It replaces the track's earlier report. */
+export interface TrackReport {
+  readonly track: number;
+  readonly method: FinderMethod;
+  readonly walks: number;
+  /** The steps of walks, and the states that a search has stored. */
+  readonly steps: number;
+  readonly states: number;
+  /** Set by a search without any delay. */
+  readonly undelayed?: UndelayedCoverage;
+  readonly taken: readonly string[];
+  readonly reached: readonly string[];
+}

@@ -1,0 +1,89 @@
+/** Divides the work of the bug finder among its tracks. `bench/find.js --paper` measures the result. */
+import type { DelayRules } from "../delays/delay-search.ts";
+import type { Variant } from "../variants.ts";
+
+export interface Share {
+  readonly variant: Variant;
+  /** Null for paced walks. */
+  readonly rules: DelayRules | null;
+  /** The part of the work, relative to the other tracks. */
+  readonly weight: number;
+}
+
+const UNDELAYED = { order: "fixed", delaysMax: 0, hasCuts: false, hasLateArrivals: false } as const;
+const LATE = { ...UNDELAYED, hasLateArrivals: true };
+const CUTS = { ...LATE, hasCuts: true };
+
+type Row = readonly [rules: DelayRules | null, weight: number];
+
+/** The tracks of the smallest usual cluster, where most bugs show, and show soonest. */
+export const SMALL_CLUSTER_TRACKS: readonly Row[] = [
+  [UNDELAYED, 6],
+  [{ ...UNDELAYED, isBySize: true }, 3],
+  [LATE, 6],
+  [CUTS, 8],
+  [{ ...UNDELAYED, delaysMax: 1, hasCuts: true }, 3],
+  [{ order: "any", delaysMax: 0 }, 1],
+  [{ order: "any", delaysMax: 1 }, 1],
+  [{ order: "any", delaysMax: 2 }, 1],
+  [null, 8],
+];
+
+/** With five nodes, a quorum needs the answers of two others. That shows bugs in the counting of answers. */
+const FIVE: readonly Row[] = [
+  [UNDELAYED, 2],
+  [CUTS, 3],
+  [null, 12],
+];
+
+/** Few bugs need an even number of nodes, as some of membership changes do. Hardly any need more than five. */
+const OTHER: readonly Row[] = [
+  [UNDELAYED, 3],
+  [null, 2],
+];
+const LARGER: readonly Row[] = [[null, 1]];
+
+const SMALL_SIZE = 3;
+const FIVE_SIZE = 5;
+
+/** The number of members of the largest set of ids. */
+export function clusterSizeOf({ model }: Variant): number {
+  return Math.max(0, ...model.idSets.map(({ size }) => size));
+}
+
+/**
+ * `variants` begins with the given size. The tracks of one variant follow each other in the result, so that one worker gets
+ * them, and they share their evaluations.
+ */
+export function sharesOf(variants: readonly Variant[]): Share[] {
+  const ofSize = (size: number): Variant | undefined => variants.find((one) => clusterSizeOf(one) === size);
+  const small = ofSize(SMALL_SIZE) ?? variants[0];
+  const others = variants.filter((variant) => variant !== small);
+  return [small, ...others].flatMap((variant) => {
+    const isLarge = variant === ofSize(FIVE_SIZE) || variant === variants[0];
+    const rest = clusterSizeOf(variant) > FIVE_SIZE ? LARGER : OTHER;
+    const rows = variant === small ? SMALL_CLUSTER_TRACKS : isLarge ? FIVE : rest;
+    return rows.map(([rules, weight]) => ({ variant, rules, weight }));
+  });
+}
+
+/** Splits the walks into more tracks, until every worker can have one. */
+export function spread(shares: readonly Share[], workers: number): Share[] {
+  const weightMax = totalWeightOf(shares) / workers;
+  return shares.flatMap((share) => {
+    const count = share.rules === null ? Math.ceil(share.weight / weightMax) : 1;
+    return Array.from({ length: count }, () => ({ ...share, weight: share.weight / count }));
+  });
+}
+
+export function totalWeightOf(shares: readonly Share[]): number {
+  return shares.reduce((sum, { weight }) => sum + weight, 0);
+}
+
+/** Returns the worker of each track. Each worker gets a range of tracks, and all ranges have about the same weight. */
+export function workersOf(shares: readonly Share[], workers: number): number[] {
+  const total = totalWeightOf(shares);
+  return shares.map(({ weight }, at) =>
+    Math.floor((workers * (totalWeightOf(shares.slice(0, at)) + weight / 2)) / total),
+  );
+}

@@ -1,0 +1,68 @@
+/** Paced walks on one variant, as a track of the bug finder. */
+import type { Reproduced } from "../lowering/along-path.ts";
+import { FILL_BETWEEN_WALKS } from "../model-subject.ts";
+import type { ModelSystem } from "../model-system.ts";
+import { takePacedWalk } from "../paced/paced-walk.ts";
+import { Random } from "../random.ts";
+import type { Variant } from "../variants.ts";
+import type { TrackReport } from "./order.ts";
+import type { Track } from "./track.ts";
+
+/** A step of a walk takes about as long as this many steps of the search with few delays. */
+const WORK_PER_STEP = 5;
+
+export interface WalkSetting {
+  readonly seed: number;
+  readonly depthMax: number;
+  /** Reuses the memory of `old`, if that is given. */
+  readonly newSystem: (old: ModelSystem | null) => ModelSystem;
+  readonly mustStop: () => boolean;
+}
+
+export class WalkTrack implements Track {
+  readonly #variant: Variant;
+  readonly #setting: WalkSetting;
+  readonly #taken = new Set<string>();
+  readonly #reached = new Set<string>();
+  #system: ModelSystem;
+  #walkCount = 0;
+  #stepCount = 0;
+
+  constructor(variant: Variant, setting: WalkSetting) {
+    this.#variant = variant;
+    this.#setting = setting;
+    this.#system = setting.newSystem(null);
+  }
+
+  get work(): number {
+    return WORK_PER_STEP * (this.#stepCount + this.#walkCount);
+  }
+
+  /** The constraints of a variant may exclude all its initial states. */
+  get hasEnded(): boolean {
+    return this.#system.starts.length === 0;
+  }
+
+  advance(): Reproduced | null {
+    const { seed, depthMax, newSystem, mustStop } = this.#setting;
+    if (this.#system.engine.parts.fill - this.#system.fillAtStart >= FILL_BETWEEN_WALKS)
+      this.#system = newSystem(this.#system);
+    const system = this.#system;
+    const path = takePacedWalk(system, new Random(seed, this.#walkCount++), depthMax, mustStop);
+    this.#stepCount += path.steps.length;
+    for (const { offer } of path.steps) this.#taken.add(offer.move.words[0]);
+    for (const goal of system.reached) this.#reached.add(goal);
+    return path.failure === null ? null : { variant: this.#variant, system, path };
+  }
+
+  report(): Omit<TrackReport, "track"> {
+    return {
+      method: "paced-walks",
+      walks: this.#walkCount,
+      steps: this.#stepCount,
+      states: 0,
+      taken: [...this.#taken],
+      reached: [...this.#reached],
+    };
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * The schedules of walks expect a system that becomes quiet unless a step spends a budget. A spec that follows a paper is
+ * different: it limits its terms with `m.bound`, its leader sends heartbeats at any time, and its free steps undo each other.
+ * This view gives one walk the expected system. It only omits steps, so every path is real.
+ */
+import { changesVariable, isEvent } from "../evaluations.ts";
+import type { Ids } from "../model-steps.ts";
+import type { ModelSystem } from "../model-system.ts";
+import { type Checked, type Move, NO_NODE, type Offer, type Step, type System } from "../system.ts";
+
+export interface Pace {
+  /** What a message without effect waits for, because it may have one later. With "nothing", it is delivered and lost. */
+  readonly idleAwaits: "nothing" | "change" | "event";
+  /** How often a move that only sends may be taken between two events. Its node must change each time. */
+  readonly sendsMax: number;
+  /** Whether the walk avoids futile steps, and treats a kind of step that undoes others as an event. */
+  readonly isThrifty: boolean;
+}
+
+export class PacedSystem implements System<Ids> {
+  readonly nodes: readonly string[];
+  readonly moves: readonly Move[];
+  readonly starts: readonly Ids[];
+  readonly #whole: ModelSystem;
+  readonly #pace: Pace;
+  /** The offers that wait, each with the node whose next change, or next event, releases it. */
+  readonly #untilChange = new Map<number, number>();
+  readonly #untilEvent = new Map<number, number>();
+  /** By the ordinal of a move that only sends: its steps since the last event. */
+  readonly #sendCounts = new Map<number, number>();
+  /** The hashes of the values that steps have given to variables, and the local kinds that have only restored such values. */
+  readonly #values = new Set<number>();
+  readonly #undoing = new Set<number>();
+
+  constructor(whole: ModelSystem, pace: Pace) {
+    this.nodes = whole.nodes;
+    this.moves = whole.moves;
+    this.starts = whole.starts;
+    this.#whole = whole;
+    this.#pace = pace;
+  }
+
+  offersOf(state: Ids, move: Move): readonly Offer[] {
+    return this.#whole.offersOf(state, move).filter((offer) => !this.#waits(offer));
+  }
+
+  offers(state: Ids): Offer[] {
+    return this.#whole.offers(state).filter((offer) => !this.#waits(offer));
+  }
+
+  steps(state: Ids, offer: Offer): readonly Step<Ids>[] {
+    const steps = this.#whole.steps(state, offer);
+    if (offer.move.role === "delivery") return this.#deliveries(state, offer, steps);
+    if (offer.move.role === "fault" || steps.length === 0) return steps;
+    const isUndoing = this.#undoing.has(offer.move.kind);
+    return steps
+      .filter((step) => !this.#pace.isThrifty || !this.#isFutile(state, step))
+      .map((step) => (isUndoing || step.effect?.passesBound ? { ...step, spendsBudget: true } : step));
+  }
+
+  check(from: Ids, step: Step<Ids>): Checked {
+    this.#note(from, step);
+    return this.#whole.check(from, step);
+  }
+
+  checkEnd(state: Ids): string | null {
+    return this.#whole.checkEnd(state);
+  }
+
+  #note(from: Ids, step: Step<Ids>): void {
+    const { offer, effect, node, to } = step;
+    if (effect === undefined) return;
+    if (step.spendsBudget || isEvent(effect)) this.#noteEvent(node);
+    if (changesVariable(effect, from, to)) release(this.#untilChange, node);
+    else this.#noteSend(offer, node);
+    if (this.#pace.isThrifty) this.#noteValues(offer.move, this.#whole.changedValues(from, to));
+  }
+
+  #waits(offer: Offer): boolean {
+    const key = keyOf(offer);
+    return this.#untilChange.has(key) || this.#untilEvent.has(key);
+  }
+
+  #deliveries(state: Ids, offer: Offer, steps: readonly Step<Ids>[]): readonly Step<Ids>[] {
+    const { idleAwaits } = this.#pace;
+    // On a FIFO link, a step without effect makes way for the next message.
+    if (idleAwaits === "nothing" || this.#whole.isFifo(offer.move)) return steps;
+    const useful = steps.filter((step) => !isIdle(state, step));
+    if (useful.length > 0) return useful;
+    const waiting = idleAwaits === "event" && steps.length > 0 ? this.#untilEvent : this.#untilChange;
+    waiting.set(keyOf(offer), offer.move.to);
+    return useful;
+  }
+
+  #noteEvent(node: number): void {
+    release(this.#untilEvent, node);
+    for (const ordinal of this.#sendCounts.keys()) this.#untilChange.delete(ordinal);
+    this.#sendCounts.clear();
+  }
+
+  /** Without this, heartbeats would fill the walk. A FIFO link may have the same message twice. */
+  #noteSend(offer: Offer, node: number): void {
+    const { ordinal, role } = offer.move;
+    if (role !== "local") {
+      if (!this.#whole.isFifo(offer.move)) this.#untilChange.set(keyOf(offer), node);
+      return;
+    }
+    const count = (this.#sendCounts.get(ordinal) ?? 0) + 1;
+    this.#sendCounts.set(ordinal, count);
+    this.#untilChange.set(ordinal, count < this.#pace.sendsMax ? node : NO_NODE);
+  }
+
+  #noteValues({ role, kind }: Move, values: readonly number[]): void {
+    if (role === "local" && values.length > 0 && values.every((value) => this.#values.has(value)))
+      this.#undoing.add(kind);
+    for (const value of values) this.#values.add(value);
+  }
+
+  /** Whether a free step changes its node, and sends only messages that would now have no effect, like a call to a non-leader. */
+  #isFutile(from: Ids, { effect, to }: Step<Ids>): boolean {
+    if (effect === undefined || isEvent(effect) || effect.sends.length === 0) return false;
+    if (!changesVariable(effect, from, to)) return false;
+    const answers: Step<Ids>[] = [];
+    for (let n = 0; n < effect.sends.length; n += 2) {
+      const message = effect.sends[n + 1];
+      for (const move of this.#whole.handlersOf(effect.sends[n], message)) {
+        const offer = this.#whole.offersOf(to, move).find((one) => one.message === message);
+        if (offer !== undefined && move.role === "delivery") answers.push(...this.#whole.steps(to, offer));
+      }
+    }
+    return answers.length > 0 && answers.every((answer) => isIdle(to, answer));
+  }
+}
+
+/** Whether a delivery only removes its message. */
+function isIdle(from: Ids, { effect, to }: Step<Ids>): boolean {
+  return effect !== undefined && effect.sends.length === 0 && !changesVariable(effect, from, to);
+}
+
+function release(waiting: Map<number, number>, node: number): void {
+  for (const [key, owner] of waiting) if (owner === node) waiting.delete(key);
+}
+
+/** The key of a local offer is the ordinal of its move. */
+function keyOf({ move, content }: Offer): number {
+  return (content + move.ordinal) | 0;
+}

@@ -1,0 +1,39 @@
+/** Takes one paced walk. Each walk draws its own pace and schedule, because no single setting suits all bugs. */
+import type { Ids } from "../model-steps.ts";
+import type { ModelSystem } from "../model-system.ts";
+import type { Random } from "../random.ts";
+import { drawSchedule } from "../schedule.ts";
+import type { Path } from "../system.ts";
+import { TurnSchedule } from "../turns/turn-schedule.ts";
+import { hasRivals } from "../turns/turn-walks.ts";
+import { type Schedule, walk } from "../walk.ts";
+import { type Pace, PacedSystem } from "./paced-system.ts";
+
+/** The share of the walks in which rivals take turns, if the model has rivals. */
+const TURNS_SHARE = 0.5;
+
+export function takePacedWalk(
+  system: ModelSystem,
+  random: Random,
+  depthMax: number,
+  mustStop: () => boolean,
+): Path<Ids> {
+  const start = random.below(system.starts.length);
+  const empty = { start, steps: [], failure: system.startFailures[start] };
+  if (empty.failure !== null) return empty;
+  const paced = new PacedSystem(system, drawPace(random));
+  const schedule =
+    random.chance(TURNS_SHARE) && hasRivals(paced)
+      ? new TurnSchedule(random, random.pick([0, 0.5, 1, 1]))
+      : drawSchedule(random);
+  const untilStopped: Schedule = { next: (view, state) => (mustStop() ? null : schedule.next(view, state)) };
+  return walk(paced, untilStopped, empty, depthMax);
+}
+
+function drawPace(random: Random): Pace {
+  return {
+    idleAwaits: random.pick(["nothing", "change", "event"]),
+    sendsMax: random.pick([1, 1, 1, 2, 2, 3, Number.POSITIVE_INFINITY]),
+    isThrifty: random.chance(0.8),
+  };
+}

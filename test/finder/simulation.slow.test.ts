@@ -1,0 +1,97 @@
+/** The bug finder behind `--simulate`, as a user sees it. */
+import { readFileSync } from "node:fs";
+import { afterAll, expect, test } from "vitest";
+import { MISTAKES, sourceOf } from "../../bench/find/paper/mistakes.js";
+import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { checked } from "../support/check.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+/** A lock that opens for one sequence of digits. Each digit is a message, so walks seldom dial a long code. */
+const LOCK = scratch.write(
+  "lock.ts",
+  `import { defineSpec, integer } from "dscheck";
+export default defineSpec({
+  name: "lock",
+  parameters: { tries: integer({ default: 2, min: 1, max: 9 }), length: integer({ default: 6, max: 20 }) },
+  model(m, p) {
+    const nodes = m.orderedIds("node", 2);
+    const [from, to] = nodes.members;
+    const dialled = m.perNode("dialled", nodes, 0);
+    const net = m.network("net", nodes, { kind: "bag" });
+    const tries = m.budget("tries", p.tries);
+    m.action("Dial", { digit: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] }, (s, { digit }) => s.spend(tries).send(net, { from, to, digit }));
+    m.receive("Turn", net, (s, { digit }) => s.update(dialled, to, (old) => (digit === old + 1 ? digit : 0)));
+    m.invariant("Closed", (s) => s.get(dialled, to) < p.length);
+  },
+});`,
+);
+
+const VARIED = { simulate: true, vary: true, maxStates: 5000, deadlock: false, types: "off" } as const;
+
+test("the finder finds the size of a bug that walks miss, with the same trace for any number of workers", async () => {
+  const [one, three] = [await checked(LOCK, VARIED), await checked(LOCK, { ...VARIED, workers: 3 })];
+  expect(one.simulation?.finder?.foundBy).toBe("delays");
+  expect(one.parameters.tries).toBe(6);
+  expect(one.violations.map(({ property, trace }) => [property, trace.length - 1])).toEqual([["Closed", 12]]);
+  expect([three.violations, three.simulation?.repeat]).toEqual([one.violations, one.simulation?.repeat]);
+});
+
+test("a check that expects a failure keeps its neighbours, and gets the finder after them", async () => {
+  const { simulation, violations } = await checked(LOCK, { ...VARIED, expect: "violated:Closed" });
+  expect(simulation?.neighbours).toMatchObject([{ parameter: "tries", outcome: "complete" }]);
+  expect(violations).toHaveLength(1);
+});
+
+test("without a finding, the counts are the same for any number of workers, and there is no verdict", async () => {
+  const closed = { ...VARIED, set: { length: 9 } };
+  const [one, three] = [await checked(LOCK, closed), await checked(LOCK, { ...closed, workers: 3 })];
+  expect(one.verdict).toBe("stopped");
+  expect(one.simulation?.finder?.undelayed).toEqual([
+    { nodes: 2, events: ["Dial"], endedWith: { tries: 8, length: 9 } },
+  ]);
+  expect(three.simulation?.finder).toEqual(one.simulation?.finder);
+});
+
+test("NOTHING FOUND names the faults that were off and the parameters that stayed fixed", () => {
+  const words = ["examples/paper/paxos.ts", "--simulate", "--vary", "--max-states", "300", "--types", "off"];
+  const { stdout, code } = dscheck([...words, "--workers", "1"]);
+  expect(code).toBe(152);
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    /Next A bug may need a fault that was off \(restart, duplication\) and more of a parameter that stayed fixed \(slots\).*--set slots=2 .*--vary.* To look for longer: .*--max-states 3000 /,
+  );
+});
+
+test("the edits of all mistakes in bench/find fit their specs", () => {
+  for (const mistake of MISTAKES) expect(sourceOf(mistake)).not.toBe(sourceOf({ ...mistake, edits: [] }));
+});
+
+test("each held-out mistake violates a property in its scenario", { tags: "costly" }, () => {
+  const failing = MISTAKES.filter(({ isHeldOut }) => isHeldOut).filter((mistake) => {
+    scratch.write(`${mistake.name}.ts`, sourceOf(mistake));
+    const text = readFileSync(`${ROOT}bench/find/paper/scenarios/${mistake.name}.yaml`, "utf8");
+    expect(text).toMatch(/^expect: "?violated/m);
+    return dscheck(["replay", scratch.write(`${mistake.name}.yaml`, text)]).code !== 0;
+  });
+  expect(failing.map(({ name }) => name)).toEqual([]);
+});
+
+test("--max-states limits the finder beside a time limit too", async () => {
+  const closed = { ...VARIED, set: { length: 9 } };
+  const [counted, timed] = [
+    await checked(LOCK, closed),
+    await checked(LOCK, { ...closed, maxSeconds: 3600 }),
+  ];
+  expect(timed.simulation?.finder).toEqual(counted.simulation?.finder);
+});
+
+test("a failure that the check does not expect waits until the walks have ended, and is then reported", async () => {
+  const { simulation, violations } = await checked(LOCK, {
+    ...VARIED,
+    maxSeconds: 3600,
+    expect: "violated:Dial",
+  });
+  expect(simulation!.steps + simulation!.walks).toBeGreaterThanOrEqual(VARIED.maxStates);
+  expect(violations.map(({ property }) => property)).toEqual(["Closed"]);
+});
