@@ -10,7 +10,7 @@ import { TUNED } from "./tuned.js";
  * @property {string} spec A spec of examples/paper, or "team" for bench/find/specs/team.ts.
  * @property {string} says
  * @property {string[][]} edits Pairs of a text that occurs once, and its replacement.
- * @property {string} [faults] The value of `--faults`. Nothing else is told to the bug finder.
+ * @property {string} [faults] The value of `--faults`. The bug finder gets no other hint.
  * @property {Record<string, number>} [size] The parameters of the scenario.
  * @property {string} [property] The property that the scenario violates.
  * @property {number} [steps] The length of the scenario.

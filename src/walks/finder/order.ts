@@ -16,7 +16,7 @@ export interface FinderOrder {
   readonly claims: SharedArrayBuffer;
 }
 
-/** What one track has covered since the batch began. It replaces the track's earlier report. */
+/** The coverage of one track since the batch began. It replaces the track's earlier report. */
 export interface TrackReport {
   readonly track: number;
   readonly method: FinderMethod;

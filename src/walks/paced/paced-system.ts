@@ -9,7 +9,7 @@ import type { ModelSystem } from "../model-system.ts";
 import { type Checked, type Move, NO_NODE, type Offer, type Step, type System } from "../system.ts";
 
 export interface Pace {
-  /** What a message without effect waits for, because it may have one later. With "nothing", it is delivered and lost. */
+  /** The step of its receiver for which a message without effect waits. With "nothing", the message is delivered. */
   readonly idleAwaits: "nothing" | "change" | "event";
   /** How often a move that only sends may be taken between two events. Its node must change each time. */
   readonly sendsMax: number;
