@@ -1,6 +1,6 @@
 /**
  * A cache of the states that have passed their checks. Its key has only the fields that some property has read, and is the
- * same for symmetric states. Without it, invariants take half the time of the search.
+ * same for symmetric states. One look-up then replaces one for each instance of each invariant.
  */
 import type { Engine } from "../../engine/engine.ts";
 import type { Ids } from "../model-steps.ts";
