@@ -3,8 +3,8 @@
  * correct changes of the spec, and catch mistakes. A new property joins the checks of its class without an edit.
  *
  * Only walks test temporal properties. A bounded search leaves "a leader is elected" undecided, and must keep all
- * ignored messages. The walks vary only `nodes`, because each varied budget adds the search of a neighbour, and these
- * searches cost several times as much as the walks.
+ * ignored messages. The walks vary only `nodes`. Their budgets are generous already, and with a temporal property, each
+ * varied budget would add the costly search of a neighbour.
  */
 import type { CheckConfig } from "../../ci-gate/config.ts";
 

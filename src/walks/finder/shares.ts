@@ -18,28 +18,26 @@ type Row = readonly [rules: DelayRules | null, weight: number];
 
 /** The tracks of the smallest usual cluster, where most bugs show, and show soonest. */
 export const SMALL_CLUSTER_TRACKS: readonly Row[] = [
-  [UNDELAYED, 6],
+  [LATE, 14],
   [{ ...UNDELAYED, isBySize: true }, 3],
-  [LATE, 6],
-  [CUTS, 8],
-  [{ ...UNDELAYED, delaysMax: 1, hasCuts: true }, 3],
+  [CUTS, 7],
+  [{ ...UNDELAYED, delaysMax: 1, hasCuts: true }, 2],
   [{ order: "any", delaysMax: 0 }, 1],
   [{ order: "any", delaysMax: 1 }, 1],
   [{ order: "any", delaysMax: 2 }, 1],
-  [null, 8],
+  [null, 10],
 ];
 
 /** With five nodes, a quorum needs the answers of two others. That shows bugs in the counting of answers. */
 const FIVE: readonly Row[] = [
-  [UNDELAYED, 2],
   [CUTS, 3],
-  [null, 12],
+  [null, 11],
 ];
 
 /** Few bugs need an even number of nodes, as some of membership changes do. Hardly any need more than five. */
 const OTHER: readonly Row[] = [
-  [UNDELAYED, 3],
-  [null, 2],
+  [UNDELAYED, 1],
+  [null, 4],
 ];
 const LARGER: readonly Row[] = [[null, 1]];
 

@@ -7,9 +7,13 @@ import type { Path } from "../system.ts";
 import { TurnSchedule } from "../turns/turn-schedule.ts";
 import { hasRivals } from "../turns/turn-walks.ts";
 import { type Schedule, walk } from "../walk.ts";
+import { AudienceSchedule } from "./audience-schedule.ts";
 import { type Pace, PacedSystem } from "./paced-system.ts";
 
-/** The share of the walks in which rivals take turns, if the model has rivals. */
+/** The share of the walks with audiences, if the model has nodes. */
+const AUDIENCE_SHARE = 0.4;
+
+/** The share of the other walks in which rivals take turns, if the model has rivals. */
 const TURNS_SHARE = 0.5;
 
 export function takePacedWalk(
@@ -22,12 +26,16 @@ export function takePacedWalk(
   const empty = { start, steps: [], failure: system.startFailures[start] };
   if (empty.failure !== null) return empty;
   const paced = new PacedSystem(system, drawPace(random));
-  const schedule =
-    random.chance(TURNS_SHARE) && hasRivals(paced)
-      ? new TurnSchedule(random, random.pick([0, 0.5, 1, 1]))
-      : drawSchedule(random);
+  const schedule = drawPacedSchedule(paced, random);
   const untilStopped: Schedule = { next: (view, state) => (mustStop() ? null : schedule.next(view, state)) };
   return walk(paced, untilStopped, empty, depthMax);
+}
+
+function drawPacedSchedule(paced: PacedSystem, random: Random): Schedule {
+  if (random.chance(AUDIENCE_SHARE) && paced.nodes.length > 1) return new AudienceSchedule(random);
+  return random.chance(TURNS_SHARE) && hasRivals(paced)
+    ? new TurnSchedule(random, random.pick([0, 0.5, 1, 1]))
+    : drawSchedule(random);
 }
 
 function drawPace(random: Random): Pace {

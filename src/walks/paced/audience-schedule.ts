@@ -1,0 +1,145 @@
+/**
+ * A schedule in which one node acts at a time, and only its audience hears it. After each of its local steps, the audience
+ * exchanges messages until it is quiet. An audience is mostly a bare majority, a pair or the node alone, because deep bugs need
+ * quorums that hardly overlap, and values that only a minority has. Other messages stay in flight, and a few arrive late.
+ *
+ * Unlike the turns of turn-schedule.ts, a turn here can change its audience at a step that spends no budget, such as a
+ * proposal of Paxos. Cf. Drăgoi and others, "Testing consensus implementations using communication closure", OOPSLA 2020.
+ */
+import type { Random } from "../random.ts";
+import { NO_NODE, type Offer, type Step, type System } from "../system.ts";
+import type { Schedule } from "../walk.ts";
+
+/** The probabilities of one walk. Each applies before a local step of the actor. */
+interface Chances {
+  /** The actor keeps its turn. */
+  readonly stay: number;
+  /** Its audience becomes a minority; and, if so, the actor alone instead of a pair. */
+  readonly narrow: number;
+  readonly alone: number;
+  /** The actor first gets a message that it has missed. */
+  readonly late: number;
+}
+
+/** The share of the turns that all nodes hear at first. */
+const PUBLIC_SHARE = 0.15;
+
+/** The probability that a turn allows a further event of one kind, such as a second request. */
+const REPEAT = 0.3;
+
+type Wanted = (step: Step<unknown>) => boolean;
+
+/** Draws one of the wanted steps of some offers of the current state; null if there is none. */
+type Draw<State> = (isOffered: (offer: Offer) => boolean, isWanted?: Wanted) => Step<State> | null;
+
+export class AudienceSchedule implements Schedule {
+  readonly #random: Random;
+  readonly #chances: Chances;
+  /** Whether the actor takes each step that only sends, such as a heartbeat, before its next decision. */
+  readonly #sendsAtOnce: boolean;
+  /** By message: whether it is heard. That is decided when the message first appears. */
+  readonly #isHeard = new Map<number, boolean>();
+  #actor = NO_NODE;
+  #audience: readonly number[] = [];
+  /** The kinds of the actor's local steps in this turn. */
+  #kinds: number[] = [];
+
+  constructor(random: Random) {
+    this.#random = random;
+    this.#sendsAtOnce = random.chance(0.5);
+    this.#chances = {
+      stay: random.pick([0.8, 0.95]),
+      narrow: random.pick([0.2, 0.5, 0.7]),
+      alone: random.pick([0.3, 0.9, 1]),
+      late: random.pick([0, 0.1, 0.5]),
+    };
+  }
+
+  next<State>(system: System<State>, state: State): Step<State> | null {
+    const offers = system.offers(state);
+    const draw: Draw<State> = (isOffered, isWanted = () => true) =>
+      this.#drawStep(system, state, offers.filter(isOffered), isWanted);
+    const response = this.#drawResponse(draw);
+    if (response !== null) return response;
+    const own = this.#random.chance(this.#chances.stay)
+      ? draw(
+          (offer) => this.#isOwn(offer),
+          (step) => this.#suitsTurn(step),
+        )
+      : null;
+    if (own !== null) return this.#continueTurn(own, system.nodes.length);
+    const first =
+      draw(({ move }) => move.role !== "delivery" && move.from !== this.#actor) ?? draw(() => true);
+    return first && this.#beginTurn(first, system.nodes.length);
+  }
+
+  /** Returns a step that needs no decision of the actor: a delivery, or a step that only sends. */
+  #drawResponse<State>(draw: Draw<State>): Step<State> | null {
+    const heard = draw((offer) => offer.move.role === "delivery" && this.#hears(offer), isFaultless);
+    if (heard !== null) return heard;
+    const sent = this.#sendsAtOnce
+      ? draw((offer) => this.#isOwn(offer) && this.#audience.includes(offer.move.to), onlySends)
+      : null;
+    if (sent !== null || !this.#random.chance(this.#chances.late)) return sent;
+    return draw(({ move }) => move.role === "delivery" && move.to === this.#actor, isFaultless);
+  }
+
+  #isOwn({ move }: Offer): boolean {
+    return move.role === "local" && move.from === this.#actor;
+  }
+
+  #beginTurn<State>(step: Step<State>, nodeCount: number): Step<State> {
+    this.#actor = step.node;
+    this.#kinds = [step.offer.move.kind];
+    const majority = Math.floor(nodeCount / 2) + 1;
+    this.#drawAudience(nodeCount, this.#random.chance(PUBLIC_SHARE) ? nodeCount : majority);
+    return step;
+  }
+
+  #continueTurn<State>(step: Step<State>, nodeCount: number): Step<State> {
+    const { narrow, alone } = this.#chances;
+    this.#kinds.push(step.offer.move.kind);
+    if (this.#random.chance(narrow)) this.#drawAudience(nodeCount, this.#random.chance(alone) ? 1 : 2);
+    return step;
+  }
+
+  /** A turn does not repeat the event that began it, such as an election. */
+  #suitsTurn({ spendsBudget, offer }: Step<unknown>): boolean {
+    const at = this.#kinds.indexOf(offer.move.kind);
+    return !spendsBudget || at < 0 || (at > 0 && this.#random.chance(REPEAT));
+  }
+
+  #drawAudience(nodeCount: number, size: number): void {
+    const audience = new Set([this.#actor]);
+    while (audience.size < Math.min(size, nodeCount)) audience.add(this.#random.below(nodeCount));
+    this.#audience = [...audience];
+  }
+
+  #hears({ move, content }: Offer): boolean {
+    const message = content + move.ordinal;
+    if (!this.#isHeard.has(message)) this.#isHeard.set(message, this.#audience.includes(move.to));
+    return this.#isHeard.get(message)!;
+  }
+
+  #drawStep<State>(
+    system: System<State>,
+    state: State,
+    offers: Offer[],
+    isWanted: Wanted,
+  ): Step<State> | null {
+    while (offers.length > 0) {
+      const [offer] = offers.splice(this.#random.below(offers.length), 1);
+      const steps = system.steps(state, offer).filter(isWanted);
+      if (steps.length > 0) return this.#random.pick(steps);
+    }
+    return null;
+  }
+}
+
+function isFaultless({ isFault }: Step<unknown>): boolean {
+  return !isFault;
+}
+
+function onlySends({ effect }: Step<unknown>): boolean {
+  return effect?.variables.length === 0;
+}
