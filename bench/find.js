@@ -5,7 +5,8 @@
  *   node bench/find.js [--paper | --deep | --liveness | --tla CHECKOUTS] [--repaired] [--only REGEXP] [--seeds 1] [--seconds 60] [--workers 2]
  *                      [--strategies simulate,uniform,exhaustive] [--against REVISION]
  *
- * `--paper` takes the mistakes of find/paper, and runs `--simulate --vary` at the default size.
+ * `--paper` takes the mistakes of find/paper, and runs `--simulate --vary` at the default size. With
+ * `--strategies simulate,tlc`, it takes the five that PaperRaft.tla has too.
  * `--deep` takes the short list of deep bugs, and `--liveness` those of find/liveness.js. `--repaired` removes the
  * defects, and fails if a violation or "no progress" is found.
  * `--tla` takes the public specs of find/tla/cases.js from a directory that holds each repository as OWNER/NAME. Its
@@ -21,6 +22,7 @@ import { BUGS, DEEP_BUGS } from "./find/bugs.js";
 import { LARGE_LIVENESS_BUGS, LIVENESS_BUGS } from "./find/liveness.js";
 import { MISTAKES } from "./find/paper/mistakes.js";
 import { varyIn } from "./find/paper/strategy.js";
+import { TLA_SIZES, tlcOnPaper } from "./find/paper/tla.js";
 import { TLA_CASES } from "./find/tla/cases.js";
 import { simulateIn, tlc } from "./find/tla/strategies.js";
 import { BenchError, measuredRun } from "./measured-run.js";
@@ -28,7 +30,7 @@ import { withRevision } from "./revision.js";
 
 /**
  * @typedef {import("./find/bugs.js").Bug} Bug
- * @typedef {{ seconds: number, verdict: string, found: { property: string, steps: number } | null, stepsPerCpuSecond?: number }} Run
+ * @typedef {{ seconds: number, verdict: string, found: { property: string, steps: number } | null, wholeSeconds?: number, stepsPerCpuSecond?: number }} Run
  * @typedef {{ name: string, property?: string, steps?: number, isHeldOut?: boolean }} Row
  */
 
@@ -137,9 +139,10 @@ function cellOf({ property, steps: scenarioSteps }, runs) {
   if (found.length === 0) return [count, ...new Set(runs.map(({ verdict }) => verdict)), ...rates].join(", ");
   const others = new Set(found.map((one) => one.property).filter((name) => name !== property));
   const seconds = median(runs.map((one) => one.seconds)).toFixed(1);
+  const wholes = runs.flatMap((one) => one.wholeSeconds ?? []);
   return [
     count,
-    `${seconds} s`,
+    `${seconds} s${wholes.length > 0 ? ` (${median(wholes).toFixed(1)} s with shrinking)` : ""}`,
     `${median(found.map(({ steps }) => steps))} steps${scenarioSteps ? ` (scenario: ${scenarioSteps})` : ""}`,
     ...others,
     ...rates,
@@ -233,8 +236,12 @@ async function compareOnPaper() {
   }));
   /** @type {import("./find/paper/mistakes.js").Mistake[]} */
   const all = options.repaired ? correct : MISTAKES;
-  const cases = all.filter(({ name }) => new RegExp(options.only).test(name));
-  await compare(cases, { simulate: () => varyIn(ROOT, setting) }, (tree) => varyIn(tree, setting));
+  const hasTlc = options.strategies.split(",").includes("tlc");
+  const cases = all.filter(
+    ({ name }) => new RegExp(options.only).test(name) && (!hasTlc || Object.hasOwn(TLA_SIZES, name)),
+  );
+  const known = { simulate: () => varyIn(ROOT, setting), tlc: () => tlcOnPaper(setting) };
+  await compare(cases, known, (tree) => varyIn(tree, setting));
 }
 
 async function compareOnTypeScript() {

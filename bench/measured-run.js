@@ -17,10 +17,11 @@ const TIMED = '"$@" 3>&-; code=$?; times >&3; exit $code';
 /**
  * @typedef {{ code: number | null, output: string, wallSeconds: number, cpuSeconds: number }} MeasuredRun
  * @param {readonly string[]} command
- * @param {{ cwd: string, signal: AbortSignal, env?: NodeJS.ProcessEnv }} options aborting kills the command
+ * @param {{ cwd: string, signal: AbortSignal, env?: NodeJS.ProcessEnv, onLog?: (text: string) => void }} options Aborting
+ *   kills the command. `onLog` gets its standard error, which is otherwise inherited.
  * @returns {Promise<MeasuredRun>}
  */
-export function measuredRun(command, { cwd, signal, env = process.env }) {
+export function measuredRun(command, { cwd, signal, env = process.env, onLog }) {
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const start = performance.now();
@@ -28,8 +29,9 @@ export function measuredRun(command, { cwd, signal, env = process.env }) {
       cwd,
       env,
       detached: true,
-      stdio: ["ignore", "pipe", "inherit", "pipe"],
+      stdio: ["ignore", "pipe", onLog ? "pipe" : "inherit", "pipe"],
     });
+    shell.stderr?.on("data", (chunk) => onLog?.(String(chunk)));
     const kill = () => process.kill(-(/** @type {number} */ (shell.pid)), "SIGKILL");
     signal.addEventListener("abort", kill);
     const [output, times] = [shell.stdio[1], shell.stdio[3]].map((stream) => {

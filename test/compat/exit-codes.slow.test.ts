@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch, specText } from "../cli/binary.ts";
+import { LOCK_TEXT } from "../finder/lock.ts";
 
 interface Difference {
   readonly subject: string;
@@ -245,6 +246,14 @@ export default defineConfig({
     before: 75,
     now: 12,
     prints: "Invariant Inv is violated",
+  },
+  {
+    subject: "a simulation whose bug only the bug finder reaches",
+    files: { "lock.ts": LOCK_TEXT },
+    command: "lock.ts --simulate --vary --max-states 5000 --no-deadlock --types off",
+    before: 152,
+    now: 12,
+    prints: "Invariant Closed is violated",
   },
 ];
 

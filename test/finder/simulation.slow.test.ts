@@ -2,31 +2,15 @@
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { MISTAKES, sourceOf } from "../../bench/find/paper/mistakes.js";
+import { writePaperRaft } from "../../bench/find/paper/tla.js";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { checked } from "../support/check.ts";
+import { LOCK_TEXT } from "./lock.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-/** A lock that opens for one sequence of digits. Each digit is a message, so walks seldom dial a long code. */
-const LOCK = scratch.write(
-  "lock.ts",
-  `import { defineSpec, integer } from "dscheck";
-export default defineSpec({
-  name: "lock",
-  parameters: { tries: integer({ default: 2, min: 1, max: 9 }), length: integer({ default: 6, max: 20 }) },
-  model(m, p) {
-    const nodes = m.orderedIds("node", 2);
-    const [from, to] = nodes.members;
-    const dialled = m.perNode("dialled", nodes, 0);
-    const net = m.network("net", nodes, { kind: "bag" });
-    const tries = m.budget("tries", p.tries);
-    m.action("Dial", { digit: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] }, (s, { digit }) => s.spend(tries).send(net, { from, to, digit }));
-    m.receive("Turn", net, (s, { digit }) => s.update(dialled, to, (old) => (digit === old + 1 ? digit : 0)));
-    m.invariant("Closed", (s) => s.get(dialled, to) < p.length);
-  },
-});`,
-);
+const LOCK = scratch.write("lock.ts", LOCK_TEXT);
 
 const VARIED = { simulate: true, vary: true, maxStates: 5000, deadlock: false, types: "off" } as const;
 
@@ -63,6 +47,23 @@ test("NOTHING FOUND names the faults that were off and the parameters that staye
   );
 });
 
+test("NOTHING FOUND raises no parameter if the user has named those to vary", () => {
+  const words = ["examples/paper/paxos.ts", "--simulate", "--vary=ballots", "--max-states", "300"];
+  const { stdout } = dscheck([...words, "--types", "off", "--workers", "1"]);
+  const next = stdout.slice(stdout.indexOf("Next"));
+  expect(next).toContain("a fault that was off");
+  expect(next).not.toMatch(/slots|--nodes/);
+});
+
+test("the paper's Raft in TLA+ has the states of the example", { tags: "costly" }, async () => {
+  writePaperRaft(scratch.directory, "none", { nodes: 2, maxTerm: 1, requests: 2, restarts: 1 });
+  const set = { nodes: 2, maxTerm: 1, requests: 2 };
+  const common = { symmetry: false, deadlock: false, types: "off" } as const;
+  const example = await checked(`${ROOT}examples/paper/raft.ts`, { ...common, set, faults: { restart: 1 } });
+  const tla = await checked(`${scratch.directory}/Bench.tla`, {});
+  expect(tla.states.distinct).toBe(example.states.distinct);
+});
+
 test("the edits of all mistakes in bench/find fit their specs", () => {
   for (const mistake of MISTAKES) expect(sourceOf(mistake)).not.toBe(sourceOf({ ...mistake, edits: [] }));
 });
@@ -94,4 +95,19 @@ test("a failure that the check does not expect waits until the walks have ended,
   });
   expect(simulation!.steps + simulation!.walks).toBeGreaterThanOrEqual(VARIED.maxStates);
   expect(violations.map(({ property }) => property)).toEqual(["Closed"]);
+});
+
+test("an error of an action waits until the walks have ended, if the check expects a violation", async () => {
+  const text = LOCK_TEXT.replace(
+    'm.invariant("Closed",',
+    `m.action("Jam", (s) => { if (s.get(dialled, to) === 5) throw new Error("jammed"); });
+    m.invariant("Closed",`,
+  );
+  const { simulation, violations } = await checked(scratch.write("jams.ts", text), {
+    ...VARIED,
+    maxSeconds: 3600,
+    expect: "violated",
+  });
+  expect(simulation!.steps + simulation!.walks).toBeGreaterThanOrEqual(VARIED.maxStates);
+  expect(violations.map(({ property }) => property)).toEqual(["Jam"]);
 });

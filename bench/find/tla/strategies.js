@@ -56,8 +56,19 @@ export function simulateIn(tree, setting) {
   };
 }
 
-/** TLA2TOOLS is TLC's class path. @type {(setting: Setting) => (one: TlaCase, seed: number) => Promise<Run>} */
+/** @type {(setting: Setting) => (one: TlaCase, seed: number) => Promise<Run>} */
 export function tlc(setting) {
+  return tlcOn(setting, (one, command) => runOn(one, command, setting));
+}
+
+/**
+ * TLA2TOOLS is TLC's class path.
+ * @template {{ name: string, property?: string }} Case
+ * @param {Pick<Setting, "seconds" | "workers">} setting
+ * @param {(one: Case, command: string[]) => ReturnType<typeof measuredRun>} run Runs the command beside Counted.tla.
+ * @returns {(one: Case, seed: number) => Promise<Run>}
+ */
+export function tlcOn(setting, run) {
   const tools = process.env.TLA2TOOLS;
   if (tools === undefined) throw new BenchError("--strategies tlc: set TLA2TOOLS to the path of TLC's jar");
   return async (one, seed) => {
@@ -66,10 +77,10 @@ export function tlc(setting) {
       ...["-simulate", "-depth", DEPTH, "-seed", String(seed), "-workers", setting.workers],
       ...["-deadlock", "-noGenerateSpecTE", "Counted.tla"],
     ];
-    const { code, output, wallSeconds: seconds, cpuSeconds } = await runOn(one, command, setting);
+    const { code, output, wallSeconds: seconds, cpuSeconds } = await run(one, command);
     if (code === VIOLATED) {
       const steps = Number([...output.matchAll(/^State (\d+):/gm)].at(-1)?.[1] ?? 1) - 1;
-      return { seconds, verdict: "violated", found: { property: one.property, steps } };
+      return { seconds, verdict: "violated", found: { property: one.property ?? "Safety", steps } };
     }
     const steps = code === 0 ? countedSteps(output) : null;
     if (steps !== null)
