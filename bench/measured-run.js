@@ -17,11 +17,10 @@ const TIMED = '"$@" 3>&-; code=$?; times >&3; exit $code';
 /**
  * @typedef {{ code: number | null, output: string, wallSeconds: number, cpuSeconds: number }} MeasuredRun
  * @param {readonly string[]} command
- * @param {{ cwd: string, signal: AbortSignal, env?: NodeJS.ProcessEnv, onLog?: (text: string) => void }} options Aborting
- *   kills the command. `onLog` gets its standard error, which is otherwise inherited.
+ * @param {{ cwd: string, signal: AbortSignal, env?: NodeJS.ProcessEnv }} options aborting kills the command
  * @returns {Promise<MeasuredRun>}
  */
-export function measuredRun(command, { cwd, signal, env = process.env, onLog }) {
+export function measuredRun(command, { cwd, signal, env = process.env }) {
   return new Promise((resolve, reject) => {
     signal.throwIfAborted();
     const start = performance.now();
@@ -29,9 +28,8 @@ export function measuredRun(command, { cwd, signal, env = process.env, onLog }) 
       cwd,
       env,
       detached: true,
-      stdio: ["ignore", "pipe", onLog ? "pipe" : "inherit", "pipe"],
+      stdio: ["ignore", "pipe", "inherit", "pipe"],
     });
-    shell.stderr?.on("data", (chunk) => onLog?.(String(chunk)));
     const kill = () => process.kill(-(/** @type {number} */ (shell.pid)), "SIGKILL");
     signal.addEventListener("abort", kill);
     const [output, times] = [shell.stdio[1], shell.stdio[3]].map((stream) => {

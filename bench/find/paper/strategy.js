@@ -3,11 +3,14 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { measuredRun } from "../../measured-run.js";
 import { sourceOf } from "./mistakes.js";
 
+const TIMED_CHECK = fileURLToPath(new URL("timed-check.js", import.meta.url));
+
 /**
- * The time of a run ends when the log first names a failure, and so before shrinking. The type check is off, because it
+ * The time of a run ends when its progress first names a failure, and so before shrinking. The type check is off, because it
  * runs on another core.
  * @param {string} tree
  * @param {{ seconds: string, workers: string, signal: AbortSignal }} setting
@@ -19,21 +22,16 @@ export function varyIn(tree, { seconds: secondsMax, workers, signal }) {
     const file = join(directory, `${mistake.name}.ts`);
     try {
       writeFileSync(file, sourceOf(mistake));
-      const words = [
-        ...["bin/dscheck.js", file, "--simulate", "--vary", "--seed", String(seed), "--types", "off"],
-        ...["--workers", workers, "--max-seconds", secondsMax, "--format", "json"],
-        ...(mistake.faults === undefined ? [] : ["--faults", mistake.faults]),
-      ];
-      const began = performance.now();
-      let failedAt = Number.POSITIVE_INFINITY;
-      const onLog = (/** @type {string} */ text) => {
-        if (/^\w+ failed; /m.test(text)) failedAt = Math.min(failedAt, performance.now());
+      const options = {
+        ...{ simulate: true, vary: true, seed, types: "off" },
+        ...{ workers: Number(workers), maxSeconds: Number(secondsMax) },
+        faults: Object.fromEntries(mistake.faults?.split(",").map((fault) => fault.split("=")) ?? []),
       };
-      const run = await measuredRun([process.execPath, ...words], { cwd: tree, signal, onLog });
-      const report = JSON.parse(run.output);
+      const command = [process.execPath, TIMED_CHECK, tree, file, JSON.stringify(options)];
+      const run = await measuredRun(command, { cwd: tree, signal });
+      const { seconds, report } = JSON.parse(run.output);
       const [first] = report.violations;
       const found = first ? { property: first.property, steps: first.trace.length - 1 } : null;
-      const seconds = Math.min((failedAt - began) / 1000, run.wallSeconds);
       return { seconds, wholeSeconds: run.wallSeconds, verdict: report.verdict, found };
     } finally {
       rmSync(directory, { recursive: true });
