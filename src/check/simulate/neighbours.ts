@@ -36,6 +36,7 @@ const NOT_BEGUN = { states: 0, depth: 0, outcome: "seconds", secondsHad: 0, stat
 export function findNeighbours(state: SimulationState): void {
   for (const neighbour of state.widest?.loadedInfo?.neighbours ?? [])
     state.neighbours.push({ ...neighbour, ...NOT_BEGUN });
+  state.raisesLimits = state.neighbours.some(({ others }) => others === undefined);
 }
 
 /** Drops the neighbours with a raised limit, unless they check a temporal property. The bug finder does their job better. */

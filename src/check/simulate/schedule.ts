@@ -40,8 +40,11 @@ const OPENING_STATES = 1000;
  */
 const FINDER_SHARE = { varied: 0.85, besideWalks: 0.45, fixed: 0.5 } as const;
 
-/** With `--max-states`: the finder's work for each state of the walks, and the least work that is worth its start. */
-const FINDER_WORK = { varied: 6, fixed: 1, min: 20_000 } as const;
+/**
+ * With `--max-states`: the finder's work for each state of the walks, and the least work that is worth its start. If limits are
+ * raised, the finder also does the work of the neighbours. Otherwise it adds little to the cost of a check, such as a gate's.
+ */
+const FINDER_WORK = { raised: 6, fixed: 1, min: 20_000 } as const;
 
 /** A library's model seems large if its walks have found this many views, and one for each so many steps. */
 const MANY_VIEWS = 1_000;
@@ -87,8 +90,8 @@ async function findWithin(
   return work < FINDER_WORK.min ? null : findUntil(state, until, Number.isFinite(work) ? work : null);
 }
 
-function finderWorkFor({ options }: SimulationState, states: number): number {
-  return states * (options.varies ? FINDER_WORK.varied : FINDER_WORK.fixed);
+function finderWorkFor({ raisesLimits }: SimulationState, states: number): number {
+  return states * (raisesLimits ? FINDER_WORK.raised : FINDER_WORK.fixed);
 }
 
 /** Call it after the first walks, which say whether the finder applies. */

@@ -72,6 +72,8 @@ export class SimulationState {
   /** The width of the next search of levels; null if there will be none. */
   width: number | null = WIDTH_MIN;
   neighbours: Neighbour[] = [];
+  /** Whether `--vary` raises a budget or bound, and not only a number of nodes. */
+  raisesLimits = false;
   /** The neighbour that is being searched. */
   neighbour: Neighbour | null = null;
   nextWalk = 0;
