@@ -21,10 +21,10 @@ export type { CheckOptions, CheckReport };
  * test("the lock has at most one holder", async () => {
  *   const report = await check(new URL("./lock.ts", import.meta.url), { nodes: 4, strict: true });
  *   expect(report).toMatchObject({ verdict: "holds", exitCode: 0 });
- * });
+ * }, 60_000);
  */
 export async function check(specFileOrUrl: string | URL, options: CheckOptions = {}): Promise<CheckReport> {
-  return withThreadPoolAwake(async () => (await finishedRun(specFileOrUrl, options)).report);
+  return withThreadPoolAwake(async () => (await finishedRun("check", specFileOrUrl, options)).report);
 }
 
 /**
@@ -37,7 +37,7 @@ export async function check(specFileOrUrl: string | URL, options: CheckOptions =
  *
  * test("the lock has at most one holder", async () => {
  *   await assertHolds(new URL("./lock.ts", import.meta.url), { nodes: 4, strict: true });
- * });
+ * }, 60_000);
  */
 export async function assertHolds(
   specFileOrUrl: string | URL,
@@ -49,16 +49,23 @@ export async function assertHolds(
   return withThreadPoolAwake(async () => {
     const { refuseExpect, requirePass } = await import("./check/run/require-pass.ts");
     refuseExpect(options);
-    const finished = await finishedRun(specFileOrUrl, options);
+    const finished = await finishedRun("assertHolds", specFileOrUrl, options);
     await requirePass(finished, call);
     return finished.report;
   });
 }
 
-async function finishedRun(specFileOrUrl: string | URL, options: CheckOptions): Promise<FinishedRun> {
+async function finishedRun(
+  caller: "check" | "assertHolds",
+  specFileOrUrl: string | URL,
+  options: CheckOptions,
+): Promise<FinishedRun> {
   const { runCheck } = await import("./check/run/check.ts");
   const { allowingReduce } = await import("./check/options/implied-reduce.ts");
-  const finished = await runCheck(specFileOrUrl, options, "program", null, { adjust: allowingReduce });
+  const { rawOptionsOf } = await import("./check/options/program-options.ts");
+  const finished = await runCheck(specFileOrUrl, rawOptionsOf(caller, options), "program", null, {
+    adjust: allowingReduce,
+  });
   const directory = options.checkpoint ?? options.disk;
   if (directory !== undefined)
     (await import("./check/checkpoints/checkpoints.ts")).settleCheckpoint(

@@ -22,6 +22,8 @@ export interface CheckOptions {
   readonly nodes?: number;
   /** Parameter values by name. Other parameters keep their defaults. */
   readonly set?: Readonly<Record<string, number | boolean | string>>;
+  /** Another name for `set`, as in dscheck.config.ts. */
+  readonly parameters?: Readonly<Record<string, number | boolean | string>>;
   /** Values of the fault budget parameters, by name. "any" allows any number of a fault. */
   readonly faults?: Readonly<Record<string, number | "any">>;
   /** The number of worker threads for a large search (default: as many as the work pays for, up to all cores). */

@@ -14,13 +14,12 @@ import { orElse, wrongOption } from "../errors.ts";
 import { type Expectation, OUTCOMES } from "../exit-code.ts";
 import { FILE_FIELDS, mapFiles } from "../load/tla-files.ts";
 import { defaultShare, hardMemoryLimitBytes, memoryLimitBytes, parseMemory } from "../system/memory.ts";
-import type { CheckOptions } from "./check-options.ts";
-import { type Caller, type GivenParameter, labelOf } from "./option-table.ts";
+import { type Caller, type GivenParameter, labelOf, type OptionName } from "./option-table.ts";
 
 const CHECKPOINT_MINUTES = 10;
 
 /** Unvalidated options. Numbers may still be strings. */
-export type RawOptions = { readonly [K in keyof CheckOptions]?: unknown };
+export type RawOptions = { readonly [K in OptionName]?: unknown };
 
 /** Each method that reads an option returns its value, or the default if the option is not given. */
 export class OptionReader {
@@ -32,22 +31,22 @@ export class OptionReader {
     this.caller = caller;
   }
 
-  label(key: keyof CheckOptions): string {
+  label(key: OptionName): string {
     return labelOf(key, this.caller);
   }
 
-  private wrong(key: keyof CheckOptions, why: string): Error {
+  private wrong(key: OptionName, why: string): Error {
     return wrongOption(`${this.label(key)}: ${why}`);
   }
 
-  flag(key: keyof CheckOptions, fallback: boolean): boolean {
+  flag(key: OptionName, fallback: boolean): boolean {
     const given = this.raw[key];
     if (given === undefined) return fallback;
     if (typeof given !== "boolean") throw this.wrong(key, `expected true or false, got ${show(given)}`);
     return given;
   }
 
-  flagOrNames(key: keyof CheckOptions): boolean | readonly string[] {
+  flagOrNames(key: OptionName): boolean | readonly string[] {
     const given = this.raw[key];
     if (given === undefined || typeof given === "boolean") return given === true;
     if (!Array.isArray(given) || given.length === 0)
@@ -55,7 +54,7 @@ export class OptionReader {
     return this.names(key)!;
   }
 
-  choice<Choice extends string>(key: keyof CheckOptions, choices: readonly Choice[]): Choice | null {
+  choice<Choice extends string>(key: OptionName, choices: readonly Choice[]): Choice | null {
     const given = this.raw[key];
     if (given === undefined) return null;
     const chosen = choices.find((choice) => choice === given);
@@ -73,7 +72,7 @@ export class OptionReader {
     );
   }
 
-  count(key: keyof CheckOptions, min: number, max: number): number | null {
+  count(key: OptionName, min: number, max: number): number | null {
     const given = this.raw[key];
     if (given === undefined) return null;
     const number = typeof given === "string" ? wholeNumber(given) : given;
@@ -87,7 +86,7 @@ export class OptionReader {
   }
 
   /** Reads a time that need not be whole. `why` describes an invalid value. */
-  private time(key: keyof CheckOptions, min: number, why: (shown: string) => string): number | null {
+  private time(key: OptionName, min: number, why: (shown: string) => string): number | null {
     const given = this.raw[key];
     if (given === undefined) return null;
     const number = typeof given === "string" ? positiveNumber(given) : given;
@@ -96,7 +95,7 @@ export class OptionReader {
     return number;
   }
 
-  seconds(key: keyof CheckOptions): number | null {
+  seconds(key: OptionName): number | null {
     return this.time(key, Number.MIN_VALUE, (shown) => `expected a positive number of seconds, got ${shown}`);
   }
 
@@ -111,7 +110,7 @@ export class OptionReader {
     return { directory, everySeconds: 60 * (minutes ?? CHECKPOINT_MINUTES), resume, isDisk };
   }
 
-  memory(key: keyof CheckOptions): number {
+  memory(key: OptionName): number {
     const limitBytes = memoryLimitBytes();
     const given = this.raw[key];
     if (given === undefined) return Math.floor(limitBytes * defaultShare());
@@ -132,7 +131,7 @@ export class OptionReader {
     return bytes;
   }
 
-  names(key: keyof CheckOptions): readonly string[] | null {
+  names(key: OptionName): readonly string[] | null {
     const given = this.raw[key];
     if (given === undefined) return null;
     if (!Array.isArray(given) || given.some((name) => typeof name !== "string"))
@@ -198,7 +197,7 @@ export class OptionReader {
     });
   }
 
-  expectation(key: keyof CheckOptions): Expectation | null {
+  expectation(key: OptionName): Expectation | null {
     const given = this.raw[key];
     if (given === undefined) return null;
     const [word, ...rest] = String(given).split(":");

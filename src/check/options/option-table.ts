@@ -361,7 +361,7 @@ export const OPTION_TABLE = {
   // Only callers of `check()` can set these.
   onProgress: { decides: "nothing" },
   signal: { decides: "nothing" },
-} as const satisfies { readonly [K in keyof CheckOptions]-?: TableRow };
+} as const satisfies { readonly [K in Exclude<keyof CheckOptions, "parameters">]-?: TableRow };
 
 export type OptionName = keyof typeof OPTION_TABLE;
 

@@ -15,10 +15,9 @@ import type { Features } from "../combinations/features.ts";
 import { modelFeatures } from "../combinations/model-features.ts";
 import { refuseCombinations } from "../combinations/refuse.ts";
 import { UserError, wrongOption } from "../errors.ts";
-import type { CheckOptions } from "./check-options.ts";
 import { requiredOptions, withReduce } from "./implied-reduce.ts";
 import { optionFeatures } from "./option-features.ts";
-import { type GivenParameter, labelOf } from "./option-table.ts";
+import { type GivenParameter, labelOf, type OptionName } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
 
 /** Returns the parameter values that were given, for `Spec.resolve`. */
@@ -64,7 +63,7 @@ export function givenParameters(
 
 /** Throws a UserError if an option names something that the model lacks, or has no effect on the model. */
 export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOptions): void {
-  const label = (key: keyof CheckOptions): string => labelOf(key, options.caller);
+  const label = (key: OptionName): string => labelOf(key, options.caller);
   checkSelection(spec, model, options);
   if (options.known !== undefined && model.driverHooks === null)
     throw wrongOption(
@@ -180,7 +179,7 @@ function searchFeatures(options: CheckedOptions): Features {
 
 /** Validates `--trust-view` and `--trust-symmetry`. */
 function checkTrust(spec: Spec, model: Model, { search, caller }: CheckedOptions): void {
-  const label = (key: keyof CheckOptions): string => labelOf(key, caller);
+  const label = (key: OptionName): string => labelOf(key, caller);
   const { frontEnd } = model;
   if (search.trustsView === true && frontEnd?.view == null)
     throw wrongOption(
@@ -199,7 +198,7 @@ function checkTrust(spec: Spec, model: Model, { search, caller }: CheckedOptions
 
 /** Throws if a TLA+ spec cannot decide the expected deadlock, or a selected property. */
 function checkDecidable(model: Model, { search, caller, expect }: CheckedOptions): void {
-  const label = (key: keyof CheckOptions): string => labelOf(key, caller);
+  const label = (key: OptionName): string => labelOf(key, caller);
   if (expect?.outcome === "deadlock" && model.frontEnd?.checksDeadlock === false)
     throw wrongOption(`${label("expect")} deadlock conflicts with CHECK_DEADLOCK FALSE; remove one of them`);
   for (const { name, refusal } of model.checkedProperties(search.properties))

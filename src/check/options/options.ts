@@ -11,7 +11,6 @@ import type { NotePolicy, TlaFiles } from "../../report/run-info.ts";
 import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
 import type { SearchOptions } from "../../search/options.ts";
-import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { PROPERTY_CLASSES, type PropertyFilter, type PropertySelection } from "../../spec/selection.ts";
 import { refuseCombinations } from "../combinations/refuse.ts";
@@ -20,7 +19,7 @@ import type { Expectation } from "../exit-code.ts";
 import { processorCount } from "../system/processors.ts";
 import { optionFeatures } from "./option-features.ts";
 import { OptionReader, type RawOptions } from "./option-reader.ts";
-import { type Caller, type GivenParameter, OPTION_TABLE } from "./option-table.ts";
+import type { Caller, GivenParameter } from "./option-table.ts";
 import { type Key, parseKeys } from "./repeat-keys.ts";
 
 export type { Caller, RawOptions };
@@ -97,7 +96,6 @@ interface MainOptions {
 
 /** Validates the options as far as possible without loading the spec. */
 export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
-  refuseUnknownOptions(raw);
   refuseCombinations(optionFeatures(raw, caller), caller);
   const reader = new OptionReader(raw, caller);
   const main = readMainOptions(reader);
@@ -127,12 +125,6 @@ function knownNames(reader: OptionReader): string[] {
   const isTexts = Array.isArray(known) && known.every((name) => typeof name === "string");
   const names: readonly string[] = isTexts ? known : reader.names("known")!;
   return [...new Set(names.map((name) => name.trim()))].filter((name) => name !== "");
-}
-
-function refuseUnknownOptions(raw: RawOptions): void {
-  for (const key of Object.keys(raw))
-    if (!Object.hasOwn(OPTION_TABLE, key))
-      throw wrongOption(`check() has no option ${key}${didYouMean(key, Object.keys(OPTION_TABLE))}`);
 }
 
 function readMainOptions(reader: OptionReader): MainOptions {
