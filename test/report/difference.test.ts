@@ -115,3 +115,27 @@ test("an internal error of the comparison is reported, and the verdict stays", a
     "The comparison with the correct version failed: broken. This is a bug in dscheck; please report it.",
   ]);
 });
+
+test("no value is proposed with which the earlier steps would have been impossible", () => {
+  const leading = (isCareful: boolean): Model =>
+    defineSpec({
+      name: "leading",
+      model(m) {
+        const term = m.cell("term", 0);
+        const leads = m.cell("leads", false);
+        const changed = m.cell("changed", false);
+        m.action("Timeout", (s) => s.get(term) === 0 && s.set(term, 1));
+        m.action("Lead", (s) => s.get(term) === 1 && !s.get(leads) && s.set(leads, true));
+        m.action("Change", (s) => s.get(leads) && (!isCareful || s.get(term) === 0) && s.set(changed, true));
+      },
+    }).instantiate({});
+  const stepper = new Stepper(leading(false));
+  let [parts] = stepper.initialStates();
+  const trace = [traceStep(stepper, 0, null, parts)];
+  for (const step of [1, 2, 3]) {
+    const [made] = stepper.expand(parts).successors;
+    parts = made.parts;
+    trace.push(traceStep(stepper, step, made, parts));
+  }
+  expect(firstDifference(leading(true), trace)).toEqual({ step: 3, effects: [] });
+});

@@ -28,6 +28,9 @@ import { inFlight, type Omission, omissionsIn, type Traffic, trafficDifferences 
 import { obstacleOf } from "./obstacle.ts";
 import { agree, agreeAsMessages, valueDifferences } from "./step-effects.ts";
 
+/** A replay with a supposed value follows at most this many outcomes of a step. */
+const SUPPOSED_STATES_MAX = 8;
+
 interface Replay {
   readonly stepper: Stepper;
   readonly links: readonly IgnoringLink[];
@@ -94,7 +97,7 @@ export function firstDifference(correct: Model, trace: readonly TraceStep[]): Fi
       const sending = firstOmission(omitted.filter(isReceived));
       return (
         sending ??
-        (nearest ? { step: step.step, effects: nearest.effects } : disabledStep(stepper, path, step))
+        (nearest ? { step: step.step, effects: nearest.effects } : disabledStep(stepper, path, trace))
       );
     }
     const [fullest] = equal.toSorted((a, b) => a.omissions.length - b.omissions.length);
@@ -111,9 +114,22 @@ function firstOmission([first]: readonly OmissionAt[]): FirstDifference | null {
   return first === undefined ? null : { step: first.step, effects: [first.omission] };
 }
 
-function disabledStep(stepper: Stepper, path: readonly Parts[], step: TraceStep): FirstDifference {
-  const isEnabled = (parts: Parts): boolean => (successorsLike(stepper, [parts], step) ?? []).length > 0;
-  const obstacle = step.fault ? null : obstacleOf(stepper, path, step, isEnabled);
+/** `path` has the states before the disabled step. */
+function disabledStep(
+  stepper: Stepper,
+  path: readonly Parts[],
+  trace: readonly TraceStep[],
+): FirstDifference {
+  const step = trace[path.length];
+  const canFinish = (start: Parts, stepCount: number): boolean => {
+    let states = [start];
+    for (const later of trace.slice(stepCount + 1, path.length + 1)) {
+      const successors = (successorsLike(stepper, states, later) ?? []).map(({ parts }) => parts);
+      states = firstByKey(successors, (parts) => stepper.keyOf(parts)).slice(0, SUPPOSED_STATES_MAX);
+    }
+    return states.length > 0;
+  };
+  const obstacle = step.fault ? null : obstacleOf(stepper, path, step, canFinish);
   return { step: step.step, effects: [], ...(obstacle && { obstacle }) };
 }
 

@@ -7,12 +7,16 @@ import { shownAt, writerOf } from "../../step/evaluate.ts";
 import { type Parts, readerOf, type Stepper } from "../../step/stepper.ts";
 import type { Obstacle, TraceStep } from "../../step/trace.ts";
 
-/** Returns a value at the end of `path` whose previous value would enable the step; null if there is none. */
+/**
+ * Returns a value at the end of `path` whose previous value would enable the step; null if there is none. The previous value
+ * must also allow the steps since its change. Otherwise it could not occur there, as with a leader of term 0.
+ * `canFinish` says whether the steps after the one with this number can be taken from a state, including `step`.
+ */
 export function obstacleOf(
   stepper: Stepper,
   path: readonly Parts[],
   step: TraceStep,
-  isEnabled: (parts: Parts) => boolean,
+  canFinish: (parts: Parts, stepCount: number) => boolean,
 ): Obstacle | null {
   const last = path.at(-1)!;
   // An action returns soon after it has read the value that disables it, so try the latest reads first.
@@ -20,7 +24,9 @@ export function obstacleOf(
     const writer = writerOf(stepper, path, path.length - 1, read);
     if (writer === 0) continue;
     const earlier = path[writer - 1];
-    if (supposing(() => isEnabled(withItem(last, read, earlier))) !== true) continue;
+    const canFinishAfter = (stepCount: number): boolean =>
+      supposing(() => canFinish(withItem(path[stepCount], read, earlier), stepCount)) === true;
+    if (!canFinishAfter(path.length - 1) || !canFinishAfter(writer)) continue;
     const { what, value } = shownAt(stepper, last, read.slot, read.field);
     return { what, value, enabling: shownAt(stepper, earlier, read.slot, read.field).value };
   }
