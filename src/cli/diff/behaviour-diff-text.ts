@@ -1,4 +1,4 @@
-/** Formats the result of `dscheck diff`. Differences come first; everything unchanged takes one line. */
+/** Formats the result of `dscheck diff`. Differences come first, and the verdict last. Everything unchanged takes one line. */
 
 import type {
   ActionChange,
@@ -27,10 +27,7 @@ const INSTEAD_MAX = 8;
 
 export function behaviourDiffText(input: DiffInput, report: DiffReport, paint: Paint, width: number): string {
   const colour = report.same === null ? paint.unsure : report.same ? paint.good : paint.bad;
-  const blocks = [
-    [paint.strong(titleOf(input)), ...hang("  ", settingsOf(input), width)],
-    hang("", verdictOf(input, report), width).map(colour),
-  ];
+  const blocks = [[paint.strong(titleOf(input)), ...hang("  ", settingsOf(input), width)]];
   const changes = changeGroups(input, report);
   if (changes.length > 0) blocks.push(changes.flatMap((group) => groupLines(group, width)));
   for (const side of ["new", "old"] as const) {
@@ -38,6 +35,7 @@ export function behaviourDiffText(input: DiffInput, report: DiffReport, paint: P
     if (lines.length > 0) blocks.push(lines);
   }
   blocks.push([...lastLines(input, report, width), ...noteLines(report, input.notePolicy, { paint, width })]);
+  blocks.push(hang("", verdictOf(input, report), width).map(colour));
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
 

@@ -32,9 +32,15 @@ import {
 /** At one size, a budget rises by at most this much. */
 const RAISE_MAX = 3;
 
-export type RowListener = (row: RepairRow, sizeParameter: string) => Promise<void>;
+export type BugRow = Pick<RepairRow, "size" | "raised" | "bug">;
 
-type OfRepair = Omit<RepairRow, "size" | "raised" | "bug">;
+type OfRepair = Omit<RepairRow, keyof BugRow>;
+
+/** Gets each row twice: after the check of the bug, and when it is whole. */
+export interface RowListener {
+  onBug(row: BugRow, sizeParameter: string): Promise<void>;
+  onRow(row: RepairRow): Promise<void>;
+}
 
 interface Attributed {
   readonly repair: CheckedSubject;
@@ -53,10 +59,10 @@ export class Growth {
   #raised: Changes = {};
   /** The failing checks of the bug, without those whose row has an unrelated failure. */
   readonly #failedBugs: CheckedSubject[] = [];
-  readonly #onRow: RowListener;
+  readonly #listener: RowListener;
 
-  constructor(pair: Pair, size: Size, budgets: readonly Budget[], onRow: RowListener) {
-    this.#onRow = onRow;
+  constructor(pair: Pair, size: Size, budgets: readonly Budget[], listener: RowListener) {
+    this.#listener = listener;
     this.#pair = pair;
     this.#size = size;
     this.#budgets = budgets;
@@ -120,11 +126,12 @@ export class Growth {
   /** Checks the bug, and the repair if the bug fails. Returns the bug's check. */
   async #addRow(size: number, raised: Changes): Promise<CheckedSubject> {
     const bug = await checkBug(this.#pair.bug, this.#changes(size, raised), this.#failedBugs.at(-1));
+    await this.#listener.onBug({ size, raised, bug: bug.summary }, this.#size.name);
     const ofRepair =
       bug.failure === null ? { repair: null, doubt: null } : await this.#judgeRepair(size, raised, bug);
     const row = { size, raised, bug: bug.summary, ...ofRepair };
     this.#rows.push(row);
-    await this.#onRow(row, this.#size.name);
+    await this.#listener.onRow(row);
     return bug;
   }
 

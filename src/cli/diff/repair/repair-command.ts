@@ -15,7 +15,7 @@ import { paintFor } from "../../../report/text/style.ts";
 import { wholeNumber } from "../../../spec/numbers.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../diff-version.ts";
 import { Growth, type RowListener } from "./growth.ts";
-import { repairText, rowText, verdictText } from "./repair-text.ts";
+import { bugText, repairText, restOfRow, verdictText } from "./repair-text.ts";
 import type { Pair } from "./subject.ts";
 
 /** The limit of each search, unless the user gives one. */
@@ -56,14 +56,15 @@ export async function repairCommand(
   const options = searchOptionsIn(given);
   const notePolicy = notePolicyIn(given);
   const style = { paint: paint(), width: width(), notePolicy };
-  const printRow: RowListener = async (row, sizeParameter) => {
-    if (!json) await print(rowText(row, sizeParameter, style));
+  const printing: RowListener = {
+    onBug: async (row, sizeParameter) => (json ? undefined : print(bugText(row, sizeParameter, style))),
+    onRow: async (row) => (json ? undefined : print(restOfRow(row, style))),
   };
   const simulates = given.flags.has("simulate");
   interruptible();
   const threads = sources.map((source) => versionThread(source, notePolicy));
   const { table, notes } = await load(threads, options)
-    .then(({ bug, repair }) => grow({ bug: { ...bug, simulates }, repair }, sizeMax, printRow))
+    .then(({ bug, repair }) => grow({ bug: { ...bug, simulates }, repair }, sizeMax, printing))
     .finally(() => Promise.all(threads.map((thread) => thread.end())));
   await stopHandlingInterrupts();
   const report = withNotes(reportOf(table), notes, notePolicy);
@@ -93,13 +94,13 @@ function searchOptionsIn(given: Arguments): RawOptions {
   return options.maxStates === undefined ? { maxSeconds: SECONDS_MAX, ...options } : options;
 }
 
-async function grow(pair: Pair, sizeMax: number, onRow: RowListener) {
+async function grow(pair: Pair, sizeMax: number, listener: RowListener) {
   const { size, budgets } = await commonDimensions(pair);
   if (size.value > sizeMax)
     throw wrongOption(
       `--max-nodes ${sizeMax} is below the first model, which has ${size.name}=${size.value}; raise it`,
     );
-  const growth = new Growth(pair, size, budgets, onRow);
+  const growth = new Growth(pair, size, budgets, listener);
   return { table: await growth.table(sizeMax), notes: growth.notes };
 }
 

@@ -13,6 +13,7 @@ import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
 import { groups } from "../../../util/maps.ts";
 import { VERDICTS } from "../behaviour-diff-text.ts";
+import type { BugRow } from "./growth.ts";
 
 interface Style {
   readonly paint: Paint;
@@ -30,7 +31,8 @@ const SEARCHES: Readonly<Record<RepairSearch, string>> = {
 
 export function repairText(report: RepairReport, style: Style): string {
   return (
-    report.rows.map((row) => rowText(row, report.sizeParameter, style)).join("") + verdictText(report, style)
+    report.rows.map((row) => bugText(row, report.sizeParameter, style) + restOfRow(row, style)).join("") +
+    verdictText(report, style)
   );
 }
 
@@ -42,15 +44,25 @@ export function verdictText(report: RepairReport, style: Style): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** The command of a row's last check has its own line, which is not wrapped, so that it can be copied. */
-export function rowText(row: RepairRow, sizeParameter: string, { paint, width }: Style): string {
-  const { size, raised, bug, repair } = row;
+/** Returns the start of a row, which is known before the repair is checked. */
+export function bugText(
+  { size, raised, bug }: BugRow,
+  sizeParameter: string,
+  { paint, width }: Style,
+): string {
   const budgets = Object.entries(raised).map(([name, value]) => `${name}=${value}`);
   const heading = `${sizeParameter}=${size}${budgets.length === 0 ? "" : `, raised to ${listed(budgets)}`}`;
-  const { command } = repair ?? bug;
   const lines = [
     ...hang("", heading, width).map(paint.strong),
     ...hang("  bug     ", `${bugInWords(bug)} (${searchInWords(bug)})`, width),
+  ];
+  return `${lines.join("\n")}\n`;
+}
+
+/** The command of a row's last check has its own line, which is not wrapped, so that it can be copied. */
+export function restOfRow(row: RepairRow, { paint, width }: Style): string {
+  const { command } = row.repair ?? row.bug;
+  const lines = [
     ...hang("  repair  ", repairInWords(row), width),
     ...(command === null ? [] : [paint.faint(`  ${command}`)]),
   ];

@@ -6,10 +6,9 @@ import type { CommandHooks } from "../../../check/run/check.ts";
 import { withValues } from "../../../check/shortcuts/switch-off.ts";
 import { shellCommand } from "../../../check/system/shell.ts";
 import type { RepairCheck, RepairSearch } from "../../../diff/repair/repair-report.ts";
-import { width } from "../../../io/terminal.ts";
 import { assumptionsOf } from "../../../report/assumptions.ts";
 import { judgementOf } from "../../../report/conclusion.ts";
-import { truncated } from "../../../report/layout.ts";
+import { progressLine } from "../../../report/progress/progress.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import type { Violation } from "../../../step/trace.ts";
 import type { CheckedVersion, VersionThread } from "../diff-version.ts";
@@ -94,11 +93,9 @@ export async function walkSubject(
 
 async function check(subject: Subject): Promise<CheckedSubject> {
   const { thread, parameters, options } = subject;
-  const checked = await whileShowing(
-    `Checking  ${commandOf(subject)}`,
-    thread.check(parameters, { ...options, continue: false }, HOOKS),
-  );
-  return summarized(subject, checked);
+  const progress = progressLine(process.stderr, { name: commandOf(subject) });
+  const all = { ...options, continue: false, onProgress: progress.show };
+  return summarized(subject, await thread.check(parameters, all, HOOKS).finally(progress.clear));
 }
 
 export function summarized(subject: Subject, checked: CheckedVersion): CheckedSubject {
@@ -139,12 +136,4 @@ function searchOf({ run, result }: CheckedVersion, { repeat }: RawOptions): Repa
   if (result.simulation !== undefined) return "walks";
   if (result.reduce?.applied !== true) return "ordinary";
   return run.unlimitedRounds === undefined ? "reduced" : "any-rounds";
-}
-
-/** Shows a line in a terminal until the work ends. */
-function whileShowing<Result>(text: string, work: Promise<Result>): Promise<Result> {
-  if (!process.stderr.isTTY || !process.stdout.isTTY) return work;
-  const line = truncated(text, width() - 1);
-  process.stderr.write(`${line}\r`);
-  return work.finally(() => process.stderr.write(`\r${" ".repeat(line.length)}\r`));
 }
