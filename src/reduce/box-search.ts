@@ -3,11 +3,13 @@
 import { dismissSpecError } from "../engine/evaluation/evaluate-spec.ts";
 import type { Check } from "../engine/properties/check.ts";
 import { STOP } from "../engine/stop.ts";
-import { CONTROL, STATS } from "../engine/store/memory.ts";
+import { CONTROL, coverageOf, STATS, total } from "../engine/store/memory.ts";
 import type { Objection } from "../plan/objection.ts";
 import { objectionIn } from "../plan/objection-error.ts";
+import { enabledIn } from "../search/attempt/effort.ts";
 import { refuseAllOutside } from "../search/bfs/initial-states.ts";
 import type { WorkerContext } from "../search/context.ts";
+import type { Effort } from "../search/result.ts";
 import { BoxSpace, type Watchers } from "./box-space.ts";
 import { BoxStore, NO_BOX } from "./box-store.ts";
 import { Components } from "./components.ts";
@@ -68,9 +70,15 @@ export function searchBoxes(
         relaxation.rules.add("lasting-messages");
       } else if (!(error instanceof AssumptionChanged)) throw error;
       if (relaxation?.isLasting) context.reporter.beganAgain?.(largeClosure ?? NEEDS_LASTING);
+      context.reporter.discarded?.(effortOfPass(context));
       context.stats.fill(0);
     }
   }
+}
+
+function effortOfPass({ engine: { memory, model } }: WorkerContext): Effort {
+  const names = model.actions.map(({ name }) => name);
+  return { states: 0, sets: total(memory, STATS.distinct), actions: enabledIn(coverageOf(memory, names)) };
 }
 
 function expansionFor(space: BoxSpace, rounds: Rounds | null): [Expanding, Retracer] {

@@ -18,6 +18,7 @@ import type { Cause, Violation } from "../step/trace.ts";
 import { AuditHooks } from "./audit/hooks.ts";
 import { statesAt } from "./bfs/levels.ts";
 import { type ViewFilter, viewFilter } from "./bfs/view-filter.ts";
+import { Senders } from "./census/senders.ts";
 import type { Checkpoint } from "./checkpoint/checkpoint.ts";
 import { DISK } from "./disk/control.ts";
 import { type DiskMarks, diskMarks } from "./disk/disk-marks.ts";
@@ -30,12 +31,14 @@ import { watchBroadcasts } from "./methods/all-to-all.ts";
 import { hasTrait } from "./methods/search-kind.ts";
 import type { SearchOptions } from "./options.ts";
 import type { Phase, PhaseId, Phases } from "./phase.ts";
+import type { Census, Effort } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
 
 /** Sends a worker's results to the main thread. `place` is the index of a violation in the search's final result. */
 export interface Reporter {
   /** Reports the variables that keep growing in a long search, or why a reduced search is slow; "" for neither. */
   readonly growing: (growing: string) => void;
+  readonly census?: (census: Census) => void;
   readonly outcomes: (outcomes: Outcomes) => void;
   /** Reports the names of all findings so far, in case the search ends before it has their traces. */
   readonly found?: (names: readonly string[]) => void;
@@ -46,6 +49,8 @@ export interface Reporter {
   readonly refusal: (refusal: PendingSpecError) => void;
   /** Reports that the program has begun another attempt by itself, so that it can keep what it has learned. */
   readonly beganAgain?: (objection: Objection) => void;
+  /** Reports the counts that the program discards for a new pass. */
+  readonly discarded?: (effort: Effort) => void;
   /** Asks for the second worker of a reduced search. */
   readonly wantsTester?: () => void;
   /** Reports why the search starts from the beginning instead of resuming the checkpoint. */
@@ -79,6 +84,7 @@ export class WorkerContext {
   readonly barrier: Barrier;
   readonly specErrors: SpecErrors;
   readonly audit: AuditHooks;
+  readonly senders: Senders;
   readonly temporal: TemporalSearch | FormulaSearch;
   /** Null unless the VIEW of a TLA+ spec applies. */
   readonly viewFilter: ViewFilter | null;
@@ -118,6 +124,7 @@ export class WorkerContext {
     engine.ignored.learned = learner;
     engine.noteSpecErrors(this.specErrors);
     watchBroadcasts(engine);
+    this.senders = new Senders(engine);
     if (options.plan.skipsIdle) engine.idle = new IdleSteps(engine, this.specErrors);
     const hasWholeLevels = () => view === null && !this.isOnDisk && !this.resultData.isSampled;
     const finalChecks = { hasWholeLevels, learner, isFirst: worker === 0 };

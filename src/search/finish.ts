@@ -6,6 +6,7 @@ import { appliedView } from "../spec/model/front-end.ts";
 import { TAG } from "../spec/values/tags.ts";
 import { obstaclesToLearning } from "./attempt/obstacles.ts";
 import { growing } from "./bfs/unbounded.ts";
+import { censusOf } from "./census/census.ts";
 import type { WorkerContext } from "./context.ts";
 import { concluded } from "./ordered/conclusion.ts";
 import { PHASE, type PhaseId } from "./phase.ts";
@@ -26,7 +27,9 @@ export function finish(context: WorkerContext): PhaseId {
     ...context.audit.outcomes,
   });
   const obstacles = obstaclesToLearning(engine, options);
-  context.reporter.outcomes(concluded(engine, options, { ...outcomes, ...(obstacles && { obstacles }) }));
+  const census = isAtLimit && stop !== STOP.bounds && options.task === undefined ? censusOf(context) : null;
+  const all = { ...outcomes, ...(obstacles && { obstacles }), ...(census && { census }) };
+  context.reporter.outcomes(concluded(engine, options, all));
   return PHASE.end;
 }
 

@@ -45,7 +45,10 @@ type CopiedFields = Required<
   Pick<SearchResult, "levels" | "properties" | "bounds" | "reached" | "symmetry" | "whyNever">
 > &
   Required<Pick<SearchResult, "slowVariables" | "crowdedVariables" | "splitVariables" | "wholeReaders">> &
-  Pick<SearchResult, "assumed" | "ignoreLearned" | "inOrder" | "isDepthFirst" | "obstacles" | "specWarnings">;
+  Pick<
+    SearchResult,
+    "assumed" | "census" | "ignoreLearned" | "inOrder" | "isDepthFirst" | "obstacles" | "specWarnings"
+  >;
 
 /** The data that the serial section sends to the main thread. */
 export interface Outcomes extends StateCounts, CopiedFields {

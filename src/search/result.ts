@@ -9,6 +9,7 @@ import type { Remark } from "../spec/model/front-end.ts";
 import type { Note } from "../spec/notes.ts";
 import type { IgnoreOff, MessagesToKeep } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
+import type { Census } from "./census/census-data.ts";
 import type { AddedBehaviour } from "./methods/relaxed.ts";
 import type { Sample } from "./methods/search-kind.ts";
 import type {
@@ -22,7 +23,7 @@ import type {
 
 // Reports may import types from this file, but not from the spec layer.
 export { addedInWords } from "./methods/relaxed.ts";
-export type { AppliedFault, Note, Remark, Sample };
+export type { AppliedFault, Census, Note, Remark, Sample };
 
 export type Verdict =
   | "holds"
@@ -102,6 +103,13 @@ export interface SetCounts {
   readonly queued: number;
 }
 
+/** The most states, and the most sets of states, that an attempt has stored, and the actions that any had enabled. */
+export interface Effort {
+  readonly states: number;
+  readonly sets: number;
+  readonly actions: readonly string[];
+}
+
 export type StateCounts = SearchResult["states"];
 
 /** The result as a search returns it. `judged` in report/conclusion.ts gives it a verdict. */
@@ -118,6 +126,10 @@ export interface SearchResult {
   readonly method?: Method;
   /** The searches of the whole check, in order. The last one has given this result. */
   readonly attempts?: readonly Attempt[];
+  /** Set if the check has stopped: the effort of its attempts. */
+  readonly effort?: Effort;
+  /** Set if a large exhaustive search has stopped. */
+  readonly census?: Census;
   /** The id sets that symmetry reduction permuted. */
   readonly symmetry: readonly string[];
   readonly workers: number;
@@ -317,6 +329,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly found?: FoundFailure;
   /** Set in a large search if the user can switch on a shortcut of the spec: how to do that. */
   readonly advice?: string;
+  /** Set in a long search whose levels still grow: what makes the model large. */
+  readonly size?: string;
   /** Names the variables that keep growing in a long search, or says why a reduced search is slow; may be empty. */
   readonly growing: string;
 }

@@ -78,6 +78,7 @@ export function resultOf(
     ...(outcomes?.splitVariables.length ? { splitVariables: outcomes.splitVariables } : {}),
     ...(outcomes?.assumed?.length ? { assumed: outcomes.assumed } : {}),
     ...(outcomes?.ignoreLearned && { ignoreLearned: outcomes.ignoreLearned }),
+    ...(outcomes?.census && { census: outcomes.census }),
     ...(outcomes?.obstacles && { obstacles: outcomes.obstacles }),
     ...(stop !== STOP.none && control[REDUCE.relay] !== 0 && { isAllToAll: true }),
     ...(outcomes?.inOrder && { inOrder: outcomes.inOrder }),

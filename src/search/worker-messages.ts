@@ -12,6 +12,7 @@ import type { Halt } from "./attempt/outcome.ts";
 import type { CheckpointSchema } from "./checkpoint/checkpoint.ts";
 import type { LoadedSpec, SearchOptions, UnloadedSpec } from "./options.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";
+import type { Census, Effort } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 
 export type WorkerMessage =
@@ -22,6 +23,8 @@ export type WorkerMessage =
   /** The search restarts instead of resuming its checkpoint. */
   | { readonly type: "restart"; readonly why: string }
   | { readonly type: "began again"; readonly objection: Objection }
+  | { readonly type: "discarded"; readonly effort: Effort }
+  | { readonly type: "census"; readonly census: Census }
   | { readonly type: "wants tester" }
   | { readonly type: "growing"; readonly growing: string }
   | { readonly type: "observed"; readonly observation: Observation }

@@ -212,3 +212,10 @@ test("a log names a slow stage of a failure once, with the command that repeats 
     "Safe failed; confirming the trace\n",
   ]);
 });
+
+test("the size of a model is printed once, before the advice", () => {
+  const { written, line } = stream(false);
+  for (const seconds of [20, 21])
+    line.show(progress({ seconds, size: "net is large.", advice: "Shrink it." }));
+  expect(written).toEqual(["Size      net is large.\n", "Next      Shrink it.\n"]);
+});

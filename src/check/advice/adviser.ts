@@ -13,6 +13,7 @@ import { networksToIgnore } from "./ignore.ts";
 import { NeedsAdvice } from "./needs-advice.ts";
 import { nextCommands } from "./next-commands.ts";
 import { outlookOf } from "./outlook.ts";
+import { withSizeInProgress } from "./size.ts";
 import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "./speed.ts";
 import { strongestCheck } from "./strongest.ts";
 import { withWalksAdvice } from "./walks.ts";
@@ -33,7 +34,8 @@ export function adviserFor(
     const explain = options.printsText ? needs.ofShortcuts : undefined;
     // The advice of an outer hook takes precedence.
     const withCommands = rounds.watching(withWalksAdvice(hooks, options));
-    return withAdvice(withPlacesInProgress(withCommands, bundling), options, explain);
+    const withSize = withSizeInProgress(withCommands, bundling);
+    return withAdvice(withPlacesInProgress(withSize, bundling), options, explain);
   }
 
   async function advised(check: Obstructed): Promise<RunInfo> {

@@ -5,6 +5,7 @@
 import { type Attempted, followPlan } from "../../plan/follow-plan.ts";
 import { attemptsOf } from "../../plan/next-plan.ts";
 import type { Attempt, Plan } from "../../plan/plan.ts";
+import { effortOf, joinedEffort, NO_EFFORT, withEffort } from "../../search/attempt/effort.ts";
 import type { Bundle } from "../load/bundle.ts";
 import { UNLIMITED_ROUNDS, withReduce } from "../options/implied-reduce.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -26,6 +27,7 @@ export async function reachVerdict(spec: SpecToCheck, surroundings: Surroundings
   const tester = new ShortcutTester({ ...spec, signal: surroundings.hooks.signal });
   const asked = await asInCheckpoint(spec.options);
   let seconds = 0;
+  let effort = NO_EFFORT;
   const { plan, result, objection } = await followPlan<LastSearch | null>(
     { ...asked.search.plan, shortcutsOff: asked.switchedOff?.shortcuts ?? [] },
     async (plan, before) => {
@@ -37,6 +39,7 @@ export async function reachVerdict(spec: SpecToCheck, surroundings: Surroundings
         );
         const { searched, objection } = await tester.finish(options, last, early);
         seconds += searched.found.seconds;
+        effort = joinedEffort(effort, effortOf(searched.found));
         return {
           plan: searched.plan,
           result: { ...searched, options },
@@ -53,7 +56,7 @@ export async function reachVerdict(spec: SpecToCheck, surroundings: Surroundings
     throw new Error(`no plan follows the objection that ${objection?.because}`);
   const bundled = await spec.bundling;
   const attempts = attemptsOf(plan, objection).map((one) => inSource(one, bundled));
-  return { ...result, found: { ...result.found, seconds, attempts } };
+  return { ...result, found: withEffort({ ...result.found, seconds, attempts }, effort) };
 }
 
 function optionsFor(plan: Plan, asked: CheckedOptions, secondsMax: number | null): CheckedOptions {

@@ -3,6 +3,7 @@ import { type Attempted, followPlan } from "../../plan/follow-plan.ts";
 import { attemptsOf } from "../../plan/next-plan.ts";
 import { isRefuting, type Plan } from "../../plan/plan.ts";
 import { judged } from "../../report/conclusion.ts";
+import { effortOf, joinedEffort, NO_EFFORT, withEffort } from "../../search/attempt/effort.ts";
 import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../../search/attempt/outcome.ts";
 import {
   type LoadedSpec,
@@ -39,6 +40,7 @@ export async function runAttempts<Spec extends LoadedSpec | UnloadedSpec>(
 ): Promise<Attempted<SearchResult>> {
   let options = given;
   let exhaustive: SearchResult | null = null;
+  let effort = NO_EFFORT;
   const last = await followPlan<SearchResult>(await resumedPlan(given), async (plan, before) => {
     const whyWhole = plan.splits === "never" ? before?.result.failure : null;
     // Report a bug here, so that every command shows it, however this attempt ends.
@@ -46,6 +48,7 @@ export async function runAttempts<Spec extends LoadedSpec | UnloadedSpec>(
     if (before !== null) options = await withNewCheckpoint(options, before.plan, plan, hooks);
     const outcome = await searchOnce(spec, withPlan(options, plan), hooks);
     const found = resultOfAttempt(outcome);
+    effort = joinedEffort(effort, effortOf(found));
     const result = { ...judged(found), ...(whyWhole && { whyWhole }) };
     const objection = objectionOfAttempt(outcome);
     // The whole simulation must start again, because its walks must keep the messages too.
@@ -55,7 +58,8 @@ export async function runAttempts<Spec extends LoadedSpec | UnloadedSpec>(
     exhaustive = result;
     return attempt;
   });
-  return { ...last, result: withRefusal(withGivenUp(last.result, last.plan), given.plan.ignoreOff) };
+  const result = withGivenUp(withEffort(last.result, effort), last.plan);
+  return { ...last, result: withRefusal(result, given.plan.ignoreOff) };
 }
 
 /** Adds the method that the loaded model has selected, and the attempts that the program has begun by itself. */

@@ -49,6 +49,12 @@ export interface CompiledOutcome {
   readonly label: StepLabel | null;
 }
 
+export type OutcomeWatcher = (
+  instance: Instance,
+  message: number,
+  outcomes: readonly CompiledOutcome[],
+) => void;
+
 /** Lists the writes of an outcome; see `CompiledOutcome.steps`. It allocates, so it is not for hot loops. */
 export function writesOf({
   steps,
@@ -105,9 +111,8 @@ export class ActionEvaluations {
     true;
   /** Called with the action's ordinal for every new observed evaluation. */
   onReads: ((action: number, evaluation: ActionEvaluation) => void) | null = null;
-  /** Called for every new observed evaluation. Unlike `onReads`, it serves only advice. */
-  onOutcomes: ((instance: Instance, message: number, outcomes: readonly CompiledOutcome[]) => void) | null =
-    null;
+  /** Called for every new observed evaluation. Unlike `onReads`, they serve only advice. */
+  readonly outcomeWatchers = new Set<OutcomeWatcher>();
   /** The hook of idle/idle-steps.ts, called for every new observed evaluation. Only the memoized row is reduced. */
   reduce: ((instance: Instance, ids: Int32Array, evaluation: ActionEvaluation) => ReducedEvaluation) | null =
     null;
@@ -256,7 +261,7 @@ export class ActionEvaluations {
     const limits = evaluation.boundsHit | this.#spentBy(evaluation);
     this.refused.note(instance.action.ordinal, wrote, limits);
     this.onReads?.(instance.action.ordinal, evaluation);
-    this.onOutcomes?.(instance, message, evaluation.outcomes);
+    for (const watch of this.outcomeWatchers) watch(instance, message, evaluation.outcomes);
     const beyond = this.onEvaluation?.(instance, message, ids, evaluation) ?? [];
     const reduced = this.reduce?.(instance, ids, evaluation);
     const reads = [

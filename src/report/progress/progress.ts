@@ -52,15 +52,16 @@ export function progressLine(
   return withFailures(stream, withAdvice(stream, lines), name);
 }
 
-/** Prints the advice of a large search once, in lasting lines. */
+/** Prints the size and the advice of a large search once, in lasting lines. */
 function withAdvice(stream: ProgressStream, lines: ProgressLine): ProgressLine {
-  let isPrinted = false;
+  const printed = new Set<string>();
   return {
     show(progress) {
-      if (progress.advice !== undefined && progress.found === undefined && !isPrinted) {
-        isPrinted = true;
+      for (const [label, text] of Object.entries({ Size: progress.size, Next: progress.advice })) {
+        if (text === undefined || progress.found !== undefined || printed.has(label)) continue;
+        printed.add(label);
         lines.clear();
-        stream.write(`${hang("Next      ", progress.advice, COLUMNS_MAX).join("\n")}\n`);
+        stream.write(`${hang(label.padEnd(10), text, COLUMNS_MAX).join("\n")}\n`);
       }
       lines.show(progress);
     },

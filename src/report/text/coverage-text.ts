@@ -1,5 +1,5 @@
 /** Describes what a search covered: the properties that it decided, the bounds that it reached, and its gaps. */
-import type { PropertyResult, SearchResult } from "../../search/result.ts";
+import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import { assumedOfShortcuts, hideNothing } from "../assumptions.ts";
 import { type Conclusion, conclusionOf } from "../conclusion.ts";
 import { grouped, listed, plural } from "../layout.ts";
@@ -55,19 +55,29 @@ export function undecidedInWords(run: RunInfo, result: SearchResult): string[] {
 }
 
 export function boundsInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
-  const { bounds, isComplete } = conclusionOf(run, result);
+  const { bounds, isComplete, sawAll, verdict } = conclusionOf(run, result);
   if (bounds === null) return [];
-  if (!compact && bounds.length === 0)
-    return result.bounds.length > 0 ? ["none was reached"] : isComplete ? ["none declared"] : [];
-  const texts = bounds.map(({ name, limit, kind }) => {
+  const inWords = ({ name, limit, kind }: BoundResult): string => {
     const text = limit === null ? name : limitInWords(run, name, limit);
     return compact || kind === "bound" ? text : `${text} (${kind === "fault" ? "faults" : kind})`;
-  });
-  if (compact)
-    return [[...new Set([...sizesOf(run, bounds.length > 0), ...texts])].join(", ")].filter(Boolean);
+  };
+  // Only a full search shows that a limit cuts nothing off. A fault whose budget is 0 is listed under `Faults`.
+  const applying =
+    verdict === "stopped" && !sawAll
+      ? result.bounds.filter(({ kind, limit }) => kind !== "fault" || limit !== 0)
+      : bounds;
+  if (compact) {
+    const texts = [...sizesOf(run, applying.length > 0), ...applying.map(inWords)];
+    return [[...new Set(texts)].join(", ")].filter(Boolean);
+  }
+  const unreached = applying.filter(({ hit }) => !hit).map(inWords);
+  const open = unreached.length === 0 ? [] : [`not reached so far: ${unreached.join(", ")}`];
+  if (bounds.length === 0 && open.length > 0) return open;
+  if (bounds.length === 0)
+    return result.bounds.length > 0 ? ["none was reached"] : isComplete ? ["none declared"] : [];
   const { boundTerminal } = result.states;
   const ends = `; ${plural(boundTerminal, "state")} had no successor because of a bound`;
-  return [`reached: ${texts.join(", ")}${boundTerminal === 0 ? "" : ends}`];
+  return [`reached: ${bounds.map(inWords).join(", ")}${boundTerminal === 0 ? "" : ends}`, ...open];
 }
 
 /** The size of a model limits its verdict too. If no bound was reached, any number may be such a size. */
@@ -123,7 +133,9 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
     return added.filter(({ property }) => named(result, "violated").includes(property)).map(whyAdded);
   const { sawAll, notChecked } = conclusionOf(run, result);
   const actions = Object.entries(result.coverage.actions);
-  const never = actions.filter(([, { enabled }]) => enabled === 0).map(([name]) => name);
+  const never = actions
+    .filter(([name, { enabled }]) => enabled === 0 && !result.effort?.actions.includes(name))
+    .map(([name]) => name);
   const reached = result.reached
     .filter(({ steps }) => steps !== null)
     .map(({ property, steps }) => `${property} in ${plural(steps!, "step")}`);

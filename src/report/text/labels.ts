@@ -9,6 +9,7 @@ export const LABELS = [
   "Search",
   "States",
   "Sets",
+  "Size",
   "Time",
   "Next",
   "Command",

@@ -19,6 +19,7 @@ import { faultsOfRun, lacksFaults } from "./faults-text.ts";
 import { type Label, labelled, type Paragraph } from "./labels.ts";
 import { noteLines } from "./notes-text.ts";
 import { neighboursInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
+import { sizeInWords } from "./size-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 import { typesLines } from "./types-text.ts";
 import { refutingInWords, roundsInWords } from "./unlimited-text.ts";
@@ -50,10 +51,13 @@ export function summaryLines(
     result.failure?.kind !== "assertion" &&
     violations.every(isError) &&
     !result.properties.some((one) => one.verdict === "violated");
+  // Omitted behaviours cannot cause a counterexample. Only the assumptions of a library's driver can.
+  const isTraceReal = violations.length > 0 && run.implementation === undefined;
+  const assuming = isTraceReal ? "The trace is real; only the properties that hold rest" : "This rests";
   const caveats = [
     isOnlyError && !claimsAbsence && "This error does not say whether the properties hold.",
     (isPass || kind === "nothing-found") && lacksFaults(run, result) && "No faults were injected.",
-    assumed.length > 0 && kind !== "stopped" && "This rests on the assumptions above.",
+    assumed.length > 0 && kind !== "stopped" && `${assuming} on the assumptions above.`,
     isPass && failsAnyway && "The command still fails; see above.",
   ].filter(Boolean);
   return [
@@ -66,6 +70,7 @@ export function summaryLines(
     ...row("Assumed", assumed.length === 0 ? [] : [`but not checked: ${assumed.join("; ")}`]),
     ...row("Search", searchInWords(run, result, compact)),
     ...row(result.reduce?.sets === undefined ? "States" : "Sets", countsInWords(result, compact)),
+    ...row("Size", sizeOfRun(run, result)),
     ...row("Time", [timeInWords(result, compact)]),
     ...row("Next", adviceInWords(run, compact)),
     ...row("Command", !isPass || expected?.met === false ? [{ code: usersCommand(run) }] : []),
@@ -80,6 +85,23 @@ export function summaryLines(
       ...(expected === null ? [] : [`Expected ${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]),
     ]).map(colour),
   ];
+}
+
+function sizeOfRun({ declared }: RunInfo, { census, simulation }: SearchResult): string[] {
+  if (census === undefined || simulation !== undefined) return [];
+  return [
+    sizeInWords(census, (action) => declared.actions.find(({ name }) => name === action)?.location ?? null),
+  ];
+}
+
+/** Names the furthest attempt, if the counts of the last one are lower. */
+function effortInWords({ effort, states, reduce, simulation }: SearchResult): string[] {
+  if (effort === undefined || simulation !== undefined) return [];
+  const counts = [
+    ...(effort.states > states.distinct ? [plural(effort.states, "state")] : []),
+    ...(effort.sets > (reduce?.sets?.stored ?? 0) ? [plural(effort.sets, "set")] : []),
+  ];
+  return counts.length === 0 ? [] : [`the search began again; its furthest attempt stored ${listed(counts)}`];
 }
 
 function adviceInWords({ advice = [] }: RunInfo, compact: boolean): Paragraph[] {
@@ -98,6 +120,7 @@ function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Pa
     ...neighboursInWords(result),
     ...roundsInWords(result, compact),
     ...refutingInWords(result),
+    ...effortInWords(result),
   ];
   if (inOrder !== undefined && !sampled?.walks)
     texts.push(

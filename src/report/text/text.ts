@@ -12,6 +12,7 @@ import { type Expected, isLeftOut, type RunInfo } from "../run-info.ts";
 import { undecidedInWords } from "./coverage-text.ts";
 import { tracesOf } from "./findings.ts";
 import { findingBlocks, findingTableLines } from "./findings-text.ts";
+import { valueTableLines } from "./size-text.ts";
 import { summaryLines } from "./summary-text.ts";
 import { causeLines, originOf, type TextOptions, violationLines } from "./trace-text.ts";
 import { suspicionBlocks } from "./unlimited-text.ts";
@@ -42,6 +43,8 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
   const violations = result.findings === undefined ? result.violations : [];
   const origin = originOf(result);
   const hasTable = !options.compact && result.properties.length > 0 && origin !== "walk";
+  const { census } = result;
+  const hasValues = !options.compact && census !== undefined && result.simulation === undefined;
   return [
     titleLines(run, result, options),
     // The cause of a single failure is printed next to the verdict instead.
@@ -61,6 +64,9 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
     ...suspicionBlocks(result, options.width),
     ...findingBlocks(run, result, options),
     ...(hasTable ? [propertyLines(run, result, options)] : []),
+    ...(hasValues
+      ? [[options.paint.strong("Distinct values"), ...valueTableLines(census, options.width)]]
+      : []),
     ...(options.coverage === true ? [actionLines(result, options)] : []),
   ];
 }
@@ -114,10 +120,10 @@ function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: Tex
 }
 
 /** Lists the coverage of each action. Like TLC's coverage, but it counts states rather than expressions. */
-function actionLines({ coverage, reduce }: SearchResult, { paint, width }: TextOptions): string[] {
+function actionLines({ coverage, reduce, effort }: SearchResult, { paint, width }: TextOptions): string[] {
   const rows = Object.entries(coverage.actions).map(([name, { enabled, generated }]) =>
     reduce?.applied
-      ? [name, enabled === 0 ? "never taken" : "taken"]
+      ? [name, enabled === 0 && !effort?.actions.includes(name) ? "never taken" : "taken"]
       : [name, `enabled in ${plural(enabled, "state")}`, `${plural(generated, "step")}`],
   );
   return [paint.strong("Actions"), ...columns(rows, "  ", width)];

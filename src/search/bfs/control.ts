@@ -12,3 +12,6 @@ export const BFS = controlRange(0, {
   /** 1 if the main thread asks for the variables that keep growing. */
   growthWanted: 4,
 });
+
+/** The value of `growthWanted` that also asks for the census. */
+export const WITH_CENSUS = 2;

@@ -7,6 +7,7 @@ import { SplitWanted } from "../../engine/split/split-wanted.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS } from "../../engine/store/memory.ts";
 import { noInitialState } from "../../spec/model/wording.ts";
+import { censusOf } from "../census/census.ts";
 import { CHECKPOINT } from "../checkpoint/control.ts";
 import type { WorkerContext, WorkerSetup } from "../context.ts";
 import { growingVariables } from "../finish.ts";
@@ -16,7 +17,7 @@ import type { SearchOptions } from "../options.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { insertGrowing, SLOTS_FIRST } from "../table-growth.ts";
 import { BreadthFirst } from "./breadth-first.ts";
-import { BFS } from "./control.ts";
+import { BFS, WITH_CENSUS } from "./control.ts";
 import { initialStates, refuseAllOutside } from "./initial-states.ts";
 import { takeRange } from "./levels.ts";
 import { finerPlans, STORED_MAX } from "./slow-collections.ts";
@@ -202,6 +203,8 @@ function reportGrowth(context: WorkerContext, depth: number): void {
   if (control[BFS.growthWanted] === 0) return;
   // If the levels shrink, the search will probably end, so report no growing variables.
   if (levels[2 * depth + 1] < levels[2 * depth - 1]) return context.reporter.growing("");
+  const census = control[BFS.growthWanted] === WITH_CENSUS ? censusOf(context) : null;
+  if (census !== null) context.reporter.census?.(census);
   control[BFS.growthWanted] = 0;
   context.reporter.growing(growingVariables(context, false));
 }

@@ -5,7 +5,11 @@
  * Each worker watches its own evaluations, so a very short search with several workers may miss the pattern.
  */
 import type { Engine } from "../../engine/engine.ts";
-import { type CompiledOutcome, writesOf } from "../../engine/transitions/action-evaluations.ts";
+import {
+  type CompiledOutcome,
+  type OutcomeWatcher,
+  writesOf,
+} from "../../engine/transitions/action-evaluations.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { groups } from "../../util/maps.ts";
 import { REDUCE } from "./reduce-control.ts";
@@ -17,16 +21,17 @@ export function watchBroadcasts(engine: Engine): void {
   const { transitions, memory, model } = engine;
   if (model.variables.every(({ network }) => network === null)) return;
   const broadcastTypes = new Set<string>();
-  transitions.onOutcomes = ({ slot, action }, message, outcomes) => {
+  const watch: OutcomeWatcher = ({ slot, action }, message, outcomes) => {
     const sent = outcomes.flatMap((outcome) => broadcastsOf(engine, outcome));
     if (sent.length === 0) return;
     if (action.receive !== null && broadcastTypes.has(typeOf(engine, slot, message))) {
       // Pairs with the read in summary.ts, after the workers have ended.
       Atomics.store(memory.control, REDUCE.relay, 1 + action.ordinal);
-      transitions.onOutcomes = null;
+      transitions.outcomeWatchers.delete(watch);
     }
     for (const type of sent) broadcastTypes.add(type);
   };
+  transitions.outcomeWatchers.add(watch);
 }
 
 /** Returns the types of the messages that an outcome broadcasts. */

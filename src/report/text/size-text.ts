@@ -1,0 +1,33 @@
+/** Says what makes a model large. */
+import type { Census } from "../../search/result.ts";
+import type { Place } from "../../step/trace.ts";
+import { columns, grouped, plural } from "../layout.ts";
+
+/** `placeOf` returns the declaration of an action. */
+export function sizeInWords(census: Census, placeOf: (action: string) => Place | null): string {
+  const { states, withoutMessages, variables, sender } = census;
+  const [most, second] = variables;
+  const values = `${most.name} has ${plural(most.values, "value")}${second ? `, and ${second.name} has ${grouped(second.values)}` : ""}`;
+  const sentences = [`In the first ${plural(states, "state")}, ${values}.`];
+  if (withoutMessages !== undefined && withoutMessages < states)
+    sentences.push(`${percent(1 - withoutMessages / states)} differ from another only in their messages.`);
+  if (sender !== undefined) {
+    const place = placeOf(sender.action);
+    const where = place === null ? "" : ` (${place.file}:${place.line})`;
+    sentences.push(`${sender.action}${where} sends ${percent(sender.share)} of the messages in flight.`);
+  }
+  return sentences.join(" ");
+}
+
+/** Rounds down, so that 100% means all. */
+function percent(share: number): string {
+  return share < 0.01 ? "Under 1%" : `${Math.floor(100 * share)}%`;
+}
+
+export function valueTableLines({ variables }: Census, width: number): string[] {
+  const rows = variables.flatMap(({ name, values, fields }) => [
+    [name, grouped(values)],
+    ...fields.map((field) => [`  .${field.name}`, grouped(field.values)]),
+  ]);
+  return columns(rows, "  ", width);
+}
