@@ -16,7 +16,7 @@
       <skipped message="undecided: STOPPED at --max-depth 1: no verdict. Deeper states were not explored. Raise the limit, or bound the model instead."/>
     </testcase>
     <system-out>Checked   actions never enabled so far: Answer, Count
-Bounds    none was reached
+Bounds    not reached so far: asks=1 (budget)
 Faults    none (off: loss)
 Search    symmetry and purity: checked for 1 of 1 cached evaluations of actions
           cross-checked a sample of 1 state (safety only); no difference
