@@ -26,9 +26,10 @@ export interface CensusSource {
   statesAt(depth: number, count: number): Iterable<Int32Array>;
 }
 
-/** Returns null if the first levels have too few states. */
+/** Returns null if the first levels have too few states, and for TLA+, whose variables are stored in pieces with other names. */
 export function censusOf(source: CensusSource): Census | null {
   const { model, memory } = source.engine;
+  if (model.frontEnd !== null) return null;
   const lastWhole = memory.control[CONTROL.levelCount] - 1;
   const statesMax = Math.min(STATES_MAX, SLOTS_MAX / model.slotCount);
   let [levelCount, states] = [0, 0];
