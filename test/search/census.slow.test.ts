@@ -24,7 +24,10 @@ export default defineSpec({
 );
 
 function report(...words: string[]): string {
-  return dscheck([CHATTER, "--types", "off", ...words], scratch.directory).stdout.replace(/\s+/g, " ");
+  return dscheck([CHATTER, "--types", "off", "--workers", "1", ...words], scratch.directory).stdout.replace(
+    /\s+/g,
+    " ",
+  );
 }
 
 test("a stopped search names its largest variables and its busiest sender", () => {

@@ -1,6 +1,6 @@
 /**
  * Counts where the states of a large search come from: its variables, their fields, and its messages. It only reads stored
- * states, and runs in the serial section. The counts come from whole levels, so they do not depend on the workers.
+ * states, and runs in the serial section. It counts hashes in whole levels, so two runs may differ by a few values.
  */
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche } from "../../engine/parts/words.ts";

@@ -7,6 +7,9 @@ import type { CompiledOutcome } from "../../engine/transitions/action-evaluation
 import { SENDING } from "../../spec/state/state-variable.ts";
 import type { BusiestSender } from "./census-data.ts";
 
+/** A worker that has joined late knows the senders of few messages, and those are not typical. */
+const KNOWN_SHARE_MIN = 0.95;
+
 export class Senders {
   readonly #engine: Engine;
   /** By the ordinal of a network, and the id of a message: the ordinal of an action. */
@@ -22,18 +25,20 @@ export class Senders {
     });
   }
 
-  /** On a FIFO link, only the first message counts. Returns null if no known message is in flight. */
+  /** On a FIFO link, only the first message counts. Returns null if this worker knows too few of the senders. */
   busiestIn(states: Iterable<Int32Array>): BusiestSender | null {
     const { model, parts } = this.#engine;
     const counts = model.actions.map(() => 0);
+    let unknown = 0;
     for (const ids of states)
       for (const [network, actions] of this.#actions)
         for (const slot of model.variables[network].slots)
           for (const message of parts.messagesIn(network, ids[slot], false))
-            if (actions[message] !== undefined) counts[actions[message]]++;
+            if (actions[message] === undefined) unknown++;
+            else counts[actions[message]]++;
     const most = Math.max(0, ...counts);
-    if (most === 0) return null;
-    const all = counts.reduce((sum, count) => sum + count);
+    const all = counts.reduce((sum, count) => sum + count, unknown);
+    if (most === 0 || all - unknown < KNOWN_SHARE_MIN * all) return null;
     return { action: model.actions[counts.indexOf(most)].name, share: most / all };
   }
 
