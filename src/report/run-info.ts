@@ -89,8 +89,8 @@ export interface NeighbourToSearch {
 
 /** A next step for the user. src/check/advice finds them all. */
 export interface Advice {
-  /** Set if a command may replace or drop this advice. */
-  readonly topic?: "outlook" | "diagram";
+  /** Set if a command may replace, move or drop this advice. */
+  readonly topic?: "outlook" | "diagram" | "repair";
   readonly reason: string;
   /** Alternatives, the best first. Empty if no command can work. */
   readonly commands: readonly string[];
@@ -150,6 +150,10 @@ export interface RunInfo {
   readonly networks: readonly string[];
   /** The networks that have no `m.ignore`, but could have one; absent if the spec was not loaded. */
   readonly withoutIgnore?: readonly string[];
+  /** The networks whose `m.ignore` has no test. */
+  readonly withLearnedIgnore?: readonly string[];
+  /** Set if no safety property can distinguish a lost message from one that never arrives. */
+  readonly coversLoss?: true;
   /** Set if `--reduce` applies to the model, and is likely to save much. */
   readonly suitsReduce?: true;
   /** The state variables that are budgets. A full state shows them together on one line. */

@@ -318,6 +318,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly countsSets?: true;
   /** Temporal properties are being decided, on all states or on the first levels. */
   readonly isDeciding?: boolean;
+  /** The work that the search does while its counts stand still, such as "testing the rounds". */
+  readonly task?: string;
   /** Set while the states of a library's nodes are audited. */
   readonly audited?: { readonly done: number; readonly count: number };
   /** Set while `--simulate` takes random walks, which store no states. */

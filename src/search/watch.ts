@@ -10,6 +10,7 @@ import { STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import { AUDIT } from "./audit/control.ts";
 import { BFS, WITH_CENSUS } from "./bfs/control.ts";
+import { currentTask } from "./current-task.ts";
 import { DISK } from "./disk/control.ts";
 import { LIVENESS } from "./liveness/control.ts";
 import { hasTrait } from "./methods/search-kind.ts";
@@ -338,6 +339,7 @@ export class Watch {
         ? { isDeciding: true }
         : {}),
       ...(count > 0 && { audited: { done: Math.min(control[AUDIT.digests], count), count } }),
+      task: currentTask(control, countsSets),
       growing: this.growing,
     });
   }

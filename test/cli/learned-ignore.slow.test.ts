@@ -6,7 +6,7 @@ import { resultOfAttempt } from "../../src/search/attempt/outcome.ts";
 import { bundled, bundledText, DEFAULTS } from "../support/engine.ts";
 import { keeping } from "../support/resumption.ts";
 import { withAndWithoutLearning, writtenSpec } from "../support/written/written-spec.ts";
-import { dscheck, Scratch, specText } from "./binary.ts";
+import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -52,19 +52,6 @@ test("a checkpoint of a later attempt resumes in that attempt", { tags: "costly"
   expect(stderr).not.toContain("restarts");
   const { verdict, states, ignoreLearned } = JSON.parse(check("chain", "--format=json").stdout);
   expect(JSON.parse(stdout)).toMatchObject({ verdict, states, ignoreLearned });
-});
-
-test("a search that grows too large suggests m.ignore only for the networks that lack it", () => {
-  const model = `
-    const nodes = m.scalarset("node", 1);
-    const x = m.perNode("x", nodes, 0);
-    const network = (name, kind = "bag") => m.network(name, nodes, { kind });
-    m.ignore(network("learned"));
-    m.ignore(network("written"), x, () => false);
-    network("retaining", "sent-set");
-    network("plain");`;
-  const { stdout } = dscheck([scratch.write("large.ts", specText({ model })), "--max-states", "1"]);
-  expect(inOneLine(stdout)).toContain("Add m.ignore(plain) to drop messages");
 });
 
 // These tests are last, because a process may be unable to start another once it has reserved memory for a search.

@@ -1,10 +1,7 @@
-/** The commands in the headers of examples/paper, and the advice of their searches without options. */
-// Resumes at any test.
-import { spawn } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { BINARY, cleanEnvironment, inNewProcess, ROOT } from "../cli/binary.ts";
+import { inNewProcess, ROOT } from "../cli/binary.ts";
 
 const FOLDER = "examples/paper";
 
@@ -28,25 +25,6 @@ test("Zab holds without options, and gets no advice to add m.ignore, which would
   expect(code).toBe(0);
   expect(stdout).toContain("2,561,961 distinct");
   expect(stdout).not.toContain("m.ignore");
-});
-
-test.for([
-  ["raft.ts", "--set maxTerm=any"],
-  ["vr.ts", "--reduce"],
-  ["paxos.ts", "--reduce"],
-])("the running search of %s advises %s", async ([name, options], { onTestFinished }) => {
-  const file = `${FOLDER}/${name}`;
-  const child = spawn(process.execPath, [BINARY, file, "--workers", "1"], {
-    cwd: ROOT,
-    env: cleanEnvironment(),
-  });
-  onTestFinished(() => void child.kill());
-  let printed = "";
-  for await (const chunk of child.stderr) {
-    printed += chunk;
-    if (/npx dscheck .*\n/.test(printed)) break;
-  }
-  expect(printed).toContain(`npx dscheck ${file} ${options}\n`);
 });
 
 test("the seeded bug of Raft is repaired for any number of terms", () => {

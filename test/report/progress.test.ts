@@ -54,6 +54,10 @@ test("the progress line uses the terms of the report", () => {
 });
 
 test("the line says when all states are known and liveness is being decided", () => {
+  expect(progressText(progress({ task: "testing the rounds" }), 0)).toMatch(
+    / distinct {2}testing the rounds /,
+  );
+  expect(progressText(progress({ task: "testing the rounds" }), 1)).not.toContain("testing");
   expect(progressText(progress({ isDeciding: true }), 0)).toBe(
     "depth 12  346k distinct  checking liveness  1.40 GiB  1:05",
   );

@@ -1,23 +1,30 @@
 /** Makes the list of advice for one check. Advice never changes the conclusion. */
 
-import { conclusionOf } from "../../report/conclusion.ts";
-import type { Advice, RunInfo } from "../../report/run-info.ts";
+import { conclusionOf, judgementOf } from "../../report/conclusion.ts";
+import type { Advice, NextCommands, RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup } from "../../report/shortcuts.ts";
 import type { SearchHooks } from "../../search/options.ts";
+import { isMet } from "../exit-code.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { displayPath } from "../paths.ts";
 import { withAdvice, withPlacesInProgress } from "./advising.ts";
-import { diagramAdvice, searchForRepair } from "./after-failure.ts";
-import { RoundsAdvice } from "./any-rounds.ts";
-import { networksToIgnore } from "./ignore.ts";
+import { diagramAdvice } from "./after-failure.ts";
+import { bugFinderCommand } from "./bug-finder.ts";
 import { NeedsAdvice } from "./needs-advice.ts";
 import { nextCommands } from "./next-commands.ts";
-import { outlookOf } from "./outlook.ts";
+import { isShrinking, outlookOf } from "./outlook.ts";
+import { RemedyAdvice } from "./remedies/remedy-advice.ts";
+import { checkOfRepair } from "./repair-check.ts";
 import { withSizeInProgress } from "./size.ts";
 import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "./speed.ts";
 import { strongestCheck } from "./strongest.ts";
-import { withWalksAdvice } from "./walks.ts";
 import { type Obstructed, obstacleAdvice, withoutObstacles } from "./without-obstacles.ts";
+
+interface Checked extends Obstructed {
+  /** The options of the command that repeats the result. */
+  readonly repeating: CheckedOptions;
+}
 
 export function adviserFor(
   path: string,
@@ -25,48 +32,63 @@ export function adviserFor(
   asked: CheckedOptions,
   signal?: AbortSignal,
 ) {
-  const rounds = new RoundsAdvice(bundling, asked);
+  const spec = { path, file: displayPath(path), bundling, options: asked };
+  const remedies = new RemedyAdvice(spec, signal);
   const needs = new NeedsAdvice(bundling, signal);
-  return { advising, advised, end: () => Promise.all([rounds.end(), needs.end()]) };
+  return { advising, advised, end: () => Promise.all([remedies.end(), needs.end()]) };
 
   /** Adds advice to the progress of an exhaustive search. */
   function advising(hooks: SearchHooks, options: CheckedOptions): SearchHooks {
     const explain = options.printsText ? needs.ofShortcuts : undefined;
     // The advice of an outer hook takes precedence.
-    const withCommands = rounds.watching(withWalksAdvice(hooks, options));
-    const withSize = withSizeInProgress(withCommands, bundling);
+    const withSize = withSizeInProgress(remedies.watching(hooks), bundling);
     return withAdvice(withPlacesInProgress(withSize, bundling), options, explain);
   }
 
-  async function advised(check: Obstructed): Promise<RunInfo> {
+  async function advised(check: Checked): Promise<RunInfo> {
     const { run, result, options } = check;
-    const next = nextCommands(run, result, options, (await bundling).readers.length > 0);
+    const next = await commandsAfter(check);
     const tried = await withoutObstacles(check);
     const { verdict, kind } = conclusionOf(run, result);
     const looksFurther = verdict === "holds-within" && options.printsText === true;
-    const byRounds = await rounds.after(result);
-    const toIgnore = await networksToIgnore({ ...check, bundle: bundleData(await bundling) }, signal);
-    // The default report prints only the first two: the next step, and then the most specific remedy.
+    const outlook = next === null ? [] : [outlookOf(next, result)];
+    const isNearlyDone = next !== null && isShrinking(result);
+    const measured = isNearlyDone ? [] : await remedies.after(run, result);
+    const [best, others] = verdict === "stopped" ? [measured.slice(0, 1), measured.slice(1)] : [[], measured];
+    // The default report prints only the first entries.
     const advice = [
       ...hiddenFailures(check),
-      ...searchForRepair(result),
+      ...(await ofRepair(check)),
       ...diagramAdvice(run, result, options),
-      ...(next === null ? [] : [outlookOf(next, result)]),
+      ...best,
+      ...outlook,
       ...(looksFurther && kind !== "counted" ? await beyond(check) : []),
       ...(await needs.ofGoals(run, result, options)),
       ...(kind === "nothing-found" && options.printsText === true ? await afterSimulation(check) : []),
-      ...byRounds,
+      ...others,
       ...obstacleAdvice(tried, result),
       ...(looksFurther ? strongestCheck(path, run, options) : []),
       ...(await shortcutsThatAreOff(check)),
       ...speedAdvice(result, run.declared.variables),
-      ...sizeAdvice(run, result, options, {
-        toIgnore,
-        advised: byRounds.flatMap(({ commands }) => commands),
-      }),
+      ...(measured.length > 0 ? [] : sizeAdvice(run, result)),
     ];
     const { obstacles } = tried;
     return { ...run, ...(next && { next }), ...(obstacles && { obstacles }), advice };
+  }
+
+  async function commandsAfter({ run, result, options }: Obstructed): Promise<NextCommands | null> {
+    const bundled = await bundling;
+    const next = nextCommands(run, result, options, bundled.readers.length > 0);
+    if (next?.simulate == null) return next;
+    return { ...next, simulate: await bugFinderCommand(run, options, bundleData(bundled), signal) };
+  }
+
+  /** A check that expects the violation is no request to repair it, and a search on a library is too slow for a trial. */
+  function ofRepair({ run, result, options, repeating }: Checked): Promise<Advice[]> {
+    const isExpected = options.expect !== null && isMet(options.expect, judgementOf(result));
+    const isRead = options.printsText === true || options.neverPasses === true;
+    const isTried = isRead && !isExpected && run.implementation === undefined;
+    return checkOfRepair(run, result, { ...spec, options: repeating }, { isTried, signal });
   }
 
   async function beyond(check: Obstructed): Promise<Advice[]> {

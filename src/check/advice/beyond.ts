@@ -65,7 +65,7 @@ function candidatesFor({ run, result, options }: Pass, faultsOff: readonly strin
   ];
 }
 
-function firstInThread(request: CandidatesRequest, signal?: AbortSignal): Promise<Candidate | null> {
+export function firstInThread(request: CandidatesRequest, signal?: AbortSignal): Promise<Candidate | null> {
   const thread = new SpecThread<typeof import("./beyond-thread.ts")>(
     new URL("./beyond-thread.js", import.meta.url),
   );

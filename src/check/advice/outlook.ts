@@ -26,6 +26,11 @@ export function outlookOf(
   return advise(" Look for bugs by simulation, or search for longer.", simulate, longer);
 }
 
+/** Whether more time is the best remedy. */
+export function isShrinking({ levels, states }: SearchResult): boolean {
+  return trendOf(levels, states.distinct - states.queued).isShrinking;
+}
+
 function trendOf(levels: readonly number[], expanded: number): { text: string; isShrinking: boolean } {
   const whole = wholeLevels(levels, expanded);
   if (whole.length < 2) return { text: "The search stopped too early for an estimate.", isShrinking: false };

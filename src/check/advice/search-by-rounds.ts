@@ -1,10 +1,10 @@
-/** Finds out by walks whether a bounded model suits a search by rounds. It runs in a thread that has loaded the spec. */
+/** Finds out by walks whether a bounded model suits the check for any number of rounds. It runs in a thread that has loaded the spec. */
 
 import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
 import { whyNotReduced } from "../../reduce/reduce-off.ts";
 import { inferRounds } from "../../reduce/rounds/infer/inferred-rounds.ts";
 import { obstaclesOf } from "../../reduce/rounds/infer/refusal.ts";
-import { type Obstacle, preventsRounds } from "../../reduce/rounds/infer/remedies.ts";
+import type { Obstacle } from "../../reduce/rounds/infer/remedies.ts";
 import { hasUnfitStructure } from "../../reduce/rounds/infer/structure.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
@@ -19,23 +19,15 @@ export interface BoundedModel {
   readonly properties: PropertySelection;
 }
 
-export type SearchByRounds =
-  | { readonly kind: "any"; readonly parameter: string }
-  | { readonly kind: "bounded" };
-
-/** Returns the strongest search to which walks show no obstacle; else null. */
-export function searchByRoundsIn(loaded: LoadedFile, request: BoundedModel): SearchByRounds | null {
+/** Returns a parameter for which walks show no obstacle to "any"; else null. */
+export function parameterOfRoundsIn(loaded: LoadedFile, request: BoundedModel): string | null {
   // A walk for a wrong parameter takes seconds.
   const candidates = plainIntegers(loaded.spec.parameters).filter(
     ([name, one]) => one.allowsAny ?? (mentionsRounds(name, one) && isOnlyLimit(name, loaded)),
   );
-  let needsOnlyBound = false;
-  for (const [parameter] of candidates) {
-    const obstacles = orElse(() => obstaclesToAny(loaded, parameter, request), null);
-    if (obstacles?.length === 0) return { kind: "any", parameter };
-    needsOnlyBound ||= obstacles !== null && !obstacles.some(preventsRounds);
-  }
-  return needsOnlyBound || orElse(() => declaresRounds(loaded, request), false) ? { kind: "bounded" } : null;
+  const suits = (name: string): boolean =>
+    orElse(() => obstaclesToAny(loaded, name, request), null)?.length === 0;
+  return candidates.map(([name]) => name).find(suits) ?? null;
 }
 
 /** Otherwise "any" may not cover the bounded model, and a loop up to Infinity may crash the process. */
@@ -54,11 +46,4 @@ function obstaclesToAny(
   if (whyNotReduced(model, { properties }) !== null || hasUnfitStructure(model)) return null;
   if (model.roundsDefinition?.renumber == null) inferRounds(model);
   return obstaclesOf(model, properties);
-}
-
-function declaresRounds(loaded: LoadedFile, { parameters, properties }: BoundedModel): boolean {
-  dismissSpecError();
-  const model = loaded.instantiate(loaded.resolve(parameters));
-  if (model.roundsDefinition === null || whyNotReduced(model, { properties }) !== null) return false;
-  return !obstaclesOf(model, properties).some(preventsRounds);
 }

@@ -3,9 +3,6 @@ import { listed } from "../../report/layout.ts";
 import type { Advice, Declared, Need, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { documentPath } from "../documents.ts";
-import { orElse } from "../errors.ts";
-import { commandFor, decisive } from "../options/check-words.ts";
-import { type CheckedOptions, checkOptions } from "../options/options.ts";
 
 /** The stop reasons which mean that the model is too large for the available space or time. */
 const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
@@ -13,11 +10,11 @@ const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "m
 /** A search of this many distinct states gets advice on `m.ignore`, even if it reached no limit. */
 const LARGE_STATES = 1_000_000;
 
-function isTooLarge({ stopped, violations }: SearchResult): boolean {
+export function isTooLarge({ stopped, violations }: SearchResult): boolean {
   return stopped !== null && TOO_LARGE.has(stopped.by) && violations[0]?.kind !== "temporal";
 }
 
-function isLarge({ states }: SearchResult): boolean {
+export function isLarge({ states }: SearchResult): boolean {
   return states.distinct >= LARGE_STATES;
 }
 
@@ -28,16 +25,6 @@ export function namesShortcuts({ shortcutRemedies }: RunInfo, result: SearchResu
     result.stopped?.by === "interrupt" ||
     (isLarge(result) && shortcutRemedies !== undefined)
   );
-}
-
-export function needsShrinking(result: SearchResult): boolean {
-  return isTooLarge(result) || isLarge(result);
-}
-
-/** Returns a sentence that suggests `m.ignore` for the networks, or nothing. */
-function ignoreAdvice(networks: readonly string[]): string[] {
-  const calls = networks.map((network) => `m.ignore(${network})`);
-  return calls.length === 0 ? [] : [`Add ${listed(calls)} to drop messages that can have no effect.`];
 }
 
 /** Names the reductions that the spec has switched off, and the remedies that it offers for them. */
@@ -76,46 +63,15 @@ function whyOff(
   return others.length === 0 ? texts : [...texts, `The code of ${spec} switches ${quoted(others)} off.`];
 }
 
-interface Remedies {
-  /** The networks on which `m.ignore` would help. */
-  readonly toIgnore: readonly string[];
-  /** The commands that other advice has already given. */
-  readonly advised: readonly string[];
-}
-
-/** Says how to shrink a model that is large, or too large for its limits. */
-export function sizeAdvice(
-  run: RunInfo,
-  result: SearchResult,
-  options: CheckedOptions,
-  { toIgnore, advised }: Remedies,
-): Advice[] {
-  const ignore = ignoreAdvice(toIgnore);
-  if (!isTooLarge(result)) return ignore.map((reason) => ({ reason, commands: [] }));
-  if (run.declared.notation !== undefined)
-    return [
-      {
-        reason: "Lower constants with --set, or add a CONSTRAINT or SYMMETRY to the configuration.",
-        commands: [],
-      },
-    ];
+/** Says where to read on a model that is too large, if no remedy has passed a trial. */
+export function sizeAdvice({ declared }: RunInfo, result: SearchResult): Advice[] {
+  if (!isTooLarge(result)) return [];
+  if (declared.notation !== undefined) {
+    const reason = "Lower constants with --set, or add a CONSTRAINT or SYMMETRY to the configuration.";
+    return [{ reason, commands: [] }];
+  }
   const path = documentPath("guides/RECIPES.md");
-  const suits = run.suitsReduce && result.reduce === undefined && !result.isAllToAll;
-  const reduced = suits ? orElse(() => [reducedCommand(run, options)], []) : [];
-  const commands = reduced.filter((command) => !advised.includes(command));
-  const sentences = [...ignore, `To shrink the model, see "Specs that are fast" in ${path}.`];
-  if (commands.length > 0)
-    sentences.push(
-      "Try --reduce, which stores sets of states, but checks no deadlock and no temporal property:",
-    );
-  return [{ reason: sentences.join(" "), commands, path }];
-}
-
-/** Throws if another option rules `--reduce` out. */
-export function reducedCommand({ file }: RunInfo, options: CheckedOptions): string {
-  const { skipIdle, maxDepth, deadlock, ...kept } = decisive(options.given);
-  const { given } = checkOptions({ ...kept, reduce: true }, options.caller);
-  return commandFor(file, { ...options, given }, false);
+  return [{ reason: `To shrink the model, see "Specs that are fast" in ${path}.`, commands: [], path }];
 }
 
 /** Names the code that has slowed the search down. Only an edit helps, so there is no command. */

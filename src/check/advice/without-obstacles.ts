@@ -10,9 +10,8 @@ import { resultOfAttempt } from "../../search/attempt/outcome.ts";
 import type { UnloadedSpec } from "../../search/options.ts";
 import type { Obstacles, SearchResult } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, searchInThreads } from "../../search/search.ts";
-import { filterOf, isNameList } from "../../spec/selection.ts";
 import { runAttempts, SPLIT_FROM } from "../attempts/run-attempts.ts";
-import { decisive, wordsFor } from "../options/check-words.ts";
+import { decisive, leavingOut, wordsFor } from "../options/check-words.ts";
 import { type CheckedOptions, checkOptions } from "../options/options.ts";
 import { shellCommand } from "../system/shell.ts";
 
@@ -26,7 +25,6 @@ export interface Obstructed {
   readonly run: RunInfo;
   readonly result: SearchResult;
   readonly options: CheckedOptions;
-  /** Runs one search of the spec, without restarts. */
   /** Returns the spec as a trial with these options loads it. */
   readonly specFor: (options: CheckedOptions) => UnloadedSpec;
   readonly signal: AbortSignal | undefined;
@@ -54,10 +52,7 @@ export async function withoutObstacles(check: Obstructed): Promise<Fields> {
   const { run, result, options } = check;
   const { obstacles, violations, stopped } = result;
   if (obstacles === undefined || violations.length > 0 || options.seed !== null) return {};
-  const selection = options.search.properties;
-  const fewer = isNameList(selection)
-    ? { properties: selection.filter((name) => !obstacles.properties.includes(name)) }
-    : { skipProperties: [...(filterOf(selection)?.skipped ?? []), ...obstacles.properties] };
+  const fewer = leavingOut(obstacles.properties, options.search.properties);
   if (fewer.properties?.length === 0) return {};
   const advised = { ...options, given: { ...options.given, ...fewer } };
   const advice = { ...obstacles, command: shellCommand([run.file, ...wordsFor(advised, false)]) };

@@ -1,4 +1,5 @@
 /** Builds the command line that repeats a check. */
+import { filterOf, isNameList, type PropertySelection } from "../../spec/selection.ts";
 import { shellCommand } from "../system/shell.ts";
 import { OPTION_ROWS, optionWords, parameterWords } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
@@ -23,4 +24,14 @@ export function decisive(given: CheckedOptions["given"]): CheckedOptions["given"
     decides === "search" ? name : [],
   );
   return Object.fromEntries(Object.entries(given).filter(([name]) => names.includes(name)));
+}
+
+/** Returns the option that checks the selected properties except these. */
+export function leavingOut(
+  names: readonly string[],
+  selection: PropertySelection,
+): { properties?: string[]; skipProperties?: string[] } {
+  return isNameList(selection)
+    ? { properties: selection.filter((name) => !names.includes(name)) }
+    : { skipProperties: [...(filterOf(selection)?.skipped ?? []), ...names] };
 }

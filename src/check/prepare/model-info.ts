@@ -24,6 +24,7 @@ import { storedFiles } from "../load/tla-files.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { packageVersion } from "../version.ts";
+import { coversLoss } from "./covers-loss.ts";
 
 export function runInfo(
   { spec, file }: Pick<LoadedFile, "spec" | "file">,
@@ -59,6 +60,10 @@ export function runInfo(
     meanings: meaningsOf(model),
     ...((model.hasInitial || model.givenSteps.length > 0) && { isPrepared: true }),
     withoutIgnore: networksToAdvise(model),
+    ...(model.learnedNetworks.size > 0 && {
+      withLearnedIgnore: [...model.learnedNetworks].map(({ name }) => name),
+    }),
+    ...(coversLoss(model, spec.location) && { coversLoss: true }),
     ...(suitsReduce(model, options.search) && { suitsReduce: true }),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),

@@ -62,7 +62,8 @@ export async function checkHere(
     const described = describeRun(spec.file, last, bundled);
     const result = await explainResult(described, last, bundled, progress);
     const specFor = (trial: CheckedOptions) => unloadedSpec({ ...spec, options: trial });
-    const run = await adviser.advised({ run: described, result, options, specFor, signal: hooks.signal });
+    const checked = { run: described, result, options, repeating: last.repeating };
+    const run = await adviser.advised({ ...checked, specFor, signal: hooks.signal });
     return {
       ...concluded(run, options.neverPasses ? withoutPass(result) : result, options),
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,

@@ -1,7 +1,6 @@
 /** Says what to do after a check has failed: how to test a repair, and how to keep the counterexample. */
 import { existsSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { searchForRepair } from "../../check/advice/after-failure.ts";
 import { errorOf } from "../../check/exit-code.ts";
 import { displayPath, slashed } from "../../check/paths.ts";
 import { shellCommand, shellWord } from "../../check/system/shell.ts";
@@ -26,7 +25,7 @@ export function rowWithNextSteps(row: CiRow, config: LoadedConfig, words: readon
   const nextSteps = [
     ...(violation === undefined ? [] : fairnessCaution(violation)),
     { text: "To test a repair:", command: gateCommand },
-    ...exhaustiveSearch(input),
+    ...checkOfRepair(input),
     ...(violation === undefined ? [] : regression(violation, input, config)),
   ];
   return { ...row, nextSteps };
@@ -48,8 +47,10 @@ function fairnessCaution({ missingFairness }: Violation): NextStep[] {
   return [{ text, command: null }];
 }
 
-function exhaustiveSearch({ result }: ReportInput): NextStep[] {
-  return searchForRepair(result).map(({ reason, commands }) => ({ text: reason, command: commands[0] }));
+function checkOfRepair({ run: { advice = [] } }: ReportInput): NextStep[] {
+  return advice
+    .filter(({ topic }) => topic === "repair")
+    .map(({ reason, commands }) => ({ text: reason, command: commands[0] }));
 }
 
 function regression(

@@ -152,13 +152,13 @@ export async function parameterOfRounds(
 ): Promise<string | null> {
   const { model, parameters } = variantOf(given)!;
   if (model.roundsDefinition !== null) return null;
-  const { searchByRoundsIn } = await import("../../check/advice/search-by-rounds.ts");
-  const found = searchByRoundsIn(version.loaded!, { parameters, properties });
+  const { parameterOfRoundsIn } = await import("../../check/advice/search-by-rounds.ts");
+  const name = parameterOfRoundsIn(version.loaded!, { parameters, properties });
   dismissSpecError();
   // A higher bound includes rounds about which that search only makes an assumption.
-  if (found?.kind !== "any" || !(Number(parameters[found.parameter]) < TESTED_ROUNDS)) return null;
+  if (name === null || !(Number(parameters[name]) < TESTED_ROUNDS)) return null;
   const { isOnlyLimit } = await import("../../diff/repair/only-limit.ts");
-  return isOnlyLimit(found.parameter, readPrinted(version.loaded!.bundle.file).text) ? found.parameter : null;
+  return isOnlyLimit(name, readPrinted(version.loaded!.bundle.file).text) ? name : null;
 }
 
 export async function outline(given: GivenParameters, properties: PropertySelection): Promise<Outline> {

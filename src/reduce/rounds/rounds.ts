@@ -8,6 +8,7 @@
  */
 
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
+import { REDUCE } from "../../search/methods/reduce-control.ts";
 import type { RoundsDefinition } from "../../spec/model/definitions.ts";
 import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import type { BoxSpace } from "../box-space.ts";
@@ -241,7 +242,13 @@ export class Rounds implements CallWatcher {
       guessedForget: this.guessedForget,
       mustEnd,
     });
-    if (!trials.run(new Set([...this.acts.sent, ...answers]))) return null;
+    const { control } = this.#space.engine.memory;
+    control[REDUCE.isTestingRounds] = 1;
+    try {
+      if (!trials.run(new Set([...this.acts.sent, ...answers]))) return null;
+    } finally {
+      control[REDUCE.isTestingRounds] = 0;
+    }
     if (relaxation !== null && relaxation.answers.size > answers.length) throw new AssumptionChanged();
     return trials;
   }

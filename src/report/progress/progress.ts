@@ -61,12 +61,20 @@ function withAdvice(stream: ProgressStream, lines: ProgressLine): ProgressLine {
         if (text === undefined || progress.found !== undefined || printed.has(label)) continue;
         printed.add(label);
         lines.clear();
-        stream.write(`${hang(label.padEnd(10), text, COLUMNS_MAX).join("\n")}\n`);
+        stream.write(`${labelledLines(label, text).join("\n")}\n`);
       }
       lines.show(progress);
     },
     clear: () => lines.clear(),
   };
+}
+
+/** An indented line is a command, which must stay whole. */
+function labelledLines(label: string, text: string): string[] {
+  return text.split("\n").flatMap((line, index) => {
+    const start = (index === 0 ? label : "").padEnd(10);
+    return line.startsWith(" ") ? start + line : hang(start, line, COLUMNS_MAX);
+  });
 }
 
 /** Adds lasting lines on a failure. After an interrupt, they come at once, because a second one ends the process. */
@@ -206,10 +214,12 @@ export function progressText(progress: Progress, perSecond: number): string {
     return `auditing the driver: ${short(done)} of ${short(count)} node states  ${bytes(memoryBytes)}  ${clock(seconds)}`;
   }
   const stored = `${short(distinct)} ${progress.countsSets ? "stored" : "distinct"}`;
+  // A search that generates nothing says what it does instead.
+  const task = isDeciding === true ? "checking liveness" : perSecond === 0 ? progress.task : undefined;
   const middle =
-    isDeciding === true
-      ? [stored, "checking liveness"]
-      : [`${short(generated)} generated`, stored, `${short(queued)} queued`, `${short(perSecond)}/s`];
+    task === undefined
+      ? [`${short(generated)} generated`, stored, `${short(queued)} queued`, `${short(perSecond)}/s`]
+      : [stored, task];
   const where = progress.neighbour === undefined ? "" : ` with ${progress.neighbour}`;
   const level = progress.countsSets ? "sets of states" : `depth ${depth}`;
   return [level + where, ...middle, bytes(memoryBytes), clock(seconds)].join("  ");

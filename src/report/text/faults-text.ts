@@ -4,6 +4,8 @@ import { conclusionOf } from "../conclusion.ts";
 import type { FaultScope, RunInfo } from "../run-info.ts";
 import { limitInWords } from "./coverage-text.ts";
 
+const COVERS_LOSS = "; safety covers message loss";
+
 /** A TLA+ spec does not say which actions are faults, and `--vary` may have switched some on. */
 export function lacksFaults(run: RunInfo, result: SearchResult): boolean {
   const { declared, faultsOff = [], faults: scopes = [] } = run;
@@ -27,8 +29,15 @@ export function faultsOfRun(run: RunInfo, result: SearchResult, compact: boolean
   if (run.declared.notation !== undefined)
     return conclusionOf(run, result).isPass ? ["only those that the spec's own actions describe"] : [];
   const off = stillOff(run, result).join(", ");
-  if (lacksFaults(run, result))
-    return [off === "" ? "none, unless the spec's ordinary actions model them" : `none (off: ${off})`];
+  const coversLoss = run.coversLoss === true && conclusionOf(run, result).isPass;
+  if (lacksFaults(run, result)) {
+    if (off !== "") return [`none (off: ${off})${coversLoss ? COVERS_LOSS : ""}`];
+    return [
+      coversLoss
+        ? `none${COVERS_LOSS}, because a message may never arrive`
+        : "none, unless the spec's ordinary actions model them",
+    ];
+  }
   const described = (run.faults ?? []).filter((one) => faultsInWords([one], compact).length > 0);
   const others = Object.entries(conclusionOf(run, result).faults)
     .filter(([name]) => !described.some((one) => one.name === name))
@@ -37,7 +46,10 @@ export function faultsOfRun(run: RunInfo, result: SearchResult, compact: boolean
   // A search that never began does not know which faults were on.
   if (result.failure !== null && described.length + others.length === 0) return [];
   const line = [others.join(", "), off && `(off: ${off})`].filter(Boolean).join(" ");
-  return [...faultsInWords(described, compact), ...(line === "" ? [] : [line])];
+  return [
+    ...faultsInWords(described, compact),
+    ...(line === "" ? [] : [line + (coversLoss ? COVERS_LOSS : "")]),
+  ];
 }
 
 /** Returns a line for each fault that has details. The compact form omits its effects, and keeps its exceptions. */

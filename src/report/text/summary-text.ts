@@ -25,8 +25,8 @@ import { typesLines } from "./types-text.ts";
 import { refutingInWords, roundsInWords } from "./unlimited-text.ts";
 import { isError, verdictParagraphs } from "./verdict-text.ts";
 
-/** Only `--verbose` prints more advice. */
-const ADVICE_MAX = 2;
+/** Only `--verbose` prints more advice. A search without a verdict has room for a second remedy. */
+const ADVICE_MAX = { usual: 2, stopped: 3 };
 
 export function summaryLines(
   run: RunInfo,
@@ -72,7 +72,10 @@ export function summaryLines(
     ...row(result.reduce?.sets === undefined ? "States" : "Sets", countsInWords(result, compact)),
     ...row("Size", sizeOfRun(run, result)),
     ...row("Time", [timeInWords(result, compact)]),
-    ...row("Next", adviceInWords(run, compact)),
+    ...row(
+      "Next",
+      adviceInWords(run, compact ? ADVICE_MAX[verdict === "stopped" ? "stopped" : "usual"] : Infinity),
+    ),
     ...row("Command", !isPass || expected?.met === false ? [{ code: usersCommand(run) }] : []),
     ...row("Debug", run.debugCommand === undefined ? [] : [{ code: run.debugCommand }]),
     ...warningsOf(run, result).flatMap((one) => row("Warning", [warningText(one)]).map(paint.unsure)),
@@ -104,12 +107,10 @@ function effortInWords({ effort, states, reduce, simulation }: SearchResult): st
   return counts.length === 0 ? [] : [`the search began again; its furthest attempt stored ${listed(counts)}`];
 }
 
-function adviceInWords({ advice = [] }: RunInfo, compact: boolean): Paragraph[] {
-  const shown = compact ? advice.slice(0, ADVICE_MAX) : advice;
-  return shown.flatMap(({ reason, commands }) => [
-    reason,
-    ...commands.map((command) => ({ code: `  ${command}` })),
-  ]);
+function adviceInWords({ advice = [] }: RunInfo, countMax: number): Paragraph[] {
+  return advice
+    .slice(0, countMax)
+    .flatMap(({ reason, commands }) => [reason, ...commands.map((command) => ({ code: `  ${command}` }))]);
 }
 
 function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Paragraph[] {

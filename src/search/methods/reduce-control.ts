@@ -13,4 +13,6 @@ export const REDUCE = controlRange(7, {
   testsPassed: 4,
   testsFailed: 5,
   isTesterDismissed: 6,
+  /** 1 while the conditions of the rounds are tested, which generates no set. Only the progress reads it. */
+  isTestingRounds: 7,
 });

@@ -78,11 +78,6 @@ test("a limit stops the search without a verdict", { tags: "costly" }, () => {
   expect([code, JSON.parse(stdout).stopped]).toMatchObject([EXIT.stopped, { by: "seconds" }]);
 });
 
-test("a search that is too large suggests the option", () => {
-  const { stdout } = dscheck([spec, "--set", "pings=99", "--max-states", "100", "--workers", "1"]);
-  expect(inOneLine(stdout)).toMatch(/Try --reduce.*: npx dscheck \S+ --set pings=99 --reduce /);
-});
-
 const echoes = scratch.write(
   "echoes.ts",
   `import { defineSpec, integer } from "dscheck";

@@ -132,7 +132,7 @@ function watchLimits(
   }, LOOK_MS);
 }
 
-function exhaustiveOptions(run: RunInfo, options: CheckedOptions, needed: Needed): CheckedOptions {
+export function exhaustiveOptions(run: RunInfo, options: CheckedOptions, needed: Needed): CheckedOptions {
   const { simulate, seed, vary, requireProgress, known, repeat, maxDepth, ...given } = options.given;
   // A parameter may have another default in a simulation, so the command names every value that is not the default.
   const values = Object.entries({ ...run.parameters, ...needed.parameters }).filter(

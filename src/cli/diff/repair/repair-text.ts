@@ -142,7 +142,9 @@ function caveatsOf(report: RepairReport): string[] {
   if (passes.some(({ waitingForFaults }) => waitingForFaults !== undefined))
     texts.push("In some states of the repair, only a fault is possible. These states may be deadlocks.");
   if (repaired === null && rows.some(({ repair }) => repair?.verdict === "stopped"))
-    texts.push("To finish a stopped search, run its command, which has no limit on time or states.");
+    texts.push(
+      "To finish a stopped search, run its command, which has no limit on time or states. If it does not end, only --simulate can test the repair at that size.",
+    );
   if (repaired === null && rows.some(({ bug }) => bug.verdict === "stopped"))
     texts.push("To look further for the bug, raise the limit on time or states, or give higher budgets.");
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);

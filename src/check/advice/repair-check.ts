@@ -1,0 +1,110 @@
+/**
+ * After a simulation's counterexample, advises a check of the repair. A trial decides between the ordinary search and `diff
+ * --max-nodes`, which chooses among the searches.
+ */
+import { extname } from "node:path";
+import { conclusionOf } from "../../report/conclusion.ts";
+import type { Advice, RunInfo } from "../../report/run-info.ts";
+import type { Needed } from "../../search/methods/simulation-result.ts";
+import type { SearchResult } from "../../search/result.ts";
+import { commandFor } from "../options/check-words.ts";
+import { optionWords, parameterWords } from "../options/option-table.ts";
+import { exhaustiveOptions } from "../simulate/spent/spent.ts";
+import { shellCommand } from "../system/shell.ts";
+import { type Proposal, TRIAL_SIZE, type TrialSpec, type Trials, withTrials } from "./trial.ts";
+
+const LOWERING_ENDS = {
+  interrupt: "an interrupt",
+  seconds: "its time limit",
+  memory: "--max-memory",
+  attempts: "its limit on attempts",
+  error: "an error",
+};
+
+/** The trial of a repair's model may be larger than others, because it is the only one. */
+const STATES_MAX = 3 * TRIAL_SIZE.states;
+const SECONDS_MAX = 20;
+
+/** `spec` has the options that repeat the failure. Without `isTried`, the advice claims nothing about the search. */
+export async function checkOfRepair(
+  run: RunInfo,
+  result: SearchResult,
+  spec: TrialSpec,
+  { isTried, signal }: { readonly isTried: boolean; readonly signal: AbortSignal | undefined },
+): Promise<Advice[]> {
+  const needed = result.simulation?.exhaustive;
+  if (!needed?.command) return [];
+  const start = needsInWords(needed, result.simulation!.spent!);
+  const to = needed.cutShortBy ? ". To" : "; to";
+  const searching = (command: string, note = ""): Advice[] => [
+    {
+      topic: "repair",
+      reason: `${start}${to} check a repair, search exhaustively${note}:`,
+      commands: [command],
+    },
+  ];
+  if (!isTried || signal?.aborted) return searching(needed.command);
+
+  const restored = restoredBudgets(run, result, needed);
+  const { given, parameters } = exhaustiveOptions(run, spec.options, {
+    ...needed,
+    parameters: { ...needed.parameters, ...restored },
+  });
+  const proposal = { given, parameters };
+  const note =
+    Object.keys(restored).length === 0 ? "" : ", with no budget at 0, so that every action can occur";
+  if (await withTrials(spec, SECONDS_MAX, signal, (trials) => ends(run, proposal, trials)))
+    return searching(commandFor(run.file, { ...spec.options, ...proposal }, false), note);
+  return [
+    {
+      topic: "repair",
+      reason: `${start}. The search of that model did not end in a short trial. To check a repair, make it in a copy, and let diff choose the search. If diff says UNDECIDED, only a simulation can test the repair at that size.`,
+      commands: [diffCommand(run, proposal)],
+    },
+  ];
+}
+
+function needsInWords(
+  { parameters, ofTrace, fixedBudgets, cutShortBy }: Needed,
+  spent: Readonly<Record<string, number>>,
+): string {
+  const assignments = (values: typeof parameters): string[] =>
+    Object.entries(values).map(([name, value]) => `${name}=${value}`);
+  const needs = [
+    ...assignments(parameters),
+    ...fixedBudgets.map((name) => `${spent[name]} of the budget ${name}, which has no parameter`),
+  ];
+  const other =
+    ofTrace === undefined ? "" : ` in another trace (the one above needs ${assignments(ofTrace).join(", ")})`;
+  const lower = cutShortBy
+    ? `. Lower values may suffice: the search for them was cut short by ${LOWERING_ENDS[cutShortBy]}`
+    : "";
+  return `The failure needs ${needs.join(", ")}${other}${lower}`;
+}
+
+/**
+ * A repair often waits for something that the bug did not need, such as a committed request. With a budget of 0, the repaired
+ * action would then never be enabled. A fault enables nothing that a protocol may wait for, so it stays off.
+ */
+function restoredBudgets(run: RunInfo, result: SearchResult, { parameters }: Needed): Record<string, number> {
+  const faults = [...(run.faultsOff ?? []), ...Object.keys(conclusionOf(run, result).faults)];
+  const zeros = Object.keys(parameters).filter((name) => parameters[name] === 0 && !faults.includes(name));
+  return Object.fromEntries(zeros.map((name) => [name, 1]));
+}
+
+/** The repair has no violation at which its search could stop, so the trial continues after the failure. */
+async function ends(run: RunInfo, proposal: Proposal, trials: Trials): Promise<boolean> {
+  const whole = { ...proposal, given: { ...proposal.given, continue: true } };
+  const tried = await trials.run(whole, run.unlimitedRounds ? TRIAL_SIZE.setsOfAnyRounds : STATES_MAX);
+  return tried !== null && (tried.result.stopped?.by ?? "bounds") === "bounds";
+}
+
+function diffCommand({ file, parameters: values }: RunInfo, { given, parameters }: Proposal): string {
+  const extension = extname(file);
+  const copy = `${file.slice(0, file.length - extension.length)}-repaired${extension}`;
+  const nodes = parameters.find(({ name }) => name === "nodes")?.value ?? values.nodes;
+  const { properties, only, deadlock } = given;
+  const selection = optionWords({ properties, only, deadlock });
+  const words = [...parameterWords(parameters), ...selection, "--simulate", "--max-nodes", String(nodes)];
+  return shellCommand(["diff", file, copy, ...words]);
+}
