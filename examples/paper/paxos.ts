@@ -5,6 +5,7 @@
  *   npx dscheck examples/paper/paxos.ts --reduce --faults restart=any
  *   npx dscheck examples/paper/paxos.ts --reduce --set bug=own-command
  *   npx dscheck examples/paper/paxos.ts --reduce --set bug=first-proposal
+ *   npx dscheck examples/paper/paxos.ts --simulate --set bug=stale-promise
  *
  * Every server is proposer, acceptor and learner, and has one record for all three roles. So it is the first to promise its
  * own ballot, and it abandons that ballot when it sees a higher one. Only the proposer learns that its command was chosen.
@@ -59,11 +60,12 @@ export default defineSpec({
     nodes: integer({ default: 3, min: 2, max: 7, meaning: "servers" }),
     ballots: integer({ default: 3, min: 1, max: 9, meaning: "attempts to lead" }),
     slots: integer({ default: 1, min: 1, max: 4, meaning: "slots of the log" }),
-    bug: choice(["none", "own-command", "first-proposal"], {
+    bug: choice(["none", "own-command", "first-proposal", "stale-promise"], {
       default: "none",
       meaning:
         "own-command: a proposer ignores the accepted proposals; " +
-        "first-proposal: it takes the first accepted proposal that it sees, and not the highest",
+        "first-proposal: it takes the first accepted proposal that it sees, and not the highest; " +
+        "stale-promise: it counts a promise for one of its earlier ballots (MyPaxos #18)",
     }),
   },
   model(m, p) {
@@ -104,7 +106,8 @@ export default defineSpec({
 
     m.receive("OnPromise", net, "Promise", (s, { from, to: i, ballot, accepted }) => {
       const me = s.get(server, i);
-      if (ballot !== me.promised || me.phase !== "preparing") return s;
+      const isStale = ballot !== me.promised && p.bug !== "stale-promise";
+      if (isStale || me.phase !== "preparing") return s;
       const promises = me.promises.add(from);
       const higher = (known: Proposal, reported: Proposal) =>
         reported.ballot > known.ballot && p.bug !== "first-proposal" ? reported : known;

@@ -8,7 +8,7 @@
  * Messages arrive in any order, late or never. A reply names the last index that matches, because it has no request to refer to.
  * The state machine is left out: a server may apply every entry up to its commit index.
  */
-import { defineSpec, flag, integer, type ModelValue, same, type Value, value } from "dscheck";
+import { defineSpec, flag, integer, type ModelValue, type StateView, same, type Value, value } from "dscheck";
 import { List, Map, Record, Set } from "immutable";
 
 type Node = ModelValue<"node">;
@@ -70,6 +70,7 @@ export default defineSpec({
       default: false,
       meaning: "a leader commits an entry of an earlier term by counting (figure 8)",
     }),
+    progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
@@ -207,5 +208,36 @@ export default defineSpec({
     });
 
     m.reachable("AllCommitted", { i: nodes }, (s, { i }) => s.get(server, i).commitIndex === p.requests);
+
+    // --- progress (section 5.6) ---
+
+    // Timeouts are not fair, so a new leader cannot hide one that is stuck. The properties need all servers to run.
+    if (!p.progress) return;
+    m.fair("weak", net);
+    m.fair("weak", ["SendAppend", "AdvanceCommit"]);
+
+    const isLatest = (s: StateView, me: Server, role: Server["role"]) =>
+      me.role === role && nodes.every((j) => s.get(server, j).currentTerm <= me.currentTerm);
+
+    // A candidate wins if it has no rival, and no server has an entry that it lacks.
+    m.infinitelyOften("CandidateWins", { i: nodes }, (s, { i }) => {
+      const me = s.get(server, i);
+      const mayVote = (other: Server) =>
+        (other.currentTerm < me.currentTerm || (other.votedFor ?? i) === i) &&
+        agreeUpTo(other.log.size, other, me);
+      return !isLatest(s, me, "candidate") || !nodes.every((j) => mayVote(s.get(server, j)));
+    });
+
+    m.infinitelyOften("FollowerCatchesUp", { i: nodes, j: nodes }, (s, { i, j }) => {
+      const [me, other] = [s.get(server, i), s.get(server, j)];
+      const hasAll = agreeUpTo(me.log.size, me, other) && other.commitIndex >= me.commitIndex;
+      return !isLatest(s, me, "leader") || hasAll;
+    });
+
+    m.infinitelyOften("RequestCommitted", { i: nodes }, (s, { i }) => {
+      const me = s.get(server, i);
+      const isWaiting = me.log.skip(me.commitIndex).some(({ term }) => term === me.currentTerm);
+      return !isLatest(s, me, "leader") || !isWaiting;
+    });
   },
 });

@@ -12,7 +12,18 @@
  * A leader is its own first follower. An acknowledgement or a commit names a transaction by its position in the history.
  * The state machine is left out: a server has delivered the first `delivered` transactions of its history.
  */
-import { choice, defineSpec, integer, type ModelValue, type State, same, type Value, value } from "dscheck";
+import {
+  choice,
+  defineSpec,
+  flag,
+  integer,
+  type ModelValue,
+  type State,
+  type StateView,
+  same,
+  type Value,
+  value,
+} from "dscheck";
 import { List, Map, Record, Set } from "immutable";
 
 type Node = ModelValue<"node">;
@@ -111,6 +122,7 @@ export default defineSpec({
         "equal-epoch: a follower promises an epoch twice; own-history: a leader ignores the offered histories; " +
         "epoch-first: a follower stores the new epoch before the history (ZOOKEEPER-4643)",
     }),
+    progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
@@ -362,5 +374,31 @@ export default defineSpec({
         const me = s.get(server, i);
         return beforeEpoch(me.currentEpoch, deliveredBy(me)).size > 0;
       });
+
+    // --- progress ---
+
+    // Only deliveries are fair, so a new leader cannot hide one that is stuck. Discovery has no such property: a leader whose
+    // followers have promised its epoch to another one must wait for a timeout.
+    if (!p.progress) return;
+    m.fair("weak", net);
+
+    const isConnected = (s: StateView, i: Node, j: Node) =>
+      s.get(server, j).leader === i && s.get(server, i).followers.has(j);
+
+    const hasQuorumIn = (s: StateView, i: Node, phase: Server["phase"]) =>
+      s.get(server, i).phase === phase && isQuorum(nodes.count((j) => isConnected(s, i, j)));
+
+    m.infinitelyOften("LeaderEstablished", { i: nodes }, (s, { i }) => !hasQuorumIn(s, i, "synchronization"));
+
+    m.infinitelyOften("FollowerCatchesUp", { i: nodes, j: nodes }, (s, { i, j }) => {
+      const [me, other] = [s.get(server, i), s.get(server, j)];
+      const hasAll = same(me.history, other.history) && other.delivered >= me.delivered;
+      return me.phase !== "broadcast" || !isConnected(s, i, j) || hasAll;
+    });
+
+    m.infinitelyOften("RequestCommitted", { i: nodes }, (s, { i }) => {
+      const me = s.get(server, i);
+      return !hasQuorumIn(s, i, "broadcast") || me.delivered === me.history.size;
+    });
   },
 });

@@ -12,6 +12,9 @@ const { hashesOf, revisionOf, rowOf } =
 
 const TABLE = new URL("../../src/check/upgrade/revised-files.ts", import.meta.url);
 
+/** Users also run these specs where they are installed. The path is relative to `specs`, like that of every row. */
+const PAPER = "../examples/paper";
+
 /** No search imports the recorded results or the descriptions of bugs. */
 const NO_SPEC = /^bugs\/|(^|\/)manifest(\/|\.ts$)/;
 
@@ -23,7 +26,9 @@ export function specFilesOf(trees) {
   const rows = [...readFileSync(TABLE, "utf8").matchAll(/^ {2}"(.*)",$/gm)].map(([, row]) => revisionOf(row));
   const formats = readFileSync(join(trees.released, "src/formats.ts"), "utf8");
   const engine = Number(/ENGINE = (\d+)/.exec(formats)?.[1]);
-  return readdirSync(join(trees.present, "specs"), { recursive: true, encoding: "utf8" })
+  const filesIn = (/** @type {string} */ folder) =>
+    readdirSync(join(trees.present, "specs", folder), { recursive: true, encoding: "utf8" });
+  return [...filesIn("."), ...filesIn(PAPER).map((file) => `${PAPER}/${file}`)]
     .map((file) => file.replaceAll("\\", "/"))
     .filter((file) => file.endsWith(".ts") && !NO_SPEC.test(file))
     .sort()

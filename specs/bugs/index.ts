@@ -3,6 +3,7 @@ import type { PublishedBug } from "dscheck";
 import bookkeeper2614 from "./bookkeeper-2614.ts";
 import camunda5356 from "./camunda-5356.ts";
 import camunda5360 from "./camunda-5360.ts";
+import camunda6092 from "./camunda-6092.ts";
 import camunda10180 from "./camunda-10180.ts";
 import camunda58304 from "./camunda-58304.ts";
 import cassandra12126 from "./cassandra-12126.ts";
@@ -37,10 +38,12 @@ import microraft3 from "./microraft-3.ts";
 import microraft4 from "./microraft-4.ts";
 import microraft5 from "./microraft-5.ts";
 import microraft6 from "./microraft-6.ts";
+import mypaxos18 from "./mypaxos-18.ts";
 import nats5689 from "./nats-5689.ts";
 import nats6951 from "./nats-6951.ts";
 import nats7600 from "./nats-7600.ts";
 import nats7698 from "./nats-7698.ts";
+import nebula2483 from "./nebula-2483.ts";
 import nuraft668 from "./nuraft-668.ts";
 import or559 from "./or-559.ts";
 import or753 from "./or-753.ts";
@@ -112,6 +115,7 @@ const bugs: readonly PublishedBug[] = [
   cr320,
   camunda5356,
   camunda5360,
+  camunda6092,
   camunda58304,
   copycat265,
   or753,
@@ -136,6 +140,7 @@ const bugs: readonly PublishedBug[] = [
   camunda10180,
   or559,
   nuraft668,
+  nebula2483,
   pysyncobjChunk,
   ra637,
   ccf5325,
@@ -183,6 +188,7 @@ const bugs: readonly PublishedBug[] = [
   cassandra12126,
   kafka14617,
   epaxos20,
+  mypaxos18,
   celo253,
 ];
 export default bugs;

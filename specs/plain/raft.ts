@@ -40,6 +40,7 @@ type Node = ModelValue<"node">;
 
 // [entries] An entry is only its term, because index and term identify its command. Index k is `log.get(k - 1)`.
 // Unsound if a rule reads the command, or a follower can store an entry at another index than its leader did.
+// To remove it, store `{ term, command }` in each entry, and compare whole entries in the properties.
 type Log = List<number>;
 
 interface RoleState {
@@ -56,6 +57,7 @@ interface RoleState {
 
 // [disk] A server writes its persistent state in the step that changes it.
 // Unsound if a server can send a message before the write is durable, or crash between two writes.
+// To remove it, keep a second copy of these fields for the disk, write it in its own action, and restart from it.
 interface PersistentState {
   currentTerm: number;
   votedFor: Node | null;
@@ -73,6 +75,7 @@ const FOLLOWER: RoleState = {
 
 // [applying] There is no lastApplied: a server applies an entry as soon as commitIndex covers it.
 // Unsound if a rule reads the state machine, as reads and snapshots do.
+// To remove it, add the field `lastApplied`, and an action that raises it up to `commitIndex`.
 const Server = Record<PersistentState & { commitIndex: number } & RoleState>(
   { currentTerm: 0, votedFor: null, log: List(), commitIndex: 0, ...FOLLOWER },
   "Server",
@@ -162,6 +165,7 @@ export default defineSpec({
       // [refusals] A refused vote gets no response, nor does any request with a stale term. The response could only
       // carry a later term, which the sender can also learn from the RequestVote of that term.
       // Unsound if a refusal has another effect, a term can decrease, or some server does not handle each RequestVote.
+      // To remove it, answer every request with `currentTerm` and a result, and call `withTerm` for each response.
       if (term < me.currentTerm || !mayVoteFor(me, from) || !isUpToDate) return s.set(server, i, me);
       return s
         .set(server, i, me.set("votedFor", from))
@@ -178,6 +182,7 @@ export default defineSpec({
     // A candidate with the votes of a majority becomes the leader.
     // [steps] An event and its consequences are one step: adopting a term, winning an election, committing.
     // Unsound if a rule or a property depends on the state in between, such as a candidate that has a majority.
+    // To remove it, make `countVotes` and `advanceCommitIndex` actions of their own.
     function countVotes(s: State, i: Node, me: Server): State {
       if (me.votesGranted.size < nodes.majority) return s.set(server, i, me);
       const leader = me.merge({
@@ -201,6 +206,7 @@ export default defineSpec({
 
     // [sending] A leader sends in the step in which it gets something to send. The network supplies the delay.
     // Unsound if the content of a message depends on when it is sent, as with batches or a compacted log.
+    // To remove it, send only in a new action for each leader and follower, which may repeat.
     function commitAndSend(s: State, i: Node, leader: Server): State {
       const next = advanceCommitIndex(s, i, leader);
       const me = next.get(server, i);
@@ -214,6 +220,7 @@ export default defineSpec({
 
     // [one entry] A leader sends a follower at most one entry, waits for the response, and never repeats a request.
     // Unsound if a bug needs batches, pipelining or retries. `--faults duplication=1` delivers a message twice.
+    // To remove it, delete `awaiting`, and send all entries from `nextIndex` on.
     function nextEntry(me: Server, i: Node, j: Node): (Message & Append) | null {
       if (me.awaiting.has(j) || me.matchIndex.get(j)! >= me.log.size) return null;
       const append = appendAfter(me, me.nextIndex.get(j)! - 1, 1);
@@ -222,6 +229,7 @@ export default defineSpec({
 
     // [heartbeats] A heartbeat only announces, once, the commit of entries that the follower has. It gets no response.
     // Unsound if you change `accept` or `mayVoteFor`, or if heartbeats have another effect, such as renewing a lease.
+    // To remove it, delete the type Heartbeat and `commitSent`, and let a leader send an empty AppendEntries at any time.
     function nextHeartbeat(me: Server, i: Node, j: Node): (Message & Append) | null {
       const index = Math.min(me.matchIndex.get(j)!, me.commitIndex);
       if (index <= me.commitSent.get(j)!) return null;
@@ -231,6 +239,7 @@ export default defineSpec({
     function appendAfter({ log, commitIndex }: Server, prevLogIndex: number, count: number): Append {
       const entries = log.slice(prevLogIndex, prevLogIndex + count);
       // [cap] The leader already limits leaderCommit as the follower will. Unsound if you change the limit in `accept`.
+      // To remove it, send `commitIndex` itself.
       const leaderCommit = Math.min(commitIndex, prevLogIndex + entries.size);
       return { prevLogIndex, prevLogTerm: termAt(log, prevLogIndex)!, entries, leaderCommit };
     }
@@ -301,6 +310,7 @@ export default defineSpec({
     // [ignored] The network drops a message that can never have an effect again. With `learn`, dscheck learns which
     // messages these are, so any change of the protocol is safe. Without it, `isIgnored` decides.
     // Unsound if `learn` is off, and a server can forget its term or vote, or acts on a stale message. dscheck detects this.
+    // To remove it, delete both calls of `m.ignore`.
     if (p.learn) m.ignore(net);
     else m.ignore(net, server, isIgnored);
 

@@ -37,6 +37,7 @@ const COUNTERS = 100;
 // [payload] A transaction is only its zxid.
 // Unsound if a rule reads the content, or two transactions can get the same zxid. The action Request and the invariant
 // OneLeaderPerEpoch report a reused zxid.
+// To remove it, store a command beside each zxid, and compare both in the properties.
 type History = List<Zxid>;
 
 /** A server's current epoch with its history. The leader chooses the initial history among these. */
@@ -47,6 +48,7 @@ type Progress = "nothing" | "CEPOCH" | "ACKEPOCH" | "ACKLD";
 
 // [disk] A server writes its persistent state in the step that changes it.
 // Unsound if a server can acknowledge before the write is durable, or crash between writing a history and its epoch.
+// To remove it, keep a second copy of these fields for the disk, write it in its own actions, and restart from it.
 interface PersistentState {
   /** f.p: the epoch of the last NEWEPOCH that the server acknowledged. */
   acceptedEpoch: number;
@@ -63,6 +65,7 @@ interface RoleState {
   followers: Map<Node, Progress>;
   // [replies] A leader keeps only the senders of the replies that it is waiting for, and the best reply so far.
   // Unsound if a reply must stop counting when its sender disconnects.
+  // To remove it, keep a Map from each sender to its reply, and choose the best one when a quorum has replied.
   replied: Set<Node>;
   highestEpoch: number;
   /** Set from sending NEWEPOCH until the end of discovery. */
@@ -72,6 +75,7 @@ interface RoleState {
 }
 
 // [forgetting] A server clears these fields when it gives up its role. Unsound if a later role can see the old values.
+// To remove it, reset only `role` and `phase`, and clear each other field where the implementation does.
 const LOOKING: RoleState = {
   role: "looking",
   phase: "election",
@@ -186,6 +190,7 @@ export default defineSpec({
 
     // [own vote] A leader sends itself no messages. It takes its steps as a follower at once, and is in every quorum.
     // Unsound if a quorum can form without the leader, for example because the leader's disk is slow.
+    // To remove it, let the leader join itself as a follower, and count only the replies that it receives.
     const isQuorum = (followerCount: number) => followerCount + 1 >= nodes.majority;
 
     /** Leader i sends a message to each follower whose progress is among `receivers`. */
@@ -214,6 +219,7 @@ export default defineSpec({
 
     // f.1.1: Server j connects to leader i, in any phase of that leader, and reports its accepted epoch.
     // [joining] Choosing a leader and connecting are one step. Unsound if a server does more than wait in between.
+    // To remove it, store the chosen leader in one action, and connect in another.
     function join(s: State, { i, j }: { i: Node; j: Node }) {
       const [leader, me] = [s.get(server, i), s.get(server, j)];
       if (hasOracle && s.get(oracle) !== i) return;
@@ -238,6 +244,7 @@ export default defineSpec({
     // Here and below, the leader also tests for a quorum before the first reply, in case it needs no follower.
     // [steps] The reply that completes a quorum and the leader's reaction are one step.
     // Unsound if the leader waits for more replies than a quorum, or a property needs the state in between.
+    // To remove it, only store the reply in its handler, and test for a quorum in an action of its own.
     function proposeEpoch(s: State, i: Node): State {
       const me = s.get(server, i);
       const { replied, highestEpoch } = me;
@@ -337,6 +344,7 @@ export default defineSpec({
 
     // l.3.1: The leader proposes a transaction to every follower to which it has sent NEWLEADER.
     // [proposing] Appending and proposing are one step. Unsound if the leader can send NEWLEADER in between.
+    // To remove it, only append here, and send PROPOSE in an action of its own.
     m.action("Request", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
       if (me.role !== "leading" || me.phase !== "broadcast") return;
@@ -397,6 +405,7 @@ export default defineSpec({
     // Follower j leaves leader i, and their messages in flight are lost. A leader without a quorum resigns.
     // [connections] Both ends notice in the same step, even an end that is down or cut off (hence the options `by`).
     // Unsound if a bug needs a leader that has not noticed yet, as a stale read does. Try lazy=true in specs/zab.ts.
+    // To remove it, change only the end that leaves, and let the other end notice in an action of its own.
     function leave(s: State, i: Node, j: Node): State {
       const me = s.get(server, i);
       const followers = me.followers.delete(j);

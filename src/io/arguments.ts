@@ -95,7 +95,7 @@ const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclud
   pattern: {
     of: ["init"],
     value: "ID",
-    help: "create the project from raft, zab, or an example of a fault-tolerance pattern; to list the patterns, run dscheck bugs",
+    help: "create the project from paper-raft, paper-zab, paper-vr or paper-paxos; from raft or zab, which have shortcuts; or from a fault-tolerance pattern, as listed by dscheck bugs",
   },
   violation: {
     of: ["replay", "drive"],

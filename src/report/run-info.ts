@@ -152,7 +152,7 @@ export interface RunInfo {
   readonly withoutIgnore?: readonly string[];
   /** The networks whose `m.ignore` has no test. */
   readonly withLearnedIgnore?: readonly string[];
-  /** Set if no safety property can distinguish a lost message from one that never arrives. */
+  /** Set if no invariant can distinguish a lost message from one that never arrives. */
   readonly coversLoss?: true;
   /** Set if `--reduce` applies to the model, and is likely to save much. */
   readonly suitsReduce?: true;

@@ -12,7 +12,7 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 const SPECS = [
-  ...["raft", "zab", "vr", "paxos", "team"].map((name) => ({ name, spec: name, edits: [] })),
+  ...["raft", "zab", "vr", "paxos", "raft-thesis"].map((name) => ({ name, spec: name, edits: [] })),
   ...MISTAKES.filter(({ name }) => ["team-early-change", "team-drop-log", "mypaxos-18"].includes(name)),
 ];
 
@@ -45,7 +45,7 @@ test.for(SPECS)("the advice leads somewhere for $name", async (mistake) => {
     const verdict = /^Verdict +([A-Z ]+[A-Z])/m.exec(report)?.[1];
     const seconds = Math.round((performance.now() - started) / 1000);
     console.log(`${seconds} s: dscheck ${words.join(" ")}: ${verdict ?? advice.split("\n", 1)[0]}`);
-    if (verdict !== undefined) return expect(["HOLDS WITHIN BOUNDS", "VIOLATED"]).toContain(verdict);
+    if (verdict !== undefined) return expect(["HOLDS", "HOLDS WITHIN BOUNDS", "VIOLATED"]).toContain(verdict);
     if (/^Next +Add m\.ignore\(net\)/.test(advice))
       text = text.replace(/^ {4}m\.invariant\(/m, "    m.ignore(net);\n$&");
     else words = /npx dscheck (.+)/.exec(advice)![1].split(" ");

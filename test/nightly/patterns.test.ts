@@ -1,7 +1,10 @@
 /** Every run of the patterns by the oracle, and a project that begins with each pattern. */
 // Resumes at any test.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import patterns from "../../specs/patterns/index.ts";
+import { PAPER_PROTOCOLS } from "../../src/cli/init/paper-protocols.ts";
 import { dscheck, Scratch } from "../cli/binary.ts";
 import { DEFAULTS } from "../support/engine.ts";
 import { Oracle } from "../support/oracle.ts";
@@ -30,4 +33,28 @@ test.each(patterns)("a project that begins with $id passes its checks", ({ id, r
   const { code, stdout } = dscheck(["ci", "--workers", "1"], scratch.directory);
   expect(stdout).toContain(`${runs.length + 1} of ${runs.length + 1} checks as expected`);
   expect(code).toBe(0);
+});
+
+function gateOf(pattern: string, edit: (spec: string) => string, ...words: string[]) {
+  const scratch = new Scratch();
+  onTestFinished(() => scratch.remove());
+  expect(dscheck(["init", "--pattern", pattern], scratch.directory).code).toBe(0);
+  const spec = `specs/${pattern.replace("paper-", "")}.ts`;
+  scratch.write(spec, edit(readFileSync(join(scratch.directory, spec), "utf8")));
+  return dscheck(["ci", ...words], scratch.directory);
+}
+
+test.each(PAPER_PROTOCOLS)("a project that begins with $id passes its checks", ({ id, checks }) => {
+  const { code, stdout } = gateOf(id, (spec) => spec);
+  expect(stdout).toContain(`${checks.length} of ${checks.length} checks as expected`);
+  expect(code).toBe(0);
+});
+
+test.each([
+  ["paper-raft", "me.nextIndex.get(from, 1) - 1);", "me.nextIndex.get(from, 1));"],
+  ["paper-raft", "votes.size < nodes.majority", "votes.size <= nodes.size"],
+  ["paper-zab", 'next.send(net, { type: "COMMITLD", from: i, to: j, count: me.delivered })', "next"],
+])("the check of progress in %s fails without %s", (pattern, correct, wrong) => {
+  const { code, stdout } = gateOf(pattern, (spec) => spec.replace(correct, wrong), "progress");
+  expect([code, stdout]).toEqual([1, expect.stringContaining("got: VIOLATED")]);
 });

@@ -10,7 +10,7 @@ const folder = foreignFolder();
 const project = new Terminal(join(folder, "my-raft"));
 
 test("init creates a project that npm installs", () => {
-  new Terminal().run(`${DSCHECK} init "${project.directory}" --pattern raft`);
+  new Terminal().run(`${DSCHECK} init "${project.directory}" --pattern paper-raft`);
   project.run("npm install --no-audit --prefer-offline");
   expect(project.run("npx dscheck --version").stdout).toMatch(/\d+\.\d+\.\d+/);
 });
@@ -32,7 +32,7 @@ test("the gate of that second project passes", () => {
 
 test("the gate of Raft fails after the README's mistake, saved with CRLF", () => {
   const spec = join(project.directory, "specs/raft.ts");
-  writeFileSync(spec, readFileSync(spec, "utf8").replace(" || !isUpToDate", "").replaceAll("\n", "\r\n"));
+  writeFileSync(spec, readFileSync(spec, "utf8").replace(" && isUpToDate", "").replaceAll("\n", "\r\n"));
   expectReadmeOutput("ci --fail-fast", project.run("npx dscheck ci --fail-fast", 1).stdout);
 });
 

@@ -7,7 +7,7 @@ import { TUNED } from "./tuned.js";
 /**
  * @typedef {object} Mistake
  * @property {string} name
- * @property {string} spec A spec of examples/paper, or "team" for bench/find/specs/team.ts.
+ * @property {string} spec A spec of examples/paper.
  * @property {string} says
  * @property {string[][]} edits Pairs of a text that occurs once, and its replacement.
  * @property {string} [faults] The value of `--faults`. The bug finder gets no other hint.
@@ -23,7 +23,7 @@ export const MISTAKES = [
 
 /** Returns the text of the spec with the mistake. @param {Pick<Mistake, "name" | "spec" | "edits">} mistake */
 export function sourceOf({ name, spec, edits }) {
-  const path = spec === "team" ? "../specs/team.ts" : `../../../examples/paper/${spec}.ts`;
+  const path = `../../../examples/paper/${spec}.ts`;
   return edits.reduce(
     (text, [old, replacement]) => {
       const pieces = text.split(old);

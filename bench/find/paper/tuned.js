@@ -18,7 +18,7 @@ export const TUNED = [
     name: "mypaxos-18",
     spec: "paxos",
     says: "A proposer counts a promise for one of its earlier ballots (luohaha/MyPaxos#18).",
-    edits: [['ballot !== me.promised || me.phase !== "preparing"', 'me.phase !== "preparing"']],
+    edits: [['default: "none"', 'default: "stale-promise"']],
   },
   {
     name: "raft-match-own-size",
@@ -95,14 +95,14 @@ export const TUNED = [
   },
   {
     name: "team-early-change",
-    spec: "team",
+    spec: "raft-thesis",
     says: "A leader changes the membership before it has committed an entry of its term.",
-    edits: [['default: "none"', 'default: "earlyChange"']],
+    edits: [['default: "none"', 'default: "early-change"']],
   },
   {
     name: "team-drop-log",
-    spec: "team",
+    spec: "raft-thesis",
     says: "A follower that installs a snapshot drops the entries after it.",
-    edits: [['default: "none"', 'default: "dropLog"']],
+    edits: [['default: "none"', 'default: "drop-log"']],
   },
 ];

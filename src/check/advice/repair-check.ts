@@ -94,7 +94,7 @@ function restoredBudgets(run: RunInfo, result: SearchResult, { parameters }: Nee
 
 /** The repair has no violation at which its search could stop, so the trial continues after the failure. */
 async function ends(run: RunInfo, proposal: Proposal, trials: Trials): Promise<boolean> {
-  const whole = { ...proposal, given: { ...proposal.given, continue: true } };
+  const whole = { ...proposal, given: { ...proposal.given, continue: true, audit: false } };
   const tried = await trials.run(whole, run.unlimitedRounds ? TRIAL_SIZE.setsOfAnyRounds : STATES_MAX);
   return tried !== null && (tried.result.stopped?.by ?? "bounds") === "bounds";
 }

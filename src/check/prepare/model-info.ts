@@ -63,7 +63,7 @@ export function runInfo(
     ...(model.learnedNetworks.size > 0 && {
       withLearnedIgnore: [...model.learnedNetworks].map(({ name }) => name),
     }),
-    ...(coversLoss(model, spec.location) && { coversLoss: true }),
+    ...(coversLoss(model, spec) && { coversLoss: true }),
     ...(suitsReduce(model, options.search) && { suitsReduce: true }),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),

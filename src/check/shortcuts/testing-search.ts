@@ -20,6 +20,7 @@ import type { CheckedOptions } from "../options/options.ts";
 import { withoutVerdict } from "../simulate/outcome.ts";
 import type { Searched } from "../simulate/state.ts";
 import { EarlyTest, type Test } from "./early-test.ts";
+import { assumedOfCopy } from "./edited-copy.ts";
 import type { TestResult } from "./model-test.ts";
 import { areRecorded } from "./record.ts";
 import { requestOf, testInThreads } from "./run-test.ts";
@@ -162,8 +163,10 @@ function withShortcuts(
         location: null,
       }),
     );
+  const ofCopy = evidence.isRecorded ? [] : assumedOfCopy(run);
   return {
     ...run,
+    ...(ofCopy.length > 0 && { assumed: [...(run.assumed ?? []), ...ofCopy] }),
     shortcuts: { on, simplifications, ...evidence },
     ...(notes.length > 0 && { notes: [...(run.notes ?? []), ...notes] }),
   };

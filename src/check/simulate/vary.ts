@@ -27,6 +27,7 @@ export function neighboursOf(spec: Spec, given: Variant, options: CheckedOptions
 function expectEffect(spec: Spec, variants: Variants, named: readonly string[], label: string): void {
   const { given } = variants;
   const walked = variants.generous();
+  if (walked.every((variant) => variant === given)) expectSecondDeclaration(spec, given, label);
   const unchanged = named.find((name) =>
     walked.every((one) => one.parameters[name] === given.parameters[name]),
   );
@@ -38,6 +39,18 @@ function expectEffect(spec: Spec, variants: Variants, named: readonly string[], 
     throw wrongOption(
       `${label} has no effect: ${spec.name} has no parameter of a size or a budget that can change; remove the option`,
     );
+}
+
+/** A spec that cannot be declared twice has no variant at all, whatever its parameters allow. */
+function expectSecondDeclaration(spec: Spec, { parameters }: Variant, label: string): void {
+  try {
+    spec.instantiate(parameters);
+  } catch (error) {
+    const [reason] = String(error instanceof Error ? error.message : error).split("\n", 1);
+    throw wrongOption(
+      `${label} must call the function model of ${spec.name} again, but that fails (${reason}). Declare each Record outside that function, or remove the option`,
+    );
+  }
 }
 
 /** These neighbours raise all other budgets and bounds by one, because a step that a budget blocks also hides a deadlock. */

@@ -42,6 +42,7 @@ export const EXAMPLES: readonly (readonly [Command, string, string])[] = [
   ["drive", "drive t.jsonl --driver ./d --map map.ts", "try a counterexample on real code"],
   ["ci", "ci --base main", "run all checks, and mark those changed since main"],
   ["init", "init consensus", "create a new project"],
+  ["init", "init my-raft --pattern paper-raft", "start a project from the paper's Raft"],
   ["init", "init payments --pattern retry", "start a project from the retry pattern"],
   ["bugs", 'bugs "two primaries"', "search by symptom"],
   ["bugs", "bugs snapshot", "list bugs about snapshots"],

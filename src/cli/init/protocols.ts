@@ -17,9 +17,13 @@ export interface GateCheck extends Omit<CheckConfig, "spec"> {
 export interface Protocol {
   readonly id: string;
   readonly name: string;
-  /** The path of the spec in specs/. */
+  /** The path of the spec, relative to specs/. */
   readonly spec: string;
   readonly checks: readonly GateCheck[];
+  /** The options of a first check that ends soon. */
+  readonly firstOptions?: readonly string[];
+  /** Set if the spec has shortcuts: the pattern that has the same protocol without them. */
+  readonly withoutShortcuts?: string;
 }
 
 type Bounds = Pick<CheckConfig, "parameters" | "faults">;
@@ -144,6 +148,7 @@ export const PROTOCOLS: readonly Protocol[] = [
     id: "raft",
     name: "Raft in one file",
     spec: "plain/raft.ts",
+    withoutShortcuts: "paper-raft",
     checks: [
       search("basic", "Three servers, two elections and two requests.", { parameters: { learn: true } }),
       search("restart", "A server restarts.", {
@@ -172,6 +177,7 @@ export const PROTOCOLS: readonly Protocol[] = [
     id: "zab",
     name: "Zab in one file",
     spec: "plain/zab.ts",
+    withoutShortcuts: "paper-zab",
     checks: [
       search("basic", "Three servers, one request and one lost connection.", {}),
       search("restart", "A server restarts.", { faults: { disconnect: 0, restart: 1 } }),

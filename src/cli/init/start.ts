@@ -9,6 +9,7 @@ import type { CheckConfig } from "../../ci-gate/config.ts";
 import { literal } from "../../report/formats/literals.ts";
 import type { Itf } from "../../step/trace.ts";
 import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";
+import { PAPER_PROTOCOLS } from "./paper-protocols.ts";
 import { PROTOCOLS, type Protocol, withLearning } from "./protocols.ts";
 import { SIMULATION_COMMENT, type Simulated, simulationOf } from "./simulations.ts";
 
@@ -23,6 +24,8 @@ export interface Start {
   readonly purposes: readonly { readonly name: string; readonly purpose: string }[];
   /** The arguments of the check to run first. */
   readonly firstCheck: readonly string[];
+  /** Set if the spec has shortcuts: the pattern that has the same protocol without them. */
+  readonly withoutShortcuts?: string;
   /** Set if that check holds. Otherwise it prints a counterexample. */
   readonly isCorrect?: boolean;
 }
@@ -50,7 +53,7 @@ export async function startOf(patternId: string | undefined): Promise<Start> {
 }
 
 async function findExample(id: string): Promise<Pattern | Protocol> {
-  const examples = [...(await readPatterns()), ...PROTOCOLS];
+  const examples = [...PAPER_PROTOCOLS, ...(await readPatterns()), ...PROTOCOLS];
   const found = examples.find((example) => example.id === id.toLowerCase());
   if (found !== undefined) return found;
   const ids = examples.map((example) => example.id).join(", ");
@@ -61,7 +64,7 @@ function fromProtocol(protocol: Protocol): Start {
   const spec = posix.join("specs", posix.basename(protocol.spec));
   const file = {
     path: spec,
-    text: withLearning(packaged(protocol.spec)),
+    text: withLearning(packaged(protocol.spec)).replaceAll(/(?<=npx dscheck )examples\/paper\//g, "specs/"),
     what: `an example spec: ${protocol.name}`,
   };
   const config = configText(
@@ -69,7 +72,17 @@ function fromProtocol(protocol: Protocol): Start {
     protocol.checks.map(({ comment, name, ...check }) => checkText(comment, { name, spec, ...check })),
   );
   const purposes = protocol.checks.map(({ name, comment }) => ({ name, purpose: comment[0] }));
-  return { spec, files: [file], config, purposes, firstCheck: [spec], isCorrect: true };
+  const { withoutShortcuts, firstOptions = [] } = protocol;
+  const firstCheck = [spec, ...firstOptions];
+  return {
+    spec,
+    files: [file],
+    config,
+    purposes,
+    firstCheck,
+    isCorrect: true,
+    ...(withoutShortcuts && { withoutShortcuts }),
+  };
 }
 
 function fromPattern(pattern: Pattern): Start {

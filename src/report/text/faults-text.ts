@@ -4,7 +4,8 @@ import { conclusionOf } from "../conclusion.ts";
 import type { FaultScope, RunInfo } from "../run-info.ts";
 import { limitInWords } from "./coverage-text.ts";
 
-const COVERS_LOSS = "; safety covers message loss";
+/** A step property is left out, because it may fail on the step that loses a message. */
+const COVERS_LOSS = "; the invariants also hold with message loss";
 
 /** A TLA+ spec does not say which actions are faults, and `--vary` may have switched some on. */
 export function lacksFaults(run: RunInfo, result: SearchResult): boolean {
@@ -29,14 +30,13 @@ export function faultsOfRun(run: RunInfo, result: SearchResult, compact: boolean
   if (run.declared.notation !== undefined)
     return conclusionOf(run, result).isPass ? ["only those that the spec's own actions describe"] : [];
   const off = stillOff(run, result).join(", ");
-  const coversLoss = run.coversLoss === true && conclusionOf(run, result).isPass;
+  const hasInvariant = result.properties.some(
+    ({ kind, verdict }) => kind === "invariant" && verdict === "holds",
+  );
+  const coversLoss = run.coversLoss === true && hasInvariant && conclusionOf(run, result).isPass;
   if (lacksFaults(run, result)) {
-    if (off !== "") return [`none (off: ${off})${coversLoss ? COVERS_LOSS : ""}`];
-    return [
-      coversLoss
-        ? `none${COVERS_LOSS}, because a message may never arrive`
-        : "none, unless the spec's ordinary actions model them",
-    ];
+    if (coversLoss) return [`none${COVERS_LOSS}`];
+    return [off === "" ? "none, unless the spec's ordinary actions model them" : `none (off: ${off})`];
   }
   const described = (run.faults ?? []).filter((one) => faultsInWords([one], compact).length > 0);
   const others = Object.entries(conclusionOf(run, result).faults)

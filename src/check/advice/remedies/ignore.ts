@@ -16,7 +16,7 @@ import { factorInWords, type Remedy } from "./remedy.ts";
 const TRIAL = { statesMax: 5000, memoryBytesMax: 2 ** 29, secondsMax: 30 };
 
 /** A change is advised only if it saves this factor. */
-const FACTOR_MIN = 1.25;
+const FACTOR_MIN = 1.5;
 
 /** `levels` has the widths of the check's levels. It is empty for `--reduce`, which does not use an m.ignore without a test. */
 export async function remedyOfIgnore(

@@ -37,7 +37,7 @@ export async function lowerBounds(run: RunInfo, trials: Trials): Promise<Advice[
   const caveat = missed.length === 0 ? "" : `, but it is too small for ${listed(missed)}`;
   return [
     {
-      reason: `${start} A trial of this model has ended with ${plural(size, countsSets ? "set" : "state")}${caveat}:`,
+      reason: `${start} A trial of this model has ended with ${plural(size, countsSets ? "set" : "state")}${caveat}. A pass may miss a bug that needs higher values, so raise them one by one afterwards:`,
       commands: [trials.commandFor(withoutGoals(proposal, missed, trials))],
     },
   ];

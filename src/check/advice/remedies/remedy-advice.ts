@@ -17,14 +17,14 @@ import { remedyOfRounds } from "./rounds.ts";
 /** The trials take CPU time from a running search. So they start only at this size, and only if the levels grow fast. */
 const RUNNING = { states: 1_000_000, sets: 10_000, growth: 1.5 };
 
-/** Lower bounds take several trials, and give a weaker check. So they wait until a search has run for this long. */
+/** Lower bounds take several trials, and give a weaker check. So they wait for this time, after which any growth counts. */
 const LOWERING_AFTER_SECONDS = 60;
 
 /** After a search that has stopped below all of these, the trials would take longer than the search. */
 const STOPPED = { states: 100_000, sets: 1000, seconds: 10 };
 
 /** The time for the remedies that keep the bounds, and again for lower bounds. `--max-seconds` shortens it. */
-const TIME = { secondsMin: 10, secondsMax: 40, shareOfLimit: 0.25 };
+const TIME = { secondsMin: 10, secondsMax: 60, shareOfLimit: 0.25 };
 
 export class RemedyAdvice {
   readonly #spec: TrialSpec;
@@ -92,9 +92,12 @@ export class RemedyAdvice {
     // The trials share the memory limit of the process.
     if (search.depthMax !== null || 2 * progress.memoryBytes > search.memoryBytesMax) return false;
     const { countsSets, distinct, queued, seconds, found } = progress;
-    if (found !== undefined || queued === 0 || !(countsSets || growsFast(progress))) return false;
-    if (seconds >= LOWERING_AFTER_SECONDS) return true;
-    return !this.#hasNoRemedy && distinct >= (countsSets ? RUNNING.sets : RUNNING.states);
+    if (found !== undefined || queued === 0) return false;
+    if (seconds >= LOWERING_AFTER_SECONDS) return countsSets === true || growthOf(progress) > 1;
+    if (this.#hasNoRemedy) return false;
+    return countsSets
+      ? distinct >= RUNNING.sets
+      : distinct >= RUNNING.states && growthOf(progress) >= RUNNING.growth;
   }
 
   #adviseProgress(run: RunInfo, progress: Progress): void {
@@ -140,8 +143,8 @@ export class RemedyAdvice {
   }
 }
 
-function growsFast({ levels }: Progress): boolean {
-  return levels.length >= 2 && levels.at(-1)! >= RUNNING.growth * levels.at(-2)!;
+function growthOf({ levels }: Progress): number {
+  return levels.length < 2 ? 1 : levels.at(-1)! / levels.at(-2)!;
 }
 
 function isWorthTrials({ states, reduce, seconds }: SearchResult): boolean {

@@ -2,7 +2,7 @@
  * The remedies that store sets of states: the check for any number of rounds if the spec allows it, and otherwise `--reduce`.
  * Sets have no levels that could be compared with those of the check. So both searches run on a small model.
  */
-import { grouped, plural } from "../../../report/layout.ts";
+import { grouped, listed, plural } from "../../../report/layout.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
 import { ANY } from "../../../spec/faults/amounts.ts";
 import type { ParameterValues } from "../../../walks/batch.ts";
@@ -64,16 +64,18 @@ async function tried(
   limits: readonly Lowerable[],
   trials: Trials,
 ): Promise<Remedy | null> {
-  const small = await smallModel(limits, trials);
-  if (small === null) return null;
-  const { values, before } = small;
+  const model = await smallModel(limits, trials);
+  if (model === null) return null;
+  const { values, before } = model;
   const after = await trials.run(withChanges(proposal, values), sizeOfTrial(proposal, replaced !== null));
   if (after === null || !after.hasEnded || !after.countsSets || after.result.isAllToAll) return null;
   const factor = before.size / Math.max(1, after.size);
   if (factor < FACTOR_MIN) return null;
   const over = before.hasEnded ? "" : "over ";
   const counts = `${plural(after.size, "set")} instead of ${over}${grouped(before.size)} ${before.countsSets ? "sets" : "states"}`;
-  const evidence = `In a small trial, that saved a factor of ${over}${factorInWords(factor)} (${counts}):`;
+  const small = Object.entries(values).map(([name, value]) => `${name}=${value}`);
+  const trial = small.length === 0 ? "a trial" : `a trial with ${listed(small)}`;
+  const evidence = `In ${trial}, that saved a factor of ${over}${factorInWords(factor)} (${counts}):`;
   return { reason, evidence, factor, commands: [trials.commandFor(proposal)] };
 }
 

@@ -1,6 +1,17 @@
 /**
- * Raft with single-server membership changes and log compaction (chapters 4 and 5 of Ongaro's thesis).
- * It is examples/paper/raft.ts with these two features added, and has no shortcuts.
+ * Raft with single-server membership changes and snapshots, as chapters 3 to 5 of "Consensus: Bridging Theory and Practice"
+ * (Ongaro 2014) state them. The spec has no shortcut. It has the repair of 2015: a leader changes the membership only after it has
+ * committed an entry of its term (https://groups.google.com/g/raft-dev/c/t4xj6dJTP6E).
+ *
+ *   npx dscheck examples/paper/raft-thesis.ts --set maxTerm=any --set requests=1 --set changes=1
+ *   npx dscheck examples/paper/raft-thesis.ts --set bug=early-change --simulate --vary --max-states 3000000
+ *   npx dscheck examples/paper/raft-thesis.ts --set bug=drop-log --simulate --vary --max-states 3000000
+ *
+ * The first command gives the strongest verdict that takes only minutes. Its size is too small for both bugs: early-change needs four
+ * servers and two changes, and drop-log needs two requests.
+ *
+ * Messages arrive in any order, late or never. A snapshot is one message. The spec leaves out the rules that serve only availability:
+ * catching up a new server (section 4.2.1), and ignoring a disruptive one (section 4.2.3).
  */
 import { choice, defineSpec, integer, type ModelValue, same, type Value, value } from "dscheck";
 import { List, Map, Record, Set } from "immutable";
@@ -41,6 +52,7 @@ const lastIndex = (me: Server) => me.snapshot.index + me.log.size;
 const committed = (me: Server) => Math.max(me.commitIndex, me.snapshot.index);
 const wholeLog = (me: Server) => me.snapshot.applied.concat(me.log);
 
+/** Indexes count from 1. The term of a compacted entry is unknown, except that of the last one. */
 function termAt(me: Server, index: number): number {
   if (index === me.snapshot.index) return me.snapshot.term;
   return index < me.snapshot.index ? 0 : (me.log.get(index - me.snapshot.index - 1)?.term ?? 0);
@@ -58,6 +70,7 @@ function withTerm(me: Server, term: number): Server {
   return term > me.currentTerm ? me.merge({ currentTerm: term, votedFor: null, role: "follower" }) : me;
 }
 
+/** An entry that conflicts with a new one is deleted, with all that follow it. */
 function withEntries(me: Server, prevLogIndex: number, entries: List<Entry>): Server {
   return entries.reduce((now, entry, offset) => {
     const index = prevLogIndex + offset + 1;
@@ -70,8 +83,9 @@ const agreeUpTo = (index: number, a: Server, b: Server) =>
   same(wholeLog(a).take(index), wholeLog(b).take(index));
 
 export default defineSpec({
-  name: "team-raft",
-  summary: "Raft with single-server changes and snapshots",
+  name: "thesis-raft",
+  summary: "Raft with single-server changes and snapshots, without shortcuts",
+  source: "Ongaro 2014, chapters 3 to 5",
   parameters: {
     nodes: integer({ default: 3, min: 2, max: 7, meaning: "servers" }),
     spares: integer({ default: 0, max: 3, meaning: "servers outside the first configuration" }),
@@ -79,7 +93,12 @@ export default defineSpec({
     requests: integer({ default: 2, max: 9, meaning: "client commands" }),
     changes: integer({ default: 2, max: 9, meaning: "membership changes" }),
     snapshots: integer({ default: 1, max: 9, meaning: "compactions" }),
-    bug: choice(["none", "earlyChange", "dropLog"], { default: "none", meaning: "a planted bug" }),
+    bug: choice(["none", "early-change", "drop-log"], {
+      default: "none",
+      meaning:
+        "early-change: a new leader changes the membership at once, as the thesis allows; " +
+        "drop-log: a follower that installs a snapshot deletes the entries after it",
+    }),
   },
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
@@ -98,8 +117,9 @@ export default defineSpec({
       return nodes.reduce((next, i) => next.set(server, i, first), s);
     });
 
-    // --- elections ---
+    // --- elections (section 3.4) ---
 
+    /** Only the votes of members count, even that of the candidate itself (section 4.2.2). */
     function countVotes(me: Server, i: Node): Server {
       const members = membersOf(me);
       if (2 * me.votes.intersect(members).size <= members.size) return me;
@@ -112,6 +132,7 @@ export default defineSpec({
       });
     }
 
+    // A removed server may be needed as a leader until its removal is committed (section 4.2.2).
     m.action("Timeout", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
       const term = me.currentTerm + 1;
@@ -126,6 +147,7 @@ export default defineSpec({
       return s.set(server, i, countVotes(candidate, i)).send(net, asks);
     });
 
+    // A server handles every request, whether or not the sender is in its configuration (section 4.1).
     m.receive("OnRequestVote", net, "RequestVote", (s, { from, to: i, term, lastLogIndex, lastLogTerm }) => {
       const me = withTerm(s.get(server, i), term);
       const lastTerm = termAt(me, lastIndex(me));
@@ -143,7 +165,7 @@ export default defineSpec({
       return s.set(server, i, countVotes(me.set("votes", me.votes.add(from)), i));
     });
 
-    // --- replication ---
+    // --- replication (sections 3.5 and 3.6) ---
 
     m.action("ClientRequest", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
@@ -156,6 +178,7 @@ export default defineSpec({
       return s.spend(requests).set(server, i, me.set("log", me.log.push(entry)));
     });
 
+    // If the next entry for j is already compacted, the leader sends its snapshot.
     m.action("SendAppend", { i: nodes, j: nodes }, (s, { i, j }) => {
       const me = s.get(server, i);
       if (me.role !== "leader" || i === j || !membersOf(me).has(j)) return;
@@ -215,13 +238,14 @@ export default defineSpec({
       return undefined;
     });
 
-    // --- membership: leader i adds j, or removes it ---
+    // --- membership (section 4.1) ---
 
+    // Leader i adds j, or removes it. The previous change must be committed.
     m.action("Change", { i: nodes, j: nodes }, (s, { i, j }) => {
       const me = s.get(server, i);
       if (me.role !== "leader") return;
       if (me.log.skip(committed(me) - me.snapshot.index).some((e) => e.members !== null)) return;
-      if (p.bug !== "earlyChange" && termAt(me, committed(me)) !== me.currentTerm) return;
+      if (p.bug !== "early-change" && termAt(me, committed(me)) !== me.currentTerm) return;
       const old = membersOf(me);
       const members = old.has(j) ? old.delete(j) : old.add(j);
       if (members.size === 0) return;
@@ -229,8 +253,9 @@ export default defineSpec({
       return s.spend(changes).set(server, i, me.set("log", me.log.push(entry)));
     });
 
-    // --- compaction ---
+    // --- compaction (section 5.1) ---
 
+    // Each server compacts its committed entries by itself.
     m.action("Compact", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
       const index = me.commitIndex;
@@ -242,6 +267,7 @@ export default defineSpec({
         .set(server, i, me.merge({ snapshot, log: me.log.skip(index - me.snapshot.index) }));
     });
 
+    // If the log has the last entry of the snapshot, the follower keeps the entries after it.
     m.receive("OnInstallSnapshot", net, "InstallSnapshot", (s, { from, to: i, term, snapshot }) => {
       const me = withTerm(s.get(server, i), term);
       const reply = (next: Server, success: boolean, match: number) =>
@@ -251,16 +277,21 @@ export default defineSpec({
       if (term < me.currentTerm) return reply(me, false, 0);
       const follower = me.role === "candidate" ? me.set("role", "follower") : me;
       if (snapshot.index <= committed(me)) return reply(follower, true, snapshot.index);
-      const keepsRest = p.bug !== "dropLog" && termAt(me, snapshot.index) === snapshot.term;
+      const keepsRest = p.bug !== "drop-log" && termAt(me, snapshot.index) === snapshot.term;
       const log = keepsRest ? me.log.skip(snapshot.index - me.snapshot.index) : List<Entry>();
       return reply(follower.merge({ snapshot, log, commitIndex: snapshot.index }), true, snapshot.index);
     });
 
-    // --- properties ---
+    // --- properties (figure 3.2) ---
 
     m.invariant("ElectionSafety", { i: nodes, j: nodes }, (s, { i, j }) => {
       const [a, b] = [s.get(server, i), s.get(server, j)];
       return i === j || a.role !== "leader" || b.role !== "leader" || a.currentTerm !== b.currentTerm;
+    });
+
+    m.stepProperty("LeaderAppendOnly", { i: nodes }, (before, after, { i }) => {
+      const [old, now] = [before.get(server, i), after.get(server, i)];
+      return old.role !== "leader" || now.role !== "leader" || agreeUpTo(lastIndex(old), old, now);
     });
 
     m.invariant("LogMatching", { i: nodes, j: nodes }, (s, { i, j }) => {

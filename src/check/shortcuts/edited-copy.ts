@@ -1,0 +1,51 @@
+/**
+ * Recognizes an edited copy of a packaged spec that has simplifications. No test covers those, and a new feature can make one
+ * unsound. A copy may have any name, so its declarations identify it.
+ */
+import { readFileSync } from "node:fs";
+import { listed } from "../../report/layout.ts";
+import type { RunInfo } from "../../report/run-info.ts";
+import { orElse } from "../errors.ts";
+import { inSpecs } from "../packaged.ts";
+
+export interface Original {
+  /** The path in specs/. */
+  readonly spec: string;
+  /** The pattern of `dscheck init` that has the same protocol without shortcuts. */
+  readonly pattern: string;
+  readonly simplifications: readonly string[];
+  /** The actions of all parameter values, without faults. A new message shows as the action that handles it. */
+  readonly actions: readonly string[];
+}
+
+const NAMED_MAX = 4;
+
+export function readOriginals(): Original[] {
+  return JSON.parse(readFileSync(inSpecs("manifest/originals.json"), "utf8"));
+}
+
+/** Returns the assumption that a copy with new actions makes; nothing for any other spec. */
+export function assumedOfCopy({ simplifications = [], declared }: RunInfo): string[] {
+  if (simplifications.length === 0) return [];
+  const actions = declared.actions.filter(({ fault }) => !fault).map(({ name }) => name);
+  const original = orElse(readOriginals, []).find((one) => isCopyOf(one, simplifications, actions));
+  const added = actions.filter((name) => original?.actions.includes(name) === false);
+  if (original === undefined || added.length === 0) return [];
+  const rest = added.length - NAMED_MAX;
+  const named = rest > 1 ? [...added.slice(0, NAMED_MAX), `${rest} more actions`] : added;
+  const paper = `examples/paper/${original.pattern.replace("paper-", "")}.ts`;
+  return [
+    `the shortcuts are sound with ${listed(named)} (they were justified only for the original, specs/${original.spec}; dscheck's ${paper} has none)`,
+  ];
+}
+
+/** A user may have removed some simplifications, and renamed some actions. */
+function isCopyOf(
+  original: Original,
+  simplifications: readonly string[],
+  actions: readonly string[],
+): boolean {
+  const hasMost = (names: readonly string[], among: readonly string[]): boolean =>
+    2 * names.filter((name) => among.includes(name)).length > names.length;
+  return hasMost(simplifications, original.simplifications) && hasMost(original.actions, actions);
+}
