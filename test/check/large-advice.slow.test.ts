@@ -95,8 +95,8 @@ function afterSimulation(limit: number): string {
 }
 
 test("the search for a repair keeps each budget above 0", { tags: "costly" }, () => {
-  expect(afterSimulation(3)).toMatch(
-    /needs sent=3, asked=0.*search exhaustively, with no budget at 0.*: npx dscheck late\.ts --set sent=3 --set asked=1 /,
+  expect(afterSimulation(20)).toMatch(
+    /needs sent=20, asked=0.*search exhaustively, with no budget at 0.*: npx dscheck late\.ts --set sent=20 --set asked=1 /,
   );
 });
 

@@ -10,7 +10,6 @@ import type { RunInfo } from "../../report/run-info.ts";
 import { warningsOf } from "../../report/warnings.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { adviserFor } from "../advice/adviser.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
@@ -21,6 +20,7 @@ import type { CheckedOptions } from "../options/options.ts";
 import { displayPath } from "../paths.ts";
 import { unloadedSpec } from "../prepare/unloaded-spec.ts";
 import { withoutPass } from "../simulate/outcome.ts";
+import { adviserFor } from "./adviser.ts";
 import { describeRun, explainResult } from "./explain.ts";
 
 export interface FinishedRun

@@ -4,22 +4,22 @@ import { conclusionOf, judgementOf } from "../../report/conclusion.ts";
 import type { Advice, NextCommands, RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup } from "../../report/shortcuts.ts";
 import type { SearchHooks } from "../../search/options.ts";
+import { withAdvice, withPlacesInProgress } from "../advice/advising.ts";
+import { diagramAdvice } from "../advice/after-failure.ts";
+import { bugFinderCommand } from "../advice/bug-finder.ts";
+import { NeedsAdvice } from "../advice/needs-advice.ts";
+import { nextCommands } from "../advice/next-commands.ts";
+import { isShrinking, outlookOf } from "../advice/outlook.ts";
+import { RemedyAdvice } from "../advice/remedies/remedy-advice.ts";
+import { checkOfRepair } from "../advice/repair-check.ts";
+import { withSizeInProgress } from "../advice/size.ts";
+import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "../advice/speed.ts";
+import { strongestCheck } from "../advice/strongest.ts";
+import { type Obstructed, obstacleAdvice, withoutObstacles } from "../advice/without-obstacles.ts";
 import { isMet } from "../exit-code.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { displayPath } from "../paths.ts";
-import { withAdvice, withPlacesInProgress } from "./advising.ts";
-import { diagramAdvice } from "./after-failure.ts";
-import { bugFinderCommand } from "./bug-finder.ts";
-import { NeedsAdvice } from "./needs-advice.ts";
-import { nextCommands } from "./next-commands.ts";
-import { isShrinking, outlookOf } from "./outlook.ts";
-import { RemedyAdvice } from "./remedies/remedy-advice.ts";
-import { checkOfRepair } from "./repair-check.ts";
-import { withSizeInProgress } from "./size.ts";
-import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "./speed.ts";
-import { strongestCheck } from "./strongest.ts";
-import { type Obstructed, obstacleAdvice, withoutObstacles } from "./without-obstacles.ts";
 
 interface Checked extends Obstructed {
   /** The options of the command that repeats the result. */
@@ -92,11 +92,14 @@ export function adviserFor(
   }
 
   async function beyond(check: Obstructed): Promise<Advice[]> {
-    return (await import("./beyond.ts")).beyondOf({ ...check, bundle: bundleData(await bundling) }, signal);
+    return (await import("../advice/beyond.ts")).beyondOf(
+      { ...check, bundle: bundleData(await bundling) },
+      signal,
+    );
   }
 
   async function afterSimulation(check: Obstructed): Promise<Advice[]> {
-    const { afterNothingFound } = await import("./nothing-found.ts");
+    const { afterNothingFound } = await import("../advice/nothing-found.ts");
     return afterNothingFound({ ...check, bundle: bundleData(await bundling) }, signal);
   }
 
