@@ -9,6 +9,7 @@ import type { Needed } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { commandFor } from "../options/check-words.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import { exhaustiveOptions } from "../simulate/spent/spent.ts";
 import { shellCommand } from "../system/shell.ts";
 import { type Proposal, TRIAL_SIZE, type TrialSpec, type Trials, withTrials } from "./trial.ts";
@@ -25,13 +26,22 @@ const LOWERING_ENDS = {
 const STATES_MAX = 3 * TRIAL_SIZE.states;
 const SECONDS_MAX = 20;
 
-/** `spec` has the options that repeat the failure. Without `isTried`, the advice claims nothing about the search. */
+export interface RepairRequest extends Omit<TrialSpec, "options"> {
+  /** The user's options, and those that repeat the failure. */
+  readonly asked: CheckedOptions;
+  readonly repeating: CheckedOptions;
+  /** Without a trial, the advice is the search with the lowest bounds. */
+  readonly isTried: boolean;
+  readonly signal: AbortSignal | undefined;
+}
+
 export async function checkOfRepair(
   run: RunInfo,
   result: SearchResult,
-  spec: TrialSpec,
-  { isTried, signal }: { readonly isTried: boolean; readonly signal: AbortSignal | undefined },
+  request: RepairRequest,
 ): Promise<Advice[]> {
+  const { isTried, signal } = request;
+  const spec = { ...request, options: request.repeating };
   const needed = result.simulation?.exhaustive;
   if (!needed?.command) return [];
   const start = needsInWords(needed, result.simulation!.spent!);
@@ -45,7 +55,7 @@ export async function checkOfRepair(
   ];
   if (!isTried || signal?.aborted) return searching(needed.command);
 
-  const restored = restoredBudgets(run, result, needed);
+  const restored = restoredBudgets(run, result, needed, request);
   const { given, parameters } = exhaustiveOptions(run, spec.options, {
     ...needed,
     parameters: { ...needed.parameters, ...restored },
@@ -86,9 +96,18 @@ function needsInWords(
  * A repair often waits for something that the bug did not need, such as a committed request. With a budget of 0, the repaired
  * action would then never be enabled. A fault enables nothing that a protocol may wait for, so it stays off.
  */
-function restoredBudgets(run: RunInfo, result: SearchResult, { parameters }: Needed): Record<string, number> {
+function restoredBudgets(
+  run: RunInfo,
+  result: SearchResult,
+  needed: Needed,
+  { repeating, asked }: RepairRequest,
+): Record<string, number> {
   const faults = [...(run.faultsOff ?? []), ...Object.keys(conclusionOf(run, result).faults)];
-  const zeros = Object.keys(parameters).filter((name) => parameters[name] === 0 && !faults.includes(name));
+  const values = { ...run.parameters, ...needed.parameters };
+  const changed = [...Object.keys(needed.parameters), ...repeating.parameters.map(({ name }) => name)];
+  const isOffByUser = (name: string): boolean =>
+    asked.parameters.some((one) => one.name === name && Number(one.value) === 0);
+  const zeros = changed.filter((name) => values[name] === 0 && !faults.includes(name) && !isOffByUser(name));
   return Object.fromEntries(zeros.map((name) => [name, 1]));
 }
 

@@ -88,7 +88,7 @@ export function adviserFor(
     const isExpected = options.expect !== null && isMet(options.expect, judgementOf(result));
     const isRead = options.printsText === true || options.neverPasses === true;
     const isTried = isRead && !isExpected && run.implementation === undefined;
-    return checkOfRepair(run, result, { ...spec, options: repeating }, { isTried, signal });
+    return checkOfRepair(run, result, { ...spec, asked, repeating, isTried, signal });
   }
 
   async function beyond(check: Obstructed): Promise<Advice[]> {
