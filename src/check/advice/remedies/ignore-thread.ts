@@ -44,7 +44,9 @@ export async function tryIgnore(trial: IgnoreTrial): Promise<IgnoreTried> {
   };
   const refusing = new Set<ActionDefinition>();
   const asWritten = trial.networks.length === 0 ? null : statesOf(declare(), trial.search);
-  const consuming = statesOf(withConsumingHandlers(declare(), refusing), trial.search);
+  const model = declare();
+  const hasHandlers = makeHandlersConsume(model, refusing) > 0;
+  const consuming = hasHandlers ? statesOf(model, trial.search) : null;
   return {
     asWritten,
     consuming: refusing.size === 0 ? null : consuming,
@@ -62,8 +64,12 @@ function statesOf(model: Model, search: Chosen): number | null {
   return searched.stop === STOP.depth || searched.stop === STOP.none ? searched.distinct : null;
 }
 
-/** Changes the handlers as if each bare `return` were `return s`. Those that use one are added to `refusing`. */
-function withConsumingHandlers(model: Model, refusing: Set<ActionDefinition>): Model {
+/**
+ * Changes the handlers as if each bare `return` were `return s`, and returns their number. A handler that reaches such a
+ * `return` is added to `refusing`.
+ */
+function makeHandlersConsume(model: Model, refusing: Set<ActionDefinition>): number {
+  let count = 0;
   for (const [index, action] of model.actions.entries()) {
     const { receive, transport, run, withoutFaults } = action;
     if (receive === null || transport !== null || !model.learnedNetworks.has(receive.network)) continue;
@@ -84,6 +90,7 @@ function withConsumingHandlers(model: Model, refusing: Set<ActionDefinition>): M
       run: consuming(run),
       ...(withoutFaults && { withoutFaults: consuming(withoutFaults) }),
     };
+    count++;
   }
-  return model;
+  return count;
 }
