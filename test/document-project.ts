@@ -70,7 +70,7 @@ export class DocumentProject {
   initWithout(pattern: string, text: string): void {
     const { directory } = this.#scratch;
     expect(dscheck(["init", GATE, "--pattern", pattern], directory).code).toBe(0);
-    const spec = `${GATE}/specs/${pattern}.ts`;
+    const spec = `${GATE}/specs/${pattern.replace("paper-", "")}.ts`;
     this.write(spec, readFileSync(join(directory, spec), "utf8").replace(text, ""));
   }
 

@@ -45,7 +45,7 @@ describe.each(
   test("its commands print what it says, and its tables are those of the specs", {
     timeout: SEARCHES_MS,
   }, async () => {
-    const gate = /--pattern (\w+)` creates.*?delete `(.*?)`/s.exec(text);
+    const gate = /--pattern ([\w-]+)` creates.*?delete `(.*?)`/s.exec(text);
     if (gate !== null) project.initWithout(gate[1]!, gate[2]!);
     await expect(withPatterns(project.withOutput(text))).toMatchFileSnapshot(file);
   });

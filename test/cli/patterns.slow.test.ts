@@ -74,7 +74,9 @@ test("init writes a pattern with its checks, and nothing for an unknown pattern"
   onTestFinished(() => scratch.remove());
   expect(dscheck(["init", "new", "--pattern", "retyr"], scratch.directory)).toMatchObject({
     code: 151,
-    stderr: expect.stringContaining("--pattern retyr: unknown pattern; choose one of failover, lease"),
+    stderr: expect.stringContaining(
+      "--pattern retyr: unknown pattern; choose one of paper-raft, paper-zab, paper-vr, paper-paxos, failover, lease",
+    ),
   });
   expect(readdirSync(scratch.directory)).toEqual([]);
   expect(dscheck(["init", "--pattern", "retry"], scratch.directory).stdout).toMatch(

@@ -273,7 +273,10 @@ test.skipIf(process.platform === "win32")(
     const words = ["diff", spec, ...`${FIXED} --max-nodes 3 --workers 1 --report`.split(" "), `json=${file}`];
     const child = spawn(process.execPath, [BINARY, ...words], { env: cleanEnvironment() });
     const chunks: string[] = [];
-    child.stdout.on("data", (chunk) => chunks.push(String(chunk))).once("data", () => child.kill("SIGINT"));
+    child.stdout.on("data", (chunk) => {
+      chunks.push(String(chunk));
+      if (!child.killed && String(chunk).includes("  repair  ")) child.kill("SIGINT");
+    });
     expect(await once(child, "close")).toEqual([130, null]);
     expect(chunks.join("")).toMatch(/^nodes=2\n.*\nVerdict +INTERRUPTED: the check with nodes=3 /s);
     expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({

@@ -7,7 +7,7 @@ import { conclusionOf } from "../../report/conclusion.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { Needed } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { commandFor } from "../options/check-words.ts";
+import { commandFor, decisive } from "../options/check-words.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { exhaustiveOptions } from "../simulate/spent/spent.ts";
@@ -63,15 +63,16 @@ export async function checkOfRepair(
   const proposal = { given, parameters };
   const note =
     Object.keys(restored).length === 0 ? "" : ", with no budget at 0, so that every action can occur";
+  const search = commandFor(run.file, { ...spec.options, ...proposal }, false);
   if (await withTrials(spec, SECONDS_MAX, signal, (trials) => ends(run, proposal, trials)))
-    return searching(commandFor(run.file, { ...spec.options, ...proposal }, false), note);
-  return [
-    {
-      topic: "repair",
-      reason: `${start}. The search of that model did not end in a short trial. To check a repair, make it in a copy, and let diff choose the search. If diff says UNDECIDED, only a simulation can test the repair at that size.`,
-      commands: [diffCommand(run, proposal)],
-    },
-  ];
+    return searching(search, note);
+  const tooLarge = `${start}. The search of that model did not end in a short trial`;
+  const diff = diffCommand(run, proposal);
+  const reason =
+    diff === null
+      ? `${tooLarge}. If it does not end at all, only a simulation can test a repair at that size.`
+      : `${tooLarge}, so only a simulation may be able to test a repair at that size. Make the repair in a copy, and let diff choose the search, or try the ordinary one:`;
+  return [{ topic: "repair", reason, commands: diff === null ? [search] : [diff, search] }];
 }
 
 function needsInWords(
@@ -113,15 +114,20 @@ function restoredBudgets(
 
 /** The repair has no violation at which its search could stop, so the trial continues after the failure. */
 async function ends(run: RunInfo, proposal: Proposal, trials: Trials): Promise<boolean> {
-  const whole = { ...proposal, given: { ...proposal.given, continue: true, audit: false } };
+  const whole = { ...proposal, given: { ...decisive(proposal.given), continue: true, audit: false } };
   const tried = await trials.run(whole, run.unlimitedRounds ? TRIAL_SIZE.setsOfAnyRounds : STATES_MAX);
   return tried !== null && (tried.result.stopped?.by ?? "bounds") === "bounds";
 }
 
-function diffCommand({ file, parameters: values }: RunInfo, { given, parameters }: Proposal): string {
+/** Returns null for a spec without ids, because `--max-nodes` needs a size. */
+function diffCommand({ file, declared, ...run }: RunInfo, { given, parameters }: Proposal): string | null {
+  if (declared.idSets.length === 0) return null;
   const extension = extname(file);
   const copy = `${file.slice(0, file.length - extension.length)}-repaired${extension}`;
-  const nodes = parameters.find(({ name }) => name === "nodes")?.value ?? values.nodes;
+  const nodes =
+    parameters.find(({ name }) => name === "nodes")?.value ??
+    run.parameters.nodes ??
+    Math.max(...declared.idSets.map(({ members }) => members.length));
   const { properties, only, deadlock } = given;
   const selection = optionWords({ properties, only, deadlock });
   const words = [...parameterWords(parameters), ...selection, "--simulate", "--max-nodes", String(nodes)];

@@ -25,10 +25,9 @@ States    4 generated, 2 distinct, 1 queued; stored exactly, not as hashes
 Time      (of this run)
 Next      The levels do not shrink (1, then 1 state), so no end is in sight. Look for bugs by
           simulation, or search for longer.
-            npx dscheck test/fixtures/ping.ts --simulate
+            npx dscheck test/fixtures/ping.ts --simulate --vary
             npx dscheck test/fixtures/ping.ts --checkpoint saved
-          Add m.ignore(net) to drop messages that can have no effect. To shrink the model, see
-          "Specs that are fast" in docs/guides/RECIPES.md.
+          To shrink the model, see "Specs that are fast" in docs/guides/RECIPES.md.
 Command   npx dscheck test/fixtures/ping.ts --max-depth 1
 Verdict   STOPPED at --max-depth 1: no verdict. Deeper states were not explored. Raise the limit, or
           bound the model instead.
