@@ -25,6 +25,15 @@ export default {
       seconds: 4,
     },
     {
+      shows: "the search that checks the repair finds this bug too",
+      spec: "../examples/paper/paxos.ts",
+      parameters: { bug: "stale-promise" },
+      reduce: true,
+      expect: "violated:DecisionIsKept",
+      steps: 16,
+      seconds: 30,
+    },
+    {
       shows: "repaired: only the promises of the current ballot count",
       spec: "../examples/paper/paxos.ts",
       parameters: {},

@@ -63,5 +63,6 @@ test.each([
 
 test("there is no pass while a test is open", { tags: "costly" }, async () => {
   const found = await searchWith("while (worker > 0);", { workers: 2, secondsMax: 3 });
-  expect(found).toMatchObject({ verdict: "stopped" });
+  if ("objection" in found) throw new Error(JSON.stringify(found.objection));
+  expect(judged(found).verdict).toBe("stopped");
 });
