@@ -1,6 +1,7 @@
 /**
  * The gates that `dscheck init` writes for the specs of examples/paper. These have no shortcuts, so an exhaustive search ends
- * only at a small size, and the bug finder does most of the work. Every limit counts states, so all machines get the same result.
+ * only at a small size, and the bug finder does most of the work. Its limits count states, so all machines get the same result.
+ * The time limit of an exhaustive search only ends a check that a new feature has made too large.
  */
 import type { CheckConfig } from "../../ci-gate/config.ts";
 import type { GateCheck, Protocol } from "./protocols.ts";
