@@ -22,6 +22,14 @@ test("the finder finds the size of a bug that walks miss, with the same trace fo
   expect([three.violations, three.simulation?.repeat]).toEqual([one.violations, one.simulation?.repeat]);
 });
 
+test("with a limit on states, the finder does not replace the neighbours", async () => {
+  const { simulation } = await checked(LOCK, { ...VARIED, set: { length: 9 } });
+  expect(simulation?.finder).toBeDefined();
+  expect(simulation?.neighbours).toContainEqual(
+    expect.objectContaining({ parameter: "tries", outcome: "complete" }),
+  );
+});
+
 test("a check that expects a failure keeps its neighbours, and gets the finder after them", async () => {
   const { simulation, violations } = await checked(LOCK, { ...VARIED, expect: "violated:Closed" });
   expect(simulation?.neighbours).toMatchObject([{ parameter: "tries", outcome: "complete" }]);

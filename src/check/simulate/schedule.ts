@@ -42,7 +42,7 @@ const FINDER_SHARE = { varied: 0.85, besideWalks: 0.45, fixed: 0.5 } as const;
 
 /**
  * With `--max-states`: the finder's work for each state of the walks, and the least work that is worth its start. If limits are
- * raised, the finder also does the work of the neighbours. Otherwise it adds little to the cost of a check, such as a gate's.
+ * raised, the finder has more sizes to cover. Otherwise it adds little to the cost of a check, such as a gate's.
  */
 const FINDER_WORK = { raised: 6, fixed: 1, min: 20_000 } as const;
 
@@ -94,10 +94,12 @@ function finderWorkFor({ raisesLimits }: SimulationState, states: number): numbe
   return states * (raisesLimits ? FINDER_WORK.raised : FINDER_WORK.fixed);
 }
 
-/** Call it after the first walks, which say whether the finder applies. */
+/**
+ * Call it after the first walks, which say whether the finder applies. With `--max-states`, the finder may run out of work
+ * before it reaches a bug that a small neighbour shows, so the neighbours stay.
+ */
 function replaceNeighbours(state: SimulationState): void {
-  const willFind = canFind(state) && finderWorkFor(state, state.statesMax) >= FINDER_WORK.min;
-  if (willFind && !expectsFailure(state)) leaveToFinder(state);
+  if (canFind(state) && !Number.isFinite(state.statesMax) && !expectsFailure(state)) leaveToFinder(state);
 }
 
 /** Walks until all walks have visited `states` states, or to the end of their budget if no search waits. */
@@ -106,7 +108,6 @@ async function walkThenSearchNeighbours(state: SimulationState, states: number):
   const isAwaited = state.width !== null || openNeighbours(state).length > 0 || canFind(state);
   const outcome = await walkUntil(state, { until, ...(isAwaited && { untilStates: states }) });
   if (outcome !== null) return outcome;
-  replaceNeighbours(state);
   return searchNeighbours(state, until, budgetOfNeighbours(state, states));
 }
 
