@@ -168,8 +168,9 @@ function expectationsOf({
   maxMemory,
   maxStates,
   fallback,
+  fallbackSeconds,
 }: CiCheck): string {
-  const limits = [maxSeconds, maxMemory, maxStates, fallback];
+  const limits = [maxSeconds, maxMemory, maxStates, fallback, fallbackSeconds];
   return JSON.stringify([Object.entries(counts).sort(), Object.entries(allow).sort(), limits]);
 }
 

@@ -65,6 +65,8 @@ export interface CheckConfig
    * `maxStates` and `maxSeconds` do not limit that search.
    */
   readonly fallback?: Readonly<Record<string, number | boolean | string>>;
+  /** With `fallback`: the time limit of the ordinary search, in seconds. Default: no limit. */
+  readonly fallbackSeconds?: number;
 }
 
 export interface ExpectedCounts {

@@ -30,6 +30,7 @@ export const CHECK_FIELDS: readonly string[] = [
   "counts",
   "allow",
   "fallback",
+  "fallbackSeconds",
 ];
 
 /** Returns the options of a check as `check()` takes them. */

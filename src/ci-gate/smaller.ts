@@ -4,6 +4,7 @@ import { EXIT, writeInternalError } from "../check/errors.ts";
 import { SpecThread } from "../check/load/spec-thread.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { isTemporal } from "../report/lasso.ts";
+import { boundedCheck } from "./fallback/bounded-check.ts";
 import type { CiRow } from "./gate-text.ts";
 import type { CiCheck } from "./recorded-check.ts";
 
@@ -26,7 +27,10 @@ export async function rowWithSmallerSettings(
   signal: AbortSignal,
 ): Promise<CiRow> {
   if (!isOutgrown(row) || signal.aborted) return row;
-  const settings = [...(await parameterSettings(check, signal)), ...optionSettings(check, row.input!)];
+  const settings =
+    row.fellBack === undefined
+      ? [...(await parameterSettings(check, signal)), ...optionSettings(check, row.input!)]
+      : await parameterSettings(boundedCheck(check), signal, "fallback");
   const advice =
     settings.length === 0
       ? "dscheck found no parameter to lower; bound the model, or set simulate: true to explore only a part of it"
@@ -34,8 +38,15 @@ export async function rowWithSmallerSettings(
   return { ...row, differences: [...row.differences, advice] };
 }
 
-/** This only adds advice, so a failure of the thread must not end the run. */
-async function parameterSettings(check: CiCheck, signal: AbortSignal): Promise<string[]> {
+/**
+ * Returns settings such as "parameters.requests to 1". `commonField` takes both parameters and faults.
+ * This only adds advice, so a failure of the thread must not end the run.
+ */
+export async function parameterSettings(
+  check: CiCheck,
+  signal: AbortSignal,
+  commonField?: "fallback",
+): Promise<string[]> {
   const thread = new SpecThread<typeof import("./smaller-thread.ts")>(
     new URL("./smaller-thread.js", import.meta.url),
   );
@@ -44,7 +55,7 @@ async function parameterSettings(check: CiCheck, signal: AbortSignal): Promise<s
   try {
     const lowered = await thread.callOnce("lowerValues", check);
     return lowered.map(({ name, value }) => {
-      const field = Object.hasOwn(check.faults ?? {}, name) ? "faults" : "parameters";
+      const field = commonField ?? (Object.hasOwn(check.faults ?? {}, name) ? "faults" : "parameters");
       return `${field}.${name} to ${value}`;
     });
   } catch (error) {

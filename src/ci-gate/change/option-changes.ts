@@ -40,6 +40,7 @@ const HARMLESS: { readonly [Field in keyof CheckConfig]?: IsHarmless } = {
   requireProgress: (old, now) => now.requireProgress === true || !old.requireProgress,
   simulate: (_, now) => !now.simulate,
   reduce: (_, now) => !now.reduce,
+  fallbackSeconds: always,
   fallback: (_, now) => now.fallback === undefined,
   skipIdle: (_, now) => !now.skipIdle,
   trustView: (_, now) => !now.trustView,

@@ -4,8 +4,13 @@ import type { CheckConfig } from "../config.ts";
 import type { CiCheck } from "../recorded-check.ts";
 
 /** Returns what is wrong with the field; null if it is fine or absent. ci-preflight-thread.ts tests what needs the spec. */
-export function fallbackMistake({ fallback, expect }: CheckConfig): string | null {
-  if (fallback === undefined) return null;
+export function fallbackMistake({ fallback, fallbackSeconds: seconds, expect }: CheckConfig): string | null {
+  if (fallback === undefined)
+    return seconds === undefined
+      ? null
+      : '"fallbackSeconds" has no effect without "fallback"; use "maxSeconds"';
+  if (seconds !== undefined && !(Number.isFinite(seconds) && seconds > 0))
+    return `fallbackSeconds must be a number above 0, got ${JSON.stringify(seconds)}`;
   if (!isFields(fallback) || Object.keys(fallback).length === 0)
     return `fallback must give values to parameters or faults, such as { maxElections: 3 }, got ${JSON.stringify(fallback)}`;
   if (expect?.startsWith("holds")) return null;
@@ -13,7 +18,13 @@ export function fallbackMistake({ fallback, expect }: CheckConfig): string | nul
 }
 
 /** Returns the ordinary search that replaces a check. The limits on sets and time belong only to the first attempt. */
-export function boundedCheck({ fallback = {}, reduce, maxStates, maxSeconds, ...check }: CiCheck): CiCheck {
+export function boundedCheck(full: CiCheck): CiCheck {
+  const { fallback = {}, fallbackSeconds, reduce, maxStates, maxSeconds, ...check } = full;
   const faults = Object.entries(check.faults ?? {}).filter(([name]) => !Object.hasOwn(fallback, name));
-  return { ...check, parameters: { ...check.parameters, ...fallback }, faults: Object.fromEntries(faults) };
+  return {
+    ...check,
+    parameters: { ...check.parameters, ...fallback },
+    faults: Object.fromEntries(faults),
+    ...(fallbackSeconds !== undefined && { maxSeconds: fallbackSeconds }),
+  };
 }

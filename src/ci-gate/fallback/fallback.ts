@@ -8,7 +8,7 @@
  */
 import type { CiRow } from "../gate-text.ts";
 import { type CiOptions, type LookedUp, lookUp, rowOf } from "../run-check.ts";
-import { isOutgrown } from "../smaller.ts";
+import { isOutgrown, parameterSettings } from "../smaller.ts";
 import { boundedCheck } from "./bounded-check.ts";
 
 export async function rowWithFallback(
@@ -31,7 +31,9 @@ export async function rowWithFallback(
   // Checkpoints are kept only for the checks that the configuration lists.
   const replacement = await rowOf(bounded, { ...options, checkpoints: null }, secondsLeft());
   const values = Object.entries(check.fallback).map(([name, value]) => `${name}=${value}`);
-  const fellBack = `FELL BACK to ${values.join(", ")}. The full check gave no verdict: ${reason}`;
+  const settings = row.input!.result.failure === null ? await parameterSettings(check, options.signal) : [];
+  const advice = settings.length === 0 ? "" : `. To make it smaller, set ${settings.join(", or ")}`;
+  const fellBack = `FELL BACK to ${values.join(", ")}. The full check gave no verdict: ${reason}${advice}`;
   return { ...replacement, changed: row.changed, fellBack };
 }
 

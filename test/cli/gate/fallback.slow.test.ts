@@ -41,6 +41,27 @@ test("a limit leads to the bounded search, and the log, an annotation, the summa
   ]);
 });
 
+test("a limit names a budget to lower, in the full check and in its fallback", { tags: "costly" }, () => {
+  const fallback = { nodes: 5, ballots: 4 };
+  const { code, log } = gate({
+    parameters: { ...parameters, nodes: 3 },
+    maxStates: 1,
+    fallback,
+    fallbackSeconds: 1,
+  });
+  expect(log).toMatch(/FELL BACK .* To make it smaller, set parameters\.nodes to 2/);
+  expect(log).toMatch(/to make this check smaller, set .*fallback\.ballots to 3/);
+  expect(code).toBe(1);
+});
+
+test.each([
+  [{ fallbackSeconds: 0 }, "fallbackSeconds must be a number above 0, got 0"],
+  [{ fallbackSeconds: "9" }, 'fallbackSeconds must be a number above 0, got "9"'],
+  [{ fallback: undefined, fallbackSeconds: 9 }, '"fallbackSeconds" has no effect without "fallback"'],
+])("%j is refused", (fields, message) => {
+  expect(gate(fields).log).toContain(message);
+});
+
 test("a refusal leads to the bounded search", { tags: "costly" }, () => {
   const { code, log } = gate({}, PAXOS.replace(/fields: \["promised", /, "fields: ["));
   expect(log).toMatch(/FELL BACK .* cannot check any number of ballots/);
