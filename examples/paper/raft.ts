@@ -70,6 +70,7 @@ export default defineSpec({
       default: false,
       meaning: "a leader commits an entry of an earlier term by counting (figure 8)",
     }),
+    lemma: flag({ default: false, meaning: "adds an invariant that shows mistakes in replication early" }),
     progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
@@ -208,6 +209,16 @@ export default defineSpec({
     });
 
     m.reachable("AllCommitted", { i: nodes }, (s, { i }) => s.get(server, i).commitIndex === p.requests);
+
+    // A follower stores every entry that the leader counts for it (figure 2), until it hears of a later term.
+    // A miscount may need five servers and four terms to lose an entry, but it violates this lemma much sooner.
+    if (p.lemma)
+      m.invariant("MatchIndexIsTrue", { i: nodes, j: nodes }, (s, { i, j }) => {
+        const [a, b] = [s.get(server, i), s.get(server, j)];
+        const match = a.role === "leader" ? a.matchIndex.get(j, 0) : 0;
+        if (match === 0 || b.currentTerm > a.currentTerm) return true;
+        return b.currentTerm === a.currentTerm && agreeUpTo(match, a, b);
+      });
 
     // --- progress (section 5.6) ---
 

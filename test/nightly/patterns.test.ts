@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { applyPaperEdit, isMistake, PAPER_EDITS } from "../../bench/gate/paper-edits.js";
 import patterns from "../../specs/patterns/index.ts";
 import { PAPER_PROTOCOLS } from "../../src/cli/init/paper-protocols.ts";
 import { dscheck, Scratch } from "../cli/binary.ts";
@@ -46,7 +47,7 @@ function gateOf(pattern: string, edit: (spec: string) => string, ...words: strin
 
 test.each(PAPER_PROTOCOLS)("a project that begins with $id passes its checks", ({ id, checks }) => {
   const { code, stdout } = gateOf(id, (spec) => spec);
-  expect(stdout).toContain(`${checks.length} of ${checks.length} checks as expected`);
+  expect(stdout).toContain(`${checks.length} of ${checks.length} checks as expected\n`);
   expect(code).toBe(0);
 });
 
@@ -58,3 +59,18 @@ test.each([
   const { code, stdout } = gateOf(pattern, (spec) => spec.replace(correct, wrong), "progress");
   expect([code, stdout]).toEqual([1, expect.stringContaining("got: VIOLATED")]);
 });
+
+test.each(PAPER_EDITS.filter((edit) => !/^plain$|blind/.test(edit)))(
+  "the gate of paper-raft judges the edit %s",
+  (edit) => {
+    const scratch = new Scratch();
+    onTestFinished(() => scratch.remove());
+    expect(dscheck(["init", "--pattern", "paper-raft"], scratch.directory).code).toBe(0);
+    applyPaperEdit(edit, scratch.directory);
+    const { code, stdout } = dscheck(["ci", "--fail-fast"], scratch.directory);
+    const wanted = isMistake(edit)
+      ? ([1, "got: VIOLATED"] as const)
+      : ([0, "5 of 5 checks as expected"] as const);
+    expect([code, stdout]).toEqual([wanted[0], expect.stringContaining(wanted[1])]);
+  },
+);

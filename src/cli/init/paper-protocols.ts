@@ -10,11 +10,16 @@ type Size = Pick<CheckConfig, "parameters" | "faults">;
 
 const MORE_WORK = "maxStates limits the work. Raise it to search longer.";
 
-function deadlocks(size: Size): GateCheck {
+function deadlocks(invariant: string, size: Size): GateCheck {
   return {
     name: "deadlocks",
-    comment: ["An ordinary search of a small model looks for deadlocks."],
+    comment: [
+      "An ordinary search of a small model looks for deadlocks.",
+      "It selects one invariant, because this model may be too small to reach a goal.",
+    ],
     ...size,
+    properties: [invariant],
+    maxSeconds: 600,
   };
 }
 
@@ -31,10 +36,11 @@ function reduced(comment: string, size: Size): GateCheck {
   };
 }
 
-function finder(maxStates: number): GateCheck {
+function finder(maxStates: number, size: Size = {}): GateCheck {
   return {
     name: "bugs",
     comment: ["The bug finder tries more servers and higher bounds than the searches.", MORE_WORK],
+    ...size,
     simulate: true,
     vary: true,
     audit: false,
@@ -42,9 +48,9 @@ function finder(maxStates: number): GateCheck {
   };
 }
 
-function finderWithRestarts(maxStates: number): GateCheck {
+function finderWithRestarts(maxStates: number, size: Size = {}): GateCheck {
   return {
-    ...finder(maxStates),
+    ...finder(maxStates, size),
     name: "restarts",
     comment: ["The bug finder also restarts servers, which keep only their persistent fields.", MORE_WORK],
     faults: { restart: 1 },
@@ -79,15 +85,28 @@ function paper(name: string, title: string, options: string, checks: readonly Ga
   };
 }
 
+const RAFT_PROOF: GateCheck = {
+  name: "exhaustive",
+  comment: [
+    "Three servers are safe with one request, and any number of terms and restarts.",
+    "This check also tests the goals. If a new feature puts its proof out of reach, it warns, and uses the bounds of fallback.",
+  ],
+  parameters: { maxTerm: "any", requests: 1 },
+  faults: { restart: "any" },
+  maxStates: 3000,
+  fallback: { nodes: 2, maxTerm: 2, restart: 0 },
+  fallbackSeconds: 600,
+};
+
+/** The lemma reads `matchIndex`, which the proof could otherwise forget. It would make that search about 50 times as large. */
+const WITH_LEMMA: Size = { parameters: { lemma: true } };
+
 export const PAPER_PROTOCOLS: readonly Protocol[] = [
   paper("raft", "Raft", "--set maxTerm=any --set requests=1", [
-    reduced("Three servers are safe with one request, and any number of terms and restarts.", {
-      parameters: { maxTerm: "any", requests: 1 },
-      faults: { restart: "any" },
-    }),
-    finder(100_000),
-    finderWithRestarts(40_000),
-    deadlocks({ parameters: { maxTerm: 1, requests: 0 } }),
+    RAFT_PROOF,
+    finder(100_000, WITH_LEMMA),
+    finderWithRestarts(40_000, WITH_LEMMA),
+    deadlocks("ElectionSafety", { parameters: { nodes: 2, maxTerm: 1, requests: 1 } }),
     progress({ maxTerm: 4, requests: 3 }),
   ]),
   paper("zab", "Zab", "--set requests=1", [
@@ -109,7 +128,7 @@ export const PAPER_PROTOCOLS: readonly Protocol[] = [
       parameters: { maxView: 3 },
     }),
     finder(100_000),
-    deadlocks({ parameters: { maxView: 1, requests: 0 } }),
+    deadlocks("CommittedSurvives", { parameters: { maxView: 1, requests: 0 } }),
   ]),
   paper("paxos", "Paxos", "--reduce", [
     reduced("Three servers are safe with three ballots and any number of restarts.", {
@@ -117,6 +136,6 @@ export const PAPER_PROTOCOLS: readonly Protocol[] = [
     }),
     finder(60_000),
     finderWithRestarts(30_000),
-    deadlocks({ parameters: { ballots: 1 } }),
+    deadlocks("Agreement", { parameters: { ballots: 1 } }),
   ]),
 ];
