@@ -22,8 +22,8 @@ test("the finder finds the size of a bug that walks miss, with the same trace fo
   expect([three.violations, three.simulation?.repeat]).toEqual([one.violations, one.simulation?.repeat]);
 });
 
-test("with a limit on states, the finder does not replace the neighbours", async () => {
-  const { simulation } = await checked(LOCK, { ...VARIED, set: { length: 9 } });
+test.each([{}, { maxSeconds: 20 }])("the finder does not replace the neighbours, with %j", async (limit) => {
+  const { simulation } = await checked(LOCK, { ...VARIED, ...limit, set: { length: 9 } });
   expect(simulation?.finder).toBeDefined();
   expect(simulation?.neighbours).toContainEqual(
     expect.objectContaining({ parameter: "tries", outcome: "complete" }),

@@ -6,7 +6,6 @@
 
 import type { SearchedNeighbour } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { isTemporal } from "../../spec/model/definitions.ts";
 import { dispensable } from "../../walks/dependencies/dependencies.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";
@@ -37,14 +36,6 @@ export function findNeighbours(state: SimulationState): void {
   for (const neighbour of state.widest?.loadedInfo?.neighbours ?? [])
     state.neighbours.push({ ...neighbour, ...NOT_BEGUN });
   state.raisesLimits = state.neighbours.some(({ others }) => others === undefined);
-}
-
-/** Drops the neighbours with a raised limit, unless they check a temporal property. The bug finder does their job better. */
-export function leaveToFinder(state: SimulationState): void {
-  const hasTemporal = state.widest!.found.properties.some(({ kind }) => isTemporal(kind));
-  state.neighbours = state.neighbours.filter(
-    ({ others, properties }) => others !== undefined || (hasTemporal && properties === undefined),
-  );
 }
 
 /** After a failure was explained: gives the neighbours the retries that they need, and drops those that are of no more use. */

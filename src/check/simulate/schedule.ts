@@ -8,7 +8,7 @@
 import type { Outcome } from "./ending.ts";
 import { canFind, confirmUnexpected, findUntil } from "./finder.ts";
 import { sampleLevels, WIDENING } from "./levels.ts";
-import { leaveToFinder, openNeighbours, searchNeighbours } from "./neighbours.ts";
+import { openNeighbours, searchNeighbours } from "./neighbours.ts";
 import type { SimulationState } from "./state.ts";
 import { walkUntil } from "./walks.ts";
 
@@ -34,6 +34,9 @@ const SEARCHED_PER_STEP = 10;
 /** With `--vary`, the bug finder starts after this many states of walks. These find the shallow bugs. */
 const OPENING_STATES = 1000;
 
+/** With a time limit, each neighbour gets this many states before the finder starts. */
+const SMALL_NEIGHBOUR_STATES = 5000;
+
 /**
  * With `--vary`, the finder gets this share of a cycle. It gets less if the walks matter more: if they test temporal
  * properties, or if the check expects a failure. At a fixed size, it gets this share of the walks' time.
@@ -58,8 +61,8 @@ export async function alternate(state: SimulationState): Promise<Outcome> {
 }
 
 /**
- * A seed names the walks, and a check may expect the failure that they or the neighbours find. So the finder replaces none of
- * them in such a check. Without a time limit, it comes after them all.
+ * A seed names the walks, and a check may expect the failure that they or the neighbours find. So the finder leaves them most of the
+ * time in such a check. Without a time limit, it comes after them all.
  */
 function expectsFailure({ options: { expect } }: SimulationState): boolean {
   return expect !== null && ["violated", "deadlock", "no-progress"].includes(expect.outcome);
@@ -92,14 +95,6 @@ async function findWithin(
 
 function finderWorkFor({ raisesLimits }: SimulationState, states: number): number {
   return states * (raisesLimits ? FINDER_WORK.raised : FINDER_WORK.fixed);
-}
-
-/**
- * Call it after the first walks, which say whether the finder applies. With `--max-states`, the finder may run out of work
- * before it reaches a bug that a small neighbour shows, so the neighbours stay.
- */
-function replaceNeighbours(state: SimulationState): void {
-  if (canFind(state) && !Number.isFinite(state.statesMax) && !expectsFailure(state)) leaveToFinder(state);
 }
 
 /** Walks until all walks have visited `states` states, or to the end of their budget if no search waits. */
@@ -135,10 +130,21 @@ async function beginWithFinder(state: SimulationState, end: number): Promise<Out
   if (!state.options.varies || !mayHaveFinder(state)) return null;
   const opening = await walkUntil(state, { until: end, untilStates: OPENING_STATES });
   if (opening !== null) return opening;
-  replaceNeighbours(state);
+  const nearby = await searchSmallNeighbours(state, end);
+  if (nearby !== null) return nearby;
   const needsWalks = state.totals.scope.temporal.length > 0 || expectsFailure(state);
   const share = needsWalks ? FINDER_SHARE.besideWalks : FINDER_SHARE.varied;
   return findWithin(state, state.statesMax, state.seconds + share * (end - state.seconds));
+}
+
+/**
+ * A small neighbour takes a second, and may show a deadlock or an order of messages that the finder skips. A check that expects a
+ * failure leaves this out, because the walks must come first there.
+ */
+async function searchSmallNeighbours(state: SimulationState, end: number): Promise<Outcome> {
+  if (expectsFailure(state) || state.neighbours.some(({ statesHad }) => statesHad > 0)) return null;
+  const until = state.seconds + NEIGHBOUR_SHARE * (end - state.seconds);
+  return searchNeighbours(state, until, Math.min(SMALL_NEIGHBOUR_STATES, state.statesMax));
 }
 
 /** Whether the finder may get some of a limited time. Unlike `canFind`, this needs no walk. */
