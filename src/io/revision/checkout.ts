@@ -128,12 +128,19 @@ export class Checkout {
   /** Returns the original of a file that the revision does not have. Throws if the file breaks the rule. */
   #borrowedAs(file: string): string | null {
     const real = realPath(file);
+    if (this.#isUnchanged(real)) return null;
     if (this.tree.tracked.has(real) || this.#files.paths.has(real))
       throw wrongOption(
         `the old version imports ${displayPath(real)} from the working tree; import it by a relative path, or by the name of its package`,
       );
     const original = this.#packages.beforeCopying(this.#originalOf(real)!);
     return this.#files.paths.has(original) ? null : original;
+  }
+
+  /** An import by an absolute path leads into the working tree. That does no harm while the file is as in the revision. */
+  #isUnchanged(real: string): boolean {
+    const isSame = (): boolean => readFileSync(real).equals(readFileSync(this.#mirror.imageOf(real)));
+    return this.#files.paths.has(real) && orElse(isSame, false);
   }
 
   /** A program that reads files may need any file that is not outside a sparse checkout. */

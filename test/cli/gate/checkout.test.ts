@@ -150,9 +150,11 @@ test.skipIf(IS_WINDOWS)("a tracked link with an absolute target leads to the old
   expect(await rulesInBase()).toBe("old");
 });
 
-test("an import by an absolute path is refused, because it would give the new file", async () => {
+test("an import by an absolute path is refused once it would give a new file", async () => {
   write({ "lock/spec.ts": from(at("rule.ts")), "rule.ts": OLD });
   repository.commit("absolute");
+  expect(await rulesInBase()).toBe("old");
+  write({ "rule.ts": NEW });
   await expect(rulesInBase()).rejects.toThrow(/imports .*rule\.ts from the working tree; import it by/);
 });
 
