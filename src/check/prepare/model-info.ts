@@ -226,11 +226,13 @@ export function declaredBy(model: Model): Declared {
         role,
         owners: printedFor.map((set) => set.name),
       })),
-    actions: model.actions.map(({ name, fault, meaning, isOptional, location }) => ({
+    actions: model.actions.map(({ name, fault, meaning, isOptional, location, ...action }) => ({
       name,
       fault: fault !== null,
       ...(meaning === "" ? {} : { meaning }),
       ...(isOptional && { isOptional }),
+      ...((action.isStandardFault === true || action.transport !== null) && { isBuiltIn: true as const }),
+      ...(action.receive?.type === null && { takesAnyMessage: true as const }),
       location,
     })),
     properties: byName(model.properties).map(({ name, kind, meaning, location }) => ({

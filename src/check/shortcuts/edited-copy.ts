@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { listed } from "../../report/layout.ts";
-import type { RunInfo } from "../../report/run-info.ts";
+import type { Declared, RunInfo } from "../../report/run-info.ts";
 import { orElse } from "../errors.ts";
 import { inSpecs } from "../packaged.ts";
 
@@ -14,8 +14,10 @@ export interface Original {
   /** The pattern of `dscheck init` that has the same protocol without shortcuts. */
   readonly pattern: string;
   readonly simplifications: readonly string[];
-  /** The actions of all parameter values, without faults. A new message shows as the action that handles it. */
+  /** The actions of all parameter values, without faults. Each handler takes one type of message. */
   readonly actions: readonly string[];
+  /** The spec's own actions for faults. */
+  readonly faults: readonly string[];
 }
 
 const NAMED_MAX = 4;
@@ -27,16 +29,27 @@ export function readOriginals(): Original[] {
 /** Returns the assumption that a copy with new actions makes; nothing for any other spec. */
 export function assumedOfCopy({ simplifications = [], declared }: RunInfo): string[] {
   if (simplifications.length === 0) return [];
-  const actions = declared.actions.filter(({ fault }) => !fault).map(({ name }) => name);
-  const original = orElse(readOriginals, []).find((one) => isCopyOf(one, simplifications, actions));
-  const added = actions.filter((name) => original?.actions.includes(name) === false);
-  if (original === undefined || added.length === 0) return [];
+  const own = declared.actions.filter(({ isBuiltIn }) => !isBuiltIn);
+  const names = own.map(({ name }) => name);
+  const [original] = orElse(readOriginals, [])
+    .filter((one) => isCopyOf(one, simplifications, names))
+    .sort((a, b) => additionsTo(a, own).length - additionsTo(b, own).length);
+  const added = original === undefined ? [] : additionsTo(original, own);
+  if (added.length === 0) return [];
   const rest = added.length - NAMED_MAX;
   const named = rest > 1 ? [...added.slice(0, NAMED_MAX), `${rest} more actions`] : added;
   const paper = `examples/paper/${original.pattern.replace("paper-", "")}.ts`;
   return [
     `the shortcuts are sound with ${listed(named)} (they were justified only for the original, specs/${original.spec}; dscheck's ${paper} has none)`,
   ];
+}
+
+/** A new message shows as a new handler, or as a handler that takes any message. */
+function additionsTo({ actions, faults }: Original, own: Declared["actions"]): string[] {
+  return own.flatMap(({ name, takesAnyMessage }) => {
+    if (!actions.includes(name) && !faults.includes(name)) return [name];
+    return takesAnyMessage ? [`the further messages of ${name}`] : [];
+  });
 }
 
 /** A user may have removed some simplifications, and renamed some actions. */
