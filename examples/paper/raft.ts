@@ -70,7 +70,7 @@ export default defineSpec({
       default: false,
       meaning: "a leader commits an entry of an earlier term by counting (figure 8)",
     }),
-    lemma: flag({ default: false, meaning: "adds an invariant that shows mistakes in replication early" }),
+    lemmas: flag({ default: false, meaning: "adds an invariant that shows mistakes in replication early" }),
     progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
@@ -212,7 +212,7 @@ export default defineSpec({
 
     // A follower stores every entry that the leader counts for it (figure 2), until it hears of a later term.
     // A miscount may need five servers and four terms to lose an entry, but it violates this lemma much sooner.
-    if (p.lemma)
+    if (p.lemmas)
       m.invariant("MatchIndexIsTrue", { i: nodes, j: nodes }, (s, { i, j }) => {
         const [a, b] = [s.get(server, i), s.get(server, j)];
         const match = a.role === "leader" ? a.matchIndex.get(j, 0) : 0;

@@ -290,16 +290,21 @@ function specOf(command: Command, rest: readonly string[], flags: ReadonlySet<st
   return rest[0] ?? null;
 }
 
+/** Returns the remedy for an unknown option. After `--nodes 5`, users expect every parameter to be an option. */
+function hintFor(name: string, given: unknown, command: Command): string {
+  // A single letter is too short for a useful suggestion.
+  const nearest = name.length === 1 ? null : nearestName(name, Object.keys(OPTIONS));
+  const mayBeParameter = /^\w{2,}$/.test(name) && given !== true && OPTIONS.set.of.includes(command);
+  if (!mayBeParameter) return nearest === null ? `see dscheck help ${command}` : `did you mean --${nearest}?`;
+  const other = nearest === null ? "" : `, or did you mean --${nearest}?`;
+  return `for a parameter of the spec, write --set ${name}=VALUE${other}`;
+}
+
 /** Validates an option and returns its values; null if the option takes no value. */
 function textsOf(name: string, given: unknown, command: Command): string[] | null {
   const label = name.length === 1 ? `-${name}` : `--${name}`;
   const option = Object.hasOwn(OPTIONS, name) ? OPTIONS[name] : undefined;
-  if (option === undefined) {
-    // A single letter is too short for a useful suggestion.
-    const nearest = name.length === 1 ? null : nearestName(name, Object.keys(OPTIONS));
-    const hint = nearest === null ? `see dscheck help ${command}` : `did you mean --${nearest}?`;
-    throw wrongOption(`unknown option ${label}; ${hint}`);
-  }
+  if (option === undefined) throw wrongOption(`unknown option ${label}; ${hintFor(name, given, command)}`);
   if (!option.of.includes(command))
     throw wrongOption(`${label} has no effect on ${command}; it is an option of ${listed(option.of)}`);
   const all = Array.isArray(given) ? given : [given];

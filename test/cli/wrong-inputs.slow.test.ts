@@ -39,11 +39,16 @@ describe("the command line", () => {
       [TEN, "--max-state", "5"],
       "unknown option --max-state; did you mean --max-states?",
     ],
+    [
+      "a parameter as an option",
+      [TEN, "--requests", "3"],
+      "unknown option --requests; for a parameter of the spec, write --set requests=VALUE",
+    ],
     ["an unknown option", [TEN, "--frobnicate"], "unknown option --frobnicate; see dscheck help check"],
     ["an unknown short option", [TEN, "-x"], "unknown option -x; see dscheck help check"],
     [
       "a prototype's name as an option",
-      [TEN, "--constructor", "1"],
+      [TEN, "--constructor"],
       "unknown option --constructor; see dscheck help check",
     ],
     [

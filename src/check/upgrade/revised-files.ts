@@ -2,7 +2,7 @@
 export const REVISED_FILES: readonly string[] = [
   "../examples/paper/paxos.ts 93a80a86d1cf23ef 231b76d90eae004d 504161b821c8b413@18",
   "../examples/paper/raft-thesis.ts 52066d1ace2c8118 15bfae075060585b",
-  "../examples/paper/raft.ts 7652522566c27e99 0b830cf5f56648bd 9ca2583bd6733b4a@18",
+  "../examples/paper/raft.ts 7d1e3e4d39832f97 b273d96c7ec5143c 9ca2583bd6733b4a@18",
   "../examples/paper/vr.ts e90a85e7b4e2c53b 9d6d1691aaa5b1ec e90a85e7b4e2c53b@18",
   "../examples/paper/zab.ts d79fa5a731551e61 23d6bf9721090c08 55a03a52b2ae4de8@18",
   "bookkeeper-fencing.ts e0e882e000703627 2ce0a430fb6aed99 e0e882e000703627@18",

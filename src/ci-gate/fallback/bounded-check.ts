@@ -10,7 +10,7 @@ export function fallbackMistake({ fallback, fallbackSeconds: seconds, expect }: 
       ? null
       : '"fallbackSeconds" has no effect without "fallback"; use "maxSeconds"';
   if (seconds !== undefined && !(Number.isFinite(seconds) && seconds > 0))
-    return `fallbackSeconds must be a number above 0, got ${JSON.stringify(seconds)}`;
+    return `fallbackSeconds must be a number above 0, got ${typeof seconds === "number" ? seconds : JSON.stringify(seconds)}`;
   if (!isFields(fallback) || Object.keys(fallback).length === 0)
     return `fallback must give values to parameters or faults, such as { maxElections: 3 }, got ${JSON.stringify(fallback)}`;
   if (expect?.startsWith("holds")) return null;

@@ -30,11 +30,20 @@ export async function rowWithFallback(
   const [bounded] = await lookUp([boundedCheck(check)], sources, async () => types);
   // Checkpoints are kept only for the checks that the configuration lists.
   const replacement = await rowOf(bounded, { ...options, checkpoints: null }, secondsLeft());
+  if (replacement.input === null) return { ...replacement, changed: row.changed };
   const values = Object.entries(check.fallback).map(([name, value]) => `${name}=${value}`);
   const settings = row.input!.result.failure === null ? await parameterSettings(check, options.signal) : [];
   const advice = settings.length === 0 ? "" : `. To make it smaller, set ${settings.join(", or ")}`;
   const fellBack = `FELL BACK to ${values.join(", ")}. The full check gave no verdict: ${reason}${advice}`;
-  return { ...replacement, changed: row.changed, fellBack };
+  const { run, result } = replacement.input;
+  const isTimeUp = result.stopped?.by === "seconds" && run.limits.seconds === check.fallbackSeconds;
+  const limit = isTimeUp ? [`the field fallbackSeconds sets this limit of ${check.fallbackSeconds} s`] : [];
+  return {
+    ...replacement,
+    changed: row.changed,
+    fellBack,
+    differences: [...replacement.differences, ...limit],
+  };
 }
 
 /** Returns the refusal or the limit that has ended a search without a finding; null after any other end. */

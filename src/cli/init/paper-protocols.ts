@@ -99,7 +99,7 @@ const RAFT_PROOF: GateCheck = {
 };
 
 /** The lemma reads `matchIndex`, which the proof could otherwise forget. It would make that search about 50 times as large. */
-const WITH_LEMMA: Size = { parameters: { lemma: true } };
+const WITH_LEMMA: Size = { parameters: { lemmas: true } };
 
 export const PAPER_PROTOCOLS: readonly Protocol[] = [
   paper("raft", "Raft", "--set maxTerm=any --set requests=1", [

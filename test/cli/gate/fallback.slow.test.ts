@@ -44,12 +44,13 @@ test("a limit leads to the bounded search, and the log, an annotation, the summa
 test("a limit names a budget to lower, in the full check and in its fallback", { tags: "costly" }, () => {
   const fallback = { nodes: 5, ballots: 4 };
   const { code, log } = gate({
-    parameters: { ...parameters, nodes: 3 },
+    parameters: { ...parameters, nodes: 5 },
     maxStates: 1,
     fallback,
     fallbackSeconds: 1,
   });
-  expect(log).toMatch(/FELL BACK .* To make it smaller, set parameters\.nodes to 2/);
+  expect(log).toMatch(/FELL BACK .* To make it smaller, set parameters\.nodes to 4/);
+  expect(log).toContain("the field fallbackSeconds sets this limit of 1 s");
   expect(log).toMatch(/to make this check smaller, set .*fallback\.ballots to 3/);
   expect(code).toBe(1);
 });
