@@ -32,7 +32,7 @@ export default defineConfig({
     search: { provider: "local", options: { detailedView: true } },
     nav: [
       { text: "Manual", link: "/docs/" },
-      { text: "Reference", link: "/reference/commands" },
+      { text: "Reference", link: "/docs/language/REFERENCE" },
       { text: "Specs", link: "/specs/" },
       { text: "Architecture", link: "/ARCHITECTURE" },
       { text: "Changelog", link: "/CHANGELOG" },

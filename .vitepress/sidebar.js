@@ -1,19 +1,22 @@
 // @ts-check
 /**
  * Makes the sidebar from the indexes of the manual: a group for each heading, and an item for each row of its table. An item shows
- * the title of its page. The generated pages have no rows, because they have no files to link to.
+ * the title of its page. The pages that only the site has get a group of their own.
  */
 import { readText } from "./links.js";
 import { REFERENCE_TITLES } from "./reference/titles.js";
-
-const GENERATED = "Generated reference";
 
 /**
  * @param {string} root
  * @returns {{ text: string, items: { text: string, link: string }[] }[]}
  */
 export function sidebarOf(root) {
-  return ["docs", "docs/internals"].flatMap((folder) => groupsOf(root, folder));
+  const items = Object.entries(REFERENCE_TITLES).map(([page, text]) => ({ text, link: `/${page}` }));
+  return [
+    ...groupsOf(root, "docs"),
+    { text: "Options and parameters", items },
+    ...groupsOf(root, "docs/internals"),
+  ];
 }
 
 /**
@@ -25,11 +28,7 @@ function groupsOf(root, folder) {
   return sections.map((section) => {
     const heading = section.slice(0, section.indexOf("\n"));
     const written = [...section.matchAll(/^\| \[.*?\]\((.*?)\)/gm)].map(([, to]) => `${folder}/${to}`);
-    const pages =
-      heading === GENERATED
-        ? Object.entries(REFERENCE_TITLES)
-        : written.map((page) => [page, titleOf(root, page)]);
-    return { text: heading, items: pages.map(([page, text]) => ({ text, link: `/${page}` })) };
+    return { text: heading, items: written.map((page) => ({ text: titleOf(root, page), link: `/${page}` })) };
   });
 }
 

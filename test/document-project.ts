@@ -66,6 +66,11 @@ export class DocumentProject {
     this.#scratch.write(name, text);
   }
 
+  /** Adds the files of a plain `init`. */
+  init(): void {
+    expect(dscheck(["init"], this.#scratch.directory).code).toBe(0);
+  }
+
   /** Creates the project of `init --pattern`, and deletes a text from its spec. */
   initWithout(pattern: string, text: string): void {
     const { directory } = this.#scratch;
@@ -78,13 +83,31 @@ export class DocumentProject {
     this.#scratch.remove();
   }
 
-  /** The document with what its commands print now; `repl` and `explore` wait for somebody, and have tests of their own. */
+  /**
+   * The document with what its commands print now. An edit applies to the commands below it.
+   * `repl` and `explore` wait for input, and have tests of their own.
+   */
   withOutput(text: string): string {
     return text.replaceAll(
-      /^```console\n\$ npx dscheck (?!repl |explore )(.+)\n([\s\S]*?)^```$/gm,
-      (_, words: string, printed: string) =>
-        `\`\`\`console\n$ npx dscheck ${words}\n${this.#outputOf(wordsOf(words), printed)}\`\`\``,
+      /^```(?:console\n\$ npx dscheck (?!repl |explore )(.+)|diff file=(\S+))\n([\s\S]*?)^```$/gm,
+      (block, words: string, edited: string | undefined, body: string) => {
+        if (edited === undefined)
+          return `\`\`\`console\n$ npx dscheck ${words}\n${this.#outputOf(wordsOf(words), body)}\`\`\``;
+        this.#edit(edited, body);
+        return block;
+      },
     );
+  }
+
+  /** Applies a diff whose hunks are separated by `@@`. A reader must find exactly one place for each hunk. */
+  #edit(name: string, diff: string): void {
+    let text = readFileSync(join(this.#scratch.directory, name), "utf8");
+    for (const hunk of diff.split(/^@@\n/m)) {
+      const parts = text.split(hunk.replaceAll(/^\+.*\n|^[ -]/gm, ""));
+      expect(parts, hunk).toHaveLength(2);
+      text = parts.join(hunk.replaceAll(/^-.*\n|^[ +]/gm, ""));
+    }
+    this.write(name, text);
   }
 
   /** What the compiler says of the project's files; nothing if they are right. */
@@ -98,7 +121,10 @@ export class DocumentProject {
       allowImportingTsExtensions: true,
       types: [],
     };
-    this.write("tsconfig.json", JSON.stringify({ compilerOptions: options, include: ["*.ts"] }));
+    this.write(
+      "tsconfig.json",
+      JSON.stringify({ compilerOptions: options, include: ["*.ts", "specs/*.ts"] }),
+    );
     return this.#run([...COMPILER, "-p", "."]).output;
   }
 

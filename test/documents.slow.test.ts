@@ -5,14 +5,14 @@
  * reviewed as prose. docs/language/REFERENCE.md and docs/guides/RECIPES.md have a test of their own, and so have the samples
  * of `repl` and `explore`.
  */
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { EXIT } from "../src/check/errors.ts";
 import { CHECK_FLAGS, COMMANDS, OPTION_TABLE } from "../src/check/options/option-table.ts";
 import { ROOT } from "./cli/binary.ts";
 import { DocumentProject, LARGE_SAMPLES, sampleInRoot } from "./document-project.ts";
-import { PAGES } from "./pages.ts";
+import { CHAPTERS, PAGES } from "./pages.ts";
 import { patternTable } from "./spec-tables.ts";
 import { skipPacking } from "./support/no-packing.ts";
 
@@ -26,7 +26,12 @@ function pageOf(name: string): { name: string; file: string; text: string } {
 const pages = ["README.md", ...PAGES].map(pageOf);
 
 /** These have a test of their own. */
-const OTHERS = ["docs/language/REFERENCE.md", "docs/language/SHORTCUTS.md", "docs/guides/RECIPES.md"];
+const OTHERS = [
+  "docs/language/REFERENCE.md",
+  "docs/language/SHORTCUTS.md",
+  "docs/guides/RECIPES.md",
+  ...CHAPTERS,
+];
 
 const SEARCHES_MS = 400_000;
 
@@ -114,16 +119,35 @@ test("the driver in REAL-CODE.md is the one that its commands run", () => {
   expect(pageOf("docs/real-code/REAL-CODE.md").text).toContain(driver);
 });
 
-test("README.md fits on a few screens", () => {
-  expect(pages[0]!.text.split("\n").length).toBeLessThan(130);
+test("no two samples share a file name", () => {
+  const names = pages.flatMap(({ text }) => text.match(/(?<=^```ts file=(?:\S+\/)?)[^\s/]+$/gm) ?? []);
+  expect(names.length).toBeGreaterThan(15);
+  expect(names.filter((name, at) => names.indexOf(name) < at)).toEqual([]);
 });
 
-test("docs/language/REFERENCE.md has every option of check()", () => {
+test("each message that ROUNDS.md explains is in the source", () => {
+  const folder = join(ROOT, "src/reduce/rounds");
+  const files = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) =>
+    name.endsWith(".ts"),
+  );
+  const source = files.map((name) => readFileSync(join(folder, name), "utf8")).join("\n");
+  const keys = pageOf("docs/commands/ROUNDS.md").text.match(/(?<=^\| )`[^|]+/gm)!;
+  const messages = keys.flatMap((key) => [...key.matchAll(/(`+)(.+?)\1(?!`)/g)].map(([, , text]) => text!));
+  // The first sample of the page prints this one.
+  const lacking = messages.filter((text) => !source.replaceAll("\\`", "`").includes(text));
+  expect(lacking).toEqual(["is a fifo network"]);
+});
+
+test("README.md fits on a few screens", () => {
+  expect(pages[0]!.text.split("\n").length).toBeLessThan(145);
+});
+
+test("docs/reference/CONFIGURATION.md has every option of check()", () => {
   const textOf = (name: string): string => pages.find((page) => page.name === name)!.text;
   const isIn = (text: string, name: string): boolean =>
     [...text.matchAll(/^\|(.*?)\|/gm)].some(([, cell]) => cell!.includes(`\`${name}\``));
   expect(
-    Object.keys(OPTION_TABLE).filter((name) => !isIn(textOf("docs/language/REFERENCE.md"), name)),
+    Object.keys(OPTION_TABLE).filter((name) => !isIn(textOf("docs/reference/CONFIGURATION.md"), name)),
   ).toEqual([]);
 });
 

@@ -11,3 +11,8 @@ export const PAGES: readonly string[] = readdirSync(fileURLToPath(new URL("../do
   .filter((name) => name.endsWith(".md"))
   .map((name) => `docs/${slashed(name)}`)
   .sort();
+
+/** The pages of the tutorial, in their order. */
+export const CHAPTERS: readonly string[] = ["INVARIANT", "MESSAGES", "RESTART", "GATE"].map(
+  (name) => `docs/tutorial/${name}.md`,
+);

@@ -22,6 +22,7 @@ const PATHS = [
   "real-code/DRIVERS.md",
   "real-code/FINDINGS.md",
   "real-code/REAL-CODE.md",
+  "tutorial/INVARIANT.md",
 ];
 
 const HEADINGS = [

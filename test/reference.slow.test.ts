@@ -14,7 +14,6 @@ import {
   memberNames,
   type Owner,
   signaturesOf,
-  uncommentedExports,
   uncommentedOptions,
 } from "./signatures.ts";
 
@@ -36,7 +35,7 @@ const ROWS = 'const rows = m.budget("rows", 1);';
 
 /** The spec that the examples before the recipes go on in, up to the end of its model. */
 const [, BASE, BASE_END] =
-  /^```ts file=election\.ts\n(?:import .*\n)+([\s\S]*?)(^ {2}\},\n\}\);\n)```$/m.exec(text)!;
+  /^```ts file=ask-and-vote\.ts\n(?:import .*\n)+([\s\S]*?)(^ {2}\},\n\}\);\n)```$/m.exec(text)!;
 /** What the table of habits is measured on. */
 const [, TERMS] = /^```ts file=terms\.ts\n([\s\S]*?)^```$/m.exec(recipes)!;
 
@@ -114,10 +113,12 @@ describe("nothing is left out", () => {
     expect(lacking).toEqual([]);
   });
 
-  test("every export is named, or has a doc comment", () => {
+  test("the page of the exports gives the meaning of each", () => {
+    const rows = readFileSync("docs/reference/EXPORTS.md", "utf8").matchAll(
+      /^\| `(?:type )?(\w+)` \| \S.* \|$/gm,
+    );
     expect(exportedNames().length).toBeGreaterThan(80);
-    const isNamed = (name: string): boolean => new RegExp(`\`${name}\`|^// .*\\b${name}\\b`, "m").test(text);
-    expect(uncommentedExports().filter((name) => !isNamed(name))).toEqual([]);
+    expect([...rows].map(([, name]) => name)).toEqual(expect.arrayContaining(exportedNames()));
   });
 
   test("every option is explained, or has a doc comment", () => {

@@ -32,22 +32,26 @@ test.skipIf(NO_SHELL_SCRIPTS).each([
   expect([status, stderr]).toEqual(refusal === null ? [0, ""] : [1, refusal]);
 });
 
-test("each release in the changelog opens with at most five highlights, and then its upgrade steps", () => {
+test("each of the changelog's two releases opens with at most five highlights, and then its upgrade steps", () => {
   const [, ...releases] = readFileSync(join(ROOT, "CHANGELOG.md"), "utf8").split(/^## /m);
-  expect(releases.length).toBeGreaterThan(5);
+  expect(releases).toHaveLength(2);
   for (const release of releases) {
     const [, title, highlights, next] = release.split("\n\n");
     expect(title).toBe("Highlights:");
     expect(highlights.match(/^- /gm)!.length).toBeLessThanOrEqual(5);
-    expect(next).toMatch(/^To upgrade, .*UPGRADING\.md#from-|no upgrade steps/);
+    expect(next).toMatch(/^To upgrade, .*UPGRADING\.md#from-/);
     for (const heading of release.match(/^### .*/gm) ?? []) expect(heading).toBe("### Corrected verdicts");
   }
 });
 
-test("the upgrade page has steps from every earlier release, and today's engine number", () => {
-  const [, ...earlier] = readFileSync(join(ROOT, "CHANGELOG.md"), "utf8").match(/(?<=^## )[\d.]+/gm)!;
-  const page = readFileSync(join(ROOT, "docs/UPGRADING.md"), "utf8");
-  expect(page.match(/(?<=^## From )[\d.]+/gm)).toEqual(earlier);
+test("the upgrade pages have steps from every earlier release, and today's engine number", () => {
+  const [page, older] = ["UPGRADING", "OLDER-RELEASES"].map((name) =>
+    readFileSync(join(ROOT, `docs/${name}.md`), "utf8"),
+  );
+  const minor = Number(/^## 0\.(\d+)/m.exec(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8"))![1]);
+  const earlier = Array.from({ length: minor - 1 }, (_, at) => `0.${minor - 1 - at}.0`);
+  expect(page.match(/(?<=^## From )[\d.]+/gm)).toEqual(earlier.slice(0, 2));
+  expect(older.match(/(?<=^## From )[\d.]+/gm)).toEqual(earlier.slice(2));
   expect(/^\| engine \|.* (\d+) \|$/m.exec(page)?.[1]).toBe(String(ENGINE));
 });
 

@@ -4,7 +4,7 @@
  * with a semicolon at the end of a line.
  */
 import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { ROOT } from "./cli/binary.ts";
 
 /** How examples call what has the methods. */
@@ -95,37 +95,16 @@ export function uncommentedOptions(): string[] {
     .map(([, name]) => name!);
 }
 
-interface Export {
-  readonly name: string;
-  /** The path of the module that the name comes from, in dist and without an extension. */
-  readonly module: string;
-}
-
-function allExports(): Export[] {
-  return ["index", "spec/index"].flatMap((file) =>
-    [...declarationsIn(file).matchAll(/^export (?:type )?\{([^}]*)\} from "(.*)\.[jt]s"/gm)].flatMap(
-      ([, names, path]) =>
-        names!
-          .split(",")
-          .map((name) => name.replace(/^\s*type /, "").trim())
-          .filter((name) => name !== "")
-          .map((name) => ({ name, module: join(dirname(file), path!) })),
-    ),
-  );
-}
-
 /** Names of everything that the package exports. */
 export function exportedNames(): string[] {
-  return allExports().map(({ name }) => name);
-}
-
-/** Names of the exports that have no doc comment in the module from which the package takes them. */
-export function uncommentedExports(): string[] {
-  const isCommented = ({ name, module }: Export): boolean =>
-    new RegExp(`\\*/\\nexport (?:declare )?\\w+ ${name}\\b`).test(declarationsIn(module));
-  return allExports()
-    .filter((one) => !isCommented(one))
-    .map(({ name }) => name);
+  return ["index", "spec/index"].flatMap((file) =>
+    [...declarationsIn(file).matchAll(/^export (?:type )?\{([^}]*)\} from /gm)].flatMap(([, names]) =>
+      names!
+        .split(",")
+        .map((name) => name.replace(/^\s*type /, "").trim())
+        .filter((name) => name !== ""),
+    ),
+  );
 }
 
 /** The signatures of `m.cell`, `s.get`, `nodes.count` or `value`, one for each overload. */

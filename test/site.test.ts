@@ -24,8 +24,8 @@ test("no document has a dead link, and the site and its sidebar have every page 
 
 test("the sidebar shows the titles of the pages", () => {
   expect(sidebarOf(ROOT)[0].items[0]).toEqual({
-    text: "Getting started",
-    link: "/docs/guides/GETTING-STARTED.md",
+    text: "1. An election and its invariant",
+    link: "/docs/tutorial/INVARIANT.md",
   });
 });
 

@@ -12,7 +12,7 @@ export function actionBlocks() {
   /** @type {{ inputs: Entries, outputs: Entries }} */
   const { inputs, outputs } = parse(readText(ROOT, "action.yml"));
   return [
-    "The action runs `dscheck ci` on GitHub. The [guide on CI](../docs/guides/CI.md) has a workflow that uses it.",
+    "The action runs `dscheck ci` on GitHub. The [guide on CI](../guides/CI.md) has a workflow that uses it.",
     "## Inputs",
     table(
       ["input", "default", "meaning"],

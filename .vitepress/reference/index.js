@@ -1,5 +1,5 @@
 // @ts-check
-/** Generates the reference pages from the built package. They exist only on the site. */
+/** Generates the reference pages from the built package. */
 import { actionBlocks } from "./action.js";
 import { commandBlocks } from "./commands.js";
 import { parameterBlocks } from "./parameters.js";
@@ -8,23 +8,45 @@ import { readProtocols } from "./protocols.js";
 import { REFERENCE_TITLES } from "./titles.js";
 import { configBlocks, exportBlocks, readExports } from "./types.js";
 
+const GENERATED =
+  "<!-- Generated from the code. To update it: npm run test:slow -- test/site-reference -u -->";
+
 /**
- * Returns the Markdown of each page, by its path.
- * @returns {Promise<Map<string, string>>}
+ * Returns the Markdown of each page in docs/reference, by its path. test/site-reference.slow.test.ts keeps these files current.
+ * @returns {Map<string, string>}
  */
-export async function referencePages() {
+export function shippedPages() {
   const exports = readExports();
   const { raft, zab } = readProtocols();
   return new Map([
+    shipped("CONFIGURATION", "Fields of the configuration", configBlocks(exports)),
+    shipped("ACTION", "Inputs of the action", actionBlocks()),
+    shipped("RAFT-RULES", "Rules and fields of Raft", protocolBlocks(raft)),
+    shipped("ZAB-RULES", "Rules and fields of Zab", protocolBlocks(zab)),
+    shipped("EXPORTS", "Public exports", exportBlocks(exports)),
+  ]);
+}
+
+/**
+ * Returns the Markdown of each page that only the site has, by its path.
+ * @returns {Promise<Map<string, string>>}
+ */
+export async function referencePages() {
+  return new Map([
     page("reference/commands.md", commandBlocks()),
-    page("reference/configuration.md", configBlocks(exports)),
-    page("reference/action.md", actionBlocks()),
     page("reference/parameters.md", await parameterBlocks((file) => !file.includes("/reports/"))),
     page("reference/variants.md", await parameterBlocks((file) => file.includes("/reports/"))),
-    page("reference/raft.md", protocolBlocks(raft)),
-    page("reference/zab.md", protocolBlocks(zab)),
-    page("reference/exports.md", exportBlocks(exports)),
   ]);
+}
+
+/**
+ * @param {string} name
+ * @param {string} title
+ * @param {string[]} blocks
+ * @returns {[string, string]}
+ */
+function shipped(name, title, blocks) {
+  return [`docs/reference/${name}.md`, `${[`# ${title}`, GENERATED, ...blocks].join("\n\n")}\n`];
 }
 
 /**

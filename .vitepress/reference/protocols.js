@@ -55,7 +55,7 @@ const SECOND_FORMS =
 const OTHER_TYPES =
   "The file `server.ts` of the protocol exports the types of servers, messages and their fields. " +
   "`Values` has the values of the packaged parameters, and `P` is the type of your own parameters. " +
-  "`List`, `Map` and `Set` are those of Immutable.js. The [reference of the language](../docs/language/REFERENCE.md) explains " +
+  "`List`, `Map` and `Set` are those of Immutable.js. The [reference of the language](../language/REFERENCE.md) explains " +
   "the types of dscheck, such as `State`, `Unordered` and `Value`.";
 
 /** @returns {{ raft: Protocol, zab: Protocol }} */
@@ -89,7 +89,7 @@ function raftOf(read, files) {
         listed(
           "Rules",
           members("protocol.ts", "Rules"),
-          "The quotations are from figure 2 of the Raft paper. The [table of rules](../specs/raft/README.md#rules) has the defaults.",
+          "The quotations are from figure 2 of the Raft paper. The [table of rules](../../specs/raft/README.md#rules) has the defaults.",
         ),
         tabled(
           "Server fields",
@@ -117,11 +117,11 @@ function raftOf(read, files) {
   ];
   return {
     introduction: [
-      "This page lists what a [variant of Raft](../docs/protocols/RAFT.md) can use. " +
+      "This page lists what a [variant of Raft](../protocols/RAFT.md) can use. " +
         'Import `defineRaft` from `"dscheck/specs/raft/define.ts"`.',
       "To use the rules or fields of a module, switch the module on in `defaults`, and give its type as the argument `A` of " +
         "`defineRaft<A>`. For several modules, intersect their types. For your own additions, intersect a type with the keys " +
-        "`fields`, `marks`, `messages` or `rules`. A [module](../specs/raft/README.md#modules) that has no section here adds none of these.",
+        "`fields`, `marks`, `messages` or `rules`. A [module](../../specs/raft/README.md#modules) that has no section here adds none of these.",
       "The argument `me` is the server that decides or acts, `s` is the state of the model, and `m` is the model. A server is an " +
         "immutable record of the type `Me` or `ServerRecord`: read `me.log`, and make a changed copy with `me.set` or `me.merge`. " +
         "`Sent` and `Received` stand for any message, and `All` and `AllRules` for the rules of the core and the modules. " +
@@ -192,7 +192,7 @@ function zabOf(read) {
         listed(
           "Rules",
           members("protocol.ts", "Rules"),
-          "The [table of rules](../specs/zab/README.md#rules) has the defaults.",
+          "The [table of rules](../../specs/zab/README.md#rules) has the defaults.",
         ),
         tabled("Server fields", members("server.ts", "ServerFields"), "Their type is `ServerFields`."),
         tabled(
@@ -206,7 +206,7 @@ function zabOf(read) {
   ];
   return {
     introduction: [
-      "This page lists what a [variant of Zab](../docs/protocols/ZAB.md) can use. " +
+      "This page lists what a [variant of Zab](../protocols/ZAB.md) can use. " +
         'Import `defineZab` from `"dscheck/specs/zab/define.ts"`. Its type argument `F` describes your own server fields.',
       "The argument `me` is the server that decides or acts, `s` is the state of the model, and `m` is the model. A server is an " +
         "immutable record of the type `ServerRecord`, or `ServerWith<F>` with your fields: read `me.history`, " +

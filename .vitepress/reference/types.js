@@ -23,6 +23,7 @@ const CONFIG_TYPES = {
   CheckConfig: "A check",
   ExpectedCounts: "The field counts",
   Allowances: "The field allow",
+  CheckOptions: "Options of check",
 };
 
 /** @returns {Export[]} */
@@ -73,7 +74,8 @@ function fieldRow(checker, field) {
  */
 export function configBlocks(exports) {
   return [
-    "`dscheck.config.ts` passes these fields to `defineConfig`. The [guide on CI](../docs/guides/CI.md) has examples.",
+    "`dscheck.config.ts` passes these fields to `defineConfig`. The [guide on CI](../guides/CI.md) has examples. " +
+      "The last section has the options of `check` and `assertHolds`.",
     ...Object.entries(CONFIG_TYPES).flatMap(([type, heading]) => {
       const found = exports.find(({ module, name }) => module === "dscheck" && name === type);
       if (found === undefined) throw new Error(`dscheck does not export ${type}; correct CONFIG_TYPES`);
@@ -95,7 +97,7 @@ export function exportBlocks(exports) {
     exports.filter(({ module }) => module === file).sort((a, b) => a.name.localeCompare(b.name, "en"));
   const files = [...new Set(exports.map(({ module }) => module))].filter((module) => module !== "dscheck");
   return [
-    "Later releases keep these exports. The [reference](../docs/language/REFERENCE.md) explains how to write a spec with them.",
+    "Later releases keep these exports. The [reference](../language/REFERENCE.md) explains how to write a spec with them.",
     "## Exports of dscheck",
     table(
       ["export", "meaning"],
@@ -105,7 +107,7 @@ export function exportBlocks(exports) {
     'Import a file by its path in the package, such as `"dscheck/specs/raft/define.ts"`.',
     table(
       ["file", "exports"],
-      files.map((file) => [`[${code(file)}](../${file})`, exportsOf(file).map(nameOf).join(", ")]),
+      files.map((file) => [`[${code(file)}](../../${file})`, exportsOf(file).map(nameOf).join(", ")]),
     ),
   ];
 }

@@ -69,6 +69,7 @@ export interface CheckConfig
   readonly fallbackSeconds?: number;
 }
 
+/** The counts that a check of `dscheck ci` must report. */
 export interface ExpectedCounts {
   /** The number of different states. */
   readonly distinct?: number;
@@ -111,6 +112,7 @@ export interface Allowances {
 /** "junit", "sarif" and "markdown" write one file for all checks; the others write files for each counterexample. */
 export type CiReport = "junit" | "sarif" | "markdown" | "html" | "itf" | "scenario";
 
+/** The configuration of `dscheck ci`. */
 export interface CiConfig {
   /** The checks to run. */
   readonly checks: readonly CheckConfig[];

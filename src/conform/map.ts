@@ -66,8 +66,10 @@ interface StateRule<S, Event> {
   readonly state: (event: Event) => ShownState<S>;
 }
 
+/** Says what one kind of event in a log means: a step of the spec, or some values of its state. */
 export type EventRule<S, Event> = StepRule<S, Event> | StateRule<S, Event>;
 
+/** Says how `dscheck conform` reads the events of a system's log. */
 export interface LogMap<S, Event> {
   /** Parameters and faults of the spec for these logs. The command line overrides them. */
   readonly parameters?: (S extends Spec<infer P, unknown> ? Partial<ParameterValues<P>> : ByName<unknown>) & {

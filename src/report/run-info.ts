@@ -40,6 +40,10 @@ export interface Declared {
     readonly meaning?: string;
     /** Set if the action need not ever be enabled. */
     readonly isOptional?: true;
+    /** Set for the actions of built-in faults. */
+    readonly isBuiltIn?: true;
+    /** Set for an `m.receive` without a type of message. */
+    readonly takesAnyMessage?: true;
     readonly location: Place | null;
   }[];
   readonly properties: readonly {

@@ -32,6 +32,7 @@ export interface Assumption<P extends Parameters> {
   readonly meaning: string;
 }
 
+/** The argument of `defineSpec`: a name, parameters, and the function that declares the model. */
 export interface SpecDefinition<P extends Parameters, Variables = unknown> {
   readonly name: string;
   /** One line for `dscheck describe`. */

@@ -31,6 +31,7 @@ export interface FifoRules extends CommonRules {
 export type NetworkRules = UnorderedRules | FifoRules;
 
 export const NETWORK_KINDS = ["bag", "sent-bag", "set", "sent-set", "fifo", "fifo-no-repeat"] as const;
+/** Says in which order, and how often, a network may deliver its messages. */
 export type NetworkKind = (typeof NETWORK_KINDS)[number];
 
 /** Counts copies; a delivery takes one. Messages may arrive in any order, late, or never. */

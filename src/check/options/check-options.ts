@@ -3,6 +3,7 @@
 import type { TypesMode } from "../../report/type-check.ts";
 import type { Progress } from "../../search/result.ts";
 
+/** The options of `check` and `assertHolds`. Most of them stand for a flag of the command. */
 export interface CheckOptions {
   /** TLA+ only: the configuration file. The default is the `.cfg` file with the spec's name. */
   readonly config?: string;
@@ -49,6 +50,7 @@ export interface CheckOptions {
   readonly maxStates?: number;
   /** Do not expand states at this depth. */
   readonly maxDepth?: number;
+  /** Stop the search after this many seconds. */
   readonly maxSeconds?: number;
   /** Bytes, or text such as "4GiB" or "75%" (of the machine's or container's memory). */
   readonly maxMemory?: number | string;
@@ -94,6 +96,7 @@ export interface CheckOptions {
   readonly strict?: boolean;
   /** The notes to accept and hide. An entry is a kind, or an id of the form `kind:name`. */
   readonly allowNotes?: readonly string[];
+  /** Gets the counts while the search runs. */
   readonly onProgress?: (progress: Progress) => void;
   /** Aborting the signal ends the check with a partial result. */
   readonly signal?: AbortSignal;

@@ -16,6 +16,7 @@ export interface ReplayStep {
   readonly choice?: number;
 }
 
+/** The options of `replay`. */
 export interface ReplayOptions
   extends Pick<CheckOptions, "nodes" | "set" | "faults" | "messageFields" | "allowNotes"> {
   /** If true, a note sets `error`, and `exitCode` is 150 instead of 0. `failed` does not change. */
@@ -34,6 +35,7 @@ export interface ReplayOptions
   readonly expect?: string;
 }
 
+/** The result of `replay`: the steps that were taken, and what failed. */
 export interface Replay extends ReplayReport {
   /** The failures of the last step. Each item is a property's name, the name of an action that threw, or `deadlock`. */
   readonly failed: readonly string[];

@@ -6,6 +6,7 @@ import type { BugRun } from "./registry.ts";
 
 export type PatternRun = Omit<BugRun, "spec" | "seconds">;
 
+/** A small packaged spec that `dscheck init --pattern` copies, with its recorded checks. */
 export interface Pattern {
   readonly id: string;
   /** The established name of the pattern. */

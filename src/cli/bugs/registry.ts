@@ -47,6 +47,7 @@ export interface RealReleases {
   readonly caveat?: string;
 }
 
+/** A bug of a real system that `dscheck reproduce` shows, with its sources and its checks. */
 export interface PublishedBug {
   readonly id: string;
   readonly system: string;

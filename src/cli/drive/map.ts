@@ -36,6 +36,7 @@ interface Losses {
   drop(message: RealMessage): void;
 }
 
+/** The running nodes of a real library, as a map of `dscheck drive` sees them. */
 export interface Cluster<View = Fields, Output = Fields> extends Added<Losses> {
   readonly nodes: readonly string[];
   /** The messages that were sent, and neither delivered nor dropped, oldest first. */
@@ -51,6 +52,7 @@ export interface Cluster<View = Fields, Output = Fields> extends Added<Losses> {
   cannotFollow(reason: string): never;
 }
 
+/** Says how the steps of a trace become inputs of a real library. */
 export interface DriveMap<View = Fields, Output = Fields, Message = Fields> {
   /** The name of the id set of the library's nodes. It is required if the spec has other parties too. */
   readonly nodes?: string;

@@ -43,7 +43,7 @@ const AS_RECORDED: Codes = [
 
 const CODES_OF_ALL: Codes = [
   [`${EXIT.interrupted}`, "the run was interrupted"],
-  [`${EXIT.option}`, "an option is invalid"],
+  [`${EXIT.option}`, "an option is invalid, or the system refuses a path"],
   [`${EXIT.system}`, "system error, such as a file that cannot be written"],
   [`${EXIT.internal}`, "internal error in dscheck"],
 ];
@@ -107,7 +107,7 @@ const CODES: Readonly<Record<Command, Codes>> = {
       "a check had an unexpected result, passed vacuously or did not finish, or --fail-on-weaker or --weaker-label applies",
     ],
     [`${EXIT.spec}`, "the configuration cannot be loaded"],
-    [`${EXIT.option}`, "the configuration or an option is invalid"],
+    [`${EXIT.option}`, "the configuration or an option is invalid, or the system refuses a path"],
     [`${EXIT.system}`, "a report or the cache cannot be written"],
   ],
   conform: [
@@ -116,7 +116,7 @@ const CODES: Readonly<Record<Command, Codes>> = {
     [`${EXIT.mismatch}`, "a log has a line that matches no behaviour of the spec"],
     [`${EXIT.invariant}, ${EXIT.step}`, "a log conforms, but violates an invariant or a step property"],
     [`${EXIT.spec}`, "the spec or the --map file is invalid, or has a note under --strict"],
-    [`${EXIT.option}`, "an option is invalid, or a log line cannot be read"],
+    [`${EXIT.option}`, "an option is invalid, or a path or a log line cannot be read"],
     [`${EXIT.stopped}`, "the search stopped at a limit, without a verdict"],
   ],
   drive: [
@@ -142,7 +142,7 @@ const CODES: Readonly<Record<Command, Codes>> = {
   replay: [
     ...FAILING_SPEC,
     ...NOTED_SPEC,
-    [`${EXIT.option}`, "the file or an option is invalid, or a step is ambiguous"],
+    [`${EXIT.option}`, "the file or an option is invalid, a path is refused, or a step is ambiguous"],
     [`${EXIT.ok}`, "all steps were replayed, and any outcome that the file expects occurred"],
     [`${EXIT.different}`, "a step is not enabled, or the outcome is not as expected"],
   ],

@@ -33,6 +33,7 @@ type AbstractState<S> =
       }
     : ByName<unknown>;
 
+/** Says which state of the abstract spec each state of the concrete spec stands for. */
 export interface RefinementMap<Concrete, Abstract, Variables = VariablesOf<Concrete>> {
   /** Returns parameter values for the abstract spec, given those of the concrete spec. The others keep their defaults. */
   readonly parameters?: (p: ParametersOf<Concrete>) => Partial<ParametersOf<Abstract>>;

@@ -17,6 +17,7 @@ import {
   type SCHEMA_VERSION,
 } from "./json.ts";
 
+/** One step in the result of `replay`. */
 export interface ReplayedStep extends ReportedStep {
   /** The step's messages and changes, one per line, as in the text report. */
   readonly told: readonly string[];

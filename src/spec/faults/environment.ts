@@ -48,6 +48,7 @@ export interface FaultContext {
 
 export type Link = Value<{ readonly from: Id; readonly to: Id }>;
 
+/** The model's built-in faults, and their effects on nodes and links. */
 export class Environment {
   /** Set when the model is sealed. @internal */
   context!: FaultContext;

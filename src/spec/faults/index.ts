@@ -118,6 +118,7 @@ export const FAULT_ACTIONS: readonly string[] = [
   "Duplicate",
 ];
 
+/** The name of a built-in fault budget, as `--faults` takes it. */
 export type StandardFaultName = keyof typeof STANDARD_FAULTS;
 export const STANDARD_FAULT_NAMES = Object.keys(STANDARD_FAULTS) as StandardFaultName[];
 

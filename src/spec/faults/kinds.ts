@@ -17,6 +17,7 @@ export const FAULT_KINDS = [
   "corruption",
   "other",
 ] as const;
+/** The kind of fault that a step is, such as a crash or the loss of a message. */
 export type FaultKind = (typeof FAULT_KINDS)[number];
 
 /** Returns the kind of an action. With `fault: true`, the name of the built-in action `Restart` gives the kind. */

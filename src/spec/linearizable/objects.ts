@@ -27,6 +27,7 @@ export type RegisterOperation<T> =
   | { readonly type: "write"; readonly value: T }
   | { readonly type: "cas"; readonly expected: T; readonly value: T };
 
+/** An operation on one key of a key-value store. */
 export type KeyValueOperation<Key, T> = RegisterOperation<T | null> & { readonly key: Key };
 
 const isReadOnly = ({ type }: RegisterOperation<unknown>): boolean => type === "read";

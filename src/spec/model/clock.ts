@@ -27,6 +27,7 @@ export interface ClockOptions<Owner extends Id> {
   readonly busy?: (state: StateView, node: Owner) => boolean;
 }
 
+/** The clocks of the nodes, and the true time. */
 export interface Clock<Owner extends Id> {
   /** Returns the reading of a node's clock. */
   now(state: StateView, node: Owner): number;

@@ -85,6 +85,7 @@ export interface WatchOptions<Step, Rule extends string, Memory> {
   step(memory: Memory, step: Step, warn: (rule: Rule, text: string) => void): Memory;
 }
 
+/** Says how to start the driver of a real library. */
 export interface DriverOptions {
   /** A shell command, or a driver that runs inside dscheck. */
   readonly driver: string | DriverFunction;
@@ -101,6 +102,7 @@ export interface Indexes {
   readonly fields?: readonly string[];
 }
 
+/** The options of `m.implementation`. */
 export interface ImplementationOptions<Node extends Id, View, Output, Fields = unknown>
   extends DriverOptions {
   /** Carries the library's messages. The action `Deliver` is declared for it. */
@@ -129,6 +131,7 @@ export interface Trial<Node extends Id, View> {
   crashed(): string | null;
 }
 
+/** The nodes of a real library inside a model, as `m.implementation` returns them. */
 export interface Implementation<Node extends Id, View> extends Added<SetupMethods<Node, View>> {
   /** Returns the state after a node has handled an input of its driver. `argument` must be plain JSON. */
   input(state: State, node: Node, name: string, argument?: unknown): State;

@@ -86,6 +86,7 @@ export type MessageOf<M, Type> = M extends { readonly type: infer Types }
   : never;
 export type TypeOf<M> = M extends { readonly type: infer Type extends string } ? Type : never;
 
+/** A variable that holds the messages in flight. */
 export interface Network<M extends Addressed> {
   readonly kind: StateVariable;
   /** Never set: carries the message type. */
