@@ -105,7 +105,7 @@ export interface Indexes {
 /** The options of `m.implementation`. */
 export interface ImplementationOptions<Node extends Id, View, Output, Fields = unknown>
   extends DriverOptions {
-  /** Carries the library's messages. The action `Deliver` is declared for it. */
+  /** Carries the library's messages among the same nodes. The action `Deliver` is declared for it. */
   readonly network: Network<LibraryMessage<Node, Fields>>;
   /** Called after each input and delivery, for example to record outputs in a history. A built-in fault does not call it. */
   readonly observe?: (state: State, step: NodeStep<Node, View, Output>) => State;
