@@ -42,9 +42,8 @@ function overview(): Section[] {
     examples(FIRST_EXAMPLES),
     [
       "For options and exit codes, run dscheck help COMMAND, as in dscheck help check.",
-      "To write a spec, read the tutorial, and then the reference:",
+      "To write a spec, start with the tutorial:",
       `  ${documentPath("tutorial/INVARIANT.md")}`,
-      `  ${documentPath("language/REFERENCE.md")}`,
     ],
   ];
 }
