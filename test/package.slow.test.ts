@@ -153,7 +153,7 @@ test("it checks a spec in TLA+", { tags: "costly" }, () => {
   expect(stdout + stderr).toContain("VIOLATED: invariant InOrder after 5 steps");
 });
 
-test("the links in its documents lead to packed files, and --help gives the path of the reference", () => {
+test("the links in its documents lead to packed files, and --help gives the path of the tutorial", () => {
   const installed = join(project, "node_modules/dscheck");
   const documents = packed.filter((file) => file.endsWith(".md"));
   expect(documents.length).toBeGreaterThan(10);
@@ -161,7 +161,7 @@ test("the links in its documents lead to packed files, and --help gives the path
   expect(broken).toEqual([]);
   const { stdout } = ran(join(project, "node_modules/.bin/dscheck"), ["--help"]);
   const named = stdout.trimEnd().split("\n").at(-1)!.trim();
-  expect(named).toBe("node_modules/dscheck/docs/language/REFERENCE.md");
+  expect(named).toBe("node_modules/dscheck/docs/tutorial/INVARIANT.md");
   expect(existsSync(join(project, named))).toBe(true);
 });
 

@@ -222,7 +222,7 @@ test("help and version", () => {
   expect(help.stdout).toContain("dscheck specs/raft.ts --nodes 3");
   for (const line of help.stdout.split("\n")) expect(line.length).toBeLessThanOrEqual(80);
   expect(dscheck(["suite", "--help"]).stdout).not.toContain("--max-depth");
-  expect(help.stdout).toContain("docs/language/REFERENCE.md");
+  expect(help.stdout).toContain("docs/tutorial/INVARIANT.md");
   const { version } = JSON.parse(readFileSync("package.json", "utf8")) as { version: string };
   expect(dscheck(["--version"]).stdout).toBe(`${version}\n`);
 });
