@@ -122,9 +122,15 @@ test.each([
   });
 });
 
-test("a stopped search gives no advice that would switch the option off", () => {
-  const { code, stdout } = check("--set", "pings=99", "--max-states", "20");
-  expect([code, stdout.includes("m.ignore")]).toEqual([EXIT.stopped, false]);
+test("a stopped search advises a checkpoint only without the option", () => {
+  const words = [spec, "--set", "pings=99", "--max-states", "20"];
+  const outcomes = [words, [...words, "--reduce"]]
+    .map((given) => dscheck(given))
+    .map(({ code, stdout }) => [code, stdout.includes("--checkpoint")]);
+  expect(outcomes).toEqual([
+    [EXIT.stopped, true],
+    [EXIT.stopped, false],
+  ]);
 });
 
 test.each([
