@@ -217,9 +217,12 @@ test("a log names a slow stage of a failure once, with the command that repeats 
   ]);
 });
 
-test("the size of a model is printed once, before the advice", () => {
-  const { written, line } = stream(false);
-  for (const seconds of [20, 21])
-    line.show(progress({ seconds, size: "net is large.", advice: "Shrink it." }));
-  expect(written).toEqual(["Size      net is large.\n", "Next      Shrink it.\n"]);
+test("the size and the advice are printed once, and a long command stays on one line", () => {
+  const { line, written } = stream(false);
+  const command = `npx dscheck ${"long/".repeat(20)}spec.ts --reduce`;
+  const size = "net has 900 values.";
+  line.show(progress({ seconds: 1, size }));
+  for (const seconds of [2, 3])
+    line.show(progress({ seconds, size, advice: `Search by sets:\n  ${command}` }));
+  expect(written).toEqual([`Size      ${size}\n`, `Next      Search by sets:\n            ${command}\n`]);
 });
