@@ -16,8 +16,16 @@ export interface Aim {
   readonly newRoundsMax: number;
 }
 
-/** A message without effect stays in flight, because it may have one in a later round. */
-const PACE: Pace = { idleAwaits: "change", sendsMax: Number.POSITIVE_INFINITY, isThrifty: false };
+/**
+ * A message without effect stays in flight, because it may have one in a later round. Repetitions would use up the few steps
+ * of a walk, and the requests that should become stale.
+ */
+const PACE: Pace = {
+  idleAwaits: "change",
+  sendsMax: Number.POSITIVE_INFINITY,
+  mayRepeat: false,
+  isThrifty: false,
+};
 
 export class AimedSystem extends PacedSystem {
   readonly #whole: ModelSystem;
