@@ -1,5 +1,6 @@
 /** The view that makes a spec with bounds and heartbeats look like one that becomes quiet. */
 import { expect, test } from "vitest";
+import type { Id } from "../../src/spec/values/ids.ts";
 import { ModelSystem } from "../../src/walks/model-system.ts";
 import { PacedSystem } from "../../src/walks/paced/paced-system.ts";
 import { modelOf, reusedMemory } from "../support/engine.ts";
@@ -23,13 +24,15 @@ function beating(mayRepeat = true) {
   return walkOn(model, mayRepeat);
 }
 
+type Message = { type: "Ask" | "No"; from: Id; to: Id; number?: number };
+
 /** Returns a walk on two different requests that get the same answer. */
 function asking(mayRepeat: boolean) {
   const model = modelOf((m) => {
     const nodes = m.orderedIds("node", 2);
     const [from, to] = nodes.members;
-    const net = m.network("net", nodes, { kind: "set" });
-    const asks = [1, 2].map((number) => ({ type: "Ask", from, to, number }));
+    const net = m.network<Message>("net", nodes, { kind: "set" });
+    const asks = [1, 2].map((number): Message => ({ type: "Ask", from, to, number }));
     m.action("Ask", { i: [from] }, (s) => s.send(net, asks));
     m.receive("Answer", net, "Ask", (s) => s.send(net, { type: "No", from: to, to: from }));
   });
