@@ -26,6 +26,15 @@ test("resolves to the content of the JSON document", () => {
   });
 });
 
+test.for([
+  ["inherited", "Object.create({ set: { limit: 1 }, nodes: 2 })"],
+  ["a getter", "new (class { nodes = 2; get parameters() { return { limit: 1 }; } })()"],
+])("reads an option that is %s", ([, options]) => {
+  expect(evaluate(`check("test/fixtures/counters.ts", ${options})`)).toMatchObject({
+    parameters: { nodes: 2, limit: 1 },
+  });
+});
+
 test("takes a URL, and resolves on a violation", () => {
   expect(evaluate('check(new URL("./counters.ts", here), { set: { bug: "invariant" } })')).toMatchObject({
     verdict: "violated",

@@ -1,12 +1,11 @@
 /** The view that makes a spec with bounds and heartbeats look like one that becomes quiet. */
 import { expect, test } from "vitest";
-import type { Id } from "../../src/spec/values/ids.ts";
 import { ModelSystem } from "../../src/walks/model-system.ts";
 import { PacedSystem } from "../../src/walks/paced/paced-system.ts";
 import { modelOf, reusedMemory } from "../support/engine.ts";
 
 /** Returns a walk on a leader that sends heartbeats, and on a follower that takes their term. */
-function beating(mayRepeat = true) {
+function beating() {
   const model = modelOf((m) => {
     const nodes = m.orderedIds("node", 2);
     const [from, to] = nodes.members;
@@ -21,27 +20,8 @@ function beating(mayRepeat = true) {
     m.action("Beat", { i: [from] }, (s) => s.send(net, { from, to, term: s.get(term, from) }));
     m.receive("Hear", net, (s, beat) => s.set(term, to, beat.term));
   });
-  return walkOn(model, mayRepeat);
-}
-
-type Message = { type: "Ask" | "No"; from: Id; to: Id; number?: number };
-
-/** Returns a walk on two different requests that get the same answer. */
-function asking(mayRepeat: boolean) {
-  const model = modelOf((m) => {
-    const nodes = m.orderedIds("node", 2);
-    const [from, to] = nodes.members;
-    const net = m.network<Message>("net", nodes, { kind: "set" });
-    const asks = [1, 2].map((number): Message => ({ type: "Ask", from, to, number }));
-    m.action("Ask", { i: [from] }, (s) => s.send(net, asks));
-    m.receive("Answer", net, "Ask", (s) => s.send(net, { type: "No", from: to, to: from }));
-  });
-  return walkOn(model, mayRepeat);
-}
-
-function walkOn(model: ReturnType<typeof modelOf>, mayRepeat: boolean) {
   const whole = new ModelSystem(model, reusedMemory(model), { properties: null, deadlock: false, known: [] });
-  const paced = new PacedSystem(whole, { idleAwaits: "change", sendsMax: 1, mayRepeat, isThrifty: false });
+  const paced = new PacedSystem(whole, { idleAwaits: "change", sendsMax: 1, isThrifty: false });
   let [state] = whole.starts;
   const steps = () => paced.offers(state).flatMap((offer) => paced.steps(state, offer));
   const nameOf = (step: ReturnType<typeof steps>[number]) => step.offer.move.words[0];
@@ -72,18 +52,4 @@ test("a heartbeat waits for the next event, and a message without effect waits u
   expect(walk.enabled()).toEqual(["Timeout"]);
   walk.take("Timeout", 1);
   expect(walk.enabled()).toEqual(["Timeout", "Beat", "Hear"]);
-});
-
-test("without repetitions, an event of another node allows no further heartbeat", () => {
-  const walk = beating(false);
-  walk.take("Beat");
-  walk.take("Timeout", 1);
-  expect(walk.enabled()).toEqual(["Timeout", "Hear"]);
-});
-
-test.for([true, false])("a request whose answer is in flight arrives: %s", (mayRepeat) => {
-  const walk = asking(mayRepeat);
-  walk.take("Ask");
-  walk.take("Answer", 1);
-  expect(walk.enabled()).toEqual(mayRepeat ? ["Answer"] : []);
 });

@@ -22,12 +22,18 @@ export function rawOptionsOf(caller: "check" | "assertHolds", options: CheckOpti
   const unknown = Object.keys(options).find((name) => !NAMES.includes(name));
   if (unknown !== undefined)
     throw wrongOption(`${caller}() has no option ${unknown}${suggestionFor(unknown)}`);
-  const { parameters, ...others } = options;
+  const { parameters, ...others } = givenIn(options);
   if (parameters === undefined) return others;
   if (!isFields(parameters))
     throw wrongOption(`parameters: expected an object of names and values, such as { nodes: 5 }`);
   if (others.set !== undefined) throw wrongOption("set and parameters are one option; give only one of them");
   return { ...others, set: parameters };
+}
+
+/** Reads each option by its name. A spread would lose the inherited options, and those that a class gives as getters. */
+function givenIn(options: CheckOptions): RawOptions & { readonly parameters?: unknown } {
+  const entries = NAMES.map((name): [string, unknown] => [name, Reflect.get(options, name)]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
 function suggestionFor(name: string): string {

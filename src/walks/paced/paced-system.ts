@@ -13,11 +13,6 @@ export interface Pace {
   readonly idleAwaits: "nothing" | "change" | "event";
   /** How often a move that only sends may be taken between two events. Its node must change each time. */
   readonly sendsMax: number;
-  /**
-   * Whether a node may repeat itself. Any event then allows its heartbeats again, and it may send an answer that is already
-   * in flight. Otherwise such a request counts as a message without effect, and `sendsMax` applies to the whole walk.
-   */
-  readonly mayRepeat: boolean;
   /** Whether the walk avoids futile steps, and treats a kind of step that undoes others as an event. */
   readonly isThrifty: boolean;
 }
@@ -87,11 +82,10 @@ export class PacedSystem implements System<Ids> {
   }
 
   #deliveries(state: Ids, offer: Offer, steps: readonly Step<Ids>[]): readonly Step<Ids>[] {
-    const { idleAwaits, mayRepeat } = this.#pace;
+    const { idleAwaits } = this.#pace;
     // On a FIFO link, a step without effect makes way for the next message.
     if (idleAwaits === "nothing" || this.#whole.isFifo(offer.move)) return steps;
-    const isUseless = mayRepeat ? isIdle : addsNothing;
-    const useful = steps.filter((step) => !isUseless(state, step));
+    const useful = steps.filter((step) => !isIdle(state, step));
     if (useful.length > 0) return useful;
     const waiting = idleAwaits === "event" && steps.length > 0 ? this.#untilEvent : this.#untilChange;
     waiting.set(keyOf(offer), offer.move.to);
@@ -100,7 +94,6 @@ export class PacedSystem implements System<Ids> {
 
   #noteEvent(node: number): void {
     release(this.#untilEvent, node);
-    if (!this.#pace.mayRepeat) return;
     for (const ordinal of this.#sendCounts.keys()) this.#untilChange.delete(ordinal);
     this.#sendCounts.clear();
   }
@@ -142,13 +135,6 @@ export class PacedSystem implements System<Ids> {
 /** Whether a delivery only removes its message. */
 function isIdle(from: Ids, { effect, to }: Step<Ids>): boolean {
   return effect !== undefined && effect.sends.length === 0 && !changesVariable(effect, from, to);
-}
-
-/** Whether a delivery changes no variable, and sends only messages that a set already has. */
-function addsNothing(from: Ids, { effect, to }: Step<Ids>): boolean {
-  if (effect === undefined || changesVariable(effect, from, to)) return false;
-  const links = effect.sends.filter((_, at) => at % 2 === 0);
-  return links.every((link) => from[link] === to[link]);
 }
 
 function release(waiting: Map<number, number>, node: number): void {

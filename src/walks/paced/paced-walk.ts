@@ -42,7 +42,6 @@ function drawPace(random: Random): Pace {
   return {
     idleAwaits: random.pick(["nothing", "change", "event"]),
     sendsMax: random.pick([1, 1, 1, 2, 2, 3, Number.POSITIVE_INFINITY]),
-    mayRepeat: true,
     isThrifty: random.chance(0.8),
   };
 }
