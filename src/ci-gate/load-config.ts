@@ -9,6 +9,7 @@ import { bundle } from "../check/load/bundle.ts";
 import { SpecThread } from "../check/load/spec-thread.ts";
 import { statOfInput } from "../check/load/stat.ts";
 import { foundFiles, mapFiles } from "../check/load/tla-files.ts";
+import { refuseInherited, withInherited } from "../check/options/inherited.ts";
 import { optionFeatures } from "../check/options/option-features.ts";
 import { optionWords } from "../check/options/option-table.ts";
 import { checkOptions } from "../check/options/options.ts";
@@ -185,6 +186,8 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     if (check.allow !== undefined && expect !== "holds")
       throw wrong(what, `"allow" has no effect if "expect" is ${show(expect)}; remove "allow"`, spec);
     try {
+      refuseInherited("parameters", parameters);
+      refuseInherited("fallback", check.fallback);
       const options = checkOptions(optionsOf({ ...check, parameters, expect }), "program");
       // This refuses the field types for a spec in another language.
       typeRequest(path, options, "off");
@@ -263,7 +266,7 @@ function configSource(file: string, callLine: number) {
     if (!isFields(given)) throw wrong(what, `expected an object, got ${show(given)}`);
     for (const name of Object.keys(given))
       if (!fields.includes(name)) throw wrong(what, `unknown field ${name}${didYouMean(name, fields)}`, name);
-    return given;
+    return withInherited(given, fields);
   }
 
   function wrong(what: string, message: string, value: unknown = null): UserError {

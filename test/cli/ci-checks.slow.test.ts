@@ -216,6 +216,11 @@ describe("a wrong configuration is reported in one line with its location", () =
     [config(", colour: 1"), "151 dscheck: dscheck.config.ts:6: checks[1]: unknown field colour"],
     [config(", parameters: { least: 1 }"), "151 dscheck: dscheck.config.ts:6: specs/counter.ts least=1"],
     [config(", parameters: { most: 10 }"), "151 dscheck: dscheck.config.ts:6: specs/counter.ts most=10"],
+    [
+      config(", parameters: new Map([['most', 3]])"),
+      "151 dscheck: dscheck.config.ts:6: checks[1]: parameters: expected a plain object, got a collection",
+    ],
+    [config(", __proto__: { deadlock: 1 }"), "checks[1]: deadlock: expected true or false, got 1"],
     ["export default 1;\n", "150 dscheck: dscheck.config.ts:1: the default export must be a configuration"],
     ["throw new Error('no');\n", "150 dscheck: dscheck.config.ts:1: cannot load this file: Error: no"],
   ])("%#", (text, expected) => {

@@ -35,6 +35,16 @@ test.for([
   });
 });
 
+test.for([
+  ["an instance with methods", "new (class { limit = 1; describe() {} })()"],
+  ["an object without a prototype", "Object.assign(Object.create(null), { limit: 1 })"],
+  ["an object that overrides all it inherits", "Object.assign(Object.create({ limit: 3 }), { limit: 1 })"],
+])("takes the parameters from %s", ([, set]) => {
+  expect(evaluate(`check("test/fixtures/counters.ts", { set: ${set} })`)).toMatchObject({
+    parameters: { limit: 1 },
+  });
+});
+
 test("takes a URL, and resolves on a violation", () => {
   expect(evaluate('check(new URL("./counters.ts", here), { set: { bug: "invariant" } })')).toMatchObject({
     verdict: "violated",
@@ -90,6 +100,24 @@ describe("rejects a wrong call with an error that has the command's exit code", 
       '"test/fixtures/ten.ts", { set: {}, parameters: {} }',
       151,
       "set and parameters are one option; give only one of them",
+    ],
+    [
+      "parameters in a Map",
+      '"test/fixtures/counters.ts", { parameters: new Map([["limit", 1]]) }',
+      151,
+      "parameters: expected a plain object, got a collection; convert it with Object.fromEntries()",
+    ],
+    [
+      "an inherited parameter",
+      '"test/fixtures/counters.ts", { set: Object.create({ limit: 1 }) }',
+      151,
+      "set: limit is inherited or a getter; give the values in a plain object",
+    ],
+    [
+      "a fault that is a getter",
+      '"test/fixtures/counters.ts", { faults: new (class { get crash() { return 1; } })() }',
+      151,
+      "faults: crash is inherited or a getter; give the values in a plain object",
     ],
     [
       "a wrong value",

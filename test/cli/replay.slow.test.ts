@@ -190,6 +190,13 @@ describe("replay()", () => {
 
   test.each<[string, string, number, string]>([
     ["an unknown option", "{ step: [] }", 151, "replay() has no option step; did you mean steps?"],
+    [
+      "an inherited parameter",
+      "{ set: Object.create({ limit: 9 }), initial: 1, steps: [] }",
+      151,
+      "set: limit is inherited or a getter; give the values in a plain object",
+    ],
+    ["an inherited option", "Object.create({ strict: 1 })", 151, "strict: expected true or false, got 1"],
     ["no steps", "{ initial: 1 }", 151, 'the field "steps" is missing'],
     [
       "a wrong step",

@@ -3,6 +3,7 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isFields } from "../../step/pattern.ts";
 import { wrongOption } from "../errors.ts";
 import type { CheckOptions } from "./check-options.ts";
+import { refuseInherited, withInherited } from "./inherited.ts";
 import type { RawOptions } from "./option-reader.ts";
 import { OPTION_TABLE } from "./option-table.ts";
 
@@ -22,18 +23,13 @@ export function rawOptionsOf(caller: "check" | "assertHolds", options: CheckOpti
   const unknown = Object.keys(options).find((name) => !NAMES.includes(name));
   if (unknown !== undefined)
     throw wrongOption(`${caller}() has no option ${unknown}${suggestionFor(unknown)}`);
-  const { parameters, ...others } = givenIn(options);
+  const { parameters, ...others } = withInherited(options, NAMES);
   if (parameters === undefined) return others;
   if (!isFields(parameters))
     throw wrongOption(`parameters: expected an object of names and values, such as { nodes: 5 }`);
+  refuseInherited("parameters", parameters);
   if (others.set !== undefined) throw wrongOption("set and parameters are one option; give only one of them");
   return { ...others, set: parameters };
-}
-
-/** Reads each option by its name. A spread would lose the inherited options, and those that a class gives as getters. */
-function givenIn(options: CheckOptions): RawOptions & { readonly parameters?: unknown } {
-  const entries = NAMES.map((name): [string, unknown] => [name, Reflect.get(options, name)]);
-  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
 function suggestionFor(name: string): string {

@@ -6,6 +6,7 @@ import { SpecThread } from "../load/spec-thread.ts";
 import { FILE_FIELDS } from "../load/tla-files.ts";
 import { NoteLog } from "../notes/note-log.ts";
 import { withNotes } from "../notes/note-policy.ts";
+import { refuseInherited, withInherited } from "../options/inherited.ts";
 import { checkOptions } from "../options/options.ts";
 import { releaseOfCaller } from "./generated-test.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
@@ -30,7 +31,9 @@ export async function replayFor(spec: string | URL, options: ReplayOptions, call
   for (const name of Object.keys(options))
     if (!OPTIONS.some((known) => known === name))
       throw wrongOption(`replay() has no option ${name}${didYouMean(name, OPTIONS)}`);
-  const { initial, steps, expect, nodes, set, faults, ...others } = options;
+  const { initial, steps, expect, nodes, set, faults, ...others } = withInherited(options, OPTIONS);
+  refuseInherited("set", set);
+  refuseInherited("faults", faults);
   const { files, notePolicy } = checkOptions(others, "program");
   const log = new NoteLog(notePolicy);
   const { scenario, claim } = scenarioIn({ initial, steps, expect }, (message, _field, step) =>
