@@ -9,7 +9,7 @@ import { bundle } from "../check/load/bundle.ts";
 import { SpecThread } from "../check/load/spec-thread.ts";
 import { statOfInput } from "../check/load/stat.ts";
 import { foundFiles, mapFiles } from "../check/load/tla-files.ts";
-import { refuseInherited, withInherited } from "../check/options/inherited.ts";
+import { containerMistake, refuseInherited, withInherited } from "../check/options/inherited.ts";
 import { optionFeatures } from "../check/options/option-features.ts";
 import { optionWords } from "../check/options/option-table.ts";
 import { checkOptions } from "../check/options/options.ts";
@@ -163,7 +163,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
   function checkOf(given: unknown, index: number): CiCheck {
     const what = `checks[${index}]`;
     const check = objectOf(given, what, CHECK_FIELDS) as { readonly [K in keyof CheckConfig]?: unknown };
-    const { spec, parameters = {}, counts = {}, allow = {} } = check;
+    const { spec, parameters = {}, counts: givenCounts = {}, allow: givenAllow = {} } = check;
     const { expect = check.simulate === true ? NOTHING_FOUND : "holds" } = check;
     if (typeof spec !== "string") throw wrong(what, `spec must be a file name, got ${show(spec)}`);
     if (check.name !== undefined && !isName(check.name))
@@ -177,10 +177,12 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       throw wrong(what, `there is no file ${displayPath(path)}; ${specRemedy(spec, directory)}`, spec);
     if (!isFields(parameters))
       throw wrong(what, `parameters must be an object, got ${show(parameters)}`, spec);
-    for (const [name, count] of Object.entries(objectOf(counts, `${what}: counts`, COUNTS)))
+    const counts = objectOf(givenCounts, `${what}: counts`, COUNTS);
+    for (const [name, count] of Object.entries(counts))
       if (!Number.isSafeInteger(count) || Number(count) < 0)
         throw wrong(what, `counts.${name} must be a whole number, got ${show(count)}`, spec);
-    for (const [name, names] of Object.entries(objectOf(allow, `${what}: allow`, ALLOWANCES)))
+    const allow = objectOf(givenAllow, `${what}: allow`, ALLOWANCES);
+    for (const [name, names] of Object.entries(allow))
       if (!Array.isArray(names) || !names.every((one) => typeof one === "string"))
         throw wrong(what, `allow.${name} must be a list of names, got ${show(names)}`, spec);
     if (check.allow !== undefined && expect !== "holds")
@@ -264,6 +266,8 @@ function configSource(file: string, callLine: number) {
     fields: readonly string[],
   ): Readonly<Record<string, unknown>> {
     if (!isFields(given)) throw wrong(what, `expected an object, got ${show(given)}`);
+    const mistake = containerMistake(given);
+    if (mistake !== null) throw wrong(what, mistake);
     for (const name of Object.keys(given))
       if (!fields.includes(name)) throw wrong(what, `unknown field ${name}${didYouMean(name, fields)}`, name);
     return withInherited(given, fields);

@@ -23,6 +23,14 @@ describe("a run", () => {
     expect(fast.code).toBe(1);
   });
 
+  test("compares a count that is inherited", () => {
+    repository.write("dscheck.config.ts", config("").replace("distinct: 2", "__proto__: { distinct: 3 }"));
+    expect(repository.ci()).toMatchObject({
+      code: 1,
+      stdout: expect.stringContaining("counts.distinct: expected 3, got 2"),
+    });
+  });
+
   test("a damaged list of the files of an earlier run stops nothing", () => {
     repository.write("dscheck.config.ts", config(""));
     repository.write("dscheck-report/files.json", "[");
@@ -221,6 +229,7 @@ describe("a wrong configuration is reported in one line with its location", () =
       "151 dscheck: dscheck.config.ts:6: checks[1]: parameters: expected a plain object, got a collection",
     ],
     [config(", __proto__: { deadlock: 1 }"), "checks[1]: deadlock: expected true or false, got 1"],
+    [config(", allow: new Map()"), "checks[1]: allow: expected a plain object, got a collection"],
     ["export default 1;\n", "150 dscheck: dscheck.config.ts:1: the default export must be a configuration"],
     ["throw new Error('no');\n", "150 dscheck: dscheck.config.ts:1: cannot load this file: Error: no"],
   ])("%#", (text, expected) => {

@@ -29,6 +29,7 @@ test("resolves to the content of the JSON document", () => {
 test.for([
   ["inherited", "Object.create({ set: { limit: 1 }, nodes: 2 })"],
   ["a getter", "new (class { nodes = 2; get parameters() { return { limit: 1 }; } })()"],
+  ["beside a method with an option's name", "new (class { set = { limit: 1 }; parameters() {} })()"],
 ])("reads an option that is %s", ([, options]) => {
   expect(evaluate(`check("test/fixtures/counters.ts", ${options})`)).toMatchObject({
     parameters: { nodes: 2, limit: 1 },
@@ -106,6 +107,12 @@ describe("rejects a wrong call with an error that has the command's exit code", 
       '"test/fixtures/counters.ts", { parameters: new Map([["limit", 1]]) }',
       151,
       "parameters: expected a plain object, got a collection; convert it with Object.fromEntries()",
+    ],
+    [
+      "options that were not awaited",
+      '"test/fixtures/counters.ts", Promise.resolve({ nodes: 3 })',
+      151,
+      "the options of check(): expected a plain object, got a promise; await it first",
     ],
     [
       "an inherited parameter",

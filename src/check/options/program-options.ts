@@ -3,7 +3,7 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isFields } from "../../step/pattern.ts";
 import { wrongOption } from "../errors.ts";
 import type { CheckOptions } from "./check-options.ts";
-import { refuseInherited, withInherited } from "./inherited.ts";
+import { refuseContainer, refuseInherited, withInherited } from "./inherited.ts";
 import type { RawOptions } from "./option-reader.ts";
 import { OPTION_TABLE } from "./option-table.ts";
 
@@ -20,6 +20,7 @@ const SYNONYMS = new Map([
 ]);
 
 export function rawOptionsOf(caller: "check" | "assertHolds", options: CheckOptions): RawOptions {
+  refuseContainer(`the options of ${caller}()`, options);
   const unknown = Object.keys(options).find((name) => !NAMES.includes(name));
   if (unknown !== undefined)
     throw wrongOption(`${caller}() has no option ${unknown}${suggestionFor(unknown)}`);

@@ -6,7 +6,7 @@ import { SpecThread } from "../load/spec-thread.ts";
 import { FILE_FIELDS } from "../load/tla-files.ts";
 import { NoteLog } from "../notes/note-log.ts";
 import { withNotes } from "../notes/note-policy.ts";
-import { refuseInherited, withInherited } from "../options/inherited.ts";
+import { refuseContainer, refuseInherited, withInherited } from "../options/inherited.ts";
 import { checkOptions } from "../options/options.ts";
 import { releaseOfCaller } from "./generated-test.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
@@ -28,6 +28,7 @@ const OPTIONS: readonly (keyof ReplayOptions)[] = [
 
 /** `call` has the stack of the user's call. */
 export async function replayFor(spec: string | URL, options: ReplayOptions, call: Error): Promise<Replay> {
+  refuseContainer("the options of replay()", options);
   for (const name of Object.keys(options))
     if (!OPTIONS.some((known) => known === name))
       throw wrongOption(`replay() has no option ${name}${didYouMean(name, OPTIONS)}`);
