@@ -19,6 +19,9 @@
  *   any                      broken-rule, error             REFUSED
  *
  *   sets                     undeclared-rounds              rounds, which it infers
+ *   sets                     large-search                   paths
+ *   paths                    long-paths                     sets, until they are far larger
+ *   paths                    any other                      sets, and never paths again
  *   rounds                   breaks-rounds, stale-effect    sets
  *   rounds, sets             any other                      starts over with levels
  *
@@ -50,7 +53,7 @@ import { firstPlan, isForAnyRounds, isRefuting, type Plan, type Postponed, split
 
 export const REFUSED = "refused";
 
-/** Most rows give something up, and so can apply only once. The two that refine a split or a learned test have this limit. */
+/** Most rows give something up, and so can apply only once. Those that refine something or take turns have this limit. */
 export const REFINEMENTS_MAX = 1000;
 
 /** With all messages a model may be infinite, and the error of a false `m.ignore` must still appear. So that search has a limit. */
@@ -100,6 +103,7 @@ function changeFor(plan: Plan, objection: Objection): Change {
   if (reason === "broken-rule" || reason === "asymmetric" || (reason === "false-ignore" && plan.skipsIdle))
     return withIdleSteps(plan, "the spec broke a rule of dscheck while steps were skipped");
   if (reason === "error") return REFUSED;
+  if (plan.method === "paths") return afterPaths(plan, objection);
   if (plan.method === "sets" || plan.method === "rounds") return afterSets(plan, objection);
   if (plan.method === "few-rounds") return { method: "walks" };
   if (plan.method === "walks") return afterWalks(plan);
@@ -124,7 +128,15 @@ function afterInferredRounds(plan: Plan, objection: Objection): Change {
     : { ...exact, infersRounds: "never" };
 }
 
+function afterPaths({ paths, history }: Plan, objection: Objection): Change {
+  const progress = "progress" in objection ? objection.progress : null;
+  const hasNextTurn = objection.reason === "long-paths" && history.length < REFINEMENTS_MAX;
+  return { method: "sets", paths: { ...paths, ...progress, setsMin: hasNextTurn ? paths.setsMin : null } };
+}
+
 function afterSets(plan: Plan, objection: Objection): Change {
+  if (objection.reason === "large-search" && plan.method === "sets" && plan.paths.setsMin !== null)
+    return { method: "paths", paths: { ...plan.paths, ...objection.turn } };
   if (objection.reason === "undeclared-rounds" && plan.infersRounds === "when-large") {
     const { rounds: _, ...givenUp } = plan.givenUp;
     return { method: "rounds", infersRounds: "now", givenUp };

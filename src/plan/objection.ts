@@ -6,9 +6,10 @@ import type { Splits } from "../engine/split/plan.ts";
 import type { SourceLocation } from "../spec/call-site.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { IgnoreOff, MessagesToKeep } from "../spec/state/ignoring.ts";
+import type { PathsProgress, PathsTurn } from "./paths.ts";
 
 /** `because` states the fact in words. */
-export type Objection = { readonly because: string } & (AboutReductions | AboutSets);
+export type Objection = { readonly because: string } & (AboutReductions | AboutPaths | AboutSets);
 
 export type Reason = Objection["reason"];
 
@@ -34,7 +35,16 @@ type AboutReductions =
   /** The spec or dscheck has another error. A failure of the system, such as a full disk, is no objection. */
   | { readonly reason: "error" };
 
-/** The objections of `--reduce`. */
+/** `progress` is null if the search by paths has not begun. */
+type AboutPaths =
+  /** A search of sets is large, and far from its end. */
+  | { readonly reason: "large-search"; readonly turn: PathsTurn }
+  /** The search by paths has done the work of its turn. */
+  | { readonly reason: "long-paths"; readonly progress: PathsProgress | null }
+  /** The spec breaks a condition of the search by paths, or has paths without a real trace. */
+  | { readonly reason: "unfit-paths"; readonly progress: PathsProgress | null };
+
+/** The other objections of `--reduce`. */
 export interface AboutSets {
   readonly reason: /** The declarations rule the method out. For example, the spec has no nodes, or only temporal properties. */
     | "unfit-model"

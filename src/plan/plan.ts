@@ -6,6 +6,7 @@ import type { Splits } from "../engine/split/plan.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { IgnoreOff, MessagesToKeep } from "../spec/state/ignoring.ts";
 import type { AboutSets, SwitchedOffShortcut } from "./objection.ts";
+import { firstPlanOfPaths, type PlanOfPaths } from "./paths.ts";
 
 export type Method =
   /** The default: a breadth-first search of all states. */
@@ -26,6 +27,8 @@ export type Method =
   | "basic"
   /** A search for any number of rounds that adds behaviours, so each of its findings needs a real trace. */
   | "relaxed"
+  /** A proof without global states, which takes over from a large search of sets. */
+  | "paths"
   /** A search of some real states of the first rounds. It can only find a violation. */
   | "few-rounds"
   /** Random walks through more and more rounds. They can only find a violation. */
@@ -51,6 +54,8 @@ export interface Plan extends Asked {
   readonly infersRounds: "when-large" | "now" | "never";
   /** The searches without and with inferred rounds take turns. In the second turn, both may grow larger. */
   readonly turn: "first" | "second";
+  /** The search by paths takes turns with the search of sets. */
+  readonly paths: PlanOfPaths;
   /** Whether the compact search may leave tests to a tester. */
   readonly usesTester: boolean;
   /** Whether the relaxed search may take a step that only sends, such as a heartbeat, before the steps that lead to it. */
@@ -102,6 +107,7 @@ export function firstPlan(asked: Asked): Plan {
     splits: "when-large",
     infersRounds: "when-large",
     turn: "first",
+    paths: firstPlanOfPaths(asked.method === "paths"),
     usesTester: true,
     sendsEarly: true,
     pileUp: "unseen",
@@ -122,7 +128,7 @@ export type RoundsOfModel = "none" | "bounded" | "any-declared" | "any-other";
 
 /** Returns the method that `--reduce` uses on a model. */
 export function reducedMethod(planned: Method, rounds: RoundsOfModel): Method {
-  if (isRefuting(planned)) return planned;
+  if (isRefuting(planned) || planned === "paths") return planned;
   switch (rounds) {
     case "none":
       return planned === "rounds" ? "rounds" : "sets";

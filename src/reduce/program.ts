@@ -31,6 +31,7 @@ import { Slowness } from "./advice/slowness.ts";
 import { type BoxSearch, searchBoxes } from "./box-search.ts";
 import { STATE_SLOTS, type Watchers } from "./box-space.ts";
 import { expectNoKeptMessages, expectNoLearning } from "./checks/kept-messages.ts";
+import { watchForPaths } from "./paths/turns.ts";
 import { breaksRounds, OF_ROUNDS, unfitSteps, whyNotReduced } from "./reduce-off.ts";
 import { TestsApart } from "./rounds/apart/tests-apart.ts";
 import { BoundedRun } from "./rounds/bounded/bounded-run.ts";
@@ -98,10 +99,21 @@ export class ReducedProgram {
     const watched = this.#plan.givenUp.rounds?.property === undefined ? definition : model.roundsDefinition;
     const growth = new Growth(model, options, relaxation !== null);
     this.#watchers = {
-      onSize: this.#bounded?.limits(this.#context) ?? watchForRounds(engine, options),
+      onSize: this.#bounded?.limits(this.#context) ?? this.#watchSize(),
       growth,
       slowness: new Slowness(engine, reporter.growing, growth),
       propertyReads: watched && new PropertyReads(engine, watched),
+    };
+  }
+
+  /** Inferred rounds come first, because their search is usually the faster one where it applies. */
+  #watchSize(): (boxCount: number) => void {
+    const { engine, options } = this.#context;
+    const forRounds = watchForRounds(engine, options);
+    const forPaths = this.#plan.method === "sets" ? watchForPaths(engine, options) : null;
+    return (boxCount) => {
+      forRounds(boxCount);
+      forPaths?.(boxCount);
     };
   }
 

@@ -117,16 +117,18 @@ function confirmed(
   return real.along(waypoints.get(name) ?? []);
 }
 
-/** Returns the model as a system in which only some properties, constraints and actions can fail. */
+/** Returns the model as a system in which only some properties, constraints and actions can fail. See `ModelSystemOptions`. */
 export function systemFor(
   { engine: { model }, options }: WorkerContext,
   mayFail: (name: string) => boolean,
+  isOnlyWalked = false,
 ): ModelSystem {
   const names = [...model.properties, ...model.constraints].map((one) => one.name);
   const actions = model.actions.map((one) => failureOfAction(model, one.name));
   const known = [...names, ...actions].filter((name) => !mayFail(name));
   const memory = engineMemory(model, options, ENGINE_COUNT);
-  return new ModelSystem(model, memory, { properties: options.properties, deadlock: false, known });
+  const { properties } = options;
+  return new ModelSystem(model, memory, { properties, deadlock: false, known, isOnlyWalked });
 }
 
 /** Says whether a state of the reduced search stands for a state of the replay. */

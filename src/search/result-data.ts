@@ -8,6 +8,7 @@ import type { Check } from "../engine/properties/check.ts";
 import { perNodeValuesOf, storedValuesOf } from "../engine/split/stored-values.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, STATS, total } from "../engine/store/memory.ts";
+import type { PathCounts } from "../plan/paths.ts";
 import type { AuditedShare } from "../sanitizer/audit/audit-plan.ts";
 import { type ActionDefinition, isTemporal } from "../spec/model/definitions.ts";
 import { appliedView } from "../spec/model/front-end.ts";
@@ -76,6 +77,7 @@ export interface Outcomes extends StateCounts, CopiedFields {
   /** Set if a reduced search has applied `m.rounds`. */
   readonly hasRounds?: true;
   readonly relaxed?: RelaxedRounds;
+  readonly paths?: PathCounts;
   readonly hasFindings: boolean;
   /** Whether the first finding is the error of an action. */
   readonly isErrorFirst: boolean;

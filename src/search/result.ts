@@ -2,6 +2,7 @@
 
 import type { WholeReader } from "../engine/split/whole-reads.ts";
 import type { Objection, Suspicion } from "../plan/objection.ts";
+import type { PathCounts } from "../plan/paths.ts";
 import type { Attempt, Method } from "../plan/plan.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
@@ -23,7 +24,7 @@ import type {
 
 // Reports may import types from this file, but not from the spec layer.
 export { addedInWords } from "./methods/relaxed.ts";
-export type { AppliedFault, Census, Note, Remark, Sample };
+export type { AppliedFault, Census, Note, PathCounts, Remark, Sample };
 
 export type Verdict =
   | "holds"
@@ -190,6 +191,8 @@ export interface SearchResult {
     readonly applied: boolean;
     readonly because?: string;
     readonly sets?: SetCounts;
+    /** Set if the search by paths has run. If it is the last attempt, `sets` counts its cases. */
+    readonly paths?: PathCounts;
     /** Whether the steps were taken in the order of `m.rounds`, or why not. */
     readonly rounds?: {
       readonly applied: boolean;
@@ -316,6 +319,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly memoryBytes: number;
   /** Set if the counts are those of sets of states (`--reduce`). `depth` is then 0. */
   readonly countsSets?: true;
+  /** Set if these sets are the cases of the search by paths. */
+  readonly countsCases?: true;
   /** Temporal properties are being decided, on all states or on the first levels. */
   readonly isDeciding?: boolean;
   /** The work that the search does while its counts stand still, such as "testing the rounds". */

@@ -144,6 +144,7 @@ function countedAsSets(
     reduce: {
       applied: true,
       sets,
+      ...(outcomes?.paths && { paths: outcomes.paths }),
       rounds,
       ...(growing !== "" && { whySlow: growing }),
       deadlockChecked: false,

@@ -189,7 +189,9 @@ export class Watch {
   #workersWanted(memory: SharedMemory): number {
     const { control, levels } = memory;
     const expanded = total(memory, STATS.expanded);
-    if (control[CONTROL.explored] !== 0 || expanded === 0) return 1;
+    // The workers that solve cases have all started at once.
+    if (control[CONTROL.explored] !== 0 || expanded === 0 || hasTrait(this.#options, "shares-cases"))
+      return 1;
     // Use all workers once states are on disk: the search is large, and sorting and merging files adds work.
     if (control[DISK.onDisk] !== 0) return this.#options.workers;
     const { user, system } = process.cpuUsage(this.#usageBefore);
@@ -335,6 +337,7 @@ export class Watch {
       seconds: this.seconds,
       memoryBytes,
       ...(countsSets && { countsSets }),
+      ...(hasTrait(this.#options, "shares-cases") && { countsCases: true }),
       ...((control[CONTROL.explored] === 0 || this.#isCheckingAtLimit) && DECIDING.has(control[CONTROL.phase])
         ? { isDeciding: true }
         : {}),

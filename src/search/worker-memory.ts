@@ -3,16 +3,17 @@
  *
  * A worker of a search cannot leave, because it keeps the observations that its audit tests at the end. So the workers
  * beside the first get only a small share of the memory, and the states get the rest. A worker that takes random walks
- * can leave after any walk, so these workers get more, and leave again if memory becomes scarce.
+ * can leave after any walk, so these workers get more, and leave again if memory becomes scarce. A worker that solves
+ * cases keeps graphs of its own, which take far more memory than its spec.
  */
 
 /** A busy worker's memory beyond its heap after loading: the young generation, compiled code and the engine's buffers. */
 const WORKING_BYTES = 32 * 2 ** 20;
 
-export type Work = "search" | "walks";
+export type Work = "search" | "walks" | "cases";
 
 /** The share of the free memory that the workers beside the first may use. */
-const FREE_SHARES: Readonly<Record<Work, number>> = { search: 1 / 8, walks: 1 / 2 };
+const FREE_SHARES: Readonly<Record<Work, number>> = { search: 1 / 8, walks: 1 / 2, cases: 1 / 16 };
 
 /** Above this share of the limit, workers stop taking walks. */
 const SCARCE_SHARE = 0.8;

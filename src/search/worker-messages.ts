@@ -68,7 +68,7 @@ export interface WorkerData {
   readonly control: SharedArrayBuffer;
   /** The shared memory of spec-calls.ts. */
   readonly calls: SharedArrayBuffer;
-  /** The shared memory of ordered/walk-team.ts. */
+  /** The shared memory of ordered/walk-team.ts, or of methods/case-board.ts. */
   readonly board: SharedArrayBuffer;
   /** Null for the first worker. */
   readonly buffers: MemoryBuffers | null;

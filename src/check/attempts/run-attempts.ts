@@ -69,7 +69,7 @@ function asCarriedOut(plan: Plan, { method = plan.method, beganAgain = [] }: Unj
 }
 
 /** Adds to a result which reductions its plan has given up, and why. */
-function withGivenUp(result: SearchResult, { asked, ignoreOff, givenUp }: Plan): SearchResult {
+function withGivenUp(result: SearchResult, { asked, ignoreOff, givenUp, paths }: Plan): SearchResult {
   const { skipIdle, symmetry, reduce } = givenUp;
   const skipping = skipIdle === undefined ? { applied: true } : { applied: false, because: skipIdle };
   const rounds = givenUp.rounds && {
@@ -77,11 +77,13 @@ function withGivenUp(result: SearchResult, { asked, ignoreOff, givenUp }: Plan):
     because: givenUp.rounds.because,
     ...(givenUp.rounds.location && { location: givenUp.rounds.location }),
   };
+  // A search that has stopped still reports how far an earlier turn of the search by paths has come.
+  const earlier = result.stopped !== null && paths.counts !== null && { paths: paths.counts };
   return {
     ...result,
     ...(ignoreOff.length > 0 && { ignoreOff }),
     ...(symmetry && { symmetryOff: symmetry }),
-    ...(rounds && result.reduce && { reduce: { ...result.reduce, rounds } }),
+    ...(result.reduce && { reduce: { ...earlier, ...result.reduce, ...(rounds && { rounds }) } }),
     ...(reduce !== undefined && {
       reduce: {
         applied: false,

@@ -94,6 +94,8 @@ export class ActionEvaluations {
   readonly refused: RefusedActions;
   /** By slot: 1 for a budget. */
   readonly isBudget: Uint8Array;
+  /** See `Recorder.notesUnused`. */
+  notesUnused = true;
   /**
    * The audit's hook, called for every new evaluation. The audit reruns the action on renamed states and returns the
    * reads made there, mapped back to this state. These reads become part of the evaluation's memo key.
@@ -323,6 +325,7 @@ export class ActionEvaluations {
     isReversed = false,
   ): ActionEvaluation {
     const recorder = new Recorder();
+    recorder.notesUnused = this.notesUnused;
     const { parts } = this;
     const network = message < 0 ? -1 : parts.kindAt[instance.slot];
     const received =

@@ -43,6 +43,7 @@ export const STORED_PLAN: { readonly [Field in keyof Plan]: StoredField<Plan[Fie
   },
   infersRounds: OF_REDUCE,
   turn: OF_REDUCE,
+  paths: OF_REDUCE,
   usesTester: OF_REDUCE,
   sendsEarly: OF_REDUCE,
   pileUp: OF_REDUCE,

@@ -13,9 +13,10 @@ interface KindWithoutInput {
   /**
    * "levels": the exhaustive breadth-first search. A TLA+ spec that depends on TLC's order gets the ordered search instead.
    * "reduced": the exhaustive search of sets of states (reduce/program.ts).
+   * "paths": the proof by one path for each node (reduce/paths).
    * "refuting": the search for a violation before a refusal of any number of rounds (reduce/refute).
    */
-  readonly name: "levels" | "reduced" | "refuting";
+  readonly name: "levels" | "reduced" | "paths" | "refuting";
 }
 
 /** A breadth-first search that expands about `width` states of each level, chosen by a hash of their content and `seed`. */
@@ -86,6 +87,7 @@ const KINDS: Readonly<Record<Method, MethodRow>> = {
   compact: REDUCED,
   basic: REDUCED,
   relaxed: REDUCED,
+  paths: { kind: { name: "paths" } },
   "few-rounds": REFUTING,
   walks: REFUTING,
 };
@@ -112,12 +114,15 @@ type Trait =
   | "applies-view"
   /** The digests of a real library are audited. */
   | "audits-digests"
-  /** The search has one worker, whose counters of states count sets of states. */
-  | "counts-sets";
+  /** The first worker's counters of states count sets of states. It works alone, unless the search shares cases. */
+  | "counts-sets"
+  /** These sets are the cases of the search by paths. All workers take them from a CaseBoard. */
+  | "shares-cases";
 
 const TRAITS: Readonly<Record<SearchKind["name"], readonly Trait[]>> = {
   levels: ["splits", "loads-copy", "applies-view", "audits-digests"],
   reduced: ["counts-sets"],
+  paths: ["counts-sets", "shares-cases"],
   refuting: ["counts-sets"],
   sample: ["loads-copy", "applies-view", "audits-digests"],
   guided: [],

@@ -9,6 +9,7 @@
 
 import { is } from "immutable";
 import { interruptCalls } from "../linearizable/restarts.ts";
+import { Scoped } from "../scoped.ts";
 import { persistentPart } from "../state/restart.ts";
 import type { State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
@@ -17,6 +18,12 @@ import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { type FaultScope, namesOf } from "./applied.ts";
 import type { DeclaringMethods } from "./declares.ts";
 import type { Environment } from "./environment.ts";
+
+/**
+ * While this is set, a restart does not test whether it changes anything, and leaves the queues alone. It then reads only
+ * the persistent data. The search by paths sets it, because it may add behaviours (reduce/paths).
+ */
+export const restartsBlindly = new Scoped(false);
 
 export function declareRestart(m: DeclaringMethods, environment: Environment, budget: Budget): void {
   declare(m, environment, budget, "Restart", persistentValue);
@@ -119,7 +126,9 @@ export function restartsOf(
       const disk = isDiskLost && kind.disk !== null ? partOf(kind.disk) : null;
       const written = (now: unknown): unknown => persistentPart(kind, now, kind.initial(owners));
       const onDisk = disk && s.get(disk, ...at(owners));
-      if (made.every((now) => is(before, now) && (disk === null || is(onDisk, written(now))))) continue;
+      const isUnchanged = (now: unknown): boolean =>
+        is(before, now) && (disk === null || is(onDisk, written(now)));
+      if (!restartsBlindly.value && made.every(isUnchanged)) continue;
       const resetTo = (now: unknown) => (next: State) => {
         const reset = next.set(partOf(kind), ...at(owners), now);
         return disk === null ? reset : reset.set(disk, ...at(owners), written(now));
@@ -129,7 +138,7 @@ export function restartsOf(
   if (environment.isDown(s, i)) change((next) => environment.removedFrom(environment.down, next, i));
   if (environment.isDamaged(s, i)) change((next) => environment.removedFrom(environment.damaged, next, i));
   if (environment.isPaused(s, i)) change((next) => environment.resumed(next, i));
-  for (const kind of channelsOf(environment))
+  for (const kind of restartsBlindly.value ? [] : channelsOf(environment))
     for (const [from, to] of linksOf(kind, i))
       if (!s.channel({ kind }, from, to).isEmpty()) change((next) => next.clear({ kind }, from, to));
   return restarts;

@@ -1,0 +1,152 @@
+/** One worker's means to solve cases. A result depends only on its job, and not on the cases that the worker has solved before. */
+import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
+import { CapacityError } from "../../../engine/parts/capacity-error.ts";
+import { initialStates } from "../../../search/bfs/initial-states.ts";
+import type { WorkerContext } from "../../../search/context.ts";
+import { SpecError } from "../../../spec/errors.ts";
+import { noInitialState } from "../../../spec/model/wording.ts";
+import { cached } from "../../../util/maps.ts";
+import { Abstraction } from "../abstraction.ts";
+import { type FirstWalks, firstWalks } from "../confirm/first-walks.ts";
+import { RealModel } from "../confirm/real-model.ts";
+import type { Graph } from "../graph/graph.ts";
+import type { Message } from "../local/calls.ts";
+import { Evaluator } from "../local/evaluator.ts";
+import { type Precision, Refinement } from "../local/fields.ts";
+import { TooMuchWork, Unfit } from "../obstacles.ts";
+import { type Question, questionsOf } from "../questions.ts";
+import { Subject } from "../subject.ts";
+import { Work } from "../work.ts";
+import type { CaseResult, Job, SolvedCase } from "./case.ts";
+import { Inquiry } from "./inquiry.ts";
+import { CaseSymmetry } from "./symmetry.ts";
+
+/** Each initial state has cases of its own. */
+const STARTS_MAX = 200;
+
+/** The unchanged model gets a new engine when its parts fill this share of their table. */
+const REAL_FILL_MAX = 0.4;
+
+export class CaseSolver {
+  readonly subject: Subject;
+  readonly questions: readonly Question[];
+  readonly firstWalks: FirstWalks;
+  readonly #context: WorkerContext;
+  readonly #mustStop: () => boolean;
+  readonly #symmetries = new Map<number, CaseSymmetry>();
+  /** The latest two, because a job may not yet know what an earlier case has refined. */
+  #abstractions: Abstraction[] = [];
+  #real: RealModel;
+  /** The kinds of message that this worker has reported, and the messages that it has looked at. */
+  readonly #messageKinds = new Set<string>();
+  readonly #seenMessages = new WeakSet<Message>();
+
+  constructor(context: WorkerContext, mustStop: () => boolean) {
+    const { engine, audit } = context;
+    this.#context = context;
+    this.#mustStop = mustStop;
+    const evaluator = new Evaluator(context, mustStop);
+    const starts = initialStates(engine);
+    evaluator.during(() => audit.checkInitialStates(starts));
+    if (starts.length === 0) throw noInitialState(engine.model);
+    if (starts.length > STARTS_MAX) throw new Unfit(`the spec has over ${STARTS_MAX} initial states`);
+    this.questions = questionsOf(engine);
+    this.#real = new RealModel(context, []);
+    if (this.#real.system.starts.length < starts.length)
+      throw new Unfit("a constraint excludes an initial state");
+    const work = new Work(Number.POSITIVE_INFINITY, mustStop);
+    this.firstWalks = firstWalks(this.#real, this.questions, () => work.poll());
+    this.subject = new Subject(evaluator, starts, this.firstWalks.samples);
+  }
+
+  /** Throws only if the search must stop, or after a bug in dscheck. */
+  solve(job: Job): CaseResult {
+    try {
+      return this.#solveRefining(job, new Work(job.workMax, this.#mustStop));
+    } catch (error) {
+      if (error instanceof TooMuchWork) return { because: "one case is too large", isFinal: false };
+      return { because: obstacleIn(error), isFinal: true };
+    }
+  }
+
+  /** The work before a refinement does not count, because a worker's caches decide when it meets the need for one. */
+  #solveRefining(job: Job, work: Work): SolvedCase {
+    for (let { precisions } = job; ; work.done = 0)
+      try {
+        return this.#solveWith(job, this.#abstractionWith(precisions), work);
+      } catch (error) {
+        if (!(error instanceof Refinement)) throw error;
+        precisions = precisions.with(error.field.index, error.precision);
+      }
+  }
+
+  #solveWith(job: Job, abstraction: Abstraction, work: Work): SolvedCase {
+    const { start } = job.case;
+    const { keepGoing, audit } = this.#context.options;
+    if (this.#real.system.engine.parts.fill > REAL_FILL_MAX)
+      this.#real = new RealModel(this.#context, this.#real.known);
+    const means = {
+      abstraction,
+      symmetry: cached(this.#symmetries, start, () => new CaseSymmetry(this.subject, start)),
+      questions: this.questions.filter(({ name }) => !job.settled.includes(name)),
+      realWith: (settled: readonly string[]) => this.#realWith(settled),
+      keepGoing,
+      isAudited: audit !== false,
+    };
+    const inquiry = new Inquiry(job, means, work);
+    const answers = inquiry.run();
+    const { vertices, facts } = inquiry.graph;
+    return {
+      ...answers,
+      precisions: abstraction.precisions,
+      vertexCount: vertices.length,
+      work: Math.round(work.done),
+      limitsHit: facts.limitsHit,
+      ofActions: [...facts.ofActions],
+      limitsOfActions: [...facts.limitsOfActions],
+      messages: this.#newKindsOfMessage(inquiry.graph),
+    };
+  }
+
+  #abstractionWith(precisions: readonly Precision[]): Abstraction {
+    const known = this.#abstractions.find((one) => one.precisions.join() === precisions.join());
+    if (known !== undefined) return known;
+    this.#abstractions = [new Abstraction(this.subject, precisions), ...this.#abstractions.slice(0, 1)];
+    return this.#abstractions[0];
+  }
+
+  #realWith(settled: readonly string[]): RealModel {
+    const isEvidence = (name: string): boolean =>
+      this.questions.some((one) => one.name === name && one.role === "evidence");
+    const known = settled.filter((name) => !isEvidence(name)).sort();
+    if (known.join() !== this.#real.known.join()) this.#real = new RealModel(this.#context, known);
+    return this.#real;
+  }
+
+  /** The report warns about messages that no action receives, so it needs one of each type and list of fields. */
+  #newKindsOfMessage({ messages }: Graph): SolvedCase["messages"] {
+    const { parts } = this.subject.engine;
+    return messages.flatMap((message) => {
+      if (message.link < 0 || this.#seenMessages.has(message)) return [];
+      this.#seenMessages.add(message);
+      const network = parts.kindAt[message.link];
+      const value = parts.message(network, message.part) as { readonly type?: unknown };
+      const kind = `${network} ${typeof value.type === "string" ? value.type : ""} ${Object.keys(value)}`;
+      if (this.#messageKinds.has(kind)) return [];
+      this.#messageKinds.add(kind);
+      return [[network, Buffer.from(parts.codec.encode(value)).toString("hex")] as const];
+    });
+  }
+}
+
+/**
+ * Returns why an error rules the method out, and throws any other error. The spec also gets states that no behaviour has, so
+ * only another method can blame it for an error.
+ */
+export function obstacleIn(error: unknown): string {
+  if (error instanceof Unfit) return error.message;
+  if (error instanceof CapacityError) return `there is no room for more ${error.full}`;
+  if (!(error instanceof SpecError)) throw error;
+  dismissSpecError();
+  return `the spec failed in a state that may be unreachable: ${error.message.split("\n", 1)[0]}`;
+}

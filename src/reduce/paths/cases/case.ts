@@ -1,0 +1,76 @@
+/** A case and its result, as data that can cross threads. */
+import type { Route } from "../confirm/real-model.ts";
+import type { Spend } from "../graph/spends.ts";
+import type { Precision } from "../local/fields.ts";
+
+/** The behaviours from one initial state that make exactly these spends, in any order. */
+export interface Case {
+  readonly start: number;
+  readonly spends: readonly Spend[];
+  /** A real walk that has made some or all of these spends; see witness.ts. */
+  readonly route: Route;
+}
+
+/** A case, with all that its result may depend on. */
+export interface Job {
+  readonly index: number;
+  readonly case: Case;
+  /** By field. */
+  readonly precisions: readonly Precision[];
+  /** The names of the questions that have a real trace. */
+  readonly settled: readonly string[];
+  readonly isKnown: (key: string) => boolean;
+  readonly workMax: number;
+}
+
+/** A case with one more spend. */
+export interface Child {
+  readonly key: string;
+  readonly spend: Spend;
+  /** Null if no walk has made the spend. */
+  readonly route: Route | null;
+}
+
+export interface FoundViolation {
+  readonly name: string;
+  readonly start: number;
+  readonly route: Route;
+}
+
+/** A failure that has paths, but no real trace. */
+export interface CaseSuspicion {
+  readonly name: string;
+  /** The indexes of the weak fields on which the paths rely. */
+  readonly fields: readonly number[];
+}
+
+export interface SolvedCase {
+  readonly children: readonly Child[];
+  /** For the children without a route. */
+  readonly route: Route;
+  readonly violations: readonly FoundViolation[];
+  readonly suspicion: CaseSuspicion | null;
+  /** The names of the questions for evidence that have a real trace, and of those that have only paths. */
+  readonly shown: readonly string[];
+  readonly unconfirmed: readonly string[];
+  /** The precisions that the case has needed. */
+  readonly precisions: readonly Precision[];
+  /** Whether a real walk has tested the formula. */
+  readonly isWalked: boolean;
+  readonly vertexCount: number;
+  readonly work: number;
+  /** See `GraphFacts`. */
+  readonly limitsHit: number;
+  readonly ofActions: readonly number[];
+  readonly limitsOfActions: readonly number[];
+  /** One message of each kind, as its network's ordinal and its encoding in hex. */
+  readonly messages: readonly (readonly [network: number, encoded: string])[];
+}
+
+/** `isFinal` is false if only the limit on work has ended the case. */
+export interface UnsolvedCase {
+  readonly because: string;
+  readonly isFinal: boolean;
+}
+
+export type CaseResult = SolvedCase | UnsolvedCase;

@@ -1,0 +1,254 @@
+/**
+ * Lemma 9: searches all behaviours in which each node visits only the vertices of a model's paths. It has real values in all
+ * places, takes whole steps, and obeys the constraints. Messages stay in flight, also on a FIFO network.
+ *
+ * This search is part of the proof: if it ends without an answer, the paths are excluded. So its key has the whole state, and
+ * it drops a state only for an equal one with more messages.
+ */
+import { cached } from "../../../util/maps.ts";
+import type { Paths } from "../formula/models.ts";
+import type { Graph, Vertex } from "../graph/graph.ts";
+import { type Call, type Message, NO_BUDGET, type Outcome } from "../local/calls.ts";
+import { BUDGETS, type Place } from "../local/layout.ts";
+import { type Row, RowTable } from "../local/rows.ts";
+import { resultOf, type ValueAt } from "../local/tree.ts";
+import type { Question } from "../questions.ts";
+import { COST, type Work } from "../work.ts";
+import { RankedQueue } from "./ranked-queue.ts";
+
+/** The data of a state, apart from its messages. */
+interface Data {
+  readonly rows: readonly Row[];
+  readonly amounts: readonly number[];
+}
+
+interface State extends Data {
+  readonly vertices: readonly Vertex[];
+  readonly mail: readonly Message[];
+  /** The same messages, as bits. */
+  readonly mask: bigint;
+  readonly last: FollowedStep | null;
+}
+
+export interface FollowedStep {
+  readonly call: Call;
+  readonly outcome: Outcome;
+  /** The messages that were not in flight before. */
+  readonly news: readonly Message[];
+  /** The new rows of the nodes that the step changes. A step that spends counts as changing its own node. */
+  readonly rows: readonly Row[];
+  readonly before: FollowedStep | null;
+}
+
+/** A behaviour that answers the question. It may need a message more often than it is sent, or out of order. */
+export interface Answered {
+  readonly last: FollowedStep | null;
+  /** The nodes on which the answer depends. They may include BUDGETS. */
+  readonly nodes: readonly number[];
+  /** The message of the action that throws or is enabled at the end. */
+  readonly message: Message | null;
+}
+
+export type Followed = Answered | "impossible" | "too-long";
+
+interface Successor extends Data {
+  readonly call: Call;
+  readonly outcome: Outcome;
+  /** The outcome of each node that takes part. */
+  readonly parts: readonly { readonly node: number; readonly outcome: Outcome }[];
+}
+
+export class Follower {
+  readonly #graph: Graph;
+  readonly #paths: Paths["vertices"];
+  readonly #question: Question;
+  readonly #work: Work;
+  readonly #rows = new RowTable();
+  readonly #queue = new RankedQueue<State>();
+  /** By the key of a state: the sets of messages with which it was expanded. */
+  readonly #seen = new Map<string, bigint[]>();
+  readonly #bits = new Map<Message, bigint>();
+
+  constructor(graph: Graph, { vertices }: Pick<Paths, "vertices">, question: Question, work: Work) {
+    this.#graph = graph;
+    this.#paths = vertices;
+    this.#question = question;
+    this.#work = work;
+  }
+
+  search(statesMax: number): Followed {
+    this.#queue.push(this.#firstState(), 0);
+    let stateCount = 0;
+    for (let state = this.#queue.pop(); state !== undefined; state = this.#queue.pop()) {
+      const { rows, amounts, vertices, mask } = state;
+      const key = `${rows.map(({ id }) => id)};${amounts};${vertices.map(({ id }) => id)}`;
+      const masks = cached(this.#seen, key, () => []);
+      if (masks.some((other) => (other & mask) === mask)) continue;
+      if (++stateCount > statesMax) return "too-long";
+      const answered = this.#answerIn(state) ?? (this.#isInside(state) ? this.#expand(state, masks) : null);
+      if (answered !== null) return answered;
+    }
+    return "impossible";
+  }
+
+  #firstState(): State {
+    const { abstraction, start, spends, nodes, initialMessages } = this.#graph;
+    const mail = [...initialMessages];
+    return {
+      rows: abstraction.rowsIn(start).map((row, node) => this.#rows.intern(node, row)),
+      amounts: spends.amounts,
+      vertices: nodes.map(({ vertices: [root] }) => root),
+      mail,
+      mask: this.#maskOf(mail),
+      last: null,
+    };
+  }
+
+  #maskOf(messages: readonly Message[]): bigint {
+    let mask = 0n;
+    for (const message of messages) {
+      if (!this.#bits.has(message)) this.#bits.set(message, 1n << BigInt(this.#bits.size));
+      mask |= this.#bits.get(message)!;
+    }
+    return mask;
+  }
+
+  /** A step that only sends disables no other step, so all such steps are taken at once. */
+  #expand(from: State, masks: bigint[]): Answered | null {
+    const mail = from.mail.slice();
+    const inFlight = new Set(mail);
+    const newsOf = ({ label }: Outcome): Message[] =>
+      label.sends.filter((one) => one.link >= 0 && !inFlight.has(one));
+    const moving: Successor[] = [];
+    let { last } = from;
+    for (const call of callsOf(this.#graph, mail))
+      for (const outcome of resultOf(call, valuesOf(from)).outcomes) {
+        this.#work.add(COST.realStep);
+        const { budget } = outcome.label;
+        if (budget !== NO_BUDGET && from.amounts[budget] === 0) continue;
+        if (this.#isAskedFor(call, outcome))
+          return { last, nodes: nodesReadBy(this.#graph, call, outcome), message: call.message };
+        if (outcome.threw) continue;
+        const next = this.#successor(from, call, outcome);
+        if (next.rows !== from.rows || next.amounts !== from.amounts) {
+          moving.push(next);
+          continue;
+        }
+        const news = newsOf(outcome);
+        for (const message of news) inFlight.add(message);
+        mail.push(...news);
+        if (news.length > 0) last = { call, outcome, news, rows: [], before: last };
+      }
+    const closed = { ...from, mail, mask: this.#maskOf(mail), last };
+    masks.push(closed.mask);
+    for (const next of moving) {
+      const answered = this.#take(closed, next, newsOf(next.outcome));
+      if (answered !== null) return answered;
+    }
+    return null;
+  }
+
+  #successor(from: Data, call: Call, outcome: Outcome): Successor {
+    const { updates, budget } = outcome.label;
+    const parts = [{ node: call.node, outcome }];
+    for (const { node, calls } of updates)
+      parts.push({ node, outcome: resultOf(calls[0], valuesOf(from)).outcomes[0] });
+    let { rows } = from;
+    for (const { node, outcome: part } of parts) {
+      const row = this.#rows.after(rows[node], part.writes);
+      if (row !== rows[node]) rows = rows.with(node, row);
+    }
+    const amounts = budget === NO_BUDGET ? from.amounts : from.amounts.with(budget, from.amounts[budget] - 1);
+    return { call, outcome, parts, rows, amounts };
+  }
+
+  /** Queues the state after a step, if all its nodes are on their paths. */
+  #take(from: State, next: Successor, news: readonly Message[]): Answered | null {
+    const { call, outcome, rows, amounts } = next;
+    const changed = rows.filter(
+      (row, node) => row !== from.rows[node] || (node === call.node && amounts !== from.amounts),
+    );
+    const last = { call, outcome, news, rows: changed, before: from.last };
+    if (this.#failsOn(from, next)) return { last, nodes: changed.map(({ node }) => node), message: null };
+    const vertices = from.vertices.slice();
+    for (const part of next.parts) {
+      const target = this.#target(vertices[part.node], part.outcome);
+      if (target === undefined) return null;
+      vertices[part.node] = target;
+    }
+    const [mail, mask] = [[...from.mail, ...news], from.mask | this.#maskOf(news)];
+    const rank = vertices.reduce((sum, vertex) => sum + this.#paths[vertex.node].indexOf(vertex), 0);
+    this.#queue.push({ rows, amounts, vertices, mail, mask, last }, rank);
+    return null;
+  }
+
+  #target(from: Vertex, { patch, label }: Outcome): Vertex | undefined {
+    const { abstraction, spends } = this.#graph;
+    const core = abstraction.cores.after(from.core, patch);
+    let { spent } = from;
+    if (label.budget !== NO_BUDGET) {
+      const index = spends.next(abstraction.spends.of(from.core, core, label.budget, label.amount), spent);
+      if (index < 0) return undefined;
+      spent |= 1 << index;
+    }
+    return this.#paths[from.node].find((vertex) => vertex.core === core && vertex.spent === spent);
+  }
+
+  #isInside(state: Data): boolean {
+    const { subject, answers } = this.#graph.abstraction;
+    return subject.engine.checks.all.every(
+      (check) =>
+        check.kind !== "constraint" ||
+        resultOf(answers.of(check, check.instances[0]), valuesOf(state)).value === true,
+    );
+  }
+
+  #answerIn(state: State): Answered | null {
+    const question = this.#question;
+    if (question.about !== "state") return null;
+    for (const instance of question.check.instances) {
+      const test = this.#graph.abstraction.answers.of(question.check, instance);
+      const nodes: number[] = [];
+      const { value } = resultOf(test, valuesOf(state), ({ node }) => nodes.push(node));
+      if (question.answers.includes(value)) return { last: state.last, nodes, message: null };
+    }
+    return null;
+  }
+
+  #failsOn(before: Data, after: Successor): boolean {
+    const question = this.#question;
+    if (question.about !== "step") return false;
+    const { answers, subject } = this.#graph.abstraction;
+    const { check } = question;
+    if ((after.outcome.label.exempt & (1 << subject.stepChecks.indexOf(check))) !== 0) return false;
+    const valueAt = (place: Place): number => valuesOf(place.isAfter ? after : before)(place);
+    return check.instances.some((instance) => resultOf(answers.of(check, instance), valueAt).value !== true);
+  }
+
+  #isAskedFor({ action }: Call, { threw }: Outcome): boolean {
+    const question = this.#question;
+    return (
+      question.about === (threw ? "error" : "enabled") && "action" in question && question.action === action
+    );
+  }
+}
+
+/** Also yields the calls of the messages that are added to `mail` meanwhile. */
+function* callsOf({ abstraction }: Graph, mail: readonly Message[]): Generator<Call> {
+  for (const calls of abstraction.steps.spontaneous) yield* calls;
+  for (const { calls } of mail) yield* calls;
+}
+
+function valuesOf({ rows, amounts }: Data): ValueAt {
+  return ({ node, offset }) => (node === BUDGETS ? amounts[offset] : rows[node].values[offset]);
+}
+
+/** The result may include BUDGETS. */
+export function nodesReadBy(
+  { abstraction }: Graph,
+  { node }: Call,
+  { label, readsBudget }: Outcome,
+): number[] {
+  const { index: cells } = abstraction.layout.nodes.cells;
+  return [node, ...(label.cellReads.length > 0 ? [cells] : []), ...(readsBudget ? [BUDGETS] : [])];
+}

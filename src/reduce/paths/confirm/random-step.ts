@@ -1,0 +1,37 @@
+/** Chooses the steps of the seeded walks on the unchanged model. */
+import type { Ids } from "../../../walks/model-steps.ts";
+import type { ModelSystem } from "../../../walks/model-system.ts";
+import type { Random } from "../../../walks/random.ts";
+import type { Step } from "../../../walks/system.ts";
+
+/** Timeouts and faults undo progress, and heartbeats make none. So a walk usually passes such a step over. */
+const CHANCE = { disruption: 0.03, sending: 0.2 };
+
+/** Returns one of the steps that `isAllowed` accepts; null if there is none. */
+export function randomStep(
+  system: ModelSystem,
+  state: Ids,
+  random: Random,
+  isAllowed: (step: Step<Ids>) => boolean,
+): Step<Ids> | null {
+  const offers = system.offers(state);
+  let passedOver: Step<Ids> | null = null;
+  system.makeRoom();
+  while (offers.length > 0) {
+    const at = random.below(offers.length);
+    const steps = system.steps(state, offers[at]).filter(isAllowed);
+    offers[at] = offers.at(-1)!;
+    offers.pop();
+    if (steps.length === 0) continue;
+    const step = random.pick(steps);
+    if (random.chance(chanceOf(step))) return step;
+    if (passedOver === null || chanceOf(step) > chanceOf(passedOver)) passedOver = step;
+  }
+  return passedOver;
+}
+
+function chanceOf({ effect, offer, isFault }: Step<Ids>): number {
+  if (effect === undefined) return 1;
+  if (isFault || effect.passesBound) return CHANCE.disruption;
+  return offer.message < 0 && effect.variables.length === 0 ? CHANCE.sending : 1;
+}

@@ -1,0 +1,74 @@
+/** Enters the results of all cases into the first worker's engine, so that its outcomes are built as in any search. */
+import { specWarningsIn } from "../../engine/evaluation/spec-warnings.ts";
+import { FOUND } from "../../engine/properties/checks.ts";
+import { STATS } from "../../engine/store/memory.ts";
+import { BFS } from "../../search/bfs/control.ts";
+import type { WorkerContext } from "../../search/context.ts";
+import type { Outcomes } from "../../search/result-data.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
+import type { SolvedCase } from "./cases/case.ts";
+import { ACTION_FACT } from "./graph/graph.ts";
+import type { PathsSearch } from "./search.ts";
+
+/**
+ * A violation, a goal, a premise and an enabled action count only with a real trace. A limit counts as reached if it has
+ * refused any step of a graph, and a constraint always does. That can only list more under `Bounds`.
+ */
+export function enterFindings(
+  { engine, stats, control }: WorkerContext,
+  { agenda, solver }: PathsSearch,
+): void {
+  const { findings, transitions, checks, model } = engine;
+  for (const question of solver.questions.filter(({ name }) => agenda.settled.includes(name))) {
+    if ("check" in question) findings.noteFound(question.check, FOUND.false);
+    else if (question.about === "error") findings.noteActionError(question.action);
+    else {
+      stats.fill(1, STATS.first + 2 * question.action, STATS.first + 2 * question.action + 2);
+      const budget = model.actions[question.action].transport?.budget;
+      if (budget !== undefined && model.variables.includes(budget))
+        control[BFS.boundsHit] |= transitions.bitOfBudget[budget.ordinal];
+    }
+  }
+  for (const check of checks.all) if (check.kind === "constraint") findings.noteFound(check, FOUND.false);
+  for (const solved of agenda.solved) {
+    control[BFS.boundsHit] |= solved.limitsHit;
+    for (const [action, facts] of solved.ofActions.entries()) {
+      const outcomes = (facts & ACTION_FACT.hadOutcome) === 0 ? [] : [(facts & ACTION_FACT.wrote) !== 0];
+      if (facts !== 0) transitions.refused.note(action, outcomes, solved.limitsOfActions[action]);
+    }
+  }
+}
+
+/** The graphs have no losses or duplicates. Returns the name of such an action if it may be enabled, but no walk has shown it. */
+export function undecidedTransport({ agenda, solver }: PathsSearch): string | null {
+  const { actions } = solver.subject.engine.model;
+  const undecided = solver.questions.find((question) => {
+    const network = question.about === "enabled" ? actions[question.action].transport?.network : undefined;
+    return (
+      network !== undefined &&
+      !agenda.settled.includes(question.name) &&
+      messagesOn(network, agenda.solved).length > 0
+    );
+  });
+  return undecided?.name ?? null;
+}
+
+function messagesOn({ ordinal }: StateVariable, solved: readonly SolvedCase[]): string[] {
+  return solved.flatMap(({ messages }) =>
+    messages.flatMap(([network, encoded]) => (network === ordinal ? encoded : [])),
+  );
+}
+
+/** Each worker's engine has other values. The warnings use only those that do not depend on the workers. */
+export function warningsOf({ agenda, solver }: PathsSearch): Outcomes["specWarnings"] {
+  const { model, parts } = solver.subject.engine;
+  const decoded = (encoded: string): unknown => parts.codec.decode(Buffer.from(encoded, "hex"));
+  return specWarningsIn(
+    model,
+    (variable) => [
+      ...solver.firstWalks.samples(variable),
+      ...messagesOn(variable, agenda.solved).map(decoded),
+    ],
+    () => false,
+  );
+}

@@ -1,0 +1,157 @@
+/**
+ * Lemma 10: cut a behaviour where it first answers a question. Then all nodes are at their last vertices at the same moment,
+ * and each budget has the case's rest. So a predicate may read all nodes there. A step property fails on a move that is taken,
+ * and an action throws in a step that is offered at the end.
+ */
+import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
+import type { Renaming } from "../../../engine/symmetry/renamings.ts";
+import { addTo, cached, groups } from "../../../util/maps.ts";
+import type { Vertex } from "../graph/graph.ts";
+import type { Answer } from "../local/answers.ts";
+import { BUDGETS, type Place } from "../local/layout.ts";
+import { type Branch, type Memoized, resultOf } from "../local/tree.ts";
+import { Unfit } from "../obstacles.ts";
+import type { Question } from "../questions.ts";
+import type { Literal } from "../sat/cnf.ts";
+import { COST, type Work } from "../work.ts";
+import { FALSE, TRUE } from "./circuit.ts";
+import type { Formula } from "./formula.ts";
+
+/** Some of the vertices at which a node can end. */
+interface Ends {
+  readonly vertices: readonly Vertex[];
+  /** By offset: these vertices, divided by their value there. All properties ask for the same parts. */
+  readonly parts: Map<number, readonly Ends[]>;
+  gate: Literal | null;
+}
+
+export class QuestionGates {
+  readonly #formula: Formula;
+  readonly #symmetries: readonly Renaming[];
+  readonly #work: Work;
+  /** By node. */
+  readonly #allEnds: readonly Ends[];
+  #hasReadOrder = false;
+
+  /** `symmetries` are renamings that map the case to itself. */
+  constructor(formula: Formula, symmetries: readonly Renaming[], work: Work) {
+    this.#formula = formula;
+    this.#symmetries = symmetries;
+    this.#work = work;
+    this.#allEnds = formula.graph.nodes.map(({ vertices }) => ({
+      vertices: vertices.filter(({ id }) => formula.isLast[id] !== FALSE),
+      parts: new Map(),
+      gate: TRUE,
+    }));
+  }
+
+  /** Returns a gate that is true in the model of each behaviour which ends with the answer "yes", up to a symmetry. */
+  of(question: Question): Literal {
+    const formula = this.#formula;
+    switch (question.about) {
+      case "error":
+        return formula.someOffer(formula.graph.errors.get(question.action) ?? []);
+      case "enabled":
+        return formula.someOffer(formula.graph.watched.get(question.action)!);
+      case "state":
+        return this.#someInstance(question.check, (test) => this.#endsWith(test, question.answers));
+      case "step":
+        return this.#someInstance(question.check, (test) => this.#failsOnMove(test, question.check));
+    }
+  }
+
+  /** Of the instances that a symmetry of the case exchanges, one is enough, unless an instance may be asymmetric by itself. */
+  #someInstance(check: Check, gateOf: (test: Memoized<Answer>) => Literal): Literal {
+    const { circuit, graph } = this.#formula;
+    const { answers, subject } = graph.abstraction;
+    const gatesOf = (instances: readonly CheckInstance[]): Literal =>
+      circuit.or(instances.map((instance) => gateOf(answers.of(check, instance))));
+    if (subject.engine.model.picksByOrder) return gatesOf(check.instances);
+    const isFirst = (instance: CheckInstance): boolean =>
+      this.#symmetries.every(
+        (renaming) => (check.renamed.of(instance, renaming) ?? instance).ordinal >= instance.ordinal,
+      );
+    this.#hasReadOrder = false;
+    const gate = gatesOf(check.instances.filter(isFirst));
+    return this.#hasReadOrder ? gatesOf(check.instances) : gate;
+  }
+
+  #endsWith(test: Memoized<Answer>, wanted: readonly Answer["value"][]): Literal {
+    const { circuit, graph } = this.#formula;
+    if (this.#allEnds.some(({ vertices }) => vertices.length === 0)) return FALSE;
+    const ends = this.#allEnds.slice();
+    const valueAt = ({ node, offset }: Place): number =>
+      node === BUDGETS ? graph.spends.rests[offset] : ends[node].vertices[0].core.values[offset];
+    // The leaves that differ only in the node which was read last share a gate.
+    const lastsByOthers = new Map<Literal, Literal[]>();
+    const visit = (branch: Branch<Answer>, lastNode: number): void => {
+      if (branch.isUnknown) branch.grow(test.evaluate, valueAt);
+      const { read, leaf } = branch;
+      if (read === null) {
+        if (!wanted.includes(this.#valueOf(leaf!))) return;
+        const others = ends.map((one, node) => (node === lastNode ? TRUE : this.#gateOf(one)));
+        return addTo(lastsByOthers, circuit.and(others), this.#gateOf(ends[lastNode]));
+      }
+      if (read.node === BUDGETS) return visit(branch.child(valueAt(read)), lastNode);
+      const whole = ends[read.node];
+      for (const part of partsOf(whole, read.offset)) {
+        ends[read.node] = part;
+        visit(branch.child(valueAt(read)), Math.max(lastNode, read.node));
+      }
+      ends[read.node] = whole;
+    };
+    visit(test.root, 0);
+    return circuit.or([...lastsByOthers].map(([others, lasts]) => circuit.and([others, circuit.or(lasts)])));
+  }
+
+  #gateOf(ends: Ends): Literal {
+    ends.gate ??= this.#formula.circuit.or(ends.vertices.map(({ id }) => this.#formula.isLast[id]));
+    return ends.gate;
+  }
+
+  #valueOf({ value, readsOrder }: Answer): Answer["value"] {
+    this.#work.add(COST.leaf);
+    if (readsOrder) this.#hasReadOrder = true;
+    return value;
+  }
+
+  /** An instance of a step property must read only one node, and hold on the steps of all others. */
+  #failsOnMove(test: Memoized<Answer>, check: Check): Literal {
+    const formula = this.#formula;
+    const { nodes, abstraction, spends } = formula.graph;
+    const initialValueAt = ({ node, offset }: Place): number =>
+      node === BUDGETS ? spends.amounts[offset] : nodes[node].vertices[0].core.values[offset];
+    resultOf(test, initialValueAt);
+    const node = Math.max(0, test.root.read?.node ?? 0);
+    const holds = (from: Vertex, to: Vertex): boolean => {
+      const valueAt = (place: Place): number =>
+        place.node === node ? (place.isAfter ? to : from).core.values[place.offset] : initialValueAt(place);
+      const onRead = (place: Place): void => {
+        if (place.node !== node)
+          throw new Unfit(`the step property ${check.name} reads a budget or several nodes`);
+      };
+      return this.#valueOf(resultOf(test, valueAt, onRead)) === true;
+    };
+    const bit = 1 << abstraction.subject.stepChecks.indexOf(check);
+    const gates: Literal[] = [];
+    for (const vertex of nodes[node].vertices) {
+      if (!holds(vertex, vertex))
+        throw new Unfit(`the step property ${check.name} fails if its node does not change`);
+      for (const { id, to, edges } of vertex.exits) {
+        if (holds(vertex, to)) continue;
+        const checked = edges.filter(({ label }) => (label.exempt & bit) === 0);
+        gates.push(checked.length === edges.length ? formula.taken[id] : formula.someEdge(checked));
+      }
+    }
+    return formula.circuit.or(gates);
+  }
+}
+
+function partsOf(ends: Ends, offset: number): readonly Ends[] {
+  return cached(ends.parts, offset, () => {
+    const parts = groups(ends.vertices, ({ core }) => core.values[offset]);
+    return parts.length === 1
+      ? [ends]
+      : parts.map((vertices) => ({ vertices, parts: new Map(), gate: null }));
+  });
+}

@@ -1,0 +1,361 @@
+/**
+ * Lemma 5: each real step of a case is an edge of its graphs or does nothing, and each real weak value is in the set of its
+ * vertex. The builder offers every message that any node can send to every vertex of its receiver. It tries all combinations
+ * of the weak values there, every vertex of the shared cells, and every amount of a budget that the case passes.
+ */
+import { addTo } from "../../../util/maps.ts";
+import { ABSENT, PairMap } from "../../tables.ts";
+import type { Abstraction } from "../abstraction.ts";
+import {
+  type Call,
+  type CallResult,
+  type Label,
+  type Message,
+  NO_BUDGET,
+  type Outcome,
+  UNREAD,
+  UPDATE,
+} from "../local/calls.ts";
+import { titleOf } from "../local/fields.ts";
+import { BUDGETS, type Place } from "../local/layout.ts";
+import type { Row } from "../local/rows.ts";
+import type { Branch } from "../local/tree.ts";
+import { Unfit } from "../obstacles.ts";
+import { COST, type Work } from "../work.ts";
+import { Causes } from "./causes.ts";
+import { Constraints } from "./constraints.ts";
+import {
+  ACTION_FACT,
+  type Edge,
+  type Graph,
+  Move,
+  type Offer,
+  type Reader,
+  Vertex,
+  WeakValues,
+} from "./graph.ts";
+import { CaseSpends, type Spend } from "./spends.ts";
+
+/** Repeated messages can make a graph infinite, for example if a node counts them. These limits end such a graph. */
+const NODE_VERTICES_MAX = 20_000;
+const WEAK_VALUES_MAX = 1000;
+
+export interface GraphRequest {
+  readonly start: Int32Array;
+  readonly spends: readonly Spend[];
+  /** The ordinals of the actions whose steps the graph lists in `watched`. */
+  readonly watched: readonly number[];
+}
+
+export function graphOf(abstraction: Abstraction, request: GraphRequest, work: Work): Graph {
+  return new Builder(emptyGraph(abstraction, request), work).build();
+}
+
+function emptyGraph(abstraction: Abstraction, { start, spends: all, watched }: GraphRequest): Graph {
+  const { layout, subject } = abstraction;
+  const spends = new CaseSpends(all, layout.amountsIn(start));
+  const actionCount = subject.engine.model.actions.length;
+  return {
+    abstraction,
+    start,
+    spends,
+    nodes: layout.nodes.all.map(({ index }) => ({ vertices: [], own: spends.maskOfNode(index) })),
+    vertices: [],
+    moves: [],
+    edges: [],
+    initialMessages: new Set(abstraction.messagesIn(start)),
+    senders: [],
+    messages: [],
+    furtherSpends: new Map(),
+    errors: new Map(),
+    watched: new Map(watched.map((action) => [action, []])),
+    facts: {
+      limitsHit: 0,
+      ofActions: new Int32Array(actionCount),
+      limitsOfActions: new Int32Array(actionCount),
+    },
+  };
+}
+
+class Builder {
+  readonly #graph: Graph;
+  readonly #work: Work;
+  readonly #causes: Causes;
+  readonly #constraints: Constraints;
+  /** By node: the calls without a message, and then those of the messages that are sent so far. */
+  readonly #calls: Call[][];
+  readonly #vertexIds = new PairMap();
+  readonly #moveIds = new PairMap();
+  readonly #edgeIds = new PairMap();
+  /** The weak places that have a value which their readers have not seen, once for each such value. */
+  readonly #grown: { readonly vertex: Vertex; readonly weakIndex: number }[] = [];
+  /** The evaluations that have read the shared cells. They have seen the first `#cellsSeenCount` vertices of these. */
+  readonly #cellReaders: Reader[] = [];
+  #cellsSeenCount = 0;
+  readonly #cellVertices: readonly Vertex[];
+  /** By budget: the engine's bit for it. */
+  readonly #budgetBits: readonly number[];
+  readonly #isWatched: Uint8Array;
+
+  constructor(graph: Graph, work: Work) {
+    const { steps, layout } = graph.abstraction;
+    const { parts, transitions, model } = layout.engine;
+    this.#graph = graph;
+    this.#work = work;
+    this.#causes = new Causes(graph);
+    this.#constraints = new Constraints(graph, work);
+    this.#calls = steps.spontaneous.map((calls) => calls.slice());
+    this.#cellVertices = graph.nodes[layout.nodes.cells.index].vertices;
+    this.#budgetBits = layout.budgetSlots.map((slot) => transitions.bitOfBudget[parts.kindAt[slot]]);
+    this.#isWatched = Uint8Array.from(model.actions, ({ ordinal }) => Number(graph.watched.has(ordinal)));
+  }
+
+  build(): Graph {
+    const { abstraction, start, initialMessages } = this.#graph;
+    for (const [node, row] of abstraction.rowsIn(start).entries()) {
+      const root = this.#addVertex(abstraction.coreOf(node, row), 0, 0);
+      for (const { weakIndex, offset } of abstraction.layout.weakPlaces[node])
+        this.#addValue(root, weakIndex, row[offset]);
+    }
+    for (const message of initialMessages) this.#addMessage(message, 0);
+    // Lemma 4 needs the causes to be settled last.
+    while (this.#showValues() || this.#tryCalls() || this.#constraints.settle() || this.#tryWaitingCalls());
+    return this.#graph;
+  }
+
+  /** Shows the new weak values and the new vertices of the cells to their readers. Returns whether there were any. */
+  #showValues(): boolean {
+    const hasNew = this.#grown.length > 0 || this.#cellsSeenCount < this.#cellVertices.length;
+    for (let grown = this.#grown.pop(); grown !== undefined; grown = this.#grown.pop()) {
+      const { vertex, weakIndex } = grown;
+      const weak = vertex.weak[weakIndex];
+      const value = weak.values[weak.seenCount++];
+      // A reader that is added meanwhile sees the value by itself.
+      for (let at = 0, end = weak.readers.length; at < end; at++) {
+        const { call, branch, cells } = weak.readers[at];
+        this.#evaluate(vertex, call, branch.child(value), cells);
+      }
+      for (const move of vertex.exits) if (move.keeps[weakIndex]) this.#addValue(move.to, weakIndex, value);
+    }
+    while (this.#cellsSeenCount < this.#cellVertices.length) {
+      const { values } = this.#cellVertices[this.#cellsSeenCount++].core;
+      for (const { vertex, call, branch } of this.#cellReaders.slice())
+        this.#evaluate(vertex, call, branch, values);
+    }
+    return hasNew;
+  }
+
+  /** Tries each new call at each vertex of its node, and each call at each new vertex. Returns whether there were any. */
+  #tryCalls(): boolean {
+    let hasNew = false;
+    for (const [node, { vertices }] of this.#graph.nodes.entries()) {
+      const calls = this.#calls[node];
+      for (const vertex of vertices)
+        for (; !vertex.isExcluded && vertex.triedCount < calls.length; hasNew = true) {
+          const call = calls[vertex.triedCount++];
+          if (this.#causes.admits(vertex, call)) this.#evaluate(vertex, call, call.root, null);
+        }
+    }
+    return hasNew;
+  }
+
+  #tryWaitingCalls(): boolean {
+    const released = this.#causes.settle();
+    for (const { vertex, call } of released) this.#evaluate(vertex, call, call.root, null);
+    return released.length > 0;
+  }
+
+  /** Follows the tree of a call from a branch on, with all values that the vertex has so far. */
+  #evaluate(vertex: Vertex, call: Call, from: Branch<CallResult>, cells: readonly number[] | null): void {
+    const { values } = vertex.core;
+    let branch = from;
+    for (;;) {
+      if (branch.isUnknown) this.#grow(branch, { vertex, call, branch, cells });
+      const { read } = branch;
+      if (read === null) return this.#take(vertex, call, branch.leaf!);
+      if (read.node === vertex.node && read.weakIndex < 0) branch = branch.child(values[read.offset]);
+      else if (read.node !== vertex.node && read.node !== BUDGETS && cells !== null)
+        branch = branch.child(cells[read.offset]);
+      else return this.#branchOut({ vertex, call, branch, cells }, read);
+    }
+  }
+
+  /** Continues an evaluation with each value that its next read can find. */
+  #branchOut(reader: Reader, { node, offset, weakIndex }: Place): void {
+    const { vertex, call, branch, cells } = reader;
+    if (node === BUDGETS) {
+      const { rests, amounts } = this.#graph.spends;
+      for (let amount = rests[offset]; amount <= amounts[offset]; amount++)
+        this.#evaluate(vertex, call, branch.child(amount), cells);
+    } else if (weakIndex >= 0) {
+      const { readers, values, seenCount } = vertex.weak[weakIndex];
+      readers.push(reader);
+      for (let at = 0; at < seenCount; at++) this.#evaluate(vertex, call, branch.child(values[at]), cells);
+    } else {
+      this.#cellReaders.push(reader);
+      for (let at = 0; at < this.#cellsSeenCount; at++)
+        this.#evaluate(vertex, call, branch, this.#cellVertices[at].core.values);
+    }
+  }
+
+  #grow(branch: Branch<CallResult>, { vertex, call, cells }: Reader): void {
+    branch.grow(call.evaluate, ({ node, offset, weakIndex }) => {
+      if (node === BUDGETS) return this.#graph.spends.rests[offset];
+      if (node !== vertex.node) return (cells ?? this.#cellVertices[0].core.values)[offset];
+      return weakIndex < 0 ? vertex.core.values[offset] : vertex.weak[weakIndex].values[0];
+    });
+  }
+
+  #take(vertex: Vertex, call: Call, { outcomes, boundsHit }: CallResult): void {
+    const { facts } = this.#graph;
+    this.#work.add(COST.step);
+    if (call.action !== UPDATE) {
+      facts.limitsHit |= boundsHit;
+      facts.limitsOfActions[call.action] |= boundsHit;
+      facts.ofActions[call.action] |= ACTION_FACT.ran;
+    }
+    for (const outcome of outcomes) {
+      if (outcome.threw) {
+        if (this.#hasMadeAllSpends(vertex))
+          addTo(this.#graph.errors, call.action, offerOf(vertex, call, outcome));
+        continue;
+      }
+      if (call.action !== UPDATE) this.#noteOutcome(vertex, call, outcome);
+      const core = this.#graph.abstraction.cores.after(vertex.core, outcome.patch);
+      if (outcome.label.budget !== NO_BUDGET) this.#takeSpend(vertex, call, outcome, core);
+      else if (core !== vertex.core || !outcome.label.isIdle)
+        this.#addStep(vertex, call, outcome.label, core, 0);
+    }
+  }
+
+  #hasMadeAllSpends({ node, spent }: Vertex): boolean {
+    return spent === this.#graph.nodes[node].own;
+  }
+
+  #noteOutcome(vertex: Vertex, call: Call, outcome: Outcome): void {
+    const { facts, watched } = this.#graph;
+    facts.ofActions[call.action] |= ACTION_FACT.hadOutcome | (outcome.wrote ? ACTION_FACT.wrote : 0);
+    if (this.#isWatched[call.action] === 1 && this.#mayFollowCase(vertex, outcome.label))
+      watched.get(call.action)!.push(offerOf(vertex, call, outcome));
+  }
+
+  /** Whether a step may be possible once all spends of the case are made. */
+  #mayFollowCase(vertex: Vertex, { budget, amount }: Label): boolean {
+    if (!this.#hasMadeAllSpends(vertex)) return false;
+    const rest = this.#graph.spends.rests[budget];
+    return budget === NO_BUDGET || (rest > 0 && (amount === UNREAD || amount === rest));
+  }
+
+  /** A spend is an edge only if the case has it. If it may follow the case, it leads to a further one. */
+  #takeSpend(vertex: Vertex, call: Call, outcome: Outcome, core: Row): void {
+    const { abstraction, spends, facts, furtherSpends, nodes } = this.#graph;
+    const { label } = outcome;
+    const spend = abstraction.spends.of(vertex.core, core, label.budget, label.amount);
+    facts.limitsOfActions[call.action] |= this.#budgetBits[label.budget];
+    if (spends.rests[label.budget] === 0) facts.limitsHit |= this.#budgetBits[label.budget];
+    if (this.#mayFollowCase(vertex, label)) addTo(furtherSpends, spend, offerOf(vertex, call, outcome));
+    const index = spends.next(spend, vertex.spent);
+    if (index < 0 || (spends.earlier[index] & nodes[vertex.node].own & ~vertex.spent) !== 0) return;
+    this.#addStep(vertex, call, label, core, 1 << index);
+  }
+
+  /** `bit` is that of the step's spend, or 0. */
+  #addStep(from: Vertex, { message }: Call, label: Label, core: Row, bit: number): void {
+    const causes = from.causes | this.#causes.of(message) | this.#causes.ofSpend(bit);
+    const move =
+      core === from.core && bit === 0 ? from.loop : this.#moveTo(from, core, from.spent | bit, causes);
+    const moveKey = move === from.loop ? -1 - from.id : move.id;
+    const known = this.#edgeIds.get(moveKey, label.id);
+    if (known === ABSENT) {
+      this.#edgeIds.set(moveKey, label.id, this.#graph.edges.length);
+      return this.#addEdge(
+        { id: this.#graph.edges.length, from, move, label, messages: message && [message] },
+        causes,
+      );
+    }
+    const edge = this.#graph.edges[known];
+    if (message === null) edge.messages = null;
+    else edge.messages?.push(message);
+  }
+
+  #moveTo(from: Vertex, core: Row, spent: number, causes: number): Move {
+    const { vertices, moves } = this.#graph;
+    const vertexId = this.#vertexIds.get(core.id, spent);
+    const to = vertexId === ABSENT ? this.#addVertex(core, spent, causes) : vertices[vertexId];
+    const moveId = this.#moveIds.get(from.id, to.id);
+    if (moveId !== ABSENT) return moves[moveId];
+    const move = new Move(this.#moveIds.set(from.id, to.id, moves.length), from, to);
+    moves.push(move);
+    from.exits.push(move);
+    to.entries.push(move);
+    if (vertexId === ABSENT) this.#constraints.test(to);
+    return move;
+  }
+
+  #addVertex(core: Row, spent: number, causes: number): Vertex {
+    const { vertices, nodes, abstraction } = this.#graph;
+    const vertex = new Vertex(this.#vertexIds.set(core.id, spent, vertices.length), core, spent, causes);
+    for (const _ of abstraction.layout.weakPlaces[core.node]) vertex.weak.push(new WeakValues());
+    vertices.push(vertex);
+    if (nodes[core.node].vertices.push(vertex) > NODE_VERTICES_MAX)
+      throw new Unfit(
+        `a node has over ${NODE_VERTICES_MAX.toLocaleString("en-US")} local states in one case`,
+      );
+    this.#work.add(COST.vertex);
+    return vertex;
+  }
+
+  #addEdge(edge: Edge, causes: number): void {
+    const { edges, senders } = this.#graph;
+    const { move, label } = edge;
+    this.#work.add(COST.edge);
+    edges.push(edge);
+    move.edges.push(edge);
+    for (const message of label.sends) {
+      if (senders[message.id] === undefined) this.#addMessage(message, causes);
+      senders[message.id]!.push(edge);
+    }
+    const { weakWrites } = label;
+    for (let at = 0; at < weakWrites.length; at += 2)
+      this.#addValue(move.to, weakWrites[at], weakWrites[at + 1]);
+    if (move.from !== move.to && move.keptCount < move.from.weak.length) this.#keepValues(move, label);
+  }
+
+  /** Lets the values of the weak places that a label does not write flow along its move. */
+  #keepValues(move: Move, { weakWrites }: Label): void {
+    const { from, to, keeps } = move;
+    for (let weakIndex = 0, written = 0; weakIndex < from.weak.length; weakIndex++) {
+      if (keeps.length === weakIndex) keeps.push(false);
+      if (weakWrites[written] === weakIndex) written += 2;
+      else if (!keeps[weakIndex]) {
+        keeps[weakIndex] = true;
+        move.keptCount++;
+        for (const value of from.weak[weakIndex].values) this.#addValue(to, weakIndex, value);
+      }
+    }
+  }
+
+  #addMessage(message: Message, causes: number): void {
+    const { senders, messages } = this.#graph;
+    while (senders.length <= message.id) senders.push(undefined);
+    senders[message.id] = [];
+    messages.push(message);
+    this.#causes.begin(message, causes);
+    this.#calls[message.node].push(...message.calls);
+  }
+
+  #addValue(vertex: Vertex, weakIndex: number, value: number): void {
+    const { values } = vertex.weak[weakIndex];
+    if (values.includes(value)) return;
+    this.#grown.push({ vertex, weakIndex });
+    if (values.push(value) <= WEAK_VALUES_MAX) return;
+    const { field } = this.#graph.abstraction.layout.weakPlaces[vertex.node][weakIndex];
+    throw new Unfit(
+      `${titleOf(field!)} has over ${WEAK_VALUES_MAX.toLocaleString("en-US")} values in one case`,
+    );
+  }
+}
+
+function offerOf(from: Vertex, { message }: Call, { label }: Outcome): Offer {
+  return { from, label, messages: message && [message] };
+}

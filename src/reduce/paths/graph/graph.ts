@@ -1,0 +1,133 @@
+/**
+ * The graphs of one case, as data. Their order depends only on the spec and the case, and never on an id of the engine. So
+ * every worker builds the same formula, and finds the same trace.
+ */
+import type { Abstraction } from "../abstraction.ts";
+import type { Call, CallResult, Label, Message } from "../local/calls.ts";
+import type { Row } from "../local/rows.ts";
+import type { Branch } from "../local/tree.ts";
+import type { CaseSpends, Spend } from "./spends.ts";
+
+/** A node's strong values, and the spends that it has made. */
+export class Vertex {
+  /** The position among all vertices of the case. */
+  readonly id: number;
+  readonly node: number;
+  readonly core: Row;
+  /** A mask of the case's spends. */
+  readonly spent: number;
+  /** By weak place. */
+  readonly weak: WeakValues[] = [];
+  /** The steps that stay at this vertex, and those that leave it or enter it. */
+  readonly loop: Move;
+  readonly exits: Move[] = [];
+  readonly entries: Move[] = [];
+  /** A mask of the spends that have happened whenever a node is here; see causes.ts. */
+  causes: number;
+  /** Whether a constraint excludes every state with this vertex, so that it has no steps. */
+  isExcluded = false;
+  /** How many of the node's calls the builder has tried here. */
+  triedCount = 0;
+
+  constructor(id: number, core: Row, spent: number, causes: number) {
+    this.id = id;
+    this.node = core.node;
+    this.core = core;
+    this.spent = spent;
+    this.causes = causes;
+    this.loop = new Move(-1, this, this);
+  }
+}
+
+/** The values that a weak place may have at a vertex. */
+export class WeakValues {
+  readonly values: number[] = [];
+  /** The evaluations that have read the place. They have seen the first `seenCount` values. */
+  readonly readers: Reader[] = [];
+  seenCount = 0;
+}
+
+/** An evaluation at a vertex that waits for further values of its next read. */
+export interface Reader {
+  readonly vertex: Vertex;
+  readonly call: Call;
+  readonly branch: Branch<CallResult>;
+  /** The values of the shared cells, once it has read one. */
+  readonly cells: readonly number[] | null;
+}
+
+/** All steps from one vertex to another. */
+export class Move {
+  /** The position among the moves of the case; -1 for a loop. */
+  readonly id: number;
+  readonly from: Vertex;
+  readonly to: Vertex;
+  readonly edges: Edge[] = [];
+  /** By weak place: whether some edge leaves it unchanged. */
+  readonly keeps: boolean[] = [];
+  keptCount = 0;
+
+  constructor(id: number, from: Vertex, to: Vertex) {
+    this.id = id;
+    this.from = from;
+    this.to = to;
+  }
+}
+
+/** A step that is possible at a vertex. */
+export interface Offer {
+  readonly from: Vertex;
+  readonly label: Label;
+  /** The step needs one of these messages. Null if it needs none. */
+  messages: Message[] | null;
+}
+
+/** The steps of a move that have the same label. */
+export interface Edge extends Offer {
+  readonly id: number;
+  readonly move: Move;
+}
+
+export interface NodeGraph {
+  /** The first one is where the node starts. */
+  readonly vertices: Vertex[];
+  /** A mask of the spends that this node makes in the case. */
+  readonly own: number;
+}
+
+export interface Graph {
+  readonly abstraction: Abstraction;
+  readonly start: Int32Array;
+  readonly spends: CaseSpends;
+  readonly nodes: readonly NodeGraph[];
+  readonly vertices: Vertex[];
+  readonly moves: Move[];
+  readonly edges: Edge[];
+  readonly initialMessages: ReadonlySet<Message>;
+  /** By the id of a message: the edges that send it. It has no entry for a message that is never in flight. */
+  readonly senders: (Edge[] | undefined)[];
+  /** All messages that may be in flight. */
+  readonly messages: Message[];
+  /** The steps that may follow once the case's spends are made: further spends, errors, and those of watched actions. */
+  readonly furtherSpends: Map<Spend, Offer[]>;
+  readonly errors: Map<number, Offer[]>;
+  readonly watched: Map<number, Offer[]>;
+  readonly facts: GraphFacts;
+}
+
+/** What the evaluations have shown, for the report. Each fact may stem from an impossible step. */
+export interface GraphFacts {
+  /** The bounds and budgets that have refused a step, as the engine's bits. */
+  limitsHit: number;
+  /** By action: ACTION_FACT bits, and the bounds that it has hit and the budgets that it has tried to spend. */
+  readonly ofActions: Int32Array;
+  readonly limitsOfActions: Int32Array;
+}
+
+export const ACTION_FACT = { ran: 1, hadOutcome: 2, wrote: 4 } as const;
+
+/** Returns the move from a vertex to this core and these spends, which may be its loop; undefined if there is none. */
+export function moveTo(from: Vertex, core: Row, spent: number): Move | undefined {
+  if (core === from.core && spent === from.spent) return from.loop;
+  return from.exits.find(({ to }) => to.core === core && to.spent === spent);
+}

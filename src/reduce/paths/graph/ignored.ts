@@ -1,0 +1,80 @@
+/**
+ * Tests the claims of a written `m.ignore` on the graphs: an ignored message has no effect, and it stays ignored. The search
+ * drops no message, so no verdict rests on them. But the other searches refuse a false claim, and this one must not hide it.
+ */
+import { ignores } from "../../../engine/evaluation/evaluate-spec.ts";
+import { Recorder } from "../../../engine/evaluation/observe.ts";
+import type { Link } from "../../../engine/ignore/ignored.ts";
+import { cached } from "../../../util/maps.ts";
+import type { Message } from "../local/calls.ts";
+import { Refinement } from "../local/fields.ts";
+import type { Layout } from "../local/layout.ts";
+import { placesOfRead } from "../local/reads.ts";
+import { Branch, type Evaluation, type Memoized, resultOf, type ValueAt } from "../local/tree.ts";
+import { Unfit } from "../obstacles.ts";
+import type { Subject } from "../subject.ts";
+import { COST, type Work } from "../work.ts";
+import type { Graph, Vertex } from "./graph.ts";
+
+interface Test extends Memoized<{ readonly isIgnored: boolean }> {
+  readonly link: Link;
+}
+
+export class IgnoreTests {
+  readonly #subject: Subject;
+  readonly #layout: Layout;
+  readonly #tests = new Map<Message, Test[]>();
+
+  constructor(subject: Subject, layout: Layout) {
+    this.#subject = subject;
+    this.#layout = layout;
+  }
+
+  /** Throws if a claim fails on the graphs, even on an impossible step. Another method then decides whether it is false. */
+  expectTrue({ messages, nodes }: Graph, work: Work): void {
+    for (const message of messages)
+      for (const test of this.#testsOf(message)) {
+        const { vertices } = nodes[message.node];
+        const ignoring = new Set(
+          vertices.filter(({ core }) => resultOf(test, ({ offset }) => core.values[offset]).isIgnored),
+        );
+        work.add(COST.leaf * vertices.length);
+        for (const vertex of ignoring)
+          if (hasEffect(message, vertex) || vertex.exits.some(({ to }) => !ignoring.has(to)))
+            throw new Unfit(`the test of m.ignore(${test.link.network.name}) may be false`);
+      }
+  }
+
+  #testsOf(message: Message): readonly Test[] {
+    return cached(this.#tests, message, () =>
+      this.#subject.engine.ignored.links
+        .filter(({ slot }) => slot === message.link)
+        .map((link) => ({
+          link,
+          root: new Branch<{ isIgnored: boolean }>(),
+          evaluate: (valueAt: ValueAt) => this.#evaluate(link, message, valueAt),
+        })),
+    );
+  }
+
+  #evaluate(link: Link, message: Message, valueAt: ValueAt): Evaluation<{ isIgnored: boolean }> {
+    const layout = this.#layout;
+    const { engine, evaluator, blankState } = this.#subject;
+    const state = blankState.slice();
+    layout.writeStrong(state, layout.nodes.all[message.node], valueAt);
+    const recorder = new Recorder();
+    recorder.notesUnused = false;
+    const value = engine.parts.message(link.network.ordinal, message.part);
+    const isIgnored = evaluator.during(() =>
+      ignores(link.rules, value, link.receiver, engine.parts.observed(state), recorder),
+    );
+    const reads = recorder.reads.flatMap((read) => placesOfRead(layout, read));
+    const weak = reads.find(({ weakIndex }) => weakIndex >= 0);
+    if (weak !== undefined) throw new Refinement(weak.field!, "strong");
+    return { reads, leaf: { isIgnored } };
+  }
+}
+
+function hasEffect(message: Message, { loop, exits }: Vertex): boolean {
+  return [loop, ...exits].some(({ edges }) => edges.some(({ messages }) => messages?.includes(message)));
+}

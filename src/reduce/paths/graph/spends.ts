@@ -1,0 +1,110 @@
+/**
+ * Lemma 3: the spends of a behaviour form a multiset of classes, and a vertex's mask says which of them its node has made.
+ * Equal spends get their bits in the order of time.
+ */
+import { cached } from "../../../util/maps.ts";
+import { Rows } from "../../tables.ts";
+import { UNREAD } from "../local/calls.ts";
+import type { Layout } from "../local/layout.ts";
+import type { Row } from "../local/rows.ts";
+import { Unfit } from "../obstacles.ts";
+
+/** A mask has one bit for each spend. */
+const SPENDS_MAX = 30;
+
+/**
+ * A class of steps that spend a budget, as text that means the same in every worker and under all precisions.
+ * It is the JSON of a SpendData.
+ */
+export type Spend = string;
+
+export type SpendData = readonly [
+  node: number,
+  budget: number,
+  /** The amount that the step has read of its budget, or UNREAD. */
+  amount: number,
+  /** The new value of each changed field that is always strong, in the order of the slots. */
+  changes: readonly (readonly [slot: number, field: number, encodedInHex: string])[],
+];
+
+export function dataOf(spend: Spend): SpendData {
+  return JSON.parse(spend) as SpendData;
+}
+
+export class SpendClasses {
+  readonly #layout: Layout;
+  readonly #keys = new Rows();
+  readonly #spends: Spend[] = [];
+
+  constructor(layout: Layout) {
+    this.#layout = layout;
+  }
+
+  /** Returns the class of a step between two cores. */
+  of(from: Row, to: Row, budget: number, amount: number): Spend {
+    const key = [from.node, budget, amount];
+    for (const { offset, field } of this.#layout.places[from.node])
+      if (from.values[offset] !== to.values[offset] && field!.precision === "strong")
+        key.push(offset, to.values[offset]);
+    const id = this.#keys.intern(key);
+    this.#spends[id] ??= JSON.stringify([from.node, budget, amount, this.#changes(from, to)]);
+    return this.#spends[id];
+  }
+
+  #changes(from: Row, to: Row): SpendData[3] {
+    const layout = this.#layout;
+    return layout.nodes.all[from.node].slots
+      .flatMap((slot) => layout.storedAt(slot)!)
+      .filter(({ field }) => field.precision === "strong")
+      .flatMap(({ slot, field, places: [{ offset }] }) => {
+        if (from.values[offset] === to.values[offset]) return [];
+        const bytes = layout.engine.parts.bytesOf(field.kind, to.values[offset]);
+        return [[slot, field.index, Buffer.from(bytes).toString("hex")] as const];
+      });
+  }
+}
+
+/** The spends of one case. */
+export class CaseSpends {
+  readonly all: readonly Spend[];
+  /** By budget: its amount at the start, and after all spends. */
+  readonly amounts: readonly number[];
+  readonly rests: readonly number[];
+  /** By spend: a mask of those that must come before it. */
+  readonly earlier: readonly number[];
+  readonly #data: readonly SpendData[];
+  readonly #masks = new Map<Spend, number>();
+
+  constructor(all: readonly Spend[], amounts: readonly number[]) {
+    if (all.length > SPENDS_MAX) throw new Unfit(`a behaviour may spend budgets over ${SPENDS_MAX} times`);
+    this.all = all;
+    this.amounts = amounts;
+    this.#data = all.map(dataOf);
+    this.rests = amounts.map(
+      (amount, at) => amount - this.#data.filter(([, budget]) => budget === at).length,
+    );
+    // Budgets only fall, so of two spends that have read theirs, the one that has read more came first.
+    this.earlier = this.#data.map(([, budget, amount]) =>
+      this.#maskOf(([, other, read]) => other === budget && amount !== UNREAD && read > amount),
+    );
+  }
+
+  get fullMask(): number {
+    return 2 ** this.all.length - 1;
+  }
+
+  maskOfNode(index: number): number {
+    return this.#maskOf(([node]) => node === index);
+  }
+
+  /** Returns the index of the next spend of this class after those in `spent`; -1 if the case has no further one. */
+  next(spend: Spend, spent: number): number {
+    const equal = cached(this.#masks, spend, () => this.#maskOf((_, at) => this.all[at] === spend));
+    const open = equal & ~spent;
+    return open === 0 ? -1 : 31 - Math.clz32(open & -open);
+  }
+
+  #maskOf(isMember: (spend: SpendData, at: number) => boolean): number {
+    return this.#data.reduce((mask, spend, at) => (isMember(spend, at) ? mask | (1 << at) : mask), 0);
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * Calls the spec's functions through the engine, and lets the audit test each evaluation. The engine's memoization is
+ * bypassed, because the callers have trees of their own.
+ */
+import type { Engine } from "../../../engine/engine.ts";
+import { readsOrder } from "../../../engine/evaluation/call-frame.ts";
+import type { Instance } from "../../../engine/evaluation/instances.ts";
+import type { Read } from "../../../engine/evaluation/observe.ts";
+import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
+import type { CheckAnswer } from "../../../engine/properties/checks.ts";
+import { CONTROL } from "../../../engine/store/memory.ts";
+import type { ActionEvaluation } from "../../../engine/transitions/action-evaluations.ts";
+import type { WorkerContext } from "../../../search/context.ts";
+import { restartsBlindly } from "../../../spec/faults/restart.ts";
+import { Stopped } from "../obstacles.ts";
+
+/** The audit chooses evaluations by level, and this search has no levels. So this many evaluations count as one. */
+const LEVEL_EVALUATIONS = 100;
+
+/** `further` has the reads that only the audit's renamings have made. */
+export interface Audited<Made> {
+  readonly made: Made;
+  readonly further: readonly Read[];
+}
+
+export interface Answered {
+  readonly answer: CheckAnswer;
+  readonly reads: readonly Read[];
+  readonly readsOrder: boolean;
+}
+
+export class Evaluator {
+  readonly engine: Engine;
+  readonly #context: WorkerContext;
+  readonly #mustStop: () => boolean;
+  #count = 0;
+
+  constructor(context: WorkerContext, mustStop: () => boolean) {
+    this.engine = context.engine;
+    this.#context = context;
+    this.#mustStop = mustStop;
+    // A record that a function gets but does not use cannot change its result. Counting it would read all weak fields.
+    this.engine.checks.notesUnused = false;
+    this.engine.transitions.notesUnused = false;
+  }
+
+  act(instance: Instance, message: number, state: Int32Array): Audited<ActionEvaluation> {
+    const { transitions } = this.engine;
+    return this.during(() => {
+      const made = transitions.observe(instance, message, state);
+      return { made, further: transitions.onEvaluation?.(instance, message, state, made) ?? [] };
+    });
+  }
+
+  ask(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): Audited<Answered> {
+    const { checks } = this.engine;
+    return this.during(() => {
+      const { answer, reads } = checks.observe(check, instance.bound, before, after);
+      const made = { answer, reads, readsOrder: readsOrder() };
+      return {
+        made,
+        further: checks.onEvaluation?.({ check, instance, before, after, answer, reads }) ?? [],
+      };
+    });
+  }
+
+  /** Repeats some evaluations, because the spec's module variables may have changed since. */
+  finishAudit(): void {
+    this.#audited(() => this.#context.audit.audit?.repeat());
+  }
+
+  /** Runs one evaluation. Throws if it shows that the spec breaks a rule. */
+  during<Result>(evaluate: () => Result): Result {
+    if (this.#mustStop()) throw new Stopped();
+    const { parts, tree, memory } = this.engine;
+    parts.resizeIfNeeded();
+    if (this.#count++ % LEVEL_EVALUATIONS === 0) {
+      memory.control[CONTROL.depth]++;
+      this.#context.audit.beginLevel();
+      tree.makeRoom();
+      tree.refresh();
+    }
+    return this.#audited(evaluate);
+  }
+
+  #audited<Result>(evaluate: () => Result): Result {
+    const result = restartsBlindly.during(true, evaluate);
+    const { first } = this.#context.specErrors;
+    if (first !== null) throw first.error;
+    return result;
+  }
+}

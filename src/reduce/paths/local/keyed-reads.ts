@@ -1,0 +1,149 @@
+/**
+ * Finds out which keys of the keyed fields an action reads, and which it leaves alone. The engine observes a Map only as a
+ * whole, so this repeats the evaluation on proxies of the Maps. The results are still taken from the engine's evaluation.
+ */
+import { type Map as ImmutableMap, isRecord } from "immutable";
+import { evaluateAction } from "../../../engine/evaluation/evaluate-spec.ts";
+import type { Instance } from "../../../engine/evaluation/instances.ts";
+import { type ObservedParts, type ObservedSource, Recorder } from "../../../engine/evaluation/observe.ts";
+import { changesOf, collectionProxy, type SplitCollection } from "../../../engine/split/collection-proxy.ts";
+import type { PartReader } from "../../../engine/split/split.ts";
+import type { Operation } from "../../../spec/state/state.ts";
+import type { Id } from "../../../spec/values/ids.ts";
+import { cached } from "../../../util/maps.ts";
+import type { Layout, Place, Stored } from "./layout.ts";
+import { placesOfRead } from "./reads.ts";
+
+export interface KeyedEvaluation {
+  readonly reads: Place[];
+  /** For each outcome: the places of keyed fields that keep their value, although the outcome assigns the field. */
+  readonly kept: readonly (readonly Place[])[];
+  readonly threw: boolean;
+}
+
+/** A proxy only asks its reader whether the evaluation has ended. The engine's evaluation tests that. */
+const READER = { assertOpen: () => {} } as PartReader;
+
+export class KeyedReads {
+  readonly #layout: Layout;
+  readonly #state: Int32Array;
+  readonly #recorder = new Recorder();
+  /** The reads of keys. Each has the number of the recorder's reads before it. */
+  readonly #keyReads: { readonly after: number; readonly place: Place }[] = [];
+  readonly #maps = new Map<Stored, { readonly split: SplitCollection; readonly proxy: unknown }>();
+
+  constructor(layout: Layout, state: Int32Array) {
+    this.#layout = layout;
+    this.#state = state;
+    this.#recorder.notesUnused = false;
+  }
+
+  evaluate(instance: Instance, message: unknown): KeyedEvaluation {
+    const { outcomes, error } = evaluateAction(
+      instance,
+      message,
+      this.#observed(),
+      this.#recorder,
+      ({ operations }, source) => this.#keptBy(operations, source),
+    );
+    return { reads: this.#reads(), kept: outcomes, threw: error !== null };
+  }
+
+  #observed(): ObservedParts {
+    const real = this.#layout.engine.parts.observed(this.#state);
+    const proxyOr = (slot: number, name: string | null, value: unknown): unknown => {
+      const stored = this.#keyed(slot, name);
+      return stored === undefined ? value : this.#proxied(stored, value).proxy;
+    };
+    return {
+      ...real,
+      value: (slot) => proxyOr(slot, null, real.value(slot)),
+      field: (slot, name) => proxyOr(slot, name, real.field!(slot, name)),
+    };
+  }
+
+  #keyed(slot: number, name: string | null): Stored | undefined {
+    return this.#layout.storedAt(slot)?.find(({ isKeyed, field }) => isKeyed && field.name === name);
+  }
+
+  #proxied(stored: Stored, value: unknown): { split: SplitCollection; proxy: unknown } {
+    return cached(this.#maps, stored, () => {
+      const split = this.#splitOf(stored, value as ImmutableMap<unknown, unknown>);
+      return { split, proxy: collectionProxy(split, READER) };
+    });
+  }
+
+  #splitOf({ field, places }: Stored, map: ImmutableMap<unknown, unknown>): SplitCollection {
+    const note = (place: Place): void => {
+      this.#keyReads.push({ after: this.#recorder.reads.length, place });
+    };
+    const whole = (): typeof map => {
+      places.forEach(note);
+      return map;
+    };
+    return {
+      isMap: true,
+      joined: whole,
+      proxy: whole,
+      // The engine's evaluation supplies the writes.
+      write: () => {},
+      size: () => whole().size,
+      entry: (_, key) => {
+        // A keyed field has no other keys, or it would have been refined.
+        const at = field.keys.indexOf(key as Id);
+        if (at < 0) return whole().has(key) ? { key, value: map.get(key) } : null;
+        note(places[at]);
+        return map.has(key) ? { key, value: map.get(key) } : null;
+      },
+    };
+  }
+
+  /** Returns the places that an outcome keeps. Every other use of a proxy in it reads the whole Map. */
+  #keptBy(operations: readonly Operation[], source: ObservedSource): Place[] {
+    const kept: Place[] = [];
+    for (const [at, { slot, code, operand }] of operations.entries()) {
+      const isOverwritten = operations.some((later, n) => n > at && later.slot === slot);
+      if (code !== "assign") this.#readWhole(operand);
+      else if (!isOverwritten)
+        for (const [name, value] of this.#assigned(slot, operand, source))
+          kept.push(...this.#keptIn(this.#keyed(slot, name), value));
+    }
+    return kept;
+  }
+
+  /** Returns the fields that an assignment writes, with their values. */
+  #assigned(slot: number, value: unknown, source: ObservedSource): Iterable<[string | null, unknown]> {
+    const hasFields = this.#layout.storedAt(slot)?.[0]?.field.name !== null;
+    return source.changesOf(value, slot) ?? (hasFields && isRecord(value) ? Object.entries(value.toObject()) : [[null, value]]);
+  }
+
+  #keptIn(stored: Stored | undefined, value: unknown): readonly Place[] {
+    const split = stored && this.#maps.get(stored)?.split;
+    const changes = split === undefined ? null : changesOf(value, split, READER);
+    if (changes === null) {
+      this.#readWhole(value);
+      return [];
+    }
+    for (const { key, entry } of changes) for (const one of [key, entry?.value]) this.#readWhole(one);
+    const { field, places } = stored!;
+    return places.filter((_, at) => changes.every(({ key }) => key !== field.keys[at]));
+  }
+
+  /** Encoding a value reads all proxies in it, at any depth. */
+  #readWhole(value: unknown): void {
+    if (typeof value === "object" && value !== null) this.#layout.engine.parts.codec.encode(value);
+  }
+
+  /** Merges the reads of keys with the other reads, in the order in which they were made. */
+  #reads(): Place[] {
+    const { reads } = this.#recorder;
+    const places: Place[] = [];
+    let next = 0;
+    for (let at = 0; at <= reads.length; at++) {
+      for (; this.#keyReads[next]?.after === at; next++) places.push(this.#keyReads[next].place);
+      if (at < reads.length && this.#keyed(reads[at].slot, reads[at].field) === undefined)
+        places.push(...placesOfRead(this.#layout, reads[at]));
+    }
+    return places;
+  }
+}

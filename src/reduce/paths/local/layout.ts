@@ -1,0 +1,195 @@
+/**
+ * Lays out each node's data as a row of integers, and converts between rows and the engine's states. A *place* is one
+ * position of a row: a field, or one key of a keyed field. Two rows of a node are equal only if its data is equal.
+ */
+import { Map as ImmutableMap } from "immutable";
+import type { Engine } from "../../../engine/engine.ts";
+import { isPlainMap } from "../../../engine/split/split.ts";
+import type { Id } from "../../../spec/values/ids.ts";
+import { cached } from "../../../util/maps.ts";
+import { Unfit } from "../obstacles.ts";
+import { type Field, type Precision, Refinement } from "./fields.ts";
+import type { Node, Nodes } from "./nodes.ts";
+
+/** The value of a key that a Map lacks. Other values of keys are 1 + the id of the entry's value. */
+const NO_ENTRY = 0;
+
+/** The `node` of a budget's place. */
+export const BUDGETS = -1;
+
+export interface Place {
+  readonly node: number;
+  /** The position in the node's row; for a budget, its index among the budgets. */
+  readonly offset: number;
+  /** The position among the node's weak places; -1 for a strong place or a budget. */
+  readonly weakIndex: number;
+  /** Null for a budget. */
+  readonly field: Field | null;
+  /** Whether a step property reads the place in the state after the step. */
+  readonly isAfter: boolean;
+}
+
+/** A field in one slot, and its places. Only a keyed field has several. */
+export interface Stored {
+  readonly field: Field;
+  readonly slot: number;
+  readonly isKeyed: boolean;
+  readonly places: readonly Place[];
+}
+
+export class Layout {
+  readonly engine: Engine;
+  readonly nodes: Nodes;
+  /** By node. */
+  readonly places: Place[][];
+  readonly weakPlaces: Place[][];
+  /** The slots of the budgets, and their places. */
+  readonly budgetSlots: number[] = [];
+  readonly #budgetPlaces: Place[] = [];
+  /** By slot. */
+  readonly #stored: Stored[][] = [];
+  /** By slot of a variable that has fields: the id of its records' type. */
+  readonly #shapes: number[] = [];
+  /** By field: the entries of the Maps by their id, and the ids by the text of the entries. */
+  readonly #entries: Map<number, number[]>[];
+  readonly #maps: Map<string, number>[];
+  readonly #initialRows: readonly (readonly number[])[];
+  readonly #afterStep = new Map<Place, Place>();
+
+  constructor(
+    { engine, nodes, fields }: { engine: Engine; nodes: Nodes; fields: readonly Field[] },
+    precisions: readonly Precision[],
+    start: Int32Array,
+  ) {
+    this.engine = engine;
+    this.nodes = nodes;
+    this.places = nodes.all.map(() => []);
+    this.weakPlaces = nodes.all.map(() => []);
+    this.#entries = fields.map(() => new Map());
+    this.#maps = fields.map(() => new Map());
+    for (const { slots } of nodes.all) for (const slot of slots) this.#stored[slot] = [];
+    for (const field of fields)
+      for (const slot of field.variable.slots) {
+        this.#addField(field, slot, precisions[field.index]);
+        this.#shapes[slot] = engine.parts.member(field.variable.ordinal, start[slot], 0);
+      }
+    for (const { role, firstSlot } of engine.model.variables) {
+      if (role !== "budget") continue;
+      const offset = this.budgetSlots.push(firstSlot) - 1;
+      this.#budgetPlaces[firstSlot] = { node: BUDGETS, offset, weakIndex: -1, field: null, isAfter: false };
+    }
+    this.#initialRows = nodes.all.map((node) => this.rowIn(start, node));
+  }
+
+  #addField(field: Field, slot: number, precision: Precision): void {
+    const node = this.nodes.at(slot)!.index;
+    const isKeyed = precision === "keyed";
+    const places = Array.from({ length: isKeyed ? field.keys.length : 1 }, () => {
+      const weakIndex = precision === "strong" ? -1 : this.weakPlaces[node].length;
+      const place = { node, offset: this.places[node].length, weakIndex, field, isAfter: false };
+      this.places[node].push(place);
+      if (weakIndex >= 0) this.weakPlaces[node].push(place);
+      return place;
+    });
+    this.#stored[slot].push({ field, slot, isKeyed, places });
+  }
+
+  /** Returns undefined for the slot of a budget or a link. */
+  storedAt(slot: number): readonly Stored[] | undefined {
+    return this.#stored[slot];
+  }
+
+  /** Returns undefined unless the slot holds a budget. */
+  budgetAt(slot: number): Place | undefined {
+    return this.#budgetPlaces[slot];
+  }
+
+  afterStep(place: Place): Place {
+    return cached(this.#afterStep, place, () => ({ ...place, isAfter: true }));
+  }
+
+  amountsIn(state: Int32Array): number[] {
+    const { parts } = this.engine;
+    return this.budgetSlots.map((slot) => parts.value(parts.kindAt[slot], state[slot]) as number);
+  }
+
+  writeAmounts(state: Int32Array, valueAt: (place: Place) => number): void {
+    const { parts } = this.engine;
+    for (const slot of this.budgetSlots)
+      state[slot] = parts.intern(parts.kindAt[slot], valueAt(this.#budgetPlaces[slot]));
+  }
+
+  rowIn(state: Int32Array, node: Node): number[] {
+    const row: number[] = [];
+    for (const slot of node.slots)
+      for (const stored of this.#stored[slot]) {
+        const values = this.valuesOf(stored, this.#fieldIn(state[slot], stored));
+        for (let at = 0; at < values.length; at++) row[stored.places[at].offset] = values[at];
+      }
+    return row;
+  }
+
+  /** Returns the id of a field's value in a part of its slot. */
+  #fieldIn(part: number, { field: { position, variable }, slot }: Stored): number {
+    if (position < 0) return part;
+    const { parts } = this.engine;
+    if (parts.member(variable.ordinal, part, 0) !== this.#shapes[slot])
+      throw new Unfit(`${variable.name} holds values of different types`);
+    return parts.member(variable.ordinal, part, position);
+  }
+
+  /** Returns the values of a field's places, if its slot holds this part. */
+  valuesIn(part: number, stored: Stored): readonly number[] {
+    return this.valuesOf(stored, this.#fieldIn(part, stored));
+  }
+
+  /** Returns the values of a field's places, if the field has the value with this id. */
+  valuesOf({ field, isKeyed }: Stored, id: number): readonly number[] {
+    return isKeyed ? cached(this.#entries[field.index], id, () => this.#entriesOf(field, id)) : [id];
+  }
+
+  #entriesOf(field: Field, id: number): number[] {
+    const { parts } = this.engine;
+    const map = parts.value(field.kind, id);
+    if (!isPlainMap(map) || field.keys.filter((key) => map.has(key)).length < map.size)
+      throw new Refinement(field, "weak");
+    const entryKind = parts.kinds[field.variable.ordinal].members;
+    return field.keys.map((key) => (map.has(key) ? 1 + parts.intern(entryKind, map.get(key)) : NO_ENTRY));
+  }
+
+  writeRow(state: Int32Array, node: Node, row: readonly number[]): void {
+    const { parts } = this.engine;
+    for (const slot of node.slots) {
+      const all = this.#stored[slot];
+      const ids = all.map((stored) => this.#idOf(stored, row));
+      state[slot] =
+        all[0]?.field.position === -1
+          ? ids[0]
+          : parts.internCollection(parts.kinds[parts.kindAt[slot]], [this.#shapes[slot], ...ids]);
+    }
+  }
+
+  /** Writes the strong places of a node. Its weak places get their initial values. */
+  writeStrong(state: Int32Array, node: Node, valueAt: (place: Place) => number): void {
+    const initial = this.#initialRows[node.index];
+    const row = this.places[node.index].map((place) =>
+      place.weakIndex < 0 ? valueAt(place) : initial[place.offset],
+    );
+    this.writeRow(state, node, row);
+  }
+
+  #idOf({ field, isKeyed, places }: Stored, row: readonly number[]): number {
+    if (!isKeyed) return row[places[0].offset];
+    const values = places.map(({ offset }) => row[offset]);
+    return cached(this.#maps[field.index], values.join(), () => this.#mapOf(field, values));
+  }
+
+  #mapOf({ variable, keys, kind }: Field, values: readonly number[]): number {
+    const { parts } = this.engine;
+    const entryKind = parts.kinds[variable.ordinal].members;
+    const entries = keys.flatMap((key, at): [Id, unknown][] =>
+      values[at] === NO_ENTRY ? [] : [[key, parts.value(entryKind, values[at] - 1)]],
+    );
+    return parts.intern(kind, ImmutableMap(entries));
+  }
+}

@@ -1,0 +1,109 @@
+/** Builds outcomes from the reads and writes of an evaluation, and interns their labels and patches. */
+import { Rows } from "../../tables.ts";
+import { type Assignments, type Label, type Message, NO_BUDGET, type Outcome, UNREAD } from "./calls.ts";
+import { BUDGETS, type Place } from "./layout.ts";
+
+/** Places, each with its value. */
+export type Values = ReadonlyMap<Place, number>;
+
+/** One outcome of an evaluation on a node. */
+export interface Effect {
+  readonly isUpdate: boolean;
+  readonly threw: boolean;
+  readonly wrote: boolean;
+  /** Only the node's own places. */
+  readonly writes: Values;
+  readonly sends: readonly Message[];
+  readonly updates: readonly Message[];
+  readonly budget: number;
+  readonly exempt: number;
+}
+
+export const NO_EFFECT: Effect = {
+  isUpdate: false,
+  threw: false,
+  wrote: false,
+  writes: new Map(),
+  sends: [],
+  updates: [],
+  budget: NO_BUDGET,
+  exempt: 0,
+};
+
+export class Outcomes {
+  readonly #labelKeys = new Rows();
+  readonly #labels: Label[] = [];
+  readonly #patchKeys = new Rows();
+  readonly #patches: Assignments[] = [];
+
+  of(node: number, reads: Values, effect: Effect): Outcome {
+    const { threw, wrote } = effect;
+    const changes = [...effect.writes].filter(([place, value]) => reads.get(place) !== value);
+    const writes: number[] = [];
+    const patch: number[] = [];
+    const weakWrites: number[] = [];
+    for (const [{ offset, weakIndex }, value] of changes.sort(([a], [b]) => a.offset - b.offset)) {
+      writes.push(offset, value);
+      if (weakIndex < 0) patch.push(offset, value);
+      else weakWrites.push(weakIndex, value);
+    }
+    const label = this.#labelOf(node, reads, effect, weakWrites);
+    const readsBudget = [...reads.keys()].some((place) => place.node === BUDGETS);
+    return {
+      readsBudget,
+      threw,
+      wrote,
+      writes,
+      patch: patch.length === 0 ? null : this.#interned(patch),
+      label,
+    };
+  }
+
+  #interned(patch: Assignments): Assignments {
+    const id = this.#patchKeys.intern(patch);
+    this.#patches[id] ??= patch;
+    return this.#patches[id];
+  }
+
+  #labelOf(node: number, reads: Values, effect: Effect, weakWrites: Assignments): Label {
+    const { isUpdate, updates, budget, exempt } = effect;
+    const weakReads: number[] = [];
+    const cellReads: number[] = [];
+    let amount = UNREAD;
+    for (const [place, value] of reads) {
+      if (place.weakIndex >= 0) weakReads.push(place.weakIndex, value);
+      else if (place.node !== node && place.node !== BUDGETS) cellReads.push(place.offset, value);
+      else if (place.node === BUDGETS && place.offset === budget) amount = value;
+    }
+    const sends = [...new Set([...effect.sends, ...updates])];
+    // An update that changes nothing is an edge too, because the formula asks whether it was made.
+    const isIdle = !isUpdate && weakWrites.length + sends.length === 0 && budget === NO_BUDGET;
+    const key = [
+      budget,
+      amount,
+      exempt,
+      Number(isIdle),
+      weakReads.length,
+      weakWrites.length,
+      cellReads.length,
+    ];
+    const id = this.#labelKeys.intern(key.concat(weakReads, weakWrites, cellReads, sends.map(idOf)));
+    this.#labels[id] ??= {
+      id,
+      weakReads,
+      weakWrites,
+      cellReads,
+      sends,
+      updates,
+      budget,
+      amount,
+      exempt,
+      isIdle,
+    };
+    return this.#labels[id];
+  }
+}
+
+function idOf({ id }: Message): number {
+  return id;
+}

@@ -1,0 +1,45 @@
+/** Interns rows. A *core* is a row whose weak places are 0: the values of a node's strong places. */
+import { Rows } from "../../tables.ts";
+import type { Assignments } from "./calls.ts";
+import type { Layout } from "./layout.ts";
+
+export class Row {
+  readonly id: number;
+  readonly node: number;
+  readonly values: readonly number[];
+  /** The results of `RowTable.after`. */
+  readonly next = new Map<Assignments, Row>();
+
+  constructor(id: number, node: number, values: readonly number[]) {
+    this.id = id;
+    this.node = node;
+    this.values = values;
+  }
+}
+
+export class RowTable {
+  readonly #keys = new Rows();
+  readonly #rows: Row[] = [];
+
+  intern(node: number, values: readonly number[]): Row {
+    const id = this.#keys.intern([node, ...values]);
+    this.#rows[id] ??= new Row(id, node, values);
+    return this.#rows[id];
+  }
+
+  after(row: Row, writes: Assignments | null): Row {
+    if (writes === null || writes.length === 0) return row;
+    let next = row.next.get(writes);
+    if (next === undefined) {
+      const values = row.values.slice();
+      for (let at = 0; at < writes.length; at += 2) values[writes[at]] = writes[at + 1];
+      next = this.intern(row.node, values);
+      row.next.set(writes, next);
+    }
+    return next;
+  }
+}
+
+export function coreValues({ places }: Layout, node: number, row: readonly number[]): number[] {
+  return row.map((value, offset) => (places[node][offset].weakIndex < 0 ? value : 0));
+}

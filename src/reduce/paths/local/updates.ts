@@ -1,0 +1,99 @@
+/**
+ * Lemmas 13 and 15: histories and cells are nodes too. A step that changes one of them sends it an *update*, which arrives
+ * like any message. A real behaviour is the one in which each update arrives at once, and only once.
+ */
+import { cached } from "../../../util/maps.ts";
+import { Unfit } from "../obstacles.ts";
+import type { Subject } from "../subject.ts";
+import { type CallResult, type Message, UPDATE } from "./calls.ts";
+import type { Layout, Place } from "./layout.ts";
+import type { Node } from "./nodes.ts";
+import { NO_EFFECT, type Outcomes, type Values } from "./outcomes.ts";
+import { Branch, type Evaluate, type Evaluation } from "./tree.ts";
+
+/** An update that still changes a history after this many repetitions makes its graph infinite, or nearly so. */
+const REPEATS_MAX = 3;
+
+export class Updates {
+  readonly #subject: Subject;
+  readonly #layout: Layout;
+  readonly #outcomes: Outcomes;
+  readonly #messages: Message[];
+  readonly #known = new Map<string, Message>();
+
+  /** Adds each new update to `messages`. */
+  constructor(subject: Subject, layout: Layout, outcomes: Outcomes, messages: Message[]) {
+    this.#subject = subject;
+    this.#layout = layout;
+    this.#outcomes = outcomes;
+    this.#messages = messages;
+  }
+
+  /** Returns the update that makes these writes wherever the cells have the values that the step has read; or none. */
+  ofCells(allReads: Values, allWrites: Values, exempt: number): Message[] {
+    const writes = new Map([...allWrites].filter(([place, value]) => allReads.get(place) !== value));
+    if (writes.size === 0) return [];
+    const node = this.#layout.nodes.cells;
+    const reads = new Map([...allReads].filter(([place]) => place.node === node.index));
+    const evaluate: Evaluate<CallResult> = (valueAt) => {
+      const places = [...reads.keys()];
+      const fits = places.every((place) => valueAt(place) === reads.get(place));
+      return fits
+        ? this.#made(node, reads, writes, exempt)
+        : { reads: places, leaf: { outcomes: [], boundsHit: 0 } };
+    };
+    return [this.#update(node, `${exempt} ${textOf(reads)} ${textOf(writes)}`, evaluate)];
+  }
+
+  /** Returns the update that appends the events of one step. `codes` are the engine's operations. */
+  ofHistory(node: Node, codes: readonly number[], exempt: number): Message {
+    const [place] = this.#layout.places[node.index];
+    return this.#update(node, `${exempt} ${codes.join()}`, (valueAt) => {
+      const before = valueAt(place);
+      const after = this.#appended(node, codes, before);
+      this.#expectNoCounting(node, codes, after);
+      return this.#made(node, new Map([[place, before]]), new Map([[place, after]]), exempt);
+    });
+  }
+
+  #appended({ slots: [slot] }: Node, codes: readonly number[], history: number): number {
+    const { engine, evaluator } = this.#subject;
+    return evaluator.during(() =>
+      codes.reduce((before, code) => {
+        const after = engine.parts.operations.apply(code, before);
+        engine.transitions.onAppend?.(code, slot, before, after);
+        return after;
+      }, history),
+    );
+  }
+
+  /** This only saves time: the limit on vertices would end such a graph too. */
+  #expectNoCounting(node: Node, codes: readonly number[], history: number): void {
+    let before = history;
+    for (let repeats = 0; repeats < REPEATS_MAX; repeats++) {
+      const after = this.#appended(node, codes, before);
+      if (after === before) return;
+      before = after;
+    }
+    const { name } = this.#layout.places[node.index][0].field!.variable;
+    throw new Unfit(`the history ${name} grows whenever an event is repeated`);
+  }
+
+  #made(node: Node, reads: Values, writes: Values, exempt: number): Evaluation<CallResult> {
+    const outcome = this.#outcomes.of(node.index, reads, { ...NO_EFFECT, isUpdate: true, writes, exempt });
+    return { reads: [...reads.keys()], leaf: { outcomes: [outcome], boundsHit: 0 } };
+  }
+
+  #update({ index: node }: Node, key: string, evaluate: Evaluate<CallResult>): Message {
+    return cached(this.#known, `${node} ${key}`, () => {
+      const message: Message = { id: this.#messages.length, node, link: -1, part: -1, calls: [] };
+      message.calls.push({ node, action: UPDATE, message, root: new Branch(), evaluate });
+      this.#messages.push(message);
+      return message;
+    });
+  }
+}
+
+function textOf(values: ReadonlyMap<Place, number>): string {
+  return [...values].map(([{ offset }, value]) => `${offset}=${value}`).join();
+}

@@ -1,0 +1,182 @@
+/**
+ * The method "paths" of `--reduce`, as the programs of its workers. It stores no global state. It splits the behaviours into
+ * cases by their spends, builds a graph for each node, and asks a SAT solver for one path per node on which every received
+ * message is sent. docs/internals/paths.md has the method, and the lemmas that make a pass a proof.
+ *
+ * It checks no deadlock and no temporal property. It gives the result of an exact search, or throws an objection.
+ */
+import { STOP } from "../../engine/stop.ts";
+import { CONTROL, STATS } from "../../engine/store/memory.ts";
+import { ObjectionError } from "../../plan/objection-error.ts";
+import { type Reporter, WorkerContext, type WorkerSetup } from "../../search/context.ts";
+import { CaseBoard } from "../../search/methods/case-board.ts";
+import { REDUCE } from "../../search/methods/reduce-control.ts";
+import { PHASE } from "../../search/phase.ts";
+import type { PropertyResult } from "../../search/result.ts";
+import type { Outcomes } from "../../search/result-data.ts";
+import type { WorkerProgram } from "../../search/worker.ts";
+import { isTemporal } from "../../spec/model/definitions.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { holdingObservations, type Observation, observe } from "../../spec/notes.ts";
+import { engineMemory } from "../../walks/model-subject.ts";
+import { keepMessages } from "../../walks/model-system.ts";
+import { guidedProgram, hashesAlong, systemFor, traceReporter } from "../traces.ts";
+import { whyNoPaths } from "./accepted.ts";
+import type { FoundViolation, UnsolvedCase } from "./cases/case.ts";
+import { obstacleIn } from "./cases/case-solver.ts";
+import { pathOf } from "./confirm/real-model.ts";
+import { enterFindings, undecidedTransport, warningsOf } from "./findings.ts";
+import { Stopped, Unfit } from "./obstacles.ts";
+import { PathsSearch } from "./search.ts";
+
+export interface PathsSetup extends WorkerSetup {
+  /** The memory of a CaseBoard. */
+  readonly board: SharedArrayBuffer;
+}
+
+/** The search of sets may still end within these limits, so they end only this attempt. */
+const GIVES_WAY_AT: Readonly<Record<number, string>> = { [STOP.memory]: "it reached --max-memory" };
+
+export class PathsProgram {
+  readonly #context: WorkerContext;
+  /** The control words that the main thread writes. Only the first worker's engine uses them. */
+  readonly #control: Int32Array;
+  readonly #board: CaseBoard;
+  readonly #isFirst: boolean;
+  readonly #unchecked: readonly PropertyResult[];
+  readonly #traced = new Set<string>();
+  #search: PathsSearch | null = null;
+  #tracing: WorkerProgram | null = null;
+
+  constructor(model: Model, { memory, options, worker, board }: PathsSetup, reporter: Reporter) {
+    keepMessages(model, false);
+    const selected = model.checkedProperties(options.properties);
+    const properties = selected.filter(({ kind }) => !isTemporal(kind)).map(({ name }) => name);
+    this.#unchecked = selected
+      .filter(({ kind }) => isTemporal(kind))
+      .map(({ name, kind }) => ({ name, kind, verdict: "not-checked" }));
+    this.#control = memory.control;
+    this.#board = new CaseBoard(board);
+    this.#isFirst = worker === 0;
+    // Each worker has an engine of its own, so none waits for another while a table grows.
+    const own = { ...options, properties, workers: 1, crossCheck: false };
+    const ownMemory = this.#isFirst ? memory : engineMemory(model, own, 1);
+    this.#context = new WorkerContext(model, { memory: ownMemory, options: own, worker: 0 }, reporter);
+  }
+
+  /** An attempt that ends with an objection leaves no note, because its evaluations may be impossible. */
+  run(): void {
+    const held = new Map<string, Observation>();
+    const holder = { known: new Set<string>(), hold: (key: string, one: Observation) => held.set(key, one) };
+    holdingObservations(holder, () => this.#searchCases());
+    if (this.#isFirst) this.#conclude();
+    if (this.#isFirst || typeof this.#search?.agenda.ending === "string")
+      for (const [key, one] of held) observe(key, one);
+  }
+
+  /** See `WorkerProgram.reportCauses`. */
+  reportCauses(): void {
+    this.#tracing?.reportCauses();
+  }
+
+  #searchCases(): void {
+    const { engine, options, control } = this.#context;
+    control[REDUCE.hasBegun] = 1;
+    // The outcomes expect a level. It stays empty.
+    control[CONTROL.levelCount] = 1;
+    try {
+      const because = whyNoPaths(engine.model, options.properties);
+      if (because !== null) throw new Unfit(because);
+      const search = new PathsSearch(
+        this.#context,
+        this.#board,
+        () => this.#control[CONTROL.interrupt] !== STOP.none,
+      );
+      this.#search = search;
+      search.run(() => this.#showProgress(search));
+      if (typeof search.agenda.ending === "string") search.solver.subject.evaluator.finishAudit();
+    } catch (error) {
+      if (!(error instanceof Stopped)) throw this.#objection({ because: obstacleIn(error), isFinal: true });
+    }
+  }
+
+  /** The counters of states count cases. */
+  #showProgress({ agenda }: PathsSearch): void {
+    const { stats } = this.#context;
+    stats[STATS.generated] = stats[STATS.distinct] = agenda.caseCount;
+    stats[STATS.expanded] = agenda.solved.length;
+  }
+
+  #objection({ because, isFinal }: UnsolvedCase): ObjectionError {
+    const search = this.#search;
+    const progress = search && { solved: isFinal ? [] : search.agenda.solved, counts: search.counts };
+    return new ObjectionError({ reason: isFinal ? "unfit-paths" : "long-paths", because, progress });
+  }
+
+  /** Builds the traces, and reports the outcomes. */
+  #conclude(): void {
+    const { control, reporter } = this.#context;
+    const search = this.#search;
+    const ending = search?.agenda.ending ?? null;
+    const stop = ending === null ? control[CONTROL.interrupt] : STOP.none;
+    const because = GIVES_WAY_AT[stop] ?? (search && this.#whyUndecided(search));
+    if (because) throw this.#objection({ because, isFinal: true });
+    if (ending !== null && typeof ending === "object") throw this.#objection(ending);
+    // From here on, a limit lets the worker finish its traces.
+    control[CONTROL.explored] = 1;
+    control[CONTROL.stoppedBy] = stop;
+    if (control[CONTROL.interrupt] !== STOP.interrupt) control[CONTROL.interrupt] = STOP.none;
+    this.#context.enter(PHASE.end);
+    if (search !== null) enterFindings(this.#context, search);
+    if (search !== null && control[CONTROL.interrupt] !== STOP.interrupt)
+      this.#trace(search.agenda.violations);
+    reporter.outcomes(this.#outcomes());
+  }
+
+  #whyUndecided(search: PathsSearch): string | null {
+    const { ending, violations } = search.agenda;
+    const { expectedFailure } = this.#context.options;
+    // The search of sets may meet the expected failure first.
+    if (ending === "violated" && expectedFailure !== undefined && violations[0].name !== expectedFailure)
+      return `it has found a failure of ${violations[0].name}, and not of ${expectedFailure}`;
+    const transport = ending === "complete" ? undecidedTransport(search) : null;
+    return transport && `no walk has shown ${transport}`;
+  }
+
+  /** Replays and shrinks each route. A guided search then finds the violations again, and reports them as any search does. */
+  #trace(violations: readonly FoundViolation[]): void {
+    const context = this.#context;
+    if (violations.length === 0) return;
+    context.reporter.found?.(violations.map(({ name }) => name));
+    const guided = violations.flatMap(({ name, start, route }) => {
+      const system = systemFor(context, (other) => other === name);
+      return hashesAlong(pathOf(system, start, route), system, context);
+    });
+    this.#tracing = guidedProgram(context, new Set(guided), traceReporter(context.reporter, this.#traced));
+    this.#tracing.run();
+    const untraced = violations.find(({ name }) => !this.#traced.has(name));
+    if (untraced !== undefined && (context.options.keepGoing || this.#traced.size === 0) && !context.mustStop)
+      throw this.#objection({
+        because: `the failure of ${untraced.name} could not be repeated`,
+        isFinal: true,
+      });
+  }
+
+  #outcomes(): Outcomes {
+    const { resultData, audit } = this.#context;
+    const search = this.#search;
+    const outcomes = resultData.outcomes({ growing: "", storedBytes: 0, isOnDisk: false, ...audit.outcomes });
+    // The guided search may have met the violation of another property first.
+    const checked = outcomes.properties.map((one) =>
+      this.#traced.has(one.name) ? { ...one, verdict: "violated" as const } : one,
+    );
+    return {
+      ...outcomes,
+      properties: [...checked, ...this.#unchecked],
+      reached: [],
+      slowVariables: [],
+      specWarnings: search === null ? [] : warningsOf(search),
+      ...(search !== null && { paths: search.counts }),
+    };
+  }
+}
