@@ -5,6 +5,7 @@ import { Answers } from "./local/answers.ts";
 import type { Message } from "./local/calls.ts";
 import type { Precision } from "./local/fields.ts";
 import { Layout } from "./local/layout.ts";
+import { Sharings } from "./local/renamed.ts";
 import { coreValues, type Row, RowTable } from "./local/rows.ts";
 import { Steps } from "./local/steps.ts";
 import type { Subject } from "./subject.ts";
@@ -23,8 +24,9 @@ export class Abstraction {
     this.subject = subject;
     this.precisions = precisions;
     this.layout = new Layout(subject, precisions, subject.blankState);
-    this.steps = new Steps(subject, this.layout);
-    this.answers = new Answers(subject, this.layout);
+    const sharings = new Sharings(this.layout);
+    this.steps = new Steps(subject, this.layout, sharings);
+    this.answers = new Answers(subject, this.layout, sharings);
     this.spends = new SpendClasses(this.layout);
     this.ignoreTests = new IgnoreTests(subject, this.layout);
   }

@@ -2,6 +2,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import type { Check } from "../../engine/properties/check.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { actorsOf } from "./local/actors.ts";
 import type { Evaluator } from "./local/evaluator.ts";
 import { type Field, fieldsOf, type Samples } from "./local/fields.ts";
@@ -21,6 +22,8 @@ export class Subject {
   readonly stepChecks: readonly Check[];
   /** By action: bit k is set if `stepChecks[k]` does not apply to it. */
   readonly exemptions: readonly number[];
+  readonly #budgets: readonly StateVariable[];
+  readonly #spentByNetworks: readonly StateVariable[];
 
   constructor(evaluator: Evaluator, starts: readonly Int32Array[], samples: Samples) {
     const { engine } = evaluator;
@@ -30,6 +33,8 @@ export class Subject {
     this.starts = starts;
     const isLink = (slot: number): boolean => model.variables[parts.kindAt[slot]].network !== null;
     this.blankState = starts[0].map((part, slot) => (isLink(slot) ? EMPTY_LINK : part));
+    this.#budgets = model.variables.filter(({ role }) => role === "budget");
+    this.#spentByNetworks = model.variables.flatMap(({ faultBudgets }) => faultBudgets);
     this.nodes = new Nodes(model);
     this.fields = fieldsOf(engine, starts, samples);
     this.actors = evaluator.during(() => actorsOf(engine, this.nodes, this.blankState));
@@ -41,9 +46,8 @@ export class Subject {
 
   /** No case counts the losses and duplicates, so it does not know how much is left of their budgets. */
   expectExactBudget(index: number): void {
-    const { variables } = this.engine.model;
-    const budget = variables.filter(({ role }) => role === "budget")[index];
-    if (variables.some(({ faultBudgets }) => faultBudgets.includes(budget)))
+    const budget = this.#budgets[index];
+    if (this.#spentByNetworks.includes(budget))
       throw new Unfit(`the spec reads the budget ${budget.name}, which a network spends`);
   }
 }

@@ -9,7 +9,7 @@ import { cached } from "../../../util/maps.ts";
 import type { Message } from "../local/calls.ts";
 import { Refinement } from "../local/fields.ts";
 import type { Layout } from "../local/layout.ts";
-import { placesOfRead } from "../local/reads.ts";
+import { placesOfReads } from "../local/reads.ts";
 import { Branch, type Evaluation, type Memoized, resultOf, type ValueAt } from "../local/tree.ts";
 import { Unfit } from "../obstacles.ts";
 import type { Subject } from "../subject.ts";
@@ -68,7 +68,7 @@ export class IgnoreTests {
     const isIgnored = evaluator.during(() =>
       ignores(link.rules, value, link.receiver, engine.parts.observed(state), recorder),
     );
-    const reads = recorder.reads.flatMap((read) => placesOfRead(layout, read));
+    const reads = placesOfReads(layout, recorder.reads);
     const weak = reads.find(({ weakIndex }) => weakIndex >= 0);
     if (weak !== undefined) throw new Refinement(weak.field!, "strong");
     return { reads, leaf: { isIgnored } };

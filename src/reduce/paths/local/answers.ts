@@ -1,11 +1,11 @@
 /** Memoizes the answers of properties, premises and constraints. They may read only strong places and budgets. */
-import type { Read } from "../../../engine/evaluation/observe.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
 import { cached } from "../../../util/maps.ts";
 import type { Subject } from "../subject.ts";
 import { Refinement } from "./fields.ts";
-import { BUDGETS, type Layout, type Place } from "./layout.ts";
-import { placesOfRead } from "./reads.ts";
+import { BUDGETS, type Layout } from "./layout.ts";
+import { placesOfReads } from "./reads.ts";
+import { type Sharings, sharedEvaluation } from "./renamed.ts";
 import { Branch, type Evaluation, type Memoized, type ValueAt } from "./tree.ts";
 
 export interface Answer {
@@ -17,18 +17,26 @@ export interface Answer {
 export class Answers {
   readonly #subject: Subject;
   readonly #layout: Layout;
+  readonly #sharings: Sharings;
   readonly #trees = new Map<CheckInstance, Memoized<Answer>>();
 
-  constructor(subject: Subject, layout: Layout) {
+  constructor(subject: Subject, layout: Layout, sharings: Sharings) {
     this.#subject = subject;
     this.#layout = layout;
+    this.#sharings = sharings;
   }
 
   of(check: Check, instance: CheckInstance): Memoized<Answer> {
-    return cached(this.#trees, instance, () => ({
-      root: new Branch<Answer>(),
-      evaluate: (valueAt: ValueAt) => this.#evaluate(check, instance, valueAt),
-    }));
+    return cached(this.#trees, instance, () => {
+      const sharing = this.#sharings.of(Object.values(instance.bound));
+      const substitute = sharing && check.renamed.of(instance, sharing.forth.renaming);
+      const evaluate = (valueAt: ValueAt): Evaluation<Answer> => {
+        this.#subject.engine.parts.resizeIfNeeded();
+        const shared = substitute && sharedEvaluation(this.of(check, substitute), sharing!, valueAt);
+        return shared === null || shared.leaf.readsOrder ? this.#evaluate(check, instance, valueAt) : shared;
+      };
+      return { root: new Branch<Answer>(), evaluate };
+    });
   }
 
   #evaluate(check: Check, instance: CheckInstance, valueAt: ValueAt): Evaluation<Answer> {
@@ -38,7 +46,11 @@ export class Answers {
     const { made, further } = this.#subject.evaluator.ask(check, instance, before, after);
     const { answer, readsOrder } = made;
     // If the order of ids may matter, the audit must see every value that a renaming would read.
-    const reads = [...made.reads, ...(readsOrder ? further : [])].flatMap((read) => this.#placesOf(read));
+    const reads = placesOfReads(this.#layout, readsOrder ? [...made.reads, ...further] : made.reads);
+    for (const place of reads) {
+      if (place.weakIndex >= 0) throw new Refinement(place.field!, "strong");
+      if (place.node === BUDGETS) this.#subject.expectExactBudget(place.offset);
+    }
     return { reads, leaf: { value: typeof answer === "boolean" ? answer : "error", readsOrder } };
   }
 
@@ -48,13 +60,5 @@ export class Answers {
     for (const node of layout.nodes.all) layout.writeStrong(state, node, valueAt);
     layout.writeAmounts(state, valueAt);
     return state;
-  }
-
-  #placesOf(read: Read): Place[] {
-    return placesOfRead(this.#layout, read).map((place) => {
-      if (place.weakIndex >= 0) throw new Refinement(place.field!, "strong");
-      if (place.node === BUDGETS) this.#subject.expectExactBudget(place.offset);
-      return read.side === 0 ? place : this.#layout.afterStep(place);
-    });
   }
 }

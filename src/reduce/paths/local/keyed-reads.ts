@@ -12,7 +12,7 @@ import type { Operation } from "../../../spec/state/state.ts";
 import type { Id } from "../../../spec/values/ids.ts";
 import { cached } from "../../../util/maps.ts";
 import type { Layout, Place, Stored } from "./layout.ts";
-import { placesOfRead } from "./reads.ts";
+import { addPlacesOfRead } from "./reads.ts";
 
 export interface KeyedEvaluation {
   readonly reads: Place[];
@@ -114,7 +114,10 @@ export class KeyedReads {
   /** Returns the fields that an assignment writes, with their values. */
   #assigned(slot: number, value: unknown, source: ObservedSource): Iterable<[string | null, unknown]> {
     const hasFields = this.#layout.storedAt(slot)?.[0]?.field.name !== null;
-    return source.changesOf(value, slot) ?? (hasFields && isRecord(value) ? Object.entries(value.toObject()) : [[null, value]]);
+    return (
+      source.changesOf(value, slot) ??
+      (hasFields && isRecord(value) ? Object.entries(value.toObject()) : [[null, value]])
+    );
   }
 
   #keptIn(stored: Stored | undefined, value: unknown): readonly Place[] {
@@ -142,7 +145,7 @@ export class KeyedReads {
     for (let at = 0; at <= reads.length; at++) {
       for (; this.#keyReads[next]?.after === at; next++) places.push(this.#keyReads[next].place);
       if (at < reads.length && this.#keyed(reads[at].slot, reads[at].field) === undefined)
-        places.push(...placesOfRead(this.#layout, reads[at]));
+        addPlacesOfRead(this.#layout, reads[at], places);
     }
     return places;
   }

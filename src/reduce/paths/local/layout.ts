@@ -12,7 +12,7 @@ import { type Field, type Precision, Refinement } from "./fields.ts";
 import type { Node, Nodes } from "./nodes.ts";
 
 /** The value of a key that a Map lacks. Other values of keys are 1 + the id of the entry's value. */
-const NO_ENTRY = 0;
+export const NO_ENTRY = 0;
 
 /** The `node` of a budget's place. */
 export const BUDGETS = -1;
@@ -25,6 +25,9 @@ export interface Place {
   readonly weakIndex: number;
   /** Null for a budget. */
   readonly field: Field | null;
+  readonly slot: number;
+  /** Null unless the field is keyed. */
+  readonly key: Id | null;
   /** Whether a step property reads the place in the state after the step. */
   readonly isAfter: boolean;
 }
@@ -73,10 +76,18 @@ export class Layout {
         this.#addField(field, slot, precisions[field.index]);
         this.#shapes[slot] = engine.parts.member(field.variable.ordinal, start[slot], 0);
       }
-    for (const { role, firstSlot } of engine.model.variables) {
+    for (const { role, firstSlot: slot } of engine.model.variables) {
       if (role !== "budget") continue;
-      const offset = this.budgetSlots.push(firstSlot) - 1;
-      this.#budgetPlaces[firstSlot] = { node: BUDGETS, offset, weakIndex: -1, field: null, isAfter: false };
+      const offset = this.budgetSlots.push(slot) - 1;
+      this.#budgetPlaces[slot] = {
+        node: BUDGETS,
+        offset,
+        weakIndex: -1,
+        field: null,
+        slot,
+        key: null,
+        isAfter: false,
+      };
     }
     this.#initialRows = nodes.all.map((node) => this.rowIn(start, node));
   }
@@ -84,9 +95,9 @@ export class Layout {
   #addField(field: Field, slot: number, precision: Precision): void {
     const node = this.nodes.at(slot)!.index;
     const isKeyed = precision === "keyed";
-    const places = Array.from({ length: isKeyed ? field.keys.length : 1 }, () => {
+    const places = (isKeyed ? field.keys : [null]).map((key) => {
       const weakIndex = precision === "strong" ? -1 : this.weakPlaces[node].length;
-      const place = { node, offset: this.places[node].length, weakIndex, field, isAfter: false };
+      const place = { node, offset: this.places[node].length, weakIndex, field, slot, key, isAfter: false };
       this.places[node].push(place);
       if (weakIndex >= 0) this.weakPlaces[node].push(place);
       return place;

@@ -6,12 +6,12 @@ import { BUDGETS, type Place } from "./layout.ts";
 /** Places, each with its value. */
 export type Values = ReadonlyMap<Place, number>;
 
-/** One outcome of an evaluation on a node. */
-export interface Effect {
+/** What a step does to one node, and what it sends. */
+export interface Change {
   readonly isUpdate: boolean;
   readonly threw: boolean;
   readonly wrote: boolean;
-  /** Only the node's own places. */
+  /** Only the node's own places, without those whose value the step has read and keeps. */
   readonly writes: Values;
   readonly sends: readonly Message[];
   readonly updates: readonly Message[];
@@ -19,7 +19,7 @@ export interface Effect {
   readonly exempt: number;
 }
 
-export const NO_EFFECT: Effect = {
+export const NO_CHANGE: Change = {
   isUpdate: false,
   threw: false,
   wrote: false,
@@ -36,19 +36,20 @@ export class Outcomes {
   readonly #patchKeys = new Rows();
   readonly #patches: Assignments[] = [];
 
-  of(node: number, reads: Values, effect: Effect): Outcome {
-    const { threw, wrote } = effect;
-    const changes = [...effect.writes].filter(([place, value]) => reads.get(place) !== value);
+  of(node: number, reads: Values, change: Change): Outcome {
+    const { threw, wrote } = change;
     const writes: number[] = [];
     const patch: number[] = [];
     const weakWrites: number[] = [];
-    for (const [{ offset, weakIndex }, value] of changes.sort(([a], [b]) => a.offset - b.offset)) {
-      writes.push(offset, value);
-      if (weakIndex < 0) patch.push(offset, value);
-      else weakWrites.push(weakIndex, value);
+    for (const place of [...change.writes.keys()].sort((a, b) => a.offset - b.offset)) {
+      const value = change.writes.get(place)!;
+      writes.push(place.offset, value);
+      if (place.weakIndex < 0) patch.push(place.offset, value);
+      else weakWrites.push(place.weakIndex, value);
     }
-    const label = this.#labelOf(node, reads, effect, weakWrites);
-    const readsBudget = [...reads.keys()].some((place) => place.node === BUDGETS);
+    const label = this.#labelOf(node, reads, change, weakWrites);
+    let readsBudget = false;
+    for (const place of reads.keys()) readsBudget ||= place.node === BUDGETS;
     return {
       readsBudget,
       threw,
@@ -65,8 +66,8 @@ export class Outcomes {
     return this.#patches[id];
   }
 
-  #labelOf(node: number, reads: Values, effect: Effect, weakWrites: Assignments): Label {
-    const { isUpdate, updates, budget, exempt } = effect;
+  #labelOf(node: number, reads: Values, change: Change, weakWrites: Assignments): Label {
+    const { isUpdate, updates, budget, exempt } = change;
     const weakReads: number[] = [];
     const cellReads: number[] = [];
     let amount = UNREAD;
@@ -75,7 +76,7 @@ export class Outcomes {
       else if (place.node !== node && place.node !== BUDGETS) cellReads.push(place.offset, value);
       else if (place.node === BUDGETS && place.offset === budget) amount = value;
     }
-    const sends = [...new Set([...effect.sends, ...updates])];
+    const sends = [...new Set([...change.sends, ...updates])];
     // An update that changes nothing is an edge too, because the formula asks whether it was made.
     const isIdle = !isUpdate && weakWrites.length + sends.length === 0 && budget === NO_BUDGET;
     const key = [

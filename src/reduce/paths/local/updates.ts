@@ -8,7 +8,7 @@ import type { Subject } from "../subject.ts";
 import { type CallResult, type Message, UPDATE } from "./calls.ts";
 import type { Layout, Place } from "./layout.ts";
 import type { Node } from "./nodes.ts";
-import { NO_EFFECT, type Outcomes, type Values } from "./outcomes.ts";
+import { NO_CHANGE, type Outcomes, type Values } from "./outcomes.ts";
 import { Branch, type Evaluate, type Evaluation } from "./tree.ts";
 
 /** An update that still changes a history after this many repetitions makes its graph infinite, or nearly so. */
@@ -29,10 +29,8 @@ export class Updates {
     this.#messages = messages;
   }
 
-  /** Returns the update that makes these writes wherever the cells have the values that the step has read; or none. */
-  ofCells(allReads: Values, allWrites: Values, exempt: number): Message[] {
-    const writes = new Map([...allWrites].filter(([place, value]) => allReads.get(place) !== value));
-    if (writes.size === 0) return [];
+  /** Returns the update that makes these writes wherever the cells have the values that the step has read. */
+  ofCells(allReads: Values, writes: Values, exempt: number): Message {
     const node = this.#layout.nodes.cells;
     const reads = new Map([...allReads].filter(([place]) => place.node === node.index));
     const evaluate: Evaluate<CallResult> = (valueAt) => {
@@ -42,7 +40,7 @@ export class Updates {
         ? this.#made(node, reads, writes, exempt)
         : { reads: places, leaf: { outcomes: [], boundsHit: 0 } };
     };
-    return [this.#update(node, `${exempt} ${textOf(reads)} ${textOf(writes)}`, evaluate)];
+    return this.#update(node, `${exempt} ${textOf(reads)} ${textOf(writes)}`, evaluate);
   }
 
   /** Returns the update that appends the events of one step. `codes` are the engine's operations. */
@@ -80,7 +78,7 @@ export class Updates {
   }
 
   #made(node: Node, reads: Values, writes: Values, exempt: number): Evaluation<CallResult> {
-    const outcome = this.#outcomes.of(node.index, reads, { ...NO_EFFECT, isUpdate: true, writes, exempt });
+    const outcome = this.#outcomes.of(node.index, reads, { ...NO_CHANGE, isUpdate: true, writes, exempt });
     return { reads: [...reads.keys()], leaf: { outcomes: [outcome], boundsHit: 0 } };
   }
 

@@ -12,7 +12,11 @@ import type { Violation } from "../../../../src/step/trace.ts";
 import { type Explored, reusedMemory, searchOptions, type TestOptions } from "../../../support/engine.ts";
 
 /** Returns the outcomes, or the reason of the objection. */
-export function byPaths(model: Model, options: TestOptions = {}, memory = reusedMemory(model, 1)): Explored | string {
+export function byPaths(
+  model: Model,
+  options: TestOptions = {},
+  memory = reusedMemory(model, 1),
+): Explored | string {
   const given = searchOptions({ deadlock: false, ...(options.plan ? {} : { method: "paths" }), ...options });
   try {
     return followPlanHere(given.plan, FOR_MESSAGES, (plan) => {

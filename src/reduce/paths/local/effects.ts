@@ -1,0 +1,191 @@
+/**
+ * Lemma 2: the outcomes of a step depend only on its message and on the places that it has read. This file turns the
+ * engine's evaluations into such effects, and refuses a step that involves two ids or spends more than 1.
+ */
+import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
+import type { Instance } from "../../../engine/evaluation/instances.ts";
+import { EMPTY_LINK } from "../../../engine/parts/part-values.ts";
+import type { ActionEvaluation, CompiledOutcome } from "../../../engine/transitions/action-evaluations.ts";
+import { RuleError } from "../../../spec/errors.ts";
+import { SENDING } from "../../../spec/state/state-variable.ts";
+import { Unfit } from "../obstacles.ts";
+import type { Subject } from "../subject.ts";
+import { NO_BUDGET } from "./calls.ts";
+import { Refinement } from "./fields.ts";
+import { type KeyedEvaluation, KeyedReads } from "./keyed-reads.ts";
+import { BUDGETS, type Layout, type Place } from "./layout.ts";
+import type { Node } from "./nodes.ts";
+import { placesOfReads } from "./reads.ts";
+import type { Evaluation, ValueAt } from "./tree.ts";
+
+/** One outcome of an action. */
+export interface Effect {
+  /** To the node's own places, and to those of the cells. */
+  readonly writes: ReadonlyMap<Place, number>;
+  /** The engine's operations that send a message, and those that append to a history. */
+  readonly operations: readonly number[];
+  readonly budget: number;
+  readonly wrote: boolean;
+}
+
+export interface Acted {
+  readonly effects: readonly Effect[];
+  readonly threw: boolean;
+  readonly boundsHit: number;
+  readonly readsOrder: boolean;
+}
+
+/** One evaluation of an action instance. `message` is the engine's id of its message, or -1. */
+export class Acting {
+  readonly #subject: Subject;
+  readonly #layout: Layout;
+  readonly #instance: Instance;
+  readonly #message: number;
+  readonly #node: Node;
+  readonly #state: Int32Array;
+
+  constructor(subject: Subject, layout: Layout, instance: Instance, message: number) {
+    this.#subject = subject;
+    this.#layout = layout;
+    this.#instance = instance;
+    this.#message = message;
+    this.#node = subject.actors[instance.ordinal];
+    this.#state = subject.blankState.slice();
+  }
+
+  evaluate(valueAt: ValueAt): Evaluation<Acted> {
+    this.#writeState(valueAt);
+    const { made, further } = this.#subject.evaluator.act(this.#instance, this.#message, this.#state);
+    const own = this.#readable(placesOfReads(this.#layout, made.reads));
+    const ofAudit = this.#readable(placesOfReads(this.#layout, further));
+    // The class of a spend says whether the step has read its budget, so that must not depend on the names of ids.
+    if (ofAudit.some((place) => place.node === BUDGETS))
+      throw this.#unfit("reads a budget only for some order of the ids");
+    const keyed = this.#byKey(made, own);
+    // If the order of ids may matter, the audit must see every value that a renaming would read, so all keys count.
+    const reads = (keyed?.reads ?? own).concat(made.readsOrder ? [...own, ...ofAudit] : []);
+    const effects = made.outcomes.map((outcome, at) =>
+      this.#effectOf(outcome, keyed?.kept[at] ?? [], { reads, valueAt }),
+    );
+    const { error, boundsHit, readsOrder } = made;
+    return { reads, leaf: { effects, threw: error !== null, boundsHit, readsOrder } };
+  }
+
+  #unfit(finding: string): Unfit {
+    return new Unfit(`${this.#instance.action.name} ${finding}`);
+  }
+
+  /** The audit may evaluate all instances of the action, so the message must be in flight. */
+  #writeState(valueAt: ValueAt): void {
+    const layout = this.#layout;
+    const { operations } = layout.engine.parts;
+    const { slot } = this.#instance;
+    for (const node of [this.#node, layout.nodes.cells])
+      layout.writeRow(this.#state, node, layout.places[node.index].map(valueAt));
+    layout.writeAmounts(this.#state, valueAt);
+    if (slot >= 0)
+      this.#state[slot] = operations.apply(operations.intern(slot, "send", this.#received), EMPTY_LINK);
+  }
+
+  get #received(): unknown {
+    const { parts } = this.#layout.engine;
+    return this.#message < 0 ? null : parts.message(parts.kindAt[this.#instance.slot], this.#message);
+  }
+
+  #readable(places: Place[]): Place[] {
+    for (const { node, offset } of places)
+      if (node === BUDGETS) this.#subject.expectExactBudget(offset);
+      else this.#expectOwn(node);
+    return places;
+  }
+
+  #expectOwn(node: number): void {
+    if (node !== this.#node.index && node !== this.#layout.nodes.cells.index)
+      throw this.#unfit("involves more than one node");
+  }
+
+  /** Returns null if the evaluation has read no keyed field. */
+  #byKey(made: ActionEvaluation, reads: readonly Place[]): KeyedEvaluation | null {
+    const keyedPlace = reads.find(({ key }) => key !== null);
+    if (keyedPlace === undefined) return null;
+    const keyed = this.#subject.evaluator.during(() => {
+      try {
+        return new KeyedReads(this.#layout, this.#state).evaluate(this.#instance, this.#received);
+      } catch (error) {
+        if (!(error instanceof RuleError)) throw error;
+        dismissSpecError();
+        return null;
+      }
+    });
+    if (keyed?.kept.length === made.outcomes.length && keyed.threw === (made.error !== null)) return keyed;
+    throw new Refinement(keyedPlace.field!, "weak");
+  }
+
+  #effectOf({ steps, wrote }: CompiledOutcome, kept: readonly Place[], input: Input): Effect {
+    const layout = this.#layout;
+    const writes = new Map<Place, number>();
+    const operations: number[] = [];
+    let budget = NO_BUDGET;
+    for (let at = 0; at < steps.length; at += 2) {
+      const [slot, code] = [steps[at], steps[at + 1]];
+      const owner = layout.nodes.at(slot);
+      if (owner?.role === "history") operations.push(code);
+      else if (owner !== undefined) this.#write(slot, code, writes);
+      else {
+        // Lemma 1: the other operations on a link only remove messages.
+        const { code: name, operand } = layout.engine.parts.operations.operationOf(code);
+        if (SENDING.has(name)) operations.push(code);
+        if (name !== "spend" || operand === 0) continue;
+        if (operand !== 1 || budget !== NO_BUDGET) throw this.#unfit("spends more than 1 in one step");
+        budget = layout.budgetAt(slot)!.offset;
+      }
+    }
+    if (kept.length > 0) keep(kept, writes, input);
+    return { writes, operations, budget, wrote };
+  }
+
+  /** Adds the places that an assignment writes, with their new values. */
+  #write(slot: number, code: number, writes: Map<Place, number>): void {
+    const layout = this.#layout;
+    const { parts } = layout.engine;
+    this.#expectOwn(layout.nodes.at(slot)!.index);
+    const assign = (places: readonly Place[], values: readonly number[]): void => {
+      for (let at = 0; at < places.length; at++) writes.set(places[at], values[at]);
+    };
+    const all = layout.storedAt(slot)!;
+    if (code < 0) {
+      for (const stored of all) assign(stored.places, layout.valuesIn(-1 - code, stored));
+      return;
+    }
+    const { code: name, operand } = parts.operations.operationOf(code);
+    if (name !== "change") throw this.#unfit("applies an m.change");
+    // The variable's first values are not all records of one type, so it is one place. The action has read that place.
+    if (all[0].field.name === null)
+      return assign(all[0].places, [parts.operations.apply(code, this.#state[slot])]);
+    const pairs = parts.content(parts.kinds[parts.changesKind], operand);
+    for (let at = 0; at < pairs.length; at += 2) {
+      const stored = all[pairs[at] - 1];
+      assign(stored.places, layout.valuesOf(stored, pairs[at + 1]));
+    }
+  }
+}
+
+interface Input {
+  readonly reads: readonly Place[];
+  readonly valueAt: ValueAt;
+}
+
+/** Removes the keys that an outcome leaves alone from its writes. */
+function keep(kept: readonly Place[], writes: Map<Place, number>, { reads, valueAt }: Input): void {
+  for (const place of kept) {
+    // The two evaluations disagree, so the proxy does not suit this spec.
+    if (writes.get(place) !== valueAt(place)) throw new Refinement(place.field!, "weak");
+    writes.delete(place);
+  }
+  for (const { field } of writes.keys()) {
+    const keptKeys = kept.filter((place) => place.field === field);
+    // Places for single keys do not pay if a step that changes one key reads all the others.
+    if (keptKeys.length > 1 && keptKeys.every((place) => reads.includes(place)))
+      throw new Refinement(field!, "weak");
+  }
+}
