@@ -1,5 +1,5 @@
-/** The counts of a search in words. A reduced search counts sets of states, and has no depth. */
-import type { SearchResult, SetCounts } from "../search/result.ts";
+/** The counts of a search in words. A reduced search counts sets of states or cases, and has no depth. */
+import type { PathCounts, SearchResult, SetCounts } from "../search/result.ts";
 import { grouped, plural } from "./layout.ts";
 
 interface Counted {
@@ -11,8 +11,13 @@ export function setsInWords({ generated, stored, queued }: SetCounts): string {
   return `${grouped(generated)} generated, ${grouped(stored)} stored, ${grouped(queued)} queued`;
 }
 
+export function casesInWords({ done, waiting, localStates }: PathCounts): string {
+  return `${grouped(done)} done, ${grouped(waiting)} waiting, with ${plural(localStates, "local state")}`;
+}
+
 /** Returns the rows of a table, with labels in lower case. */
 export function countFacts({ states, reduce }: Counted): { label: string; value: string }[] {
+  if (reduce?.paths !== undefined) return [{ label: "cases", value: casesInWords(reduce.paths) }];
   if (reduce?.sets !== undefined) return [{ label: "sets of states", value: setsInWords(reduce.sets) }];
   const { generated, distinct, queued, depth } = states;
   return [
@@ -24,8 +29,9 @@ export function countFacts({ states, reduce }: Counted): { label: string; value:
   ];
 }
 
-/** Returns a text such as `3,449 states` or `522 sets of states`. */
+/** Returns a text such as `3,449 states`, `522 sets of states` or `40 cases`. */
 export function storedInWords({ states, reduce }: Counted): string {
+  if (reduce?.paths !== undefined) return plural(reduce.paths.done, "case");
   return reduce?.sets === undefined
     ? plural(states.distinct, "state")
     : `${plural(reduce.sets.stored, "set")} of states`;

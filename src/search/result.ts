@@ -191,8 +191,10 @@ export interface SearchResult {
     readonly applied: boolean;
     readonly because?: string;
     readonly sets?: SetCounts;
-    /** Set if the search by paths has run. If it is the last attempt, `sets` counts its cases. */
+    /** Set if the last attempt was a search by paths. `sets` then counts its cases. */
     readonly paths?: PathCounts;
+    /** Set if a search of sets has stopped at a limit, after a search by paths had given way to it. */
+    readonly earlierPaths?: PathCounts;
     /** Whether the steps were taken in the order of `m.rounds`, or why not. */
     readonly rounds?: {
       readonly applied: boolean;

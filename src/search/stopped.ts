@@ -53,11 +53,7 @@ export function stoppedAt(
       ? grows
       : `symmetry reduction takes most of the time, because many ids differ only in how they refer to each other (for example, nodes in a ring); try --no-symmetry${isTla ? "" : ", or declare the ids with m.orderedIds()"}`;
   const [by] = Object.entries(STOP).find(([, value]) => value === stop) as [never, number];
-  const count = (n: number): string => n.toLocaleString("en-US");
-  const stored = hasTrait(options, "counts-sets")
-    ? "sets of states"
-    : `distinct states, depth ${count(states.depth)}`;
-  const where = `${count(states.distinct)} ${stored}, ${count(states.queued)} queued`;
+  const where = countsInWords(states, options);
   if (stop === STOP.bounds) return { by, message: undecidedText(undecided), growing: "", undecided };
   const [why, advice] = reasonOf(stop, full, options);
   const claims = unshown.map((network) => `, and m.ignore(${network}) was not fully tested`).join("");
@@ -80,6 +76,14 @@ export function stoppedAt(
     ...(fewerWorkers === "" ? {} : { fewerWorkers }),
     ...(unshown.length === 0 ? {} : { unshown }),
   };
+}
+
+function countsInWords({ distinct, queued, depth }: SearchResult["states"], options: SearchOptions): string {
+  const count = (n: number): string => n.toLocaleString("en-US");
+  if (hasTrait(options, "shares-cases"))
+    return `${count(distinct - queued)} cases done, ${count(queued)} waiting`;
+  const stored = hasTrait(options, "counts-sets") ? "sets of states" : `distinct states, depth ${count(depth)}`;
+  return `${count(distinct)} ${stored}, ${count(queued)} queued`;
 }
 
 function undecidedText(undecided: readonly Undecided[]): string {

@@ -78,7 +78,8 @@ function withGivenUp(result: SearchResult, { asked, ignoreOff, givenUp, paths }:
     ...(givenUp.rounds.location && { location: givenUp.rounds.location }),
   };
   // A search that has stopped still reports how far an earlier turn of the search by paths has come.
-  const earlier = result.stopped !== null && paths.counts !== null && { paths: paths.counts };
+  const hasEarlier = result.stopped !== null && result.reduce?.paths === undefined;
+  const earlier = hasEarlier && paths.counts !== null && { earlierPaths: paths.counts };
   return {
     ...result,
     ...(ignoreOff.length > 0 && { ignoreOff }),

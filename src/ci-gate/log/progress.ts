@@ -42,7 +42,8 @@ export function progressOf(
   };
 }
 
-function workInWords({ walks, distinct, queued, countsSets }: Progress): string {
+function workInWords({ walks, distinct, queued, countsSets, countsCases }: Progress): string {
   if (walks !== undefined) return `${short(walks.walks + (walks.finder?.walks ?? 0))} walks`;
+  if (countsCases) return `${short(distinct - queued)} cases done, ${short(queued)} waiting`;
   return `${short(distinct)} ${countsSets ? "sets" : "states"}, ${short(queued)} queued`;
 }

@@ -54,5 +54,6 @@ function resultInWords({ run, result }: ReportInput): string {
 }
 
 function sizeInWords({ result: { states, reduce } }: ReportInput): string {
+  if (reduce?.paths !== undefined) return plural(reduce.paths.done, "case");
   return reduce?.sets === undefined ? plural(states.distinct, "state") : plural(reduce.sets.stored, "set");
 }

@@ -9,6 +9,7 @@ export const LABELS = [
   "Search",
   "States",
   "Sets",
+  "Cases",
   "Size",
   "Time",
   "Next",

@@ -2,7 +2,7 @@
 
 import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
-import { setsInWords } from "../counts.ts";
+import { casesInWords, setsInWords } from "../counts.ts";
 import { bytes, duration, grouped, listed, plural } from "../layout.ts";
 import { noteFailure, noteFields, notesOf } from "../notes.ts";
 import { type Expected, type RunInfo, usersCommand } from "../run-info.ts";
@@ -18,6 +18,7 @@ import {
 import { faultsOfRun, lacksFaults } from "./faults-text.ts";
 import { type Label, labelled, type Paragraph } from "./labels.ts";
 import { noteLines } from "./notes-text.ts";
+import { pathsInWords } from "./paths-text.ts";
 import { neighboursInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
 import { sizeInWords } from "./size-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
@@ -69,7 +70,7 @@ export function summaryLines(
     ...row("Faults", hasScope ? faultsOfRun(run, result, compact) : []),
     ...row("Assumed", assumed.length === 0 ? [] : [`but not checked: ${assumed.join("; ")}`]),
     ...row("Search", searchInWords(run, result, compact)),
-    ...row(result.reduce?.sets === undefined ? "States" : "Sets", countsInWords(result, compact)),
+    ...row(labelOfCounts(result), countsInWords(result, compact)),
     ...row("Size", sizeOfRun(run, result)),
     ...row("Time", [timeInWords(result, compact)]),
     ...row(
@@ -121,6 +122,7 @@ function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Pa
     ...neighboursInWords(result),
     ...roundsInWords(result, compact),
     ...refutingInWords(result),
+    ...pathsInWords(result, compact),
     ...effortInWords(result),
   ];
   if (inOrder !== undefined && !sampled?.walks)
@@ -138,7 +140,13 @@ function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Pa
   return [...texts, ...methodInWords(run, result, compact)];
 }
 
+function labelOfCounts({ reduce }: SearchResult): Label {
+  if (reduce?.paths !== undefined) return "Cases";
+  return reduce?.sets === undefined ? "States" : "Sets";
+}
+
 function countsInWords({ states, sampled, reduce }: SearchResult, compact: boolean): string[] {
+  if (reduce?.paths !== undefined) return [casesInWords(reduce.paths)];
   if (reduce?.sets !== undefined)
     return [
       `${setsInWords(reduce.sets)}; ${compact ? "each is a set of states" : "sets of states, stored exactly, not as hashes"}`,

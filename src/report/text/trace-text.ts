@@ -226,11 +226,12 @@ export function thrower({ property, instance, question }: Violation): string {
 }
 
 /** How a trace was found, which determines whether it is a shortest one. */
-type Origin = "search" | "partial" | "depthFirst" | "sets" | "bounded" | "simulation" | "walk" | "replay";
+type Origin = "search" | "partial" | "depthFirst" | "sets" | "paths" | "bounded" | "simulation" | "walk" | "replay";
 
 export function originOf({ method, sampled, isDepthFirst, states, stopped, reduce }: SearchResult): Origin {
   if (method === "few-rounds") return "bounded";
   if (method === "walks") return "simulation";
+  if (method === "paths") return "paths";
   if (reduce?.applied) return "sets";
   if (sampled !== undefined) return sampled.walks ? "walk" : "simulation";
   if (isDepthFirst) return "depthFirst";
@@ -243,6 +244,7 @@ const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
   partial: "A shortest trace",
   depthFirst: "A trace from a depth-first search (shorter traces may exist)",
   sets: "A trace from a search of state sets, with needless steps removed (shorter traces may exist)",
+  paths: "A trace from a search by paths, with needless steps removed (shorter traces may exist)",
   bounded: "A trace from a bounded search, with needless steps removed (shorter traces may exist)",
   simulation: "A trace from a simulation, with needless steps removed (shorter traces may exist)",
   walk: "A random walk (shorter traces may exist)",

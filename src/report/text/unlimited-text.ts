@@ -79,7 +79,7 @@ export function suspicionBlocks({ failure }: SearchResult, width: number): strin
 
 export function roundsInWords({ method, reduce, violations }: SearchResult, compact: boolean): Paragraph[] {
   if (isRefuting(method) && violations.length > 0) return [];
-  if (reduce?.rounds === undefined || reduce.sets?.generated === 0) return [];
+  if (reduce?.rounds === undefined || method === "paths" || reduce.sets?.generated === 0) return [];
   const { applied, because, location, added = [], inferred } = reduce.rounds;
   const at = location === undefined ? "" : ` (${location.file}:${location.line})`;
   if (!applied)
