@@ -25,7 +25,7 @@ import { specFilesOf, writeTable } from "./revisions/table.js";
 /** @typedef {import("./revisions/decide.js").Check} Check */
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const LAST_RELEASE = "ae53be91";
+const LAST_RELEASE = "8335206e";
 
 /** @param {string} directory */
 function builtRelease(directory) {
