@@ -8,7 +8,7 @@ import { COMPILING_MS } from "../programs.ts";
 import { breaksBetween, type Shapes } from "./compare.ts";
 import { shapesOf } from "./record.mjs";
 
-const LAST_RELEASE = "0.8.0";
+const LAST_RELEASE = "0.9.0";
 
 function recorded(release: string): Shapes {
   return JSON.parse(gunzipSync(readFileSync(frozen(release, "shapes.json.gz"))).toString());
