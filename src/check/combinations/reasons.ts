@@ -97,6 +97,11 @@ export const libraryIsNotVaried = wrong(
   ({ mode }) => `${mode} cannot be used with a real library; set the nodes and budgets yourself`,
 );
 
+export const tlaIsNotVaried = wrong(
+  ({ mode, other }) =>
+    `${mode} needs a TypeScript spec (got ${other}, in TLA+); remove the option, and use --set to try other constants`,
+);
+
 export const progressIsNotTested = wrong(
   ({ mode }) =>
     `${mode} has no effect: walks check no temporal property in TLA+ or on a real library; remove the option`,

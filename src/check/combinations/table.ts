@@ -334,6 +334,7 @@ export const CONFLICTS: readonly (readonly [Feature, Feature, Refusal])[] = [
   ["deadlock", "expect", why.deadlockIsNotChecked],
   ["vary", "continue", why.oneSetOfParameters],
   ["vary", "known", why.oneSetOfParameters],
+  ["vary", "tla", why.tlaIsNotVaried],
   ["vary", "driver", why.libraryIsNotVaried],
   ["requireProgress", "tla", why.progressIsNotTested],
   ["requireProgress", "driver", why.progressIsNotTested],

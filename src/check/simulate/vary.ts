@@ -31,7 +31,7 @@ function expectEffect(spec: Spec, variants: Variants, named: readonly string[], 
   const unchanged = named.find((name) =>
     walked.every((one) => one.parameters[name] === given.parameters[name]),
   );
-  if (unchanged !== undefined && given.model.frontEnd === null)
+  if (unchanged !== undefined)
     throw wrongOption(
       `${label}: ${spec.name} accepts no larger value for ${unchanged} than ${given.parameters[unchanged]}; raise its max, or remove the name`,
     );
