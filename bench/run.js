@@ -77,7 +77,7 @@ function run(spec, options, workers) {
   });
 }
 
-const rate = (document, count) => document.states[count] / document.time.wallSeconds;
+const rate = (document, count) => document.states[count] / document.time.searchSeconds;
 const mean = (numbers) => numbers.reduce((sum, n) => sum + n, 0) / numbers.length;
 const deviation = (numbers) => Math.sqrt(mean(numbers.map((n) => (n - mean(numbers)) ** 2)));
 const thousands = (n) => `${Math.round(n / 1000).toLocaleString("en")}k`;
@@ -90,7 +90,7 @@ function report(label, documents) {
     [
       label.padEnd(12),
       `${first.states.distinct.toLocaleString("en")} distinct`.padStart(22),
-      `${Math.min(...documents.map((d) => d.time.wallSeconds)).toFixed(1)} s`.padStart(9),
+      `${Math.min(...documents.map((d) => d.time.searchSeconds)).toFixed(1)} s`.padStart(9),
       `generated/s best ${thousands(Math.max(...generated))}, mean ${thousands(mean(generated))} ± ${thousands(deviation(generated))}`,
       `distinct/s best ${thousands(Math.max(...distinct))}`,
       `${first.memory.bytesPerState.toFixed(1)} B/state`,

@@ -228,7 +228,9 @@ export interface SearchResult {
   })[];
   /** For each action that was never enabled: the reason, as the end of a sentence. Absent if not known. */
   readonly whyNever?: Readonly<Record<string, string>>;
+  /** In the result of a finished check, this covers the whole command. `searchSeconds` then has the time of the search. */
   readonly seconds: number;
+  readonly searchSeconds?: number;
   /** `diskBytes` is set if the states are on disk. `bytesPerState` then measures disk space instead of memory. */
   readonly memory: {
     readonly peakBytes: number;

@@ -13,6 +13,7 @@ import { RunningTypeCheck } from "../types/beside-search.ts";
 import { typeRequest } from "../types/type-request.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { type CheckRunner, checkAndFree, checkApart, startRunner } from "./runner.ts";
+import { withWholeTime } from "./whole-time.ts";
 
 /** Node.js flags for debugging and profiling. A developer who sets them expects the search to run in this process. */
 const DEBUG_FLAGS = /--(inspect|cpu-prof|heap-prof)/;
@@ -42,6 +43,7 @@ export async function runCheck(
   started: CheckRunner | null = null,
   { adjust, onEnding }: CommandHooks = {},
 ): Promise<FinishedRun> {
+  const began = performance.now();
   const checked = checkOptions(raw, caller);
   const options = adjust?.(checked) ?? checked;
   const path = specPath(specFileOrUrl);
@@ -58,7 +60,7 @@ export async function runCheck(
     // After `onEnding`, an interrupt may end this process without removing the compiler's files.
     const all = { ...hooks, ...(onEnding && { onEnding: () => void types.compiled.then(onEnding) }) };
     const finished = await types.addTo(checkSomewhere(started, path, options, all));
-    return withNotePolicy(finished, options.notePolicy);
+    return withNotePolicy(withWholeTime(finished, began), options.notePolicy);
   } finally {
     release?.();
   }

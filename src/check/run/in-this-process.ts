@@ -22,12 +22,14 @@ import { unloadedSpec } from "../prepare/unloaded-spec.ts";
 import { withoutPass } from "../simulate/outcome.ts";
 import { adviserFor } from "./adviser.ts";
 import { describeRun, explainResult } from "./explain.ts";
+import { secondsSince, type TimedRun, withWholeTime } from "./whole-time.ts";
 
 export interface FinishedRun
-  extends Pick<
-    ReportInput,
-    "run" | "result" | "expected" | "fullStates" | "report" | "variablesRead" | "branches"
-  > {
+  extends TimedRun,
+    Pick<
+      ReportInput,
+      "run" | "result" | "expected" | "fullStates" | "report" | "variablesRead" | "branches"
+    > {
   /** The text for a bug report if the run ended with an internal error; else null. */
   readonly internalError: string | null;
 }
@@ -49,6 +51,7 @@ export async function checkHere(
   hooks: CheckHooks,
   searchOnce?: SearchOnce,
 ): Promise<FinishedRun> {
+  const began = performance.now();
   const recorder = asked.recordsBranches && new (await import("./branch-recorder.ts")).BranchRecorder();
   const bundling = bundleSpec(path, asked.files, recorder ? [recorder.rule] : []);
   const spec = { file: displayPath(path), bundling, options: asked };
@@ -58,18 +61,22 @@ export async function checkHere(
     const { advising } = adviser;
     const last = await reachVerdict(spec, { path, hooks, progress, searchOnce, advising });
     const { options, found } = last;
+    // The time of a resumed search includes that of the earlier commands.
+    const earlierSeconds = Math.max(0, found.seconds - secondsSince(began));
     const bundled = await bundling;
     const described = describeRun(spec.file, last, bundled);
     const result = await explainResult(described, last, bundled, progress);
     const specFor = (trial: CheckedOptions) => unloadedSpec({ ...spec, options: trial });
     const checked = { run: described, result, options, repeating: last.repeating };
     const run = await adviser.advised({ ...checked, specFor, signal: hooks.signal });
-    return {
+    const finished = {
       ...concluded(run, options.neverPasses ? withoutPass(result) : result, options),
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,
       variablesRead: variablesRead(bundled),
       ...(recorder && { branches: recorder.branchesOf(bundled) }),
+      earlierSeconds,
     };
+    return withWholeTime(finished, began);
   } finally {
     progress.end();
     await adviser.end();

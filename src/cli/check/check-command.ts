@@ -6,6 +6,7 @@ import { writeInternalError } from "../../check/errors.ts";
 import { allowingReduce } from "../../check/options/implied-reduce.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
+import { withWholeTime } from "../../check/run/whole-time.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { commandFeatures, rawOptions } from "../../io/raw-options.ts";
@@ -79,6 +80,7 @@ export async function runAndReport(
     notify: (line: string) => void,
   ) => Promise<FinishedRun>,
 ): Promise<FinishedRun> {
+  const began = performance.now();
   const quiet = given.flags.has("quiet");
   const progress = progressLine(quiet ? null : process.stderr, { estimate });
   const onProgress = (now: Progress): void => {
@@ -97,7 +99,7 @@ export async function runAndReport(
   const checked = await reportingFailure(given, async () => {
     try {
       expectEffect(given, targets);
-      return await run({ onProgress, signal: interrupted }, notify);
+      return withWholeTime(await run({ onProgress, signal: interrupted }, notify), began);
     } finally {
       progress.clear();
     }

@@ -225,8 +225,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly unmatchedKnown?: readonly string[];
   /** The outcome that `--expect` names, and whether it was met; null without that option. */
   readonly expected: Expected | null;
-  /** The duration of the run. */
-  readonly time: { readonly wallSeconds: number };
+  /** The duration of the whole run, with the trials for its advice, and that of its search alone. */
+  readonly time: { readonly wallSeconds: number; readonly searchSeconds?: number };
   /** The memory of the run. If states are on disk, `diskBytes` is set, and `bytesPerState` measures disk space. */
   readonly memory: SearchResult["memory"];
   /** The error of a failed search, or the failure under `--types error` or `--strict`; otherwise null. */
@@ -322,7 +322,7 @@ export function checkReport(
     ...(result.findings && { findings: result.findings.map((one) => reportedFinding(one, run, fullStates)) }),
     ...(result.unmatchedKnown && { unmatchedKnown: result.unmatchedKnown }),
     expected: ending.expected,
-    time: { wallSeconds: Math.round(result.seconds * 1000) / 1000 },
+    time: timeOf(result),
     memory: result.memory,
     error: ending.error,
     exitCode: ending.exitCode,
@@ -415,4 +415,12 @@ export function byPath(changes: readonly Change[]): Record<string, ReportedChang
           ...(change.after === undefined ? {} : { after: change.after }),
         };
   return changed;
+}
+
+export function timeOf({ seconds, searchSeconds }: SearchResult): CheckReport["time"] {
+  const rounded = (time: number): number => Math.round(time * 1000) / 1000;
+  return {
+    wallSeconds: rounded(seconds),
+    ...(searchSeconds !== undefined && { searchSeconds: rounded(searchSeconds) }),
+  };
 }
