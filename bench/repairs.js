@@ -104,6 +104,8 @@ function compareWithTarget(seconds, secondsMax) {
   if (seconds > secondsMax) process.exitCode = 1;
 }
 
+const REPAIR_ADVICE = "(?:The failure needs|trace uses)";
+
 /** @param {(typeof VARIANTS)[number]} variant */
 async function measureVariant({ name, lemma }) {
   const simulation = ["--simulate", "--vary", "--seed", "1", "--max-states", "1000000"];
@@ -112,8 +114,8 @@ async function measureVariant({ name, lemma }) {
   if (!/^Verdict +VIOLATED/m.test(found.output))
     throw new BenchError(`the simulation misses the bug of ${name}`);
   // A simulation starts with a short exhaustive search. If that search finds the bug, the given bounds are enough.
-  const exhaustive = found.output.includes("The failure needs")
-    ? commandUnder("The failure needs", found.output)
+  const exhaustive = new RegExp(REPAIR_ADVICE).test(found.output)
+    ? commandUnder(REPAIR_ADVICE, found.output)
     : [spec];
   const repair = [...exhaustive, "--set", "fixed=true"];
   console.log(`${name}: the simulation printed its bounds after ${found.cpuSeconds.toFixed(1)} s`);

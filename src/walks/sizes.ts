@@ -27,6 +27,12 @@ function sizesOf({ idSets, actions }: Model): Map<string, number> {
   );
 }
 
+/** Returns the limit of each bound and budget. */
+export function limitsOf({ bounds, variables }: Model): Map<string, number> {
+  const budgets = variables.filter(({ role }) => role === "budget");
+  return new Map([...bounds, ...budgets].map(({ name, limit }) => [name, limit]));
+}
+
 export class Sizes {
   readonly #spec: Spec;
   readonly #parameters: ParameterValues;
@@ -40,33 +46,39 @@ export class Sizes {
 
   /** The integer parameters that neither count faults nor are switched off by the value 0. */
   get candidates(): string[] {
+    return this.#integers.filter((name) => this.#parameters[name] !== 0);
+  }
+
+  get #integers(): string[] {
     return Object.entries(this.#spec.parameters).flatMap(([name, declared]) =>
-      declared.type === "integer" && !declared.fault && this.#parameters[name] !== 0 ? [name] : [],
+      declared.type === "integer" && !declared.fault ? [name] : [],
     );
   }
 
   /** Returns the sets that grow with a parameter; none if another set shrinks, as the honest nodes do with more traitors. */
   grownBy(name: string): Growth[] {
-    for (const change of PROBED_CHANGES) {
-      const other = this.#sizesWith(name, Number(this.#parameters[name]) + change);
-      if (other === null) continue;
-      const all = [...sizesOf(this.#model)].map(([set, size]) => ({
-        set,
-        size,
-        rate: ((other.get(set) ?? size) - size) / change,
-      }));
-      return all.some(({ rate }) => rate < 0) ? [] : all.filter(({ rate }) => rate > 0);
-    }
-    return [];
+    const probed = this.#probed(name);
+    if (probed === null) return [];
+    const other = sizesOf(probed.model);
+    const all = [...sizesOf(this.#model)].map(([set, size]) => ({
+      set,
+      size,
+      rate: ((other.get(set) ?? size) - size) / probed.change,
+    }));
+    return all.some(({ rate }) => rate < 0) ? [] : all.filter(({ rate }) => rate > 0);
   }
 
-  #sizesWith(name: string, value: number): Map<string, number> | null {
-    try {
-      return sizesOf(this.#spec.instantiate(this.#spec.resolve({ ...this.#parameters, [name]: value })));
-    } catch {
-      // A spec may refuse a value with any error.
-      return null;
+  /** Returns the model with the nearest other value of a parameter; null if the spec accepts none. */
+  #probed(name: string): { readonly model: Model; readonly change: number } | null {
+    for (const change of PROBED_CHANGES) {
+      const parameters = { ...this.#parameters, [name]: Number(this.#parameters[name]) + change };
+      try {
+        return { model: this.#spec.instantiate(this.#spec.resolve(parameters)), change };
+      } catch {
+        // A spec may refuse a value with any error.
+      }
     }
+    return null;
   }
 
   /** Whether a parameter could be the size of a quorum: it counts several members of a set, but sizes no set of ids. */
@@ -98,17 +110,49 @@ export class Sizes {
     }
   }
 
-  /** Returns the sizes that all walked models share. Any integer may be a size, so all candidates that are in use count. */
+  /** Returns the sizes that all walked models share. Any integer may be a size, also one that is 0. */
   fixedIn(walked: readonly Model[], varied: readonly string[]): FixedSizes {
-    const parameters = this.candidates.filter(
-      (name) => !varied.includes(name) && !isAny(this.#parameters[name]) && !this.#awaitsFlag(name),
+    const parameters = this.#integers.filter(
+      (name) =>
+        !varied.includes(name) &&
+        !isAny(this.#parameters[name]) &&
+        !this.#isFaultOff(name) &&
+        !this.#awaitsFlag(name),
     );
     const sets = this.#model.idSets.filter(({ name, size }) =>
       walked.every((one) => sizesOf(one).get(name) === size),
     );
+    const limits = this.#fixedLimits(walked, parameters);
     return {
       parameters: Object.fromEntries(parameters.map((name) => [name, Number(this.#parameters[name])])),
       idSets: Object.fromEntries(sets.map(({ name, size }) => [name, size])),
+      ...(limits.length > 0 && { limits: Object.fromEntries(limits) }),
     };
+  }
+
+  /** The report lists such a fault among those that are off. */
+  #isFaultOff(name: string): boolean {
+    return this.#parameters[name] === 0 && this.#isFault(name);
+  }
+
+  #isFault(name: string): boolean {
+    return this.#model.variables.some((one) => one.fault && one.name === name);
+  }
+
+  /** Returns the limits that all walked models share, except those that a parameter stands for. */
+  #fixedLimits(walked: readonly Model[], parameters: readonly string[]): [string, number][] {
+    let limits = [...limitsOf(this.#model)].filter(
+      ([name, limit]) =>
+        Number.isFinite(limit) &&
+        !this.#isFault(name) &&
+        this.#parameters[name] !== limit &&
+        walked.every((one) => limitsOf(one).get(name) === limit),
+    );
+    for (const parameter of parameters) {
+      const probed = limits.length === 0 ? null : this.#probed(parameter);
+      if (probed !== null)
+        limits = limits.filter(([name, limit]) => limitsOf(probed.model).get(name) === limit);
+    }
+    return limits;
   }
 }

@@ -9,7 +9,7 @@ import { Stepper } from "../step/stepper.ts";
 import { firstByKey } from "../util/maps.ts";
 import type { ParameterValues, VariedChoice } from "./batch.ts";
 import { type Dependencies, NO_DEPENDENCIES, scaledQuorums } from "./dependencies/dependencies.ts";
-import { Sizes } from "./sizes.ts";
+import { limitsOf, Sizes } from "./sizes.ts";
 
 /** Walks try these numbers of nodes besides the given one, if the spec allows them. */
 const NODE_COUNTS = [3, 4, 5, 7];
@@ -253,10 +253,4 @@ export function canStart({ model }: Variant): boolean {
   } catch {
     return false;
   }
-}
-
-/** Returns the limit of each bound and budget. */
-export function limitsOf({ bounds, variables }: Model): Map<string, number> {
-  const budgets = variables.filter(({ role }) => role === "budget");
-  return new Map([...bounds, ...budgets].map(({ name, limit }) => [name, limit]));
 }

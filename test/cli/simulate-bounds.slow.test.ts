@@ -154,3 +154,36 @@ test("the report says that the search for lower bounds was cut short", { tags: "
     "Lower values may suffice: the search for them was cut short by its limit on attempts.",
   );
 });
+
+/** Three coins violate the invariant. `body` may make the model with two coins too large to search. */
+function adviceAfterCoins(name: string, body: string, ...words: string[]): string {
+  const file = written(
+    name,
+    "coins: count(3), keys: count(1)",
+    `const [paid, noise, isOpen] = [m.cell("paid", 0), m.cell("noise", 1), m.cell("isOpen", false)];
+    const [coins, keys] = [m.budget("coins", p.coins), m.budget("keys", p.keys)];
+    m.action("Open", (s) => s.spend(keys).set(isOpen, true));
+    m.action("Pay", (s) => s.get(isOpen) && s.spend(coins).update(paid, (n) => n + 1));
+    m.action("Grow", { d: [0, 1, 2, 3, 4, 5, 6, 7] }, (s, { d }) => ${body} && s.set(noise, 8 * s.get(noise) + d));
+    m.invariant("Small", (s) => s.get(paid) < 3 || s.get(noise) < 8 ** 9);`,
+  );
+  const limits = ["--max-states", "500", "--no-deadlock", "--workers", "1"];
+  return dscheck([file, "--simulate", ...limits, ...words]).stdout.replaceAll(/\s+/g, " ");
+}
+
+const AFTER_THREE = "s.get(paid) === 3";
+
+test("a failure needs the values below which a search has ended", () => {
+  expect(adviceAfterCoins("settled", AFTER_THREE)).toContain("Next The failure needs coins=3, keys=1");
+});
+
+test("a trace only uses a value below which the search is too large", { tags: "costly" }, () => {
+  expect(adviceAfterCoins("open", "s.get(isOpen) && s.get(noise) < 8 ** 9")).toContain(
+    "Next This trace uses coins=3, keys=1. Of these, the failure needs keys=1",
+  );
+});
+
+test("a failure needs nothing if no lower value is searched", () => {
+  const report = adviceAfterCoins("expected", AFTER_THREE, "--expect", "violated");
+  expect(report).toContain("Next This trace uses coins=3, keys=1; to check");
+});

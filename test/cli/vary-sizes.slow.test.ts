@@ -39,14 +39,14 @@ test.each([
   );
   expect(exitCode).toBe(12);
   expect(simulation.varied).toEqual({ [size]: tried, joins: [4, 9] });
-  expect(simulation.fixed.parameters).toEqual({ writers: 1 });
+  expect(simulation.fixed.parameters).toEqual({ writers: 1, spare: 0 });
   expect(parameters[size]).toBe(tried[1]);
 });
 
 test("a list varies only its parameters, and the report names the other sizes", () => {
   const text = simulated("servers", SERVERS, "--vary=writers,joins").stdout.replaceAll(/\s+/g, " ");
   expect(text).toContain("tried writers=1/3/4/5/7, joins=4/9");
-  expect(text).toContain("left fixed: servers=3, 3 node ids");
+  expect(text).toContain("left fixed: servers=3, spare=0, 3 node ids");
 });
 
 test.each([

@@ -250,7 +250,7 @@ describe("the command", () => {
 
   test("prints spent budgets with which a search finds the violation", { tags: "costly" }, () => {
     const { text } = command("keeps-next", "", ...SIMULATE, "--seed", "1");
-    const spent = /The failure needs (.*?)[;.]/.exec(text)![1].replaceAll(",", "");
+    const spent = /This trace uses (.*?)[;.]/.exec(text)![1].replaceAll(",", "");
     expect(spent).toContain("timers=0");
     expect(command("keeps-next", spent).text).toContain("VIOLATED: invariant NextAboveMatch");
   });

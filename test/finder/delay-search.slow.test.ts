@@ -10,7 +10,7 @@ import { ModelSystem } from "../../src/walks/model-system.ts";
 import { modelOf, reusedMemory } from "../support/engine.ts";
 
 const PLAIN = { order: "fixed", delaysMax: 0, hasCuts: false, hasLateArrivals: false } as const;
-const BY_SIZE = { ...PLAIN, isBySize: true } as const;
+const BY_SIZE = { ...PLAIN, isBySize: true, isExact: true } as const;
 
 function systemOf(model: Model, signsParts = true, which = 0) {
   const options = { properties: null, deadlock: false, known: [], isOnlyWalked: true, signsParts };

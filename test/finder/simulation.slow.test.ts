@@ -40,10 +40,42 @@ test("without a finding, the counts are the same for any number of workers, and 
   const closed = { ...VARIED, set: { length: 9 } };
   const [one, three] = [await checked(LOCK, closed), await checked(LOCK, { ...closed, workers: 3 })];
   expect(one.verdict).toBe("stopped");
+  const parameters = { tries: 8, length: 9 };
   expect(one.simulation?.finder?.undelayed).toEqual([
-    { nodes: 2, events: ["Dial"], endedWith: { tries: 8, length: 9 } },
+    {
+      nodes: 2,
+      idSets: { node: 2 },
+      parameters,
+      events: ["Dial"],
+      stepsUpTo: { Dial: 8 },
+      endedWith: parameters,
+    },
   ]);
   expect(three.simulation?.finder).toEqual(one.simulation?.finder);
+});
+
+test("NOTHING FOUND names the searched model, and claims no more steps than a budget allows", () => {
+  const text = LOCK_TEXT.replace(
+    'm.invariant("Closed",',
+    `m.scalarset("key", 5);
+    const [bumps] = [m.budget("bumps", 2), m.budget("spare", p.spare)];
+    m.action("Bump", (s) => s.spend(bumps));
+    m.invariant("Closed",`,
+  ).replace("length: integer({ default: 6,", "spare: integer({ default: 0 }), length: integer({ default: 9,");
+  const words = ["--simulate", "--vary", "--max-states", "5000", "--no-deadlock", "--workers", "1"];
+  const report = dscheck([scratch.write("keys.ts", text), ...words]).stdout.replace(/\s+/g, " ");
+  expect(report).toMatch(
+    /in one fixed order, with 2 nodes, 5 key ids, tries=8, length=9: up to \d steps of Dial; 2 steps of Bump /,
+  );
+  expect(report).toContain("left fixed: spare=0, length=9, the limit 2 of bumps, 2 node ids, 5 key ids");
+});
+
+test("--vary says that it needs a TypeScript spec", () => {
+  const { code, stderr } = dscheck(["examples/tla/Lock.tla", "--simulate", "--vary"]);
+  expect([code, stderr]).toEqual([
+    151,
+    expect.stringContaining("--vary needs a TypeScript spec (got Lock, in TLA+)"),
+  ]);
 });
 
 test("NOTHING FOUND names the faults that were off and the parameters that stayed fixed", () => {

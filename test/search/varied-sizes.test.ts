@@ -62,3 +62,26 @@ test("the fixed sizes omit the bound of a module that is off, but no size that a
   expect(fixedWith({})).toEqual({ servers: 3, quorum: 2 });
   expect(fixedWith({ leases: true, reads: true })).toEqual({ servers: 3, quorum: 2, ticks: 1 });
 });
+
+test("the fixed sizes include a budget of 0 and a constant limit, but no fault, and no limit twice", () => {
+  const none = integer({ default: 0, meaning: "a count" });
+  const limited = defineSpec({
+    name: "limited",
+    parameters: { snapshots: none, slips: none, maxTerm: count(2) },
+    model(m, p) {
+      m.budget("compactions", p.snapshots);
+      m.faultBudget("slips", p.slips);
+      m.bound("terms", p.maxTerm);
+      m.budget("reads", 0);
+      m.bound("entries", 4);
+      m.action("Idle", (s) => s);
+    },
+  }) as unknown as Spec;
+  const parameters = limited.resolve({});
+  const model = limited.instantiate(parameters);
+  expect(new Sizes(limited, parameters, model).fixedIn([model], [])).toEqual({
+    parameters: { snapshots: 0, maxTerm: 2 },
+    idSets: {},
+    limits: { reads: 0, entries: 4 },
+  });
+});

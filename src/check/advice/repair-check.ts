@@ -75,22 +75,27 @@ export async function checkOfRepair(
   return [{ topic: "repair", reason, commands: diff === null ? [search] : [diff, search] }];
 }
 
+/** Says "needs" only of the values below which a search has ended. The failure may occur below any other. */
 function needsInWords(
-  { parameters, ofTrace, fixedBudgets, cutShortBy }: Needed,
+  { parameters, ofTrace, necessary = [], fixedBudgets, cutShortBy }: Needed,
   spent: Readonly<Record<string, number>>,
 ): string {
-  const assignments = (values: typeof parameters): string[] =>
-    Object.entries(values).map(([name, value]) => `${name}=${value}`);
-  const needs = [
-    ...assignments(parameters),
-    ...fixedBudgets.map((name) => `${spent[name]} of the budget ${name}, which has no parameter`),
-  ];
-  const other =
-    ofTrace === undefined ? "" : ` in another trace (the one above needs ${assignments(ofTrace).join(", ")})`;
+  const assignments = (values: typeof parameters, names = Object.keys(values)): string[] =>
+    names.map((name) => `${name}=${values[name]}`);
+  const needs = assignments(parameters, [...necessary]).join(", ");
+  const above = ofTrace === undefined ? "" : ` (the one above uses ${assignments(ofTrace).join(", ")})`;
   const lower = cutShortBy
     ? `. Lower values may suffice: the search for them was cut short by ${LOWERING_ENDS[cutShortBy]}`
     : "";
-  return `The failure needs ${needs.join(", ")}${other}${lower}`;
+  const isSettled = (name: string): boolean => necessary.includes(name) || parameters[name] === 0;
+  if (necessary.length > 0 && fixedBudgets.length === 0 && Object.keys(parameters).every(isSettled))
+    return `The failure needs ${needs}${above && ` in another trace${above}`}${lower}`;
+  const used = [
+    ...assignments(parameters),
+    ...fixedBudgets.map((name) => `${spent[name]} of the budget ${name}, which has no parameter`),
+  ];
+  const ofThese = necessary.length === 0 ? "" : `. Of these, the failure needs ${needs}`;
+  return `${above ? "Another" : "This"} trace uses ${used.join(", ")}${above}${ofThese}${lower}`;
 }
 
 /**

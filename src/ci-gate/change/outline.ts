@@ -6,7 +6,7 @@ import { SEED } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { type PropertySelection, selectedAmong } from "../../spec/selection.ts";
-import { limitsOf } from "../../walks/variants.ts";
+import { limitsOf } from "../../walks/sizes.ts";
 import type { Outline, Setting } from "./change.ts";
 import { declarationsOf } from "./declarations.ts";
 

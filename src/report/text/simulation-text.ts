@@ -54,12 +54,14 @@ export function walksInWords(result: SearchResult): string[] {
   ];
 }
 
-function fixedInWords({ parameters, idSets }: NonNullable<WalkCoverage["fixed"]>): string {
+function fixedInWords({ parameters, idSets, limits = {} }: NonNullable<WalkCoverage["fixed"]>): string {
   const values = Object.entries(parameters).map(([name, value]) => `${name}=${value}`);
   const sets = Object.entries(idSets).map(([name, size]) => plural(size, `${name} id`));
-  if (values.length + sets.length === 0) return "left no size fixed";
+  const constants = Object.entries(limits).map(([name, limit]) => `the limit ${limit} of ${name}`);
+  const sizes = [...values, ...constants, ...sets];
+  if (sizes.length === 0) return "left no size fixed";
   const hint = values.length === 0 ? "" : " (--vary=A,B or vary: [...] chooses the parameters)";
-  return `left fixed: ${[...values, ...sets].join(", ")}${hint}`;
+  return `left fixed: ${sizes.join(", ")}${hint}`;
 }
 
 /** Says that a trace has another size. It never advises to keep the given size, because that could hide a real bug. */

@@ -60,13 +60,19 @@ export interface FinderCoverage {
   readonly foundBy?: FinderMethod;
 }
 
-/** The runs that a search has followed in which all messages arrive before the next local step, in the order of sending. */
+/** The runs that a search has followed in which each message arrives once, before the next local step, and in one fixed order. */
 export interface UndelayedCoverage {
-  /** The number of members of the largest set of ids. */
+  /** The number of members of the largest set of ids that receives messages. */
   readonly nodes: number;
+  /** The searched model: its sets of ids with their numbers of members. Absent in reports of 0.9.0. */
+  readonly idSets?: Readonly<Record<string, number>>;
+  /** The searched model: the values of all its parameters. Absent in reports of 0.9.0. */
+  readonly parameters?: Readonly<Record<string, number | boolean | string>>;
   /** The actions whose steps spend a budget, use a bound, or are faults. */
   readonly events: readonly string[];
-  /** Set if the search has not ended: it has followed the runs with at most this many such steps of each action. */
+  /** For each of `events`: the runs have up to this many such steps. Absent in reports of 0.9.0. */
+  readonly stepsUpTo?: Readonly<Record<string, number>>;
+  /** Set if the search has not ended: it has followed the runs of that model with at most this many such steps of each action. */
   readonly eachUpTo?: number;
   /** Set if the search has ended: the values of all its parameters. */
   readonly endedWith?: Readonly<Record<string, number | boolean | string>>;
@@ -117,10 +123,12 @@ export interface UnfinishedRuns {
 
 /** The sizes that `--vary` has left as they were given. */
 export interface FixedSizes {
-  /** The integer parameters with their values, except faults, those that are 0, and those of a module that is off. */
+  /** The integer parameters with their values, except faults and those of a module that is off. */
   readonly parameters: Readonly<Record<string, number>>;
   /** The sets of ids, with their numbers of members. */
   readonly idSets: Readonly<Record<string, number>>;
+  /** The budgets and bounds that none of `parameters` sets, with their limits, except faults. Absent if there are none. */
+  readonly limits?: Readonly<Record<string, number>>;
 }
 
 /** A failure that occurs only because `--vary` has changed one parameter without another. */
@@ -144,8 +152,10 @@ export type LoweringEnd = "interrupt" | "seconds" | "memory" | "attempts" | "err
 export interface RepairSearch {
   /** The lowest parameters of budgets and bounds that are known to show the violations. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
-  /** The values that the reported traces need, for those of `parameters` that differ. Absent if there are none. */
+  /** The values that the reported traces use, for those of `parameters` that differ. Absent if there are none. */
   readonly ofTrace?: Readonly<Record<string, number | boolean | string>>;
+  /** The `parameters` for which a search with a lower value has ended without the failure. Absent if there are none. */
+  readonly necessary?: readonly string[];
   /** The spent budgets that depend on no parameter. */
   readonly fixedBudgets: readonly string[];
   readonly cutShortBy?: LoweringEnd;

@@ -8,6 +8,10 @@
  *   states differ, so this is much cheaper than a delay. But a state has only the messages of the first run to it.
  *
  * No message is ever removed, so every step is a real step. A message that would have no effect stays in flight too.
+ *
+ * An exact search follows every way to receive a message, also one without effect, and allows several faults in a cascade.
+ * It leaves out the faults of the network, because it would not deliver both copies of a duplicate.
+ *
  * Cf. Drăgoi and others, "Testing consensus implementations using communication closure", OOPSLA 2020.
  */
 import { changesVariable, type Effect, isEvent } from "../evaluations.ts";
@@ -135,6 +139,7 @@ export class Cascades implements Expansion {
       last = this.#enqueue(last, parcel, Math.max(age, AGE.refused));
       refusedCount++;
     }
+    this.#stepping.isTruncated ||= refusedCount < last - at;
     this.#report(depth, at, last);
   }
 
@@ -157,11 +162,13 @@ export class Cascades implements Expansion {
     // A handler must not see a message that has left the network, for example by a disconnect or by `m.ignore`.
     if (!this.#links.isInFlight(parcel, state)) return "idle";
     const message = this.#links.messageOf(parcel, state);
+    const { isExact } = this.#stepping;
     let result: Delivery = "refused";
     for (const move of this.#links.handlersOf(parcel, message)) {
+      if (isExact && move.role === "fault") continue;
       // The link may have further messages.
       const last = this.#links.isFifo(parcel) ? this.#enqueue(end, parcel, AGE.fresh) : end;
-      const taken = this.#take(depth, move, message, first, last, this.#isCompared(link));
+      const taken = this.#take(depth, move, message, first, last, isExact || this.#isCompared(link));
       if (result !== "taken" && taken !== "refused") result = taken;
     }
     return result;
@@ -173,7 +180,8 @@ export class Cascades implements Expansion {
     if (!stepping.allowsStep(depth)) return "taken";
     let result: Delivery = "refused";
     for (const effect of stepping.evaluate(depth, move, message).outcomes) {
-      if ((effect.isFault && this.#hasFault) || !stepping.apply(depth, effect)) continue;
+      if (effect.isFault && this.#hasFault && !stepping.isExact) continue;
+      if (!stepping.apply(depth, effect)) continue;
       const isIdle =
         message >= 0 &&
         effect.sends.length === 0 &&

@@ -48,6 +48,12 @@ export function peakOf(events: readonly number[]): number {
   return peak;
 }
 
+/** Raises the count of each kind to the number of its events. */
+export function raiseCounts(counts: Map<number, number>, events: readonly number[]): void {
+  for (const [at, kind] of events.entries())
+    counts.set(kind, Math.max(counts.get(kind) ?? 0, countUpTo(events, at)));
+}
+
 /** Counts the events that have the kind of the one at `last`, up to that one. */
 function countUpTo(events: readonly number[], last: number): number {
   let count = 0;

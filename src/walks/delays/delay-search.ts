@@ -2,7 +2,7 @@
  * A search with few delays. Most bugs of consensus protocols need several terms, but hardly any reordering of messages.
  *
  * The search finds the size that a bug needs by itself: it runs on a model with generous limits, and expands the cheapest
- * runs first (cost.ts). Every step is a real step and is checked. The search skips most runs, so it can only find failures.
+ * runs first (cost.ts). Every step is a real step and is checked. The search skips most runs, so it never says that a property holds.
  * It looks for no deadlock, because its own rules stop runs.
  */
 import { equalWords, withRoomFor } from "../../engine/parts/words.ts";
@@ -10,7 +10,8 @@ import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Path, Step } from "../system.ts";
 import { Cascades, type Deviations } from "./cascades.ts";
-import { COSTS, costOfEvents, eventsAfter, peakOf } from "./cost.ts";
+import { COSTS, costOfEvents, eventsAfter, peakOf, raiseCounts } from "./cost.ts";
+import { ExactStates } from "./exact-states.ts";
 import { type Expansion, NOTHING_PENDING, type Pending } from "./expansion.ts";
 import { Interleavings } from "./interleavings.ts";
 import { Links } from "./links.ts";
@@ -22,6 +23,11 @@ import { StepFailed, Stepping, type TakenStep } from "./stepping.ts";
 export type DelayRules = {
   /** Set if the search completes one size after the other, instead of preferring short runs. It must have no deviations. */
   readonly isBySize?: true;
+  /**
+   * Set if a search by size must miss none of its runs, so that a report can claim them. It uses no fingerprint, and no
+   * symmetry: a broadcast reaches the nodes in the order of their ids, so symmetric states have different runs.
+   */
+  readonly isExact?: true;
 } /** See cascades.ts. */ & (
   | ({ readonly order: "fixed" } & Deviations)
   /** See interleavings.ts. */
@@ -33,22 +39,26 @@ const NO_PARENT = -1;
 
 /** The state of a search that is discarded when it begins again. */
 class Progress {
-  readonly seen = new SeenStates();
+  readonly seen: SeenStates | ExactStates;
   /** By cost. */
   readonly queues: StateQueue[] = [];
   /** The lowest cost that a queued state may have. */
   cost = 0;
   /** By the number of events of the most frequent kind: the queued states. */
   readonly queuedByPeak: number[] = [];
+  /** By the ordinal of an action: the most events of that action in the run to a stored state. */
+  readonly eventsMax = new Map<number, number>();
   /** Two words for each stored state: the number of its parent, and its place among that parent's successors. */
   origins: Int32Array = new Int32Array(1024);
   storedCount = 0;
+
+  constructor({ isExact }: DelayRules) {
+    this.seen = isExact ? new ExactStates() : new SeenStates();
+  }
 }
 
 export class DelaySearch {
   readonly stepping: Stepping;
-  /** The ordinals of the actions that have had an event. */
-  readonly eventKinds = new Set<number>();
   readonly #system: ModelSystem;
   readonly #rules: DelayRules;
   readonly #depthMax: number;
@@ -60,7 +70,7 @@ export class DelaySearch {
 
   /** No run has more than `depthMax` steps. */
   constructor(system: ModelSystem, rules: DelayRules, depthMax: number) {
-    this.stepping = new Stepping(system);
+    this.stepping = new Stepping(system, rules.isExact === true);
     this.#system = system;
     this.#rules = rules;
     this.#depthMax = depthMax;
@@ -77,17 +87,25 @@ export class DelaySearch {
   }
 
   /**
-   * A search by size has followed all its runs that have at most this many events of each kind. The result is
+   * An exact search has followed all its runs that have at most this many events of each kind. The result is
    * Infinity if it has ended, and -1 if there is no such number.
    */
   get eventsCovered(): number {
-    if (!this.#rules.isBySize || this.stepping.isTruncated) return -1;
-    // A check that reads a network would notice the messages without effect, which the search has left in flight.
+    if (!this.#rules.isExact || this.stepping.isTruncated) return -1;
+    // A check that reads a network could tell two states apart which the search has treated as one.
     if (this.#system.networksReadByChecks.some((network) => !this.stepping.networksRead.has(network)))
       return -1;
     return this.hasEnded
       ? Number.POSITIVE_INFINITY
       : this.#progress.queuedByPeak.findIndex((count) => count > 0) - 1;
+  }
+
+  /** By the ordinal of an action: its events in the covered runs. A budget or a guard may allow fewer than `eventsCovered`. */
+  get coveredCounts(): Map<number, number> {
+    const { eventsCovered } = this;
+    return new Map(
+      [...this.#progress.eventsMax].map(([kind, most]) => [kind, Math.min(most, eventsCovered)]),
+    );
   }
 
   get bytes(): number {
@@ -103,8 +121,9 @@ export class DelaySearch {
     try {
       this.#expand(queued);
     } catch (error) {
-      if (error instanceof StepFailed) return this.#pathTo(queued.number, error);
-      throw error;
+      if (!(error instanceof StepFailed)) throw error;
+      this.stepping.isTruncated = true;
+      return this.#pathTo(queued.number, error);
     }
     while (!this.hasEnded && progress.queues[progress.cost].isEmpty) progress.cost++;
     if (this.stepping.networksRead.size > this.#networksReadCount) this.#begin();
@@ -141,9 +160,11 @@ export class DelaySearch {
       rules.order === "any"
         ? new Interleavings(stepping, this.#links, rules.delaysMax)
         : new Cascades(stepping, this.#links, rules, (link) => identity.isCompared(link));
-    this.#progress = new Progress();
+    this.#progress = new Progress(rules);
     for (const [index, start] of this.#system.starts.entries()) {
       const queued = { ...this.#pendingAt(start), number: this.#progress.storedCount, depth: 0, events: [] };
+      // The messages of an initial state have no order of sending, and the search delivers only one copy of each.
+      stepping.isTruncated ||= queued.refused.length > 0;
       if (this.#system.startFailures[index] === null) this.#store(start, queued, 0, NO_PARENT, index);
     }
   }
@@ -156,9 +177,7 @@ export class DelaySearch {
 
   #store(state: Ids, queued: QueuedState, cost: number, parent: number, choice: number): void {
     const progress = this.#progress;
-    // A state may have runs with different events. `eventsCovered` is true only if they count as different states.
-    const { low, high } = this.#identity.of(state, queued, this.#rules.isBySize ? queued.events : []);
-    if (!progress.seen.add(low, high, cost)) return;
+    if (!this.#addToSeen(state, queued, cost)) return;
     const number = progress.storedCount++;
     progress.origins = withRoomFor(progress.origins, 2 * number + 1);
     progress.origins[2 * number] = parent;
@@ -167,7 +186,16 @@ export class DelaySearch {
     progress.queues[cost].push(state, queued);
     const peak = peakOf(queued.events);
     progress.queuedByPeak[peak] = (progress.queuedByPeak[peak] ?? 0) + 1;
-    for (const kind of queued.events) this.eventKinds.add(kind);
+    if (this.#rules.isExact) raiseCounts(progress.eventsMax, queued.events);
+  }
+
+  /** Returns whether the state must be expanded. In a search by size, runs with different events end in different states. */
+  #addToSeen(state: Ids, queued: QueuedState, cost: number): boolean {
+    const { seen } = this.#progress;
+    const events = this.#rules.isBySize ? queued.events : [];
+    if (seen instanceof ExactStates) return seen.add(this.#identity.keyOf(state, queued, events));
+    const { low, high } = this.#identity.of(state, queued, events);
+    return seen.add(low, high, cost);
   }
 
   /** No state is kept after its expansion. So this repeats the expansions from an initial state on. */

@@ -1,7 +1,7 @@
 /**
  * A 64-bit fingerprint of some parts that is the same for all renamings of scalarset members. It adds up the signatures of
- * each member, and needs no representative. In rare cases, states that are not symmetric have equal signatures. That can
- * only hide a failure, and the search with few delays never says that a property holds.
+ * each member, and needs no representative. States that are not symmetric may have equal signatures, for example if
+ * a record names two peers. That can hide a failure, so a search that uses fingerprints claims no coverage.
  */
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import { avalanche, withRoomFor } from "../../engine/parts/words.ts";

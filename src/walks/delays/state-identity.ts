@@ -43,6 +43,13 @@ export class StateIdentity {
     return fingerprint;
   }
 
+  /** Like `of`, but the key is complete, and differs for symmetric states. */
+  keyOf(state: Ids, { delayed, refused }: Pending, events: readonly number[]): number[] {
+    const key = this.#comparedSlots.map((slot) => state[slot]);
+    key.push(delayed.length, ...delayed, refused.length, ...refused, ...events.toSorted((a, b) => a - b));
+    return key;
+  }
+
   #addParcel(parcel: Parcel, state: Ids, role: number): void {
     const message = this.#links.messageOf(parcel, state);
     if (message >= 0) this.#fingerprint.addMember(this.#links.linkOf(parcel), message, role);

@@ -28,16 +28,19 @@ export class StepFailed {
 }
 
 export class Stepping {
+  /** See `DelayRules`. */
+  readonly isExact: boolean;
   /** The number of steps that were taken. It measures work in a way that is the same in every run. */
   stepCount = 0;
-  /** Whether a step was left out, because its run was too long, or its expansion or state too large. */
+  /** Whether a step was left out, for example because its run was too long, or its expansion or state too large. */
   isTruncated = false;
   /** The ordinals of the networks that an action has read, or a check of an initial state. */
   readonly networksRead: Set<number>;
   /** By the ordinal of an action: the number of its steps. */
   readonly takenCounts: Float64Array;
   readonly #system: ModelSystem;
-  readonly #passed: PassedStates;
+  /** Null in an exact search, because the cache has fingerprints. */
+  readonly #passed: PassedStates | null;
   /** By depth: the state after so many steps, and the step that leads from it. */
   readonly #states: Ids[] = [];
   readonly #moves: Move[] = [];
@@ -46,10 +49,11 @@ export class Stepping {
   #depthMax = 0;
   #stepsEnd = 0;
 
-  constructor(system: ModelSystem) {
+  constructor(system: ModelSystem, isExact: boolean) {
+    this.isExact = isExact;
     this.#system = system;
     this.networksRead = new Set(system.networksReadAtStart);
-    this.#passed = new PassedStates(system.engine);
+    this.#passed = isExact ? null : new PassedStates(system.engine);
     this.takenCounts = new Float64Array(system.engine.model.actions.length);
   }
 
@@ -102,10 +106,10 @@ export class Stepping {
 
   #checked(from: Ids, to: Ids, action: number): Checked {
     const system = this.#system;
-    if (system.checksAffected(from, to) === 0 || this.#passed.has(to))
+    if (system.checksAffected(from, to) === 0 || this.#passed?.has(to))
       return system.checkStepProperties(from, to, action);
     const checked = system.checkStep(from, to, action, false);
-    if (checked === "inside") this.#passed.addLast();
+    if (checked === "inside") this.#passed?.addLast();
     return checked;
   }
 

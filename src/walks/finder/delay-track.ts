@@ -1,11 +1,11 @@
 /** A search with few delays, as a track of the bug finder. */
 import type { UndelayedCoverage } from "../../search/methods/simulation-result.ts";
+import type { Model } from "../../spec/model/model.ts";
 import { type DelayRules, DelaySearch } from "../delays/delay-search.ts";
 import type { Reproduced } from "../lowering/along-path.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Variant } from "../variants.ts";
 import type { TrackReport } from "./order.ts";
-import { clusterSizeOf } from "./shares.ts";
 import type { Track } from "./track.ts";
 
 /** The search ends when the parts fill this share of their table. The rest is room for the shrinker. */
@@ -65,13 +65,21 @@ export class DelayTrack implements Track {
   }
 
   #undelayed(): UndelayedCoverage | null {
-    const { eventsCovered, eventKinds, hasEnded } = this.#search;
-    const { model } = this.#variant;
+    const { eventsCovered, coveredCounts, hasEnded } = this.#search;
+    const { model, parameters } = this.#variant;
     if (eventsCovered < 1) return null;
+    const events = model.actions.filter(({ ordinal }) => coveredCounts.has(ordinal));
     return {
-      nodes: clusterSizeOf(this.#variant),
-      events: model.actions.filter(({ ordinal }) => eventKinds.has(ordinal)).map(({ name }) => name),
-      ...(hasEnded ? { endedWith: this.#variant.parameters } : { eachUpTo: eventsCovered }),
+      nodes: receiverCountOf(model),
+      idSets: Object.fromEntries(model.idSets.map(({ name, size }) => [name, size])),
+      parameters,
+      events: events.map(({ name }) => name),
+      stepsUpTo: Object.fromEntries(events.map(({ name, ordinal }) => [name, coveredCounts.get(ordinal)!])),
+      ...(hasEnded ? { endedWith: parameters } : { eachUpTo: eventsCovered }),
     };
   }
+}
+
+function receiverCountOf({ variables }: Model): number {
+  return Math.max(0, ...variables.map(({ network, owners }) => (network === null ? 0 : owners.at(-1)!.size)));
 }

@@ -15,7 +15,7 @@ import { shrinkToRoutes } from "../routes.ts";
 import type { WalkerSetup } from "../subject.ts";
 import { WalkNumbers } from "../walk-numbers.ts";
 import { type FinderOrder, TRACKS_MAX } from "./order.ts";
-import { totalWeightOf, workersOf } from "./shares.ts";
+import { findingWeightOf, workersOf } from "./shares.ts";
 import type { Track } from "./track.ts";
 import { Tracks } from "./tracks.ts";
 
@@ -58,7 +58,7 @@ export class Finder {
     this.#tracks = new Tracks(setup, batch, order);
     this.#numbers = new WalkNumbers(setup, batch);
     const workMax = order.workMax ?? Number.POSITIVE_INFINITY;
-    this.#slicesMax = Math.ceil(workMax / (SLICE.work * totalWeightOf(this.#tracks.shares)));
+    this.#slicesMax = Math.ceil(workMax / (SLICE.work * findingWeightOf(this.#tracks.shares)));
   }
 
   run(): void {

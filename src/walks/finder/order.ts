@@ -24,7 +24,7 @@ export interface TrackReport {
   /** The steps of walks, and the states that a search has stored. */
   readonly steps: number;
   readonly states: number;
-  /** Set by a search without any delay. */
+  /** Set by the exact search. */
   readonly undelayed?: UndelayedCoverage;
   readonly taken: readonly string[];
   readonly reached: readonly string[];

@@ -41,11 +41,14 @@ const OTHER: readonly Row[] = [
 ];
 const LARGER: readonly Row[] = [[null, 1]];
 
+/** The only track whose coverage the report claims. */
+const EXACT = { rules: { ...UNDELAYED, isBySize: true, isExact: true }, weight: 3 } as const;
+
 const SMALL_SIZE = 3;
 const FIVE_SIZE = 5;
 
 /** The number of members of the largest set of ids. */
-export function clusterSizeOf({ model }: Variant): number {
+function clusterSizeOf({ model }: Variant): number {
   return Math.max(0, ...model.idSets.map(({ size }) => size));
 }
 
@@ -74,7 +77,17 @@ export function spread(shares: readonly Share[], workers: number): Share[] {
   });
 }
 
-export function totalWeightOf(shares: readonly Share[]): number {
+/** Adds the exact search of the first variant. It comes last, because the index of a track selects its walks. */
+export function withExactSearch(shares: readonly Share[]): Share[] {
+  return [...shares, { ...EXACT, variant: shares[0].variant }];
+}
+
+/** Returns the weight among which a limit on work is divided. The exact search gets its work in addition. */
+export function findingWeightOf(shares: readonly Share[]): number {
+  return totalWeightOf(shares.filter(({ rules }) => !rules?.isExact));
+}
+
+function totalWeightOf(shares: readonly Share[]): number {
   return shares.reduce((sum, { weight }) => sum + weight, 0);
 }
 

@@ -10,7 +10,7 @@ import { depthOfWalks, type WalkerSetup } from "../subject.ts";
 import { type Variant, Variants } from "../variants.ts";
 import { DelayTrack } from "./delay-track.ts";
 import { type FinderOrder, TRACKS_MAX } from "./order.ts";
-import { type Share, sharesOf, spread } from "./shares.ts";
+import { type Share, sharesOf, spread, withExactSearch } from "./shares.ts";
 import type { Track } from "./track.ts";
 import { WalkTrack } from "./walk-track.ts";
 
@@ -40,10 +40,8 @@ export class Tracks {
     this.#order = order;
     this.variants = varies ? new Variants(spec, given, options.properties, { choice, dependencies }) : null;
     const shares = sharesOf(this.variants?.generous() ?? [given]);
-    this.shares = spread(shares, order.workMax === null ? options.workers : PLANNED_WORKERS).slice(
-      0,
-      TRACKS_MAX,
-    );
+    const finding = spread(shares, order.workMax === null ? options.workers : PLANNED_WORKERS);
+    this.shares = withExactSearch(finding.slice(0, TRACKS_MAX - 1));
   }
 
   create(index: number, mustStop: () => boolean): Track {

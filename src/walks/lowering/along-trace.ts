@@ -7,7 +7,8 @@ import { argumentsOf } from "../../step/step-text.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
 import type { TraceStep, Violation } from "../../step/trace.ts";
 import { firstByKey } from "../../util/maps.ts";
-import { limitsOf, type Variant, type Variants } from "../variants.ts";
+import { limitsOf } from "../sizes.ts";
+import type { Variant, Variants } from "../variants.ts";
 import { lowestLimits } from "./lowest-limits.ts";
 
 /** The text of a step may fit several outcomes. A replay follows at most this many states at once. */

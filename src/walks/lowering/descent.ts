@@ -49,6 +49,12 @@ export class Descent {
     for (const name of names) yield* this.#lowerLimit(name);
   }
 
+  /** Whether a search has ended without the failure that contains `best` with a lower value of this parameter. */
+  isNecessary(name: string): boolean {
+    const lower = { parameters: { ...this.best.parameters, [name]: this.#valueOf(name) - 1 } };
+    return this.#valueOf(name) > 0 && this.#cleared.some((cleared) => this.#isWithin(lower, cleared));
+  }
+
   *#searchNeighbours(neighbours: readonly Variant[]): Generator<void> {
     for (const neighbour of neighbours) {
       const answer = this.#search(neighbour);
@@ -125,7 +131,7 @@ export class Descent {
     return isAllowed;
   }
 
-  #isWithin({ parameters }: Variant, { parameters: others }: Variant): boolean {
+  #isWithin({ parameters }: Pick<Variant, "parameters">, { parameters: others }: Variant): boolean {
     return Object.keys({ ...parameters, ...others }).every((name) =>
       this.#variants.limiting.includes(name)
         ? parameters[name] <= others[name]

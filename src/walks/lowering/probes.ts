@@ -5,6 +5,7 @@
  */
 
 import { CapacityError } from "../../engine/parts/capacity-error.ts";
+import { STOP } from "../../engine/stop.ts";
 import { planFor } from "../../plan/plan.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import { type AttemptSetup, searchHere } from "../../search/search-here.ts";
@@ -146,10 +147,11 @@ export class Probes {
     const learns = this.#setup.spec.instantiate(parameters).learnedNetworks.size > 0;
     const cost = learns && this.#setup.violation.kind !== "temporal" ? COST.learningState : COST.state;
     const statesMax = Math.min(STATES_MAX, this.allowance.countFor(cost));
-    const { violations, queued, distinct } = searchHere(attempt, { ...this.#options, statesMax });
+    const { violations, stop, queued, distinct } = searchHere(attempt, { ...this.#options, statesMax });
     this.allowance.spend(distinct, cost);
     const violation = violations.at(-1);
-    if (violation === undefined) return queued === 0 ? "absent" : "too large";
+    const hasEnded = queued === 0 && (stop === STOP.none || stop === STOP.bounds);
+    if (violation === undefined) return hasEnded ? "absent" : "too large";
     const { kind, property } = this.#setup.violation;
     return violation.kind === kind && violation.property === property ? violation : "unknown";
   }

@@ -25,6 +25,8 @@ export interface NeededRequest extends Traces {
   readonly options: SearchOptions;
   readonly seed: number;
   readonly walkSteps: number;
+  /** Whether the traces need messages that `m.ignore` drops. A search for lower parameters drops them. */
+  readonly keepsIgnored: boolean;
   /** Null without `--vary`. */
   readonly origin: Origin | null;
 }
@@ -38,7 +40,7 @@ export interface Origin extends Pick<CheckedOptions, "parameters" | "caller" | "
 /** The answers of `lowerParameters`. */
 const later = specScope.variable<Iterator<Needed>>([].values());
 
-/** Returns the parameters that the traces need. */
+/** Returns the parameters that the traces use. */
 export async function neededParameters(request: NeededRequest): Promise<Needed> {
   const { file, bundle, parameters, options, seed, walkSteps, spent, violations, ignoreOff } = request;
   const loaded = await openSpec(file, openBundle(bundle));
@@ -67,7 +69,11 @@ export async function neededParameters(request: NeededRequest): Promise<Needed> 
         });
   if (probes !== null) {
     const descent = new Descent(ofTrace, variants, probes, lowestForOther);
-    later.value = afterEachStep(descent, () => neighboursFor(spec, request, ofTrace), needed);
+    // A search that cannot find the failure at all says nothing about a lower value.
+    const isConclusive = !request.keepsIgnored && violation.kind !== "no-progress";
+    const soFar = (): Needed =>
+      isConclusive ? withNecessary(needed(descent.best), descent) : needed(descent.best);
+    later.value = afterEachStep(descent, () => neighboursFor(spec, request, ofTrace), soFar);
   }
   return needed(ofTrace);
 }
@@ -100,10 +106,15 @@ export function lowerParameters(): Needed | null {
 function* afterEachStep(
   descent: Descent,
   neighbours: () => Variant[],
-  needed: (lowest: Variant) => Needed,
+  soFar: () => Needed,
 ): Generator<Needed> {
-  for (const _ of descent.steps(neighbours())) yield needed(descent.best);
-  if (descent.isOutOfProbes) yield { ...needed(descent.best), cutShortBy: "attempts" };
+  for (const _ of descent.steps(neighbours())) yield soFar();
+  if (descent.isOutOfProbes) yield { ...soFar(), cutShortBy: "attempts" };
+}
+
+function withNecessary(needed: Needed, descent: Descent): Needed {
+  const necessary = Object.keys(needed.parameters).filter((name) => descent.isNecessary(name));
+  return necessary.length === 0 ? needed : { ...needed, necessary };
 }
 
 function valuesOf({ limiting }: Variants, lowest: Variant, ofTrace: Variant): Omit<Needed, "fixedBudgets"> {

@@ -56,6 +56,7 @@ export async function withExhaustiveSearch(
     ...{ file: run.file, bundle, parameters: run.parameters, options: options.search, seed: options.seed! },
     ...{ spent: simulation.spent, violations, ignoreOff, origin: originOf(asked, result) },
     walkSteps: simulation.steps,
+    keepsIgnored: simulation.keepsIgnored === true,
   };
   hooks.onFailing?.({ name: failureName(violations.at(-1)!), stage: "lowering", repeating: options });
   // A check that expects the violation is no request to repair it.
