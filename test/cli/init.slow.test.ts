@@ -179,9 +179,9 @@ test("an existing file is unchanged, and init prints what it lacks", () => {
 
 Next
   npm install --save-dev dscheck@file:vendor/dscheck-0.10.0.tgz
-  git add --force vendor/dscheck-0.10.0.tgz  git ignores this file, but CI
-                                             needs it
-  npx dscheck specs/lock-service.ts          find a counterexample
+  git add --force vendor/dscheck-0.10.0.tgz  git ignores this file, but CI needs
+                                             it
+  npx dscheck specs/lock-service.ts  find a counterexample
 `);
   for (const [name, text] of Object.entries(present)) expect(read(name)).toBe(text);
   expect(read("specs/lock-service.ts")).toContain("defineSpec");
