@@ -18,8 +18,13 @@ const modelOf = (changed: Attributes): Model => modelOfText(launchOf(changed));
 test.each<[string, Attributes, string]>([
   ["constants, model values and an override", {}, "7 generated, 5 distinct"],
   [
+    "parameters without a last colon",
+    { modelParameterConstants: ["Client;;{c1, c2};1;0", "Top;;2;0;0", "Cost;n;n + 1;0;0"] },
+    "7 generated, 5 distinct",
+  ],
+  [
     "a symmetry set",
-    { modelParameterConstants: ["Client;;{c1, c2};1;1", "Top;;2;0;0", "Cost;n;n + 1;0;0"] },
+    { modelParameterConstants: ["Client;;{c1, c2};1;1", "Top;;2;0;0", "Cost;n:;n + 1;0;0"] },
     "5 generated, 3 distinct",
   ],
   [

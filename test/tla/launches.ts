@@ -24,7 +24,7 @@ const USUAL: Attributes = {
   specName: "Tickets",
   modelBehaviorSpecType: "1",
   modelBehaviorSpec: "Spec",
-  modelParameterConstants: ["Client;;{c1, c2};1;0", "Top;;2;0;0", "Cost;n;n + 1;0;0"],
+  modelParameterConstants: ["Client;;{c1, c2};1;0", "Top;;2;0;0", "Cost;n:;n + 1;0;0"],
   modelParameterDefinitions: ["Nobody;;Nobody;1;0"],
 };
 

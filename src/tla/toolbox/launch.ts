@@ -82,9 +82,11 @@ function assignmentOf({ text, place }: Entry): Assignment {
   const [, name = "", parameters = "", value = "", isModelValue, isSymmetric] = fields ?? [];
   if (value.trim() === "")
     throw misconfigured(place, `${text.split(";")[0]} has no value; set its value in the Toolbox`);
+  // The Toolbox writes a colon after each parameter, also after the last one.
+  const names = parameters.split(":").filter((one) => one.trim() !== "");
   return {
     ...{ name, text: value, place },
-    parameters: parameters && `(${parameters.replaceAll(":", ", ")})`,
+    parameters: names.length === 0 ? "" : `(${names.join(", ")})`,
     isModelValue: isModelValue === "1",
     isSymmetric: isSymmetric === "1",
   };
