@@ -203,9 +203,11 @@ class MutantFinder {
     const { callee, arguments: given } = node;
     if (callee.type === "MemberExpression" && callee.property.type === "Identifier" && !callee.computed) {
       const { name } = callee.property;
-      if (UPDATES.has(name)) this.#add("update", node, this.#textOf(callee.object));
+      // `super` alone is no expression.
+      if (UPDATES.has(name) && callee.object.type !== "Super")
+        this.#add("update", node, this.#textOf(callee.object));
       if (this.#textOf(callee.object) === "Math" && /^(?:max|min)$/.test(name) && given.length === 2)
-        for (const kept of given) this.#add("arithmetic", node, this.#textOf(kept));
+        for (const kept of given) this.#add("arithmetic", node, this.#withOnly(callee, kept));
       if (name === "merge") for (const fields of given) this.#addFields(fields);
     }
     // A capitalized function is taken to be a record constructor, whose argument lists the fields.
@@ -230,6 +232,12 @@ class MutantFinder {
     // would put it in parentheses, and a line that starts with `(` could continue the previous line.
     if (isStatement && end !== this.#enclosing!.end) return;
     this.found.push({ operator, start, end, text, isStatement, ...(shown === undefined ? {} : { shown }) });
+  }
+
+  /** Returns a call of `Math.max` or `Math.min` with one argument. A spread alone is no expression, so it keeps the call. */
+  #withOnly(callee: Node, kept: Node): string {
+    const text = this.#textOf(kept);
+    return kept.type === "SpreadElement" ? `${this.#textOf(callee)}(${text})` : text;
   }
 
   #addCondition(node: Node): void {

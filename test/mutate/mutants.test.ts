@@ -47,6 +47,8 @@ describe("the choice of mutants", () => {
     ["an answer", "z = a === b;", ["z = true;", "z = false;"]],
     ["one more or less", "z = a + 1;", ["z = a;"]],
     ["a sum", "z = a - b.c;", ["z = a + b.c;"]],
+    ["the largest of a list", "z = Math.max(a, ...b);", ["z = a;", "z = Math.max(...b);"]],
+    ["not a call of the parent class", "z = { f() { return super.add(a); } };", []],
     ["the larger of two", "z = Math.max(a, b);", ["z = a;", "z = b;"]],
     ["constants", "f(true, 0, 'text');", ["f(false, 0, 'text');", "f(true, 1, 'text');"]],
     [
