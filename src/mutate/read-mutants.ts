@@ -1,7 +1,9 @@
 /** Collects the mutants of a spec's file and of the modules that it imports from the same package. */
+
 import { readFileSync } from "node:fs";
 import { oneLine } from "../check/errors.ts";
 import { bundle } from "../check/load/bundle.ts";
+import { packageFolderOf } from "../check/load/package-folders.ts";
 import { displayPath } from "../check/paths.ts";
 import { type Mutant, mutantsIn } from "./mutants.ts";
 import { switchedSource } from "./switched-source.ts";
@@ -22,7 +24,7 @@ export async function readMutants(path: string) {
   const all: PlacedMutant[] = [];
   /** The files that could not be parsed and so were not mutated. */
   const unread: { file: string; message: string }[] = [];
-  for (const file of original.inputs.filter((input) => packageOf(input) === packageOf(path))) {
+  for (const file of original.inputs.filter((input) => packageFolderOf(input) === packageFolderOf(path))) {
     const source = readFileSync(file, "utf8");
     try {
       const mutants = mutantsIn(source);
@@ -34,9 +36,4 @@ export async function readMutants(path: string) {
     }
   }
   return { all, unread, bundle: await bundle(path, texts) };
-}
-
-/** Returns the directory of the installed package that contains a file; "" for the user's own files. */
-function packageOf(file: string): string {
-  return /^.*[\\/]node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0] ?? "";
 }

@@ -124,5 +124,5 @@ export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers
   const [first] = readers;
   if (first === undefined) return null;
   const place = fileNamed(first, path);
-  return `that may read files, and dscheck cannot detect changes to such files. The spec may read files because ${displayPath(place)} imports either a Node.js module for file or network access, or a path that is computed at run time`;
+  return `that may read files, and dscheck cannot detect changes to such files. The spec may read files because ${displayPath(place)} imports a Node.js module for file or network access, or computes a path at run time`;
 }

@@ -5,14 +5,19 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
+import type { Metafile } from "esbuild";
+import type { Linted } from "../../sanitizer/lint/lint.ts";
 import type { Rule } from "../../sanitizer/lint/rule.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { compile, type Texts } from "./compile.ts";
+import { recordPackages } from "./data-files.ts";
 import { refuseEncoding } from "./encoding.ts";
+import { isAddon } from "./left-to-node.ts";
 import { filesOf, type Link, linksOf, readersOf } from "./metafile.ts";
+import { packageFolderOf } from "./package-folders.ts";
 import { type Locator, locator } from "./source-map.ts";
 
 /** The bundles that are not yet disposed, by directory. The value is null while the bundle is being built. */
@@ -24,7 +29,7 @@ export interface BundleFile {
   readonly file: string;
   /** The absolute paths of the source files, sorted. */
   readonly inputs: readonly string[];
-  /** Files outside node_modules that may read data: they import a file or network module, or use a computed import. */
+  /** Files outside node_modules that may read data: see `ownReaders`. */
   readonly readers: readonly string[];
   /** The imports of the spec's own files (not of packages), resolved to absolute paths. */
   readonly links: readonly Link[];
@@ -69,11 +74,11 @@ export async function bundle(
     ]);
     // The command of a driver runs in the spec's directory (src/driver).
     writeFileSync(`${file}.entry`, path);
-    const inputs = filesOf(metafile);
+    const inputs = filesOf(metafile).filter((input) => !isAddon(input));
     const text = readFileSync(file, "utf8");
     // esbuild replaces invalid UTF-8 by U+FFFD. Invalid bytes in a comment are accepted, since esbuild drops comments.
     if (text.includes("\ufffd")) refuseEncoding(inputs);
-    const own = inputs.filter((input) => !/[\\/]node_modules[\\/]/.test(input));
+    const own = inputs.filter(isOwn);
     if (sep === "/" && path.includes("\\") && !own.every((input) => texts.has(input) || existsSync(input)))
       throw new UserError(
         EXIT.spec,
@@ -82,8 +87,10 @@ export async function bundle(
     const sources = own
       .filter((input) => /\.[cm]?ts$/i.test(input))
       .map((input) => texts.get(input) ?? readFileSync(input, "utf8"));
-    const computedImports = lintBundle({ file, text, metafile, sources }, rules);
-    const readers = [...new Set([...readersOf(metafile), ...computedImports])].sort();
+    const linted = lintBundle({ file, text, metafile, sources }, rules);
+    const packages = linted.placed.flatMap((input) => packageFolderOf(input) ?? []);
+    recordPackages(file, path, packages);
+    const readers = ownReaders(metafile, linted);
     const made = openBundle({ file, inputs, readers, links: linksOf(metafile) }, dispose);
     bundles.set(directory, made);
     return made;
@@ -91,6 +98,19 @@ export async function bundle(
     dispose();
     throw error;
   }
+}
+
+const isOwn = (file: string): boolean => packageFolderOf(file) === null;
+
+/**
+ * Returns the spec's files that import a file or network module, or use a computed import. A file that uses its own place
+ * counts too if a package could read files for it.
+ */
+function ownReaders(metafile: Metafile, { computedImports, placed }: Linted): string[] {
+  const readers = readersOf(metafile);
+  const hasReadingPackage = ![...readers, ...placed].every(isOwn);
+  const all = [...readers, ...computedImports, ...(hasReadingPackage ? placed : [])];
+  return [...new Set(all.filter(isOwn))].sort();
 }
 
 /** Returns only the plain data of a bundle, which can be sent to another thread. */

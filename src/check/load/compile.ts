@@ -22,6 +22,7 @@ import { EXIT, UserError } from "../errors.ts";
 import { displayPath, isSamePath } from "../paths.ts";
 import { withForwardedErrors } from "../system/child-errors.ts";
 import { refuseEncoding } from "./encoding.ts";
+import { leftToNode, refusedFiles } from "./left-to-node.ts";
 import { ABSTRACT, filesOf, pathOfInput } from "./metafile.ts";
 import { REFINING_URL } from "./refinement-entry.ts";
 import { importCandidates } from "./spec-path.ts";
@@ -47,6 +48,8 @@ const buildOptions = () =>
     absWorkingDir: process.cwd(),
     // esbuild knows only lower-case extensions, but some systems write file names in capitals.
     loader: { ".TS": "ts", ".MTS": "ts", ".JS": "js", ".MJS": "js" },
+    // These are esbuild's own, and that of native addons.
+    resolveExtensions: [".tsx", ".ts", ".jsx", ".js", ".css", ".json", ".node"],
     bundle: true,
     metafile: true,
     format: "esm",
@@ -58,13 +61,15 @@ const buildOptions = () =>
 /** Replacement contents for source files, by path. */
 export type Texts = ReadonlyMap<string, string>;
 
-/** Compiles the spec at `path` to `outfile`, with a source map beside it. */
+/** Compiles the spec at `path` to `outfile`, with a source map beside it. `refused` is for left-to-node.ts. */
 export async function compile(
   path: string,
   outfile: string,
   texts: Texts,
   entry: string | null,
+  refused: ReadonlySet<string> = new Set(),
 ): Promise<Metafile> {
+  const copies = entry === null ? [] : [abstractCopies];
   const others = texts.size === 0 ? [] : [otherTexts(texts)];
   try {
     const { metafile } = await build({
@@ -78,10 +83,12 @@ export async function compile(
         // `import.meta.url` is written in pieces, because src/build/pack.js would otherwise replace it.
         js: `import { createRequire as __createRequire } from "node:module"; const require = __createRequire(${["import", "meta", "url"].join(".")});`,
       },
-      plugins: [entryIs(path, entry), ownPackages(), ...(entry === null ? [] : [abstractCopies]), ...others],
+      plugins: [entryIs(path, entry), ownPackages(), leftToNode(refused), ...copies, ...others],
     });
     return metafile;
   } catch (error) {
+    const more = new Set([...refused, ...refusedFiles((error as Partial<BuildFailure>).errors ?? [])]);
+    if (more.size > refused.size) return compile(path, outfile, texts, entry, more);
     throw describeFailure(path, error);
   }
   // Do not stop esbuild's process: once we have reserved memory for a search, we may be unable to start it again.
@@ -118,7 +125,7 @@ export async function compiledFiles(path: string, entry: string | null): Promise
     const { metafile } = await build({
       ...buildOptions(),
       write: false,
-      plugins: [entryIs(path, entry), recorder, ownPackages()],
+      plugins: [entryIs(path, entry), recorder, ownPackages(), leftToNode()],
     });
     for (const file of filesOf(metafile)) found.add(file);
     return { files: [...found], complete: true };

@@ -7,23 +7,30 @@
  * Only the first worker of a check writes to disk. Other threads and other commands also evaluate assumptions and
  * constants, but their writes are visible only to themselves. The exception is `dscheck tlc -simulate`, where all
  * workers write during their walks.
+ *
+ * The log of a TypeScript spec lists the packages that may read their own files (package-folders.ts).
  */
 import { createHash, randomUUID } from "node:crypto";
 import { appendFileSync, constants, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+import { dirname, relative, resolve } from "node:path";
 import { decoded } from "../../report/decoded.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
 import type { Remark } from "../../spec/model/front-end.ts";
 import type { Content, DataFiles } from "../../tla/library/native.ts";
 import { cached } from "../../util/maps.ts";
 import { specScope } from "../../util/spec-scope.ts";
+import { slashed } from "../paths.ts";
+import { hashOfPackage, withDependencies } from "./package-folders.ts";
 
-/** A log entry. `name` is `file=PATH` (relative to the working directory) or `beside=PATH` (relative to the spec). */
+/** A log entry. For a file, `name` is `file=PATH` (relative to the working directory) or `beside=PATH` (relative to the spec). */
 type Read = { readonly name: string; readonly hash: string; readonly copy: string };
 type Entry = Read | { readonly warning: string };
 
 /** Prefixes the log entry of a written file. The entry's hash never matches, so the result is never cached. */
 const WRITTEN = "written=";
+
+/** Prefixes the log entry of a package's folder, whose path is relative to the spec. */
+const PACKAGE = "package=";
 
 const FLAGS: Readonly<Record<string, number>> = {
   APPEND: constants.O_APPEND,
@@ -47,6 +54,22 @@ function entriesOf(bundleFile: string): Entry[] {
   return lines.map((line) => JSON.parse(line) as Entry);
 }
 
+function addEntry(bundleFile: string, entry: Entry): void {
+  appendFileSync(logOf(bundleFile), `${JSON.stringify(entry)}\n`);
+}
+
+/** Logs these folders of packages, and those of their dependencies, as data of the spec. */
+export function recordPackages(bundleFile: string, spec: string, folders: readonly string[]): void {
+  for (const folder of withDependencies(folders)) {
+    const name = PACKAGE + slashed(relative(dirname(spec), folder));
+    addEntry(bundleFile, { name, hash: hashOfPackage(folder), copy: "" });
+  }
+}
+
+export function hasPackages(bundleFile: string): boolean {
+  return filesRead(bundleFile).some(([name]) => name.startsWith(PACKAGE));
+}
+
 /** Returns the files that any thread has read or failed to read so far, with their hashes. */
 export function filesRead(bundleFile: string): [name: string, hash: string][] {
   const reads = entriesOf(bundleFile).filter((entry) => "name" in entry);
@@ -60,7 +83,7 @@ export function fileWarnings(bundleFile: string): Remark[] {
 
 /** Returns the path for a name from `filesRead`. Returns null for other names, such as environment variables. */
 export function pathOfRead(name: string, spec: string): string | null {
-  const [, base, file] = /^(file|beside)=(.*)$/s.exec(name) ?? [];
+  const [, base, file] = /^(file|beside|package)=(.*)$/s.exec(name) ?? [];
   return file === undefined ? null : resolve(base === "file" ? "." : dirname(spec), file);
 }
 
@@ -72,9 +95,9 @@ export function dataFiles(
   const names = new Set(read.map(([name]) => name));
   const files = read.flatMap(([name, hash]) => {
     const path = pathOfRead(name, spec);
-    return path === null || names.has(WRITTEN + path)
-      ? []
-      : [{ path, isChanged: contentOf(path).hash !== hash }];
+    if (path === null || names.has(WRITTEN + path)) return [];
+    const now = name.startsWith(PACKAGE) ? hashOfPackage(path) : contentOf(path).hash;
+    return [{ path, isChanged: now !== hash }];
   });
   return {
     all: files.map(({ path }) => path),
@@ -144,7 +167,7 @@ export class FilesOfBundle implements DataFiles {
       );
       return null;
     }
-    if (!this.#written.has(path)) this.#log({ name: WRITTEN + path, hash: "", copy: "" });
+    if (!this.#written.has(path)) addEntry(this.id, { name: WRITTEN + path, hash: "", copy: "" });
     this.#written.set(path, null);
     try {
       if (options.includes("DIRECTORIES")) mkdirSync(dirname(path), { recursive: true });
@@ -163,7 +186,7 @@ export class FilesOfBundle implements DataFiles {
   }
 
   warn(warning: string): void {
-    if (!this.#warnings.has(warning)) this.#log({ warning });
+    if (!this.#warnings.has(warning)) addEntry(this.id, { warning });
     this.#warnings.add(warning);
   }
 
@@ -175,11 +198,7 @@ export class FilesOfBundle implements DataFiles {
     const { hash, bytes } = contentOf(pathOfRead(name, this.#spec)!);
     const copy = bytes === null ? "" : `${this.id}.${randomUUID()}`;
     if (bytes !== null) writeFileSync(copy, bytes);
-    this.#log({ name, hash, copy });
+    addEntry(this.id, { name, hash, copy });
     return this.#first(name)!;
-  }
-
-  #log(entry: Entry): void {
-    appendFileSync(logOf(this.id), `${JSON.stringify(entry)}\n`);
   }
 }

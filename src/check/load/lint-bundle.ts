@@ -1,7 +1,7 @@
 /** Applies the lint rules of src/sanitizer/lint to a compiled spec. */
 import { writeFileSync } from "node:fs";
 import type { Metafile } from "esbuild";
-import { type LintResult, lint } from "../../sanitizer/lint/lint.ts";
+import { type Linted, type LintResult, lint } from "../../sanitizer/lint/lint.ts";
 import type { Rule } from "../../sanitizer/lint/rule.ts";
 import { writePrinted } from "../../sanitizer/printed.ts";
 import { cached } from "../../util/maps.ts";
@@ -23,11 +23,8 @@ interface CompiledBundle {
 const recent = new Map<string, LintResult>();
 const RECENT_MAX = 4;
 
-/**
- * Lints the bundle, and overwrites `file` with the rules' edits. Throws a UserError if a rule finds a mistake. Returns
- * the source files that import a module by a computed name.
- */
-export function lintBundle(compiled: CompiledBundle, rules: readonly Rule[]): Iterable<string> {
+/** Lints the bundle, and overwrites `file` with the rules' edits. Throws a UserError if a rule finds a mistake. */
+export function lintBundle(compiled: CompiledBundle, rules: readonly Rule[]): Linted {
   const { file, text } = compiled;
   const linted = rules.length === 0 ? lintedRecently(compiled) : lintedWith(compiled, rules);
   if ("mistake" in linted) {
@@ -36,7 +33,7 @@ export function lintBundle(compiled: CompiledBundle, rules: readonly Rule[]): It
   }
   writeFileSync(file, linted.text);
   writePrinted(file, { text, shifts: linted.shifts });
-  return linted.computedImports;
+  return linted;
 }
 
 function lintedRecently(compiled: CompiledBundle): LintResult {

@@ -112,9 +112,12 @@ async function importModule(
   loading = (load: () => Promise<object>): Promise<object> => load(),
 ): Promise<object> {
   importing.value = file;
+  const { prepareStackTrace } = Error;
   try {
     return await asSpecCall("the top level of the spec", () => loading(() => importBundle(bundled.url)));
   } catch (error) {
+    // The loader of an addon replaces this function for a moment. If it throws meanwhile, no stack trace can be read.
+    Error.prepareStackTrace = prepareStackTrace;
     throw failure(file, bundled, error, "the file threw an error while loading");
   } finally {
     importing.value = null;

@@ -37,9 +37,10 @@ export function sourceFilesOf({ inputs }: Metafile): SourceFile[] {
   }));
 }
 
+/** Returns the files that import one of the READING_MODULES, also those of packages. */
 export function readersOf({ inputs }: Metafile): string[] {
   return Object.entries(inputs)
-    .filter(([name]) => isOwn(name))
+    .filter(([name]) => isFile(name))
     .filter(([, { imports }]) =>
       imports.some(({ path, external }) => external === true && READING.test(path)),
     )

@@ -1,21 +1,30 @@
 /**
  * Compares the data files that a spec reads while it runs. A property may depend on such a file, so an edit may weaken
- * the gate. dscheck finds a file only if a string in the spec's own code is its path.
+ * the gate. dscheck finds a file only if a string in the spec's own code is its path: from the working directory,
+ * from the spec, or from a module that uses its own place.
  */
 import { readFileSync } from "node:fs";
-import { dirname, resolve, sep } from "node:path";
+import { dirname, join, resolve, sep } from "node:path";
+import { orElse } from "../../check/errors.ts";
 import { bundleSpec } from "../../check/load/bundle-spec.ts";
 import { isTla } from "../../check/load/tla-files.ts";
 import { displayPath } from "../../check/paths.ts";
 import { isFile } from "../../io/revision/mirror.ts";
 import { mayReadData } from "../../io/revision/run-time-reads.ts";
 import { decoded } from "../../report/decoded.ts";
+import { tokensOf } from "../../sanitizer/lint/syntax.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import type { Difference } from "./change.ts";
 import type { BaseConfig } from "./moves.ts";
 
 /** A spec may also name the programs of a driver. They are under test, so an edit of them weakens nothing. */
 const DATA_FILE = /(?<=["'`])[^"'`\n]+\.(?:json|ndjson|jsonl|csv|tsv|ya?ml|toml|txt)(?=["'`])/gi;
+
+const USES_PLACE = /\bimport\.meta\b|\b__(?:dir|file)name\b/;
+const CODE_FILE = /\.[cm]?[jt]sx?$/;
+
+/** A path in the base, and its counterpart in the working tree. */
+type Pair = readonly string[];
 
 /** `old` and `now` check the same spec. */
 export async function dataChanges(old: CiCheck, now: CiCheck, base: BaseConfig): Promise<Difference[]> {
@@ -24,7 +33,10 @@ export async function dataChanges(old: CiCheck, now: CiCheck, base: BaseConfig):
     [dirname(old.path), dirname(now.path)],
   ];
   const names = await dataNamesIn(old);
-  const pairs = folders.flatMap((pair) => names.map((name) => pair.map((folder) => resolve(folder, name))));
+  const pairs: Pair[] = folders.flatMap((pair) =>
+    names.map((name) => pair.map((folder) => resolve(folder, name))),
+  );
+  pairs.push(...(await filesBesideModules(now, base)));
   const changed = pairs.filter(([before, after]) => isFile(before) && !hasSameText(before, after));
   return [...new Set(changed.map(([, after]) => after))].map((path) => ({
     kind: "data file",
@@ -45,6 +57,32 @@ async function dataNamesIn({ path, files = {} }: CiCheck): Promise<string[]> {
     .filter((file) => !file.split(sep).includes("node_modules"))
     .flatMap((file) => textOf(file).match(DATA_FILE) ?? [])
     .filter((name) => !imported.has(name));
+}
+
+/** Returns the files that a module may read through `import.meta` or `__dirname`. */
+async function filesBesideModules({ path, files = {} }: CiCheck, base: BaseConfig): Promise<Pair[]> {
+  const { inputs, readers, dispose } = await bundleSpec(path, files);
+  dispose();
+  if (readers.length === 0) return [];
+  const hasDriver = inputs.some(mayReadData);
+  const own = inputs.filter((file) => !file.split(sep).includes("node_modules"));
+  const modules = own.filter((file) => USES_PLACE.test(textOf(file)));
+  return modules.flatMap((now) => {
+    // A module outside the repository has no old version.
+    const old = orElse(() => base.pathInBase(now), null);
+    if (old === null || !isFile(old)) return [];
+    const text = textOf(old);
+    const names = hasDriver ? (text.match(DATA_FILE) ?? []) : stringsIn(text);
+    return names
+      .filter((name) => !CODE_FILE.test(name))
+      .map((name) => [old, now].map((module) => join(dirname(module), name)))
+      .filter(([, after]) => !inputs.includes(after));
+  });
+}
+
+function stringsIn(code: string): string[] {
+  const strings = tokensOf(code).filter(({ label }) => label === "string" || label === "template");
+  return strings.map(({ value }) => String(value));
 }
 
 function hasSameText(before: string, after: string): boolean {

@@ -10,6 +10,8 @@ export class Findings {
   readonly watched: { node: Node; name: string; kind: SourceFacts["watched"][number][1] }[] = [];
   /** Paths of the spec's files that import by a computed name. */
   readonly computedImports = new Set<string>();
+  /** Paths of the files that use their own place, such as `__dirname`. Files of packages are included. */
+  readonly placed = new Set<string>();
   recordsCalls: SourceFacts["recordsCalls"] = "never";
   isSelfContained = true;
 

@@ -15,6 +15,7 @@ import { identity } from "./identity.ts";
 import { missingMembers } from "./missing-members.ts";
 import { names } from "./names.ts";
 import { ParsedModule, type SourceFile } from "./parsed-module.ts";
+import { places } from "./places.ts";
 import { printedClocks } from "./printed-clocks.ts";
 import { applyRules, type Rule } from "./rule.ts";
 import { sideEffects } from "./side-effects.ts";
@@ -36,6 +37,7 @@ const RULES: readonly Rule[] = [
   missingMembers,
   idTexts,
   faultAmounts,
+  places,
   selfContained,
 ];
 
@@ -43,6 +45,8 @@ export interface Linted extends Edited {
   readonly facts: SourceFacts;
   /** Paths of the spec's files that import by a computed name, or load a file through `process`. */
   readonly computedImports: readonly string[];
+  /** Paths of the files that use their own place, such as `__dirname`. Files of packages are included. */
+  readonly placed: readonly string[];
 }
 
 export type LintResult = Linted | { readonly mistake: string; readonly position: Position };
@@ -96,5 +100,6 @@ export function lint(
     shifts,
     facts,
     computedImports: [...found.computedImports],
+    placed: [...found.placed],
   };
 }

@@ -23,6 +23,7 @@ export * from "./discarded.ts";
 export { joined, sorted } from "./id-texts.ts";
 export { copied, equated, is, listed } from "./literals.ts";
 export { indexed, named } from "./missing-members.ts";
+export { placeOf } from "./places.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
 
 watchClocks();

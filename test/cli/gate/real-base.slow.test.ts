@@ -108,6 +108,22 @@ test("an edit of a data file that the spec reads needs the label", () => {
   expect(gate(repository)).toMatchObject(weaker("changed data file most.txt"));
 });
 
+test("a file that a module reads through import.meta.url is a data file, whatever its ending", () => {
+  const repository = queueRepository([LARGE]);
+  repository.write(
+    "lib/most.ts",
+    `import { readFileSync } from "node:fs";
+    export const most = Number(readFileSync(new URL("./most.cfg", import.meta.url), "utf8"));`,
+  );
+  const importing = 'import { most } from "./lib/most.ts";\n';
+  repository.write("queue.ts", importing + QUEUE.replace(FITS, FITS.replace("2", "most")));
+  repository.write("lib/most.cfg", "2");
+  repository.commit("data");
+  expect(gate(repository).code).toBe(0);
+  repository.write("lib/most.cfg", "9");
+  expect(gate(repository)).toMatchObject(weaker("changed data file lib/most.cfg"));
+});
+
 test("a TLA+ module in a library comes from the base", () => {
   const repository = queueRepository([{ spec: "Bit.tla", config: "models/Bit.cfg", library: ["lib"] }]);
   const limits = (limit: number): string => `---- MODULE Limits ----\nLimit == ${limit}\n====\n`;
