@@ -4,8 +4,9 @@
  *
  * A file is *deferred* if git might have to download it: a partial clone lacks it, it has a filter such as Git LFS, or
  * its submodule lacks the commit. Until `load` is called for it, its image is a placeholder that no language can parse.
+ * `load` asks git only for a file that differs from the one in the working tree.
  */
-import { copyFileSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { constants, copyFileSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { EXIT, orElse, UserError } from "../../check/errors.ts";
 import { displayPath, pathInside } from "../../check/paths.ts";
@@ -23,6 +24,8 @@ type Git = (words: readonly string[], input?: string) => string;
 interface TrackedFile extends Entry {
   readonly path: string;
   readonly git: Git;
+  /** The working tree of its repository. */
+  readonly folder: string;
 }
 
 /** A submodule whose commit is not in this clone. */
@@ -64,7 +67,7 @@ export class TrackedFiles {
     const originals = new Set(paths.map((path) => this.#copies.get(path) ?? path));
     for (const path of originals) this.#refuseAbsent(path);
     const files = [...originals].flatMap((path) => this.#deferred.get(path) ?? []);
-    for (const own of groups(files, (file) => file.git)) this.#download(own);
+    for (const own of groups(files, (file) => file.git)) this.#write(own);
     for (const { path } of files) this.#deferred.delete(path);
     const loaded = new Set(files.map(({ path }) => path));
     for (const [to, path] of this.#copies) if (loaded.has(path)) this.copy(path, to);
@@ -83,7 +86,7 @@ export class TrackedFiles {
     const remote = new Set(missing.match(/(?<=^\?)\w+/gm));
     const files = entries
       .filter(({ mode }) => mode !== SUBMODULE)
-      .map((entry) => ({ ...entry, path: join(folder, entry.name), git }));
+      .map((entry) => ({ ...entry, path: join(folder, entry.name), git, folder }));
     const local = files.filter(({ hash }) => !remote.has(hash));
     addToIndex(local, git);
     const filtered = filteredAmong(local, git);
@@ -144,6 +147,16 @@ export class TrackedFiles {
   }
 
   /** All files belong to one repository. */
+  #write(files: readonly TrackedFile[]): void {
+    const present = unmodifiedFiles(files[0].folder);
+    const isPresent = ({ mode, hash, name, path }: TrackedFile): boolean =>
+      mode !== SYMLINK && present.get(name) === hash && isFile(path);
+    for (const { path } of files.filter(isPresent))
+      copyFileSync(path, this.#mirror.imageOf(path), constants.COPYFILE_FICLONE);
+    const others = files.filter((file) => !isPresent(file));
+    if (others.length > 0) this.#download(others);
+  }
+
   #download(files: readonly TrackedFile[]): void {
     const [{ git, path }] = files;
     try {
@@ -183,6 +196,23 @@ const SETTINGS = [
   "fetch.negotiationAlgorithm=noop",
   "maintenance.auto=false",
 ];
+
+/** Returns the hashes of the files in a working tree that are as in its index, by name. */
+function unmodifiedFiles(folder: string): Map<string, string> {
+  const list = (...options: string[]): string[] =>
+    recordsOf(gitOutput(["ls-files", "-z", ...options], folder));
+  const read = (): Map<string, string> => {
+    // The tag H excludes the files in which git does not look for changes.
+    const entries = list("--stage", "-v").map((record) => /^H \d+ (\w+) 0\t(.*)$/s.exec(record));
+    const hashes = new Map(
+      entries.flatMap((entry) => (entry === null ? [] : [[entry[2], entry[1]] as const])),
+    );
+    for (const name of list("--modified")) hashes.delete(name);
+    return hashes;
+  };
+  // The folder of a submodule may be gone.
+  return orElse(read, new Map());
+}
 
 function addToIndex(files: readonly Entry[], git: Git): void {
   const records = files.map(({ mode, hash, name }) => `${mode} ${hash}\t${name}\0`);

@@ -261,5 +261,17 @@ test("a filter runs only for the files that the spec needs", async () => {
   repository.commit("filters");
   repository.git("config", "filter.edit.smudge", "sed s/old/filtered/");
   repository.git("config", "filter.broken.required", "true");
+  write({ "lock/rule.ts": NEW });
   expect(await rulesInBase()).toBe("filtered");
+});
+
+test("an unchanged file with a filter comes from the working tree", async () => {
+  write({ ".gitattributes": "*.bin filter=broken\n", "large.bin": "data", "lock/rule.ts": OLD });
+  write({ "lock/spec.ts": `import "node:fs";\n${from("./rule.ts")}` });
+  repository.commit("filters");
+  repository.git("config", "filter.broken.clean", "cat");
+  repository.git("config", "filter.broken.required", "true");
+  expect(await rulesInBase()).toBe("old");
+  write({ "large.bin": "other data" });
+  await expect(rulesInBase()).rejects.toThrow(/lacks the old content of .*large\.bin/);
 });
