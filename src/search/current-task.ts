@@ -1,4 +1,5 @@
 /** Names the work of a search from its control words. The progress shows it while no state is generated. */
+import { STOP } from "../engine/stop.ts";
 import { CONTROL } from "../engine/store/memory.ts";
 import { REDUCE } from "./methods/reduce-control.ts";
 import { PHASE } from "./phase.ts";
@@ -11,6 +12,7 @@ export function currentTask(control: Int32Array, countsSets: boolean): string {
   if (phase === PHASE.audit) return "auditing the spec";
   if (phase >= PHASE.write && phase <= PHASE.join) return "merging states on disk";
   if (phase >= PHASE.count && phase <= PHASE.fairScc) return "checking liveness";
+  if (phase === PHASE.end && control[CONTROL.stoppedBy] !== STOP.none) return "stopping the search";
   if (phase === PHASE.end) return "confirming the result";
   if (phase !== PHASE.explore) return "building the trace";
   return countsSets ? "expanding one large set" : "running one slow step";

@@ -318,6 +318,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly countsSets?: true;
   /** Temporal properties are being decided, on all states or on the first levels. */
   readonly isDeciding?: boolean;
+  /** Set while a resumed search reads its checkpoint. The counts and the depth are incomplete until then. */
+  readonly isRestoring?: true;
   /** The work that the search does while its counts stand still, such as "testing the rounds". */
   readonly task?: string;
   /** Set while the states of a library's nodes are audited. */

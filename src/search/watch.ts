@@ -325,6 +325,8 @@ export class Watch {
     // A worker writes the width of a level before it publishes the new depth.
     for (let at = this.#levels.length; at <= depth && memory.levels[2 * at + 1] > 0; at++)
       this.#levels.push(memory.levels[2 * at + 1]);
+    // A resumed search sets its depth after it has read the checkpoint.
+    const isRestoring = this.#options.checkpoint?.resume === true && depth === 0;
     const count = this.#isAuditing ? control[AUDIT.digestCount] : 0;
     onProgress({
       depth,
@@ -339,6 +341,7 @@ export class Watch {
         ? { isDeciding: true }
         : {}),
       ...(count > 0 && { audited: { done: Math.min(control[AUDIT.digests], count), count } }),
+      ...(isRestoring && { isRestoring }),
       task: currentTask(control, countsSets),
       growing: this.growing,
     });

@@ -69,3 +69,15 @@ test("--checkpoint saves a search that stops at a limit, and resume finishes and
   expect(last.stdout).toContain("VIOLATED: invariant Small after 2,000 steps");
   expect(existsSync(kept)).toBe(false);
 });
+
+test("resume keeps the limit on memory and the interval of checkpoints, and accepts others", () => {
+  const stored = (): unknown =>
+    JSON.parse(readFileSync(at("limited/checkpoint.json"), "utf8")).about.resources;
+  scratch.write("counter.ts", COUNTER);
+  const resources = ["--max-memory", "300MiB", "--checkpoint-minutes", "3"];
+  run("counter.ts", "--checkpoint", "limited", "--max-states", "300", ...resources);
+  expect(run("resume", "limited", "--max-states", "600").stderr).toMatch(/ 6\d\d states are saved/);
+  expect(stored()).toEqual({ maxMemory: "300MiB", checkpointMinutes: "3" });
+  run("resume", "limited", "--max-states", "900", "--max-memory", "400MiB");
+  expect(stored()).toEqual({ maxMemory: "400MiB", checkpointMinutes: "3" });
+});

@@ -63,6 +63,10 @@ test("the line says when all states are known and liveness is being decided", ()
   );
 });
 
+test("the line has no counts while a checkpoint is being restored", () => {
+  expect(progressText(progress({ isRestoring: true }), 1)).toBe("restoring the checkpoint  1.40 GiB  1:05");
+});
+
 test("the speed is not negative after the search has restarted", () => {
   const { line, written } = stream(false);
   line.show(progress({ seconds: 29, generated: 900_000 }));

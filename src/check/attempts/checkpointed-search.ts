@@ -41,6 +41,7 @@ export async function prepareCheckpointing(
   const { switchedOff } = options;
   // The command that the user gave must resume this search too.
   const asked = { ...options, parameters: switchedOff?.askedParameters ?? options.parameters };
+  const { maxMemory, checkpointMinutes } = options.given;
   // Hash the source files now: after a later edit they would describe a different spec.
   const about = {
     ...(await searchedSpec(path, bundled, asked)),
@@ -48,6 +49,7 @@ export async function prepareCheckpointing(
     ...(switchedOff && { switchedOff: switchedOff.shortcuts }),
     ...(options.types && { types: options.types }),
     ...(options.notePolicy && { notePolicy: options.notePolicy }),
+    ...((maxMemory ?? checkpointMinutes) !== undefined && { resources: { maxMemory, checkpointMinutes } }),
   };
   if (!checkpoint.resume && switchedOff === undefined) expectNoCheckpoint(directory, about);
   if (!checkpoint.resume && switchedOff !== undefined) {

@@ -19,8 +19,9 @@ import type { SearchResult } from "../../search/result.ts";
 import type { Observation } from "../../spec/notes.ts";
 import { refuseInMode } from "../combinations/refuse.ts";
 import { orElse, wrongOption } from "../errors.ts";
+import type { RawOptions } from "../options/option-reader.ts";
 import { displayPath } from "../paths.ts";
-import { shellCommand, shellWord } from "../system/shell.ts";
+import { shellCommand } from "../system/shell.ts";
 import { resumedSpecPath } from "../versioned-paths.ts";
 import { differenceFrom, readerOf, type SearchedSpec } from "./same-spec.ts";
 import { otherSearches, ownDirectory, resumedDirectory } from "./versions.ts";
@@ -33,6 +34,8 @@ export interface CheckpointAbout extends SearchedSpec {
   readonly types?: TypesMode;
   /** `--strict` and `--allow-note`, if they were given. `dscheck resume` keeps them. */
   readonly notePolicy?: NotePolicy;
+  /** `--max-memory` and `--checkpoint-minutes`, if they were given. `dscheck resume` keeps them, but accepts others. */
+  readonly resources?: Pick<RawOptions, "maxMemory" | "checkpointMinutes">;
   /** The observations from which the notes follow. Checkpoints of releases before 0.5.0 have none. */
   readonly observations?: readonly Observation[];
   /** The shortcuts that dscheck has switched off for this search. `words` does not name them. */
@@ -67,7 +70,7 @@ export function checkpointIn(directory: string): FoundCheckpoint {
   const manifest = wrong(() => readManifest(place));
   if (manifest === null)
     throw wrongOption(
-      `${directory}: there is no checkpoint; to write one, run dscheck SPEC --checkpoint ${shellWord(directory)}`,
+      `${directory}: there is no checkpoint. If a search has ended before its first checkpoint, repeat its command, with --checkpoint or --disk`,
     );
   return { place, manifest, about: aboutIn(place, manifest) };
 }
@@ -126,9 +129,11 @@ export function settleCheckpoint(directory: string, result: SearchResult, keepGo
   }
   if (result.failure?.isCheckpointUnusable === true) return null;
   const manifest = readManifest(own);
+  // `resume` keeps the limit, and would stop again at once.
+  const how = result.stopped?.by === "memory" ? "raise --max-memory, and resume with" : "resume with";
   return manifest === null || !hasAllFiles(own, manifest)
     ? null
-    : `${grouped(manifest.states)} ${manifest.states === 1 ? "state is" : "states are"} saved; resume with: ${shellCommand(["resume", directory])}`;
+    : `${grouped(manifest.states)} ${manifest.states === 1 ? "state is" : "states are"} saved; ${how}: ${shellCommand(["resume", directory])}`;
 }
 
 export function removeIfEmpty(directory: string): void {

@@ -1,6 +1,7 @@
 /**
  * `dscheck resume`: continues the check that wrote a checkpoint. The options that affect the result come from the
- * checkpoint; limits and the number of workers come from the current command line.
+ * checkpoint. So do the limit on memory and the interval of checkpoints, unless the command line has them. The other
+ * limits and the number of workers come only from the command line.
  */
 import { checkpointIn } from "../../check/checkpoints/checkpoints.ts";
 import { restoredFiles } from "../../check/load/tla-files.ts";
@@ -18,10 +19,17 @@ export async function resumeCommand(given: Arguments, json: boolean): Promise<nu
 function resumedArguments(given: Arguments): Arguments {
   const directory = given.spec!;
   const { about } = checkpointIn(directory);
-  const { types, notePolicy } = about;
-  const kept = optionWords({ types, strict: notePolicy?.isStrict, allowNotes: notePolicy?.allowed });
-  const before = parseArguments(["check", displayPath(about.path), ...about.words, ...kept]);
-  const files = restoredFiles(about.path, commandOptions(before).files);
+  const { types, notePolicy, resources } = about;
+  const kept = optionWords({
+    ...resources,
+    types,
+    strict: notePolicy?.isStrict,
+    allowNotes: notePolicy?.allowed,
+  });
+  const search = ["check", displayPath(about.path), ...about.words];
+  const before = parseArguments([...search, ...kept]);
+  // The kept options are validated later, together with the directory and the options that replace them.
+  const files = restoredFiles(about.path, commandOptions(parseArguments(search)).files);
   return {
     ...before,
     values: new Map([

@@ -213,6 +213,7 @@ export function progressText(progress: Progress, perSecond: number): string {
     const { done, count } = progress.audited;
     return `auditing the driver: ${short(done)} of ${short(count)} node states  ${bytes(memoryBytes)}  ${clock(seconds)}`;
   }
+  if (progress.isRestoring) return `restoring the checkpoint  ${bytes(memoryBytes)}  ${clock(seconds)}`;
   const stored = `${short(distinct)} ${progress.countsSets ? "stored" : "distinct"}`;
   // A search that generates nothing says what it does instead.
   const task = isDeciding === true ? "checking liveness" : perSecond === 0 ? progress.task : undefined;
