@@ -63,9 +63,11 @@ async function finishedRun(
   const { runCheck } = await import("./check/run/check.ts");
   const { allowingReduce } = await import("./check/options/implied-reduce.ts");
   const { rawOptionsOf } = await import("./check/options/program-options.ts");
-  const finished = await runCheck(specFileOrUrl, rawOptionsOf(caller, options), "program", null, {
-    adjust: allowingReduce,
-  });
+  const { withProgressCallback } = await import("./check/run/progress-callback.ts");
+  const raw = rawOptionsOf(caller, options);
+  const finished = await withProgressCallback(options, (hooks) =>
+    runCheck(specFileOrUrl, { ...raw, ...hooks }, "program", null, { adjust: allowingReduce }),
+  );
   const directory = options.checkpoint ?? options.disk;
   if (directory !== undefined)
     (await import("./check/checkpoints/checkpoints.ts")).settleCheckpoint(

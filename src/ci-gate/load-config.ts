@@ -9,7 +9,7 @@ import { bundle } from "../check/load/bundle.ts";
 import { SpecThread } from "../check/load/spec-thread.ts";
 import { statOfInput } from "../check/load/stat.ts";
 import { foundFiles, mapFiles } from "../check/load/tla-files.ts";
-import { containerMistake, refuseInherited, withInherited } from "../check/options/inherited.ts";
+import { containerMistake, inheritedIn, withInherited } from "../check/options/inherited.ts";
 import { optionFeatures } from "../check/options/option-features.ts";
 import { optionWords } from "../check/options/option-table.ts";
 import { checkOptions } from "../check/options/options.ts";
@@ -187,9 +187,9 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
         throw wrong(what, `allow.${name} must be a list of names, got ${show(names)}`, spec);
     if (check.allow !== undefined && expect !== "holds")
       throw wrong(what, `"allow" has no effect if "expect" is ${show(expect)}; remove "allow"`, spec);
+    let inherited: Pick<CiCheck, "inherited">;
     try {
-      refuseInherited("parameters", parameters);
-      refuseInherited("fallback", check.fallback);
+      inherited = inheritedIn({ parameters, faults: check.faults, fallback: check.fallback });
       const options = checkOptions(optionsOf({ ...check, parameters, expect }), "program");
       // This refuses the field types for a spec in another language.
       typeRequest(path, options, "off");
@@ -220,6 +220,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const files = mapFiles(foundFiles(path, valid, directory), displayPath);
     return {
       ...valid,
+      ...inherited,
       ...(typeof strict === "boolean" && { strict: valid.strict ?? strict }),
       ...(Object.keys(files).length === 0 ? {} : { files }),
       index,

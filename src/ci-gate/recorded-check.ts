@@ -7,6 +7,7 @@ import { accepts } from "../check/combinations/refuse.ts";
 import type { ConfigOption } from "../check/combinations/table.ts";
 import { traceLengthOf } from "../check/exit-code.ts";
 import type { CheckOptions } from "../check/options/check-options.ts";
+import type { InheritedName } from "../check/options/inherited.ts";
 import { FEATURE_ROWS, optionWords, parameterWords } from "../check/options/option-table.ts";
 import type { RawOptions } from "../check/options/options.ts";
 import type { Resources } from "../io/raw-options.ts";
@@ -114,6 +115,8 @@ export interface CiCheck extends CheckConfig {
   readonly path: string;
   /** The check's other files, relative to the working directory; absent if it names none. */
   readonly files?: Pick<CheckConfig, "config" | "library" | "refines" | "map">;
+  /** Absent unless the parameters, the faults or the fallback inherit a value. */
+  readonly inherited?: readonly InheritedName[];
   /** The expected outcome. Defaults to `holds`. */
   readonly expect: string;
   /** The given name, or else the signature. Unique within a configuration. */

@@ -224,6 +224,7 @@ async function runCheck(
       ...given,
       ...recording,
       ...simulating,
+      ...(check.inherited && { inherited: check.inherited }),
       search: { ...given.search, ...optional },
     });
     const checked = await checkApart(check.path, options, {

@@ -4,6 +4,9 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { afterAll, describe, expect, test } from "vitest";
+import { EXIT } from "../../src/check/errors.ts";
+import { checkOptions } from "../../src/check/options/options.ts";
+import { CheckProcess } from "../../src/check/run/process.ts";
 import { hideHugePages, withHugePages } from "../../src/check/system/huge-pages.ts";
 import { BINARY, cleanEnvironment, inNewProcess, ROOT, Scratch, specText } from "../cli/binary.ts";
 
@@ -12,6 +15,18 @@ afterAll(() => scratch.remove());
 
 const ENABLED = "/sys/kernel/mm/transparent_hugepage/enabled";
 const isAskedFor = existsSync(ENABLED) && readFileSync(ENABLED, "utf8").includes("[madvise]");
+
+test("a process that cannot start gives the cause, and needs no end", async () => {
+  const { execPath } = process;
+  process.execPath = join(scratch.directory, "no-node");
+  const child = new CheckProcess();
+  process.execPath = execPath;
+  await expect(child.check("spec.ts", checkOptions({}, "program"), {})).rejects.toMatchObject({
+    code: EXIT.system,
+    message: expect.stringMatching(/^the search could not be started: .*ENOENT/),
+  });
+  await child.end();
+});
 
 describe("huge pages", () => {
   test.runIf(isAskedFor && withHugePages({}) !== null)("are added to the existing tunables", () => {

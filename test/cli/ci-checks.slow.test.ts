@@ -229,6 +229,10 @@ describe("a wrong configuration is reported in one line with its location", () =
       "151 dscheck: dscheck.config.ts:6: checks[1]: parameters: expected a plain object, got a collection",
     ],
     [config(", __proto__: { deadlock: 1 }"), "checks[1]: deadlock: expected true or false, got 1"],
+    [
+      config(", parameters: Object.create({ crash: 1 })"),
+      "parameters: crash is inherited or a getter; give the values in a plain object",
+    ],
     [config(", allow: new Map()"), "checks[1]: allow: expected a plain object, got a collection"],
     ["export default 1;\n", "150 dscheck: dscheck.config.ts:1: the default export must be a configuration"],
     ["throw new Error('no');\n", "150 dscheck: dscheck.config.ts:1: cannot load this file: Error: no"],

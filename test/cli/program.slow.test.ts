@@ -38,6 +38,7 @@ test.for([
 
 test.for([
   ["an instance with methods", "new (class { limit = 1; describe() {} })()"],
+  ["an instance with another getter", "new (class { limit = 1; get title() { throw 1; } })()"],
   ["an object without a prototype", "Object.assign(Object.create(null), { limit: 1 })"],
   ["an object that overrides all it inherits", "Object.assign(Object.create({ limit: 3 }), { limit: 1 })"],
 ])("takes the parameters from %s", ([, set]) => {
@@ -62,6 +63,16 @@ test("checks the same spec again, with other parameters", { tags: "costly" }, ()
       return [one.verdict, two.verdict];
     })()`),
   ).toEqual(["holds-within", "holds-within"]);
+});
+
+test("calls onProgress as a method, and rejects with its error", () => {
+  const options = `new (class {
+    #text = "enough"; workers = 1;
+    onProgress() { throw new Error(this.#text); }
+  })()`;
+  expect(evaluate(`check("examples/paper/raft.ts", ${options}).catch((error) => error.message)`)).toBe(
+    "enough",
+  );
 });
 
 test("reports progress, and can be ended by a signal", () => {

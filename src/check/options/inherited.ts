@@ -5,6 +5,13 @@
 import { isFields } from "../../step/pattern.ts";
 import { wrongOption } from "../errors.ts";
 
+/** A name that the object of the parameters or of the faults only inherits. It is a mistake if the spec knows that name. */
+export interface InheritedName {
+  /** The option that has the object. */
+  readonly label: string;
+  readonly name: string;
+}
+
 /** The options that are functions. Any other method of the user's class only happens to have an option's name. */
 const CALLBACKS = ["onProgress"];
 
@@ -33,18 +40,34 @@ export function refuseContainer(label: string, given: object): void {
   if (mistake !== null) throw wrongOption(`${label}: ${mistake}`);
 }
 
-/** Refuses values that are not own fields, in an object whose valid names only the spec knows. */
-export function refuseInherited(label: string, given: unknown): void {
-  if (!isFields(given)) return;
-  refuseContainer(label, given);
-  const name = inheritedNames(given).find(
-    (one) => !Object.hasOwn(given, one) && !(one in Object.prototype) && typeof given[one] !== "function",
-  );
-  if (name !== undefined)
-    throw wrongOption(`${label}: ${name} is inherited or a getter; give the values in a plain object`);
+/**
+ * Lists the values that are not own fields, in objects whose valid names only the spec knows. The keys of `objects` are the
+ * labels. Spread the result into the data that reaches the spec's thread, which calls `refuseInherited`.
+ */
+export function inheritedIn(objects: Readonly<Record<string, unknown>>): { inherited?: InheritedName[] } {
+  const inherited = Object.entries(objects).flatMap(([label, given]) => {
+    if (!isFields(given)) return [];
+    refuseContainer(label, given);
+    const names = inheritedNames(given).filter((name) => !Object.hasOwn(given, name));
+    return names.map((name) => ({ label, name }));
+  });
+  return inherited.length === 0 ? {} : { inherited };
 }
 
+export function refuseInherited(inherited: readonly InheritedName[], known: readonly string[]): void {
+  const found = inherited.find(({ name }) => known.includes(name));
+  if (found !== undefined)
+    throw wrongOption(
+      `${found.label}: ${found.name} is inherited or a getter; give the values in a plain object`,
+    );
+}
+
+/** Omits methods, and calls no getter. */
 function inheritedNames(object: object): string[] {
   const prototype: object | null = Object.getPrototypeOf(object);
-  return prototype === null ? [] : [...Object.getOwnPropertyNames(prototype), ...inheritedNames(prototype)];
+  if (prototype === null) return [];
+  const names = Object.entries(Object.getOwnPropertyDescriptors(prototype))
+    .filter(([name, { value }]) => !(name in Object.prototype) && typeof value !== "function")
+    .map(([name]) => name);
+  return [...names, ...inheritedNames(prototype)];
 }

@@ -14,7 +14,6 @@ import { orElse, wrongOption } from "../errors.ts";
 import { type Expectation, OUTCOMES } from "../exit-code.ts";
 import { FILE_FIELDS, mapFiles } from "../load/tla-files.ts";
 import { defaultShare, hardMemoryLimitBytes, memoryLimitBytes, parseMemory } from "../system/memory.ts";
-import { refuseInherited } from "./inherited.ts";
 import { type Caller, type GivenParameter, labelOf, type OptionName } from "./option-table.ts";
 
 const CHECKPOINT_MINUTES = 10;
@@ -182,7 +181,6 @@ export class OptionReader {
     if (this.caller === "program") {
       if (!isFields(given))
         throw this.wrong(key, `expected an object of names and values, got ${show(given)}`);
-      refuseInherited(this.label(key), given);
       return Object.entries(given);
     }
     const texts = given as readonly string[];

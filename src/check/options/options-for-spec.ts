@@ -16,6 +16,7 @@ import { modelFeatures } from "../combinations/model-features.ts";
 import { refuseCombinations } from "../combinations/refuse.ts";
 import { UserError, wrongOption } from "../errors.ts";
 import { requiredOptions, withReduce } from "./implied-reduce.ts";
+import { refuseInherited } from "./inherited.ts";
 import { optionFeatures } from "./option-features.ts";
 import { type GivenParameter, labelOf, type OptionName } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
@@ -23,8 +24,11 @@ import type { CheckedOptions } from "./options.ts";
 /** Returns the parameter values that were given, for `Spec.resolve`. */
 export function givenParameters(
   spec: Spec,
-  options: Pick<CheckedOptions, "parameters" | "caller"> & Partial<Pick<CheckedOptions, "given">>,
+  options: Pick<CheckedOptions, "parameters" | "caller" | "inherited"> &
+    Partial<Pick<CheckedOptions, "given">>,
 ): Record<string, ParameterValue> {
+  const names = [...Object.keys(spec.parameters), ...STANDARD_FAULT_NAMES, SHORTCUTS_OFF, MODEL_OF];
+  refuseInherited(options.inherited ?? [], names);
   const given: Record<string, ParameterValue> = Object.create(null);
   const from = new Map<string, GivenParameter["by"]>();
   for (const { name, value, by } of options.parameters) {

@@ -17,6 +17,7 @@ import { refuseCombinations } from "../combinations/refuse.ts";
 import { wrongOption } from "../errors.ts";
 import type { Expectation } from "../exit-code.ts";
 import { processorCount } from "../system/processors.ts";
+import { type InheritedName, inheritedIn } from "./inherited.ts";
 import { optionFeatures } from "./option-features.ts";
 import { OptionReader, type RawOptions } from "./option-reader.ts";
 import type { Caller, GivenParameter } from "./option-table.ts";
@@ -38,6 +39,8 @@ export interface CheckedOptions {
   readonly files: TlaFiles;
   /** The unparsed options, without spec parameters, callbacks and signals. */
   readonly given: GivenOptions;
+  /** Absent unless `set` or `faults` inherits a value. */
+  readonly inherited?: readonly InheritedName[];
   readonly fullStates: boolean;
   readonly expect: Expectation | null;
   /** Null if the option is not given; types/type-request.ts then chooses the mode. */
@@ -106,6 +109,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     caller,
     search: expectedFailure === null ? search : { ...search, expectedFailure },
     parameters: reader.parameters(),
+    ...inheritedIn({ set: raw.set, faults: raw.faults }),
     files: reader.files(),
     given: givenOptions(raw, main.seed),
     fullStates: reader.flag("fullStates", false),

@@ -3,7 +3,7 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isFields } from "../../step/pattern.ts";
 import { wrongOption } from "../errors.ts";
 import type { CheckOptions } from "./check-options.ts";
-import { refuseContainer, refuseInherited, withInherited } from "./inherited.ts";
+import { refuseContainer, withInherited } from "./inherited.ts";
 import type { RawOptions } from "./option-reader.ts";
 import { OPTION_TABLE } from "./option-table.ts";
 
@@ -28,7 +28,7 @@ export function rawOptionsOf(caller: "check" | "assertHolds", options: CheckOpti
   if (parameters === undefined) return others;
   if (!isFields(parameters))
     throw wrongOption(`parameters: expected an object of names and values, such as { nodes: 5 }`);
-  refuseInherited("parameters", parameters);
+  refuseContainer("parameters", parameters);
   if (others.set !== undefined) throw wrongOption("set and parameters are one option; give only one of them");
   return { ...others, set: parameters };
 }

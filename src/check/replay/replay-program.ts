@@ -6,7 +6,7 @@ import { SpecThread } from "../load/spec-thread.ts";
 import { FILE_FIELDS } from "../load/tla-files.ts";
 import { NoteLog } from "../notes/note-log.ts";
 import { withNotes } from "../notes/note-policy.ts";
-import { refuseContainer, refuseInherited, withInherited } from "../options/inherited.ts";
+import { inheritedIn, refuseContainer, withInherited } from "../options/inherited.ts";
 import { checkOptions } from "../options/options.ts";
 import { releaseOfCaller } from "./generated-test.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
@@ -33,8 +33,7 @@ export async function replayFor(spec: string | URL, options: ReplayOptions, call
     if (!OPTIONS.some((known) => known === name))
       throw wrongOption(`replay() has no option ${name}${didYouMean(name, OPTIONS)}`);
   const { initial, steps, expect, nodes, set, faults, ...others } = withInherited(options, OPTIONS);
-  refuseInherited("set", set);
-  refuseInherited("faults", faults);
+  const inherited = inheritedIn({ set, faults });
   const { files, notePolicy } = checkOptions(others, "program");
   const log = new NoteLog(notePolicy);
   const { scenario, claim } = scenarioIn({ initial, steps, expect }, (message, _field, step) =>
@@ -48,6 +47,7 @@ export async function replayFor(spec: string | URL, options: ReplayOptions, call
   const writtenBy = releaseOfCaller(call);
   const request = {
     ...(writtenBy && { writtenBy }),
+    ...inherited,
     spec: String(spec),
     files,
     parameters: {},

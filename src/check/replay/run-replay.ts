@@ -39,6 +39,7 @@ import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from
 import { specPath } from "../load/spec-path.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 import { noteDeclarations } from "../notes/declared-notes.ts";
+import type { InheritedName } from "../options/inherited.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { givenParameters } from "../options/options-for-spec.ts";
@@ -53,6 +54,8 @@ import { fitsExactly, modelForScenario, muted, shortcutsForScenario } from "./sc
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
 
 export interface ReplayRequest {
+  /** The names that the overrides have lost on their way to this thread. */
+  readonly inherited?: readonly InheritedName[];
   readonly spec: string | URL;
   /** TLA+ only. The paths are relative to the spec's directory. */
   readonly files?: TlaFiles;
@@ -104,7 +107,7 @@ export async function runReplay(
   try {
     const { spec } = loaded;
     checkParameters(spec, request);
-    const given = givenParameters(spec, options);
+    const given = givenParameters(spec, { ...options, inherited: request.inherited ?? [] });
     const asked = loaded.resolve({ ...request.parameters, ...given });
     const current = loaded.instantiate(asked);
     const parameters = parametersForSteps(loaded, asked, current, request);

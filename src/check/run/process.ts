@@ -50,18 +50,16 @@ export class CheckProcess {
   idleBytes: number | null = null;
   readonly #child: ChildProcess;
   readonly #exited: Promise<void>;
+  /** Null if the process has started. Otherwise the child has no channel, and must not be killed. */
+  readonly #startError: Promise<Error> | null;
 
   /** Starts the process. It loads its modules while it waits for the check. */
   constructor() {
-    const environment = withHugePages(process.env) ?? process.env;
-    const child = fork(fileURLToPath(new URL("./process-main.js", import.meta.url)), [], {
-      env: inheritedEnvironment(environment),
-      execArgv: inheritedArguments(process.execArgv),
-      stdio: ["ignore", "inherit", "inherit", "ipc"],
-      serialization: "advanced",
-    });
+    const child = startChild();
     this.#child = child;
-    running.add(child);
+    this.#startError =
+      child.pid === undefined ? new Promise((resolve) => child.once("error", resolve)) : null;
+    if (this.#startError === null) running.add(child);
     this.#exited = new Promise((resolve) => {
       child.once("exit", () => {
         running.delete(child);
@@ -78,6 +76,7 @@ export class CheckProcess {
     { onProgress, onRead, onEnding, signal }: CheckHooks,
     mayStay = false,
   ): Promise<FinishedRun> {
+    if (this.#startError !== null) throw notStarted(await this.#startError);
     const child = this.#child;
     const scratch = temporaryDirectory("dscheck");
     let seen: Progress | null = null;
@@ -107,8 +106,7 @@ export class CheckProcess {
             onProgress?.(seen);
           }
         };
-        const onError = (error: Error): void =>
-          reject(new UserError(EXIT.system, `the search could not be started: ${error.message}`));
+        const onError = (error: Error): void => reject(notStarted(error));
         const onExit = (code: number | null, by: NodeJS.Signals | null): void => {
           const fail = (): void => reject(noResult(code, by, seen));
           // Messages that the child sent before it exited may still be in transit.
@@ -137,6 +135,7 @@ export class CheckProcess {
 
   /** Kills the child, whether or not it has answered. Resolves when its memory has been freed. */
   async end(): Promise<void> {
+    if (this.#startError !== null) return;
     this.#keepParentAlive(true);
     this.#child.kill("SIGKILL");
     await this.#exited;
@@ -153,6 +152,25 @@ export class CheckProcess {
     // Ignore send errors: if the child has ended, the "exit" event reports that.
     this.#child.send(message, () => {});
   }
+}
+
+/** Node.js throws some errors of a start. It reports others, such as a lack of file descriptors, by the event "error". */
+function startChild(): ChildProcess {
+  const environment = withHugePages(process.env) ?? process.env;
+  try {
+    return fork(fileURLToPath(new URL("./process-main.js", import.meta.url)), [], {
+      env: inheritedEnvironment(environment),
+      execArgv: inheritedArguments(process.execArgv),
+      stdio: ["ignore", "inherit", "inherit", "ipc"],
+      serialization: "advanced",
+    });
+  } catch (error) {
+    throw notStarted(error as Error);
+  }
+}
+
+function notStarted({ message }: Error): UserError {
+  return new UserError(EXIT.system, `the search could not be started: ${message}`);
 }
 
 function noResult(code: number | null, by: NodeJS.Signals | null, seen: Progress | null): UserError {

@@ -21,7 +21,8 @@ export async function wrongOf(checks: readonly CiCheck[]): Promise<[CiCheck, str
     if (loaded === null) continue;
     try {
       const options = allowingReduce(checkOptions(optionsOf(check), "program"));
-      const parameters = loaded.resolve(givenParameters(loaded.spec, options));
+      const { inherited = [] } = check;
+      const parameters = loaded.resolve(givenParameters(loaded.spec, { ...options, inherited }));
       const model = loaded.instantiate(parameters);
       checkAgainstModel(loaded.spec, model, options);
       if (Object.keys(check.counts ?? {}).length > 0 && needsReduce(model, options))
