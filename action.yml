@@ -170,6 +170,8 @@ runs:
       with:
         name: ${{ inputs.artifact }}${{ inputs.artifact == 'dscheck-report' && steps.names.outputs.suffix || '' }}
         path: ${{ steps.reports.outputs.path }}
+        # The report directory may have a name such as .dscheck.
+        include-hidden-files: true
         # A job that runs again has its own from before.
         overwrite: true
 

@@ -8,7 +8,6 @@ import { warn } from "../io/terminal.ts";
 
 export interface CacheDirectory {
   readonly directory: string;
-  /** Only the default directory is used in this way. A failed write to that of `--cache` is an error. */
   readonly isReadOnly: boolean;
 }
 
@@ -19,8 +18,7 @@ export function cacheDirectory({ values, flags }: Arguments, project: string): C
     if (named !== undefined) throw wrongOption("--cache has no effect with --no-cache; remove one");
     return null;
   }
-  if (named !== undefined) return { directory: named, isReadOnly: false };
-  const directory = join(project, "node_modules", ".cache", "dscheck");
+  const directory = named ?? join(project, "node_modules", ".cache", "dscheck");
   const why = whyUnwritable(directory);
   if (why !== null)
     warn(

@@ -9,10 +9,10 @@
  * is never changed or removed (check/checkpoints/versions.ts).
  */
 
-import { existsSync, mkdirSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
 import { LOCK, lockCheckpoint } from "../check/checkpoints/checkpoint-lock.ts";
-import { aboutIn, removeIfEmpty } from "../check/checkpoints/checkpoints.ts";
+import { aboutIn, prepareCheckpoint, removeIfEmpty } from "../check/checkpoints/checkpoints.ts";
 import { differenceFrom, type SearchedSpec, searchedSpec } from "../check/checkpoints/same-spec.ts";
 import { otherSearches, ownDirectory } from "../check/checkpoints/versions.ts";
 import { orElse } from "../check/errors.ts";
@@ -23,7 +23,6 @@ import { displayPath } from "../check/paths.ts";
 import { type PresentSpec, presentSpec } from "../check/upgrade/evidence.ts";
 import { withPresentPackage } from "../check/upgrade/revisions.ts";
 import { copyCheckpoint, whyOutdated } from "../check/upgrade/upgrade.ts";
-import { attempt } from "../io/files.ts";
 import { git } from "../io/git.ts";
 import type { Resources } from "../io/raw-options.ts";
 import { plural } from "../report/layout.ts";
@@ -89,24 +88,35 @@ export class CiCheckpoints {
 
   /**
    * Locks the checkpoint directory of a check, to resume or start its search. Returns null if the check must run
-   * without a checkpoint, or if another process holds the lock. Throws a UserError if the cache cannot be written.
+   * without a checkpoint, if another process holds the lock, or if the cache cannot be written.
    */
   async begin(check: CiCheck, resources: Resources): Promise<SavedSearch | null> {
     const now = await this.#presentSpec(check, resources);
     if (now === null) return null;
     const name = this.#nameOf(check, now.about);
     await this.#settleOthers(check, now, name);
-    const named = join(this.#root, name);
-    const release = this.#lock(check, named);
-    if (release === null) return null;
-    this.#removeUnusable(check, ownDirectory(named), now);
-    const directory = ownDirectory(named);
-    if (isEmpty(directory)) this.#upgrade(check, directory, now);
-    return {
-      directory,
-      statesBefore: manifestIn(directory)?.states ?? 0,
-      settle: (result) => this.#settle(directory, result, release),
-    };
+    return this.#open(check, join(this.#root, name), now);
+  }
+
+  #open(check: CiCheck, named: string, now: PresentSpec): SavedSearch | null {
+    let release = (): void => {};
+    try {
+      prepareCheckpoint(named);
+      release = lockCheckpoint(named);
+      this.#removeUnusable(check, ownDirectory(named), now);
+      const directory = ownDirectory(named);
+      if (isEmpty(directory)) this.#upgrade(check, directory, now);
+      return {
+        directory,
+        statesBefore: manifestIn(directory)?.states ?? 0,
+        settle: (result) => this.#settle(directory, result, release),
+      };
+    } catch (error) {
+      release();
+      removeIfEmpty(named);
+      this.#warn(`${check.name}: starting over without a checkpoint: ${(error as Error).message}`);
+      return null;
+    }
   }
 
   /** Describes the search of a check. Returns null if the check must run without a checkpoint. */
@@ -133,8 +143,13 @@ export class CiCheckpoints {
   }
 
   #settle(directory: string, result: SearchResult | null, release: () => void): number {
-    if (result !== null && isOver(result)) removeCheckpoint(directory);
-    const states = manifestIn(directory)?.states ?? 0;
+    const isDone = result !== null && isOver(result);
+    try {
+      if (isDone) removeCheckpoint(directory);
+    } catch (error) {
+      this.#warn(`cannot remove the checkpoint in ${displayPath(directory)}: ${(error as Error).message}`);
+    }
+    const states = isDone ? 0 : (manifestIn(directory)?.states ?? 0);
     release();
     removeIfEmpty(this.#root);
     return states;
@@ -150,16 +165,6 @@ export class CiCheckpoints {
         line ??= `${check.name}: the search starts over, because its checkpoint (${plural(states, "state")}) ${why}; the checkpoint remains in ${displayPath(directory)}, so that dscheck ${version} can still resume it`;
       }
     if (line !== null) this.#warn(line);
-  }
-
-  #lock(check: CiCheck, directory: string): (() => void) | null {
-    attempt(`cannot write to the cache ${this.#root}`, () => mkdirSync(directory, { recursive: true }));
-    try {
-      return lockCheckpoint(directory);
-    } catch (error) {
-      this.#warn(`${check.name}: starting over without a checkpoint: ${(error as Error).message}`);
-      return null;
-    }
   }
 
   /** Returns the prefix of all directory names of a check. */

@@ -3,7 +3,7 @@
  * its files in files.json. The next run deletes them, so that an old trace is not mistaken for a new one.
  */
 
-import { appendFileSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { orElse } from "../check/errors.ts";
 import { displayPath, pathInside, slashed } from "../check/paths.ts";
@@ -14,6 +14,7 @@ import { REPORT_KINDS, reportFiles } from "../report/formats/kinds.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../report/formats/page-size.ts";
 import { tracesOf } from "../report/text/findings.ts";
 import { removeFile } from "../search/system/files.ts";
+import { writeWhole } from "../search/system/whole-file.ts";
 import type { CiReport } from "./config.ts";
 import { ciAnnotations, ciJunit, ciMarkdown, ciSarif, type Overview } from "./documents.ts";
 import { type CiRow, foremost, overallVerdict, type WrittenFile } from "./gate-text.ts";
@@ -51,7 +52,7 @@ export async function writeReports(
   const write = (file: string, text: string): void =>
     attempt(`cannot write reports to ${displayPath(directory)}`, () => {
       mkdirSync(dirname(file), { recursive: true });
-      writeFileSync(file, text);
+      writeWhole(file, text);
     });
   const add = (index: number | null, kind: CiReport, name: string, text: string | null): void => {
     if (text === null) return;

@@ -12,13 +12,11 @@
  * settings do not affect their results. A TypeScript spec that may read files or the network has no key.
  *
  * An entry also lists the environment variables and data files that the search read, and is used only if they are
- * unchanged. An entry whose checksum does not match is ignored with a warning.
+ * unchanged. An entry whose checksum does not match is ignored with a warning. No failure of the cache changes a result.
  */
 
-import { randomUUID } from "node:crypto";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { EXIT, UserError } from "../check/errors.ts";
 import { bundleSpec } from "../check/load/bundle-spec.ts";
 import {
   changedVariable,
@@ -27,12 +25,12 @@ import {
   hashOf,
   toolHash,
 } from "../check/load/content-hash.ts";
-import { dataFiles } from "../check/load/data-files.ts";
-import { pathInside, slashed } from "../check/paths.ts";
+import { dataFiles, hasPackages } from "../check/load/data-files.ts";
+import { displayPath, pathInside, slashed } from "../check/paths.ts";
 import { FORMATS } from "../formats.ts";
 import { mayReadData } from "../io/revision/run-time-reads.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
-import { removeFile, replaceFile } from "../search/system/files.ts";
+import { writeWhole } from "../search/system/whole-file.ts";
 import type { CacheDirectory } from "./cache-directory.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import { decisiveOptions } from "./recorded-check.ts";
@@ -63,10 +61,11 @@ export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
       parameters: Object.entries({ ...check.parameters, ...check.faults }).sort(([a], [b]) =>
         a < b ? -1 : 1,
       ),
+      ...(check.inherited && { inherited: check.inherited }),
       options: decisiveOptions(check),
       ...(check.simulate && { budget: [check.maxStates, check.maxSeconds, check.maxMemory] }),
     };
-    const readsData = bundled.inputs.some(mayReadData);
+    const readsData = bundled.inputs.some(mayReadData) || hasPackages(bundled.file);
     return { hash: hashOf(JSON.stringify(decides)), readsData };
   } finally {
     bundled.dispose();
@@ -107,7 +106,7 @@ export function resultCache({ directory, isReadOnly }: CacheDirectory, warn: (me
     try {
       text = readFileSync(file, "utf8");
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code === "ENOENT") return null;
+      if (["ENOENT", "ENOTDIR"].includes(String((error as NodeJS.ErrnoException).code))) return null;
       warn(`cannot read ${file} (${(error as Error).message}); the check runs again`);
       return null;
     }
@@ -126,19 +125,17 @@ export function resultCache({ directory, isReadOnly }: CacheDirectory, warn: (me
     return null;
   }
 
-  /** Stores a result by an atomic rename, because other processes may use the cache at the same time. */
+  /** Stores a result in one step, because other processes may use the cache at the same time. */
   function write(key: string, data: ReportInput): void {
     if (isReadOnly) return;
-    const file = fileOf(key);
-    const partial = `${file}.${randomUUID()}`;
     try {
       mkdirSync(directory, { recursive: true });
       const entry: Entry = { key, hash: hashOf(JSON.stringify(data)), data };
-      writeFileSync(partial, JSON.stringify(entry));
-      replaceFile(partial, file);
+      writeWhole(fileOf(key), JSON.stringify(entry));
     } catch (error) {
-      removeFile(partial);
-      throw new UserError(EXIT.system, `cannot write to the cache ${directory}: ${(error as Error).message}`);
+      warn(
+        `cannot write to the cache ${displayPath(directory)} (${(error as Error).message}), so the next run repeats this check`,
+      );
     }
   }
 }

@@ -3,7 +3,6 @@
  * single file. The report is then printed to standard output, after the command's own text.
  */
 
-import { writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import { wrongOption } from "../check/errors.ts";
 import { isSameFile, statOf } from "../check/load/stat.ts";
@@ -13,6 +12,7 @@ import type { ReportInput } from "../report/formats/report-input.ts";
 import type { RunInfo } from "../report/run-info.ts";
 import type { SourceRoot } from "../report/source-root.ts";
 import { removeFile } from "../search/system/files.ts";
+import { writeWhole } from "../search/system/whole-file.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import type { Arguments } from "./arguments.ts";
 import { attempt } from "./files.ts";
@@ -135,7 +135,7 @@ function onTerminal(sentence: string): void {
 
 export function writeReport(kind: string, { file, text }: ReportFile, announce = onTerminal): void {
   attempt(`cannot write the report ${file}`, () => {
-    if (text !== null) return writeFileSync(file, text);
+    if (text !== null) return writeWhole(file, text);
     // Remove the file of an earlier run, which could be mistaken for this run's.
     removeFile(file);
     process.stderr.write(`dscheck: there is no counterexample, so ${file} (${kind}) was not written\n`);

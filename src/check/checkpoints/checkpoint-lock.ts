@@ -68,14 +68,25 @@ export function lockCheckpoint(directory: string): () => void {
 function create(path: string, text: string, directory: string): number {
   for (;;) {
     try {
-      const file = openSync(path, "wx");
-      writeSync(file, text, 0);
-      return file;
+      return newFile(path, text);
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
       if (code !== "EEXIST") throw wrongOption(`cannot write checkpoints to ${directory}: ${message}`);
     }
     breakStaleLock(path, directory);
+  }
+}
+
+/** Leaves no file if the disk is full. An empty lock names no process, and would block the next search for a minute. */
+function newFile(path: string, text: string): number {
+  const file = openSync(path, "wx");
+  try {
+    writeFileSync(file, text);
+    return file;
+  } catch (error) {
+    closeSync(file);
+    removeFile(path);
+    throw error;
   }
 }
 

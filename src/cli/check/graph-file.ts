@@ -1,6 +1,5 @@
 /** The thread program of `--dump-graph`: explores a small model and writes its state graph for Graphviz. */
 
-import { writeFileSync } from "node:fs";
 import { wrongOption } from "../../check/errors.ts";
 import { loadSpec } from "../../check/load/load-spec.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
@@ -8,6 +7,7 @@ import { checkAgainstModel, givenParameters } from "../../check/options/options-
 import { runInfo } from "../../check/prepare/model-info.ts";
 import { attempt } from "../../io/files.ts";
 import { useNotation } from "../../report/notation.ts";
+import { writeWhole } from "../../search/system/whole-file.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import { dotGraph } from "./dot.ts";
 import { exploreGraph } from "./graph.ts";
@@ -35,7 +35,7 @@ export async function writeGraph(
         `--dump-graph ${file}: ${loaded.spec.name} has more than ${GRAPH_STATES_MAX.toLocaleString("en-US")} states (counted without symmetry); use smaller parameter values, or add --max-depth`,
       );
     const text = dotGraph(run, graph);
-    attempt(`cannot write the graph ${file}`, () => writeFileSync(file, text));
+    attempt(`cannot write the graph ${file}`, () => writeWhole(file, text));
     for (const { name } of model.learnedNetworks)
       process.stderr.write(
         `dscheck: ${file} (--dump-graph) keeps the messages that m.ignore(${name}) drops\n`,

@@ -2,7 +2,7 @@
  * A session of `dscheck repl`: holds the current path and executes the user's lines. The model lives in a separate
  * thread (repl-thread.ts), so that Ctrl-C can abort a spec function or an expression without ending the session.
  */
-import { writeFileSync } from "node:fs";
+
 import { EXIT, UserError } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { printNote } from "../../check/notes/note-log.ts";
@@ -12,6 +12,7 @@ import { attempt } from "../../io/files.ts";
 import { specFrom } from "../../io/report-files.ts";
 import { paint, width } from "../../io/terminal.ts";
 import { plural } from "../../report/layout.ts";
+import { writeWhole } from "../../search/system/whole-file.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
 import { COMMAND_NAMES, type CommandName, commandIn, helpLines, wrongLine } from "./commands.ts";
@@ -236,7 +237,7 @@ export class Session {
   async #save(file: string): Promise<void> {
     const { run } = this.#opened;
     const text = await this.#thread.call("scenario", this.#here.path, specFrom({ run })(file));
-    attempt(`cannot write ${file}`, () => writeFileSync(file, text));
+    attempt(`cannot write ${file}`, () => writeWhole(file, text));
     await this.#say([
       `Saved ${plural(this.#here.steps.length - 1, "step")} to ${file}. To replay: npx dscheck replay ${shellWord(file)}`,
     ]);

@@ -1,4 +1,6 @@
 /** `dscheck ci` with a cache that it cannot write. A file takes the directory's place, because root ignores permissions. */
+import { readdirSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { EXIT } from "../../../src/check/errors.ts";
 import { dscheck, Scratch, specText } from "../binary.ts";
@@ -29,10 +31,22 @@ test("the default cache gives a warning, and the checks run", () => {
   expect([code, JSON.parse(stdout).checks[0].verdict]).toEqual([EXIT.ok, "holds"]);
 });
 
-test("a cache that the user has named is an error", () => {
+test("so does a cache that the user has named", () => {
   const { code, stderr } = ci("--cache", "node_modules/.cache/own");
-  expect(stderr).toMatch(
-    /^dscheck: cannot write to the cache node_modules.\.cache.own.checkpoints: E[A-Z]+: /m,
-  );
-  expect(code).toBe(EXIT.system);
+  expect(stderr).toMatch(/^dscheck: cannot write to the cache node_modules.\.cache.own /m);
+  expect(code).toBe(EXIT.ok);
+});
+
+test("a cache that fails during the run changes no result", () => {
+  expect(ci("--cache", "broken").code).toBe(EXIT.ok);
+  // Neither a result nor a checkpoint can take the place of these.
+  for (const name of readdirSync(join(scratch.directory, "broken"))) {
+    rmSync(join(scratch.directory, "broken", name), { recursive: true });
+    scratch.write(`broken/${name}/file`, "");
+  }
+  scratch.write("broken/checkpoints", "");
+  const { code, stderr } = ci("--cache", "broken");
+  expect(stderr).toContain("starting over without a checkpoint");
+  expect(stderr).toMatch(/cannot write to the cache broken .* so the next run repeats this check/);
+  expect(code).toBe(EXIT.ok);
 });

@@ -1,0 +1,53 @@
+/** Writes a file in one step. A reader finds the old content or the new one, even if the disk is full or the process is killed. */
+import { randomUUID } from "node:crypto";
+import {
+  accessSync,
+  chmodSync,
+  constants,
+  lstatSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { removeFile, replaceFile } from "./files.ts";
+
+/** These paths stand for an open file, such as redirected output, and for Windows' devices. */
+const OPEN_FILE = /^\/dev\/(std|fd\/)|^\/proc\/|^\\\\\.\\/;
+
+/** A file may be writable although it cannot be replaced: its directory is read-only, or it is mounted into a container. */
+const CANNOT_REPLACE: ReadonlySet<unknown> = new Set(["EACCES", "EPERM", "EROFS", "EBUSY"]);
+
+/** Keeps a link to the file, and the file's permissions. Writes in place if `file` cannot be replaced, as a pipe cannot. */
+export function writeWhole(file: string, text: string): void {
+  const old = statSync(file, { throwIfNoEntry: false });
+  const target = old === undefined || old.isFile() ? targetOf(resolve(file)) : null;
+  if (target === null) return writeFileSync(file, text);
+  if (old !== undefined) accessSync(target, constants.W_OK);
+  try {
+    replaceWith(target, text, old?.mode);
+  } catch (error) {
+    if (!CANNOT_REPLACE.has((error as NodeJS.ErrnoException).code)) throw error;
+    writeFileSync(file, text);
+  }
+}
+
+/** Follows links, also to a file that does not exist yet. Returns null for an open file. */
+function targetOf(path: string): string | null {
+  if (OPEN_FILE.test(path)) return null;
+  if (!lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) return path;
+  return targetOf(resolve(realpathSync(dirname(path)), readlinkSync(path)));
+}
+
+function replaceWith(target: string, text: string, mode: number | undefined): void {
+  const partial = join(dirname(target), `.dscheck-${randomUUID()}`);
+  try {
+    writeFileSync(partial, text);
+    if (mode !== undefined) chmodSync(partial, mode);
+    replaceFile(partial, target);
+  } catch (error) {
+    removeFile(partial);
+    throw error;
+  }
+}
