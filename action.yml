@@ -164,14 +164,18 @@ runs:
           *) path="$DSCHECK_DIRECTORY/${DSCHECK_REPORTS#./}" ;;
         esac
         echo "path=$path" >> "$GITHUB_OUTPUT"
+        # The upload skips a directory such as .dscheck. Any other may be the project, whose .git must stay private.
+        case "/$DSCHECK_REPORTS" in
+          */.[!./]*) echo "hidden=true" >> "$GITHUB_OUTPUT" ;;
+          *) echo "hidden=false" >> "$GITHUB_OUTPUT" ;;
+        esac
 
     - if: ${{ !cancelled() && inputs.artifact != '' && steps.check.outputs.reports != '' }}
       uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
       with:
         name: ${{ inputs.artifact }}${{ inputs.artifact == 'dscheck-report' && steps.names.outputs.suffix || '' }}
         path: ${{ steps.reports.outputs.path }}
-        # The report directory may have a name such as .dscheck.
-        include-hidden-files: true
+        include-hidden-files: ${{ steps.reports.outputs.hidden }}
         # A job that runs again has its own from before.
         overwrite: true
 

@@ -71,7 +71,15 @@ describe.skipIf(NO_SHELL_SCRIPTS)("the action, on a pull request that breaks a s
       expect(used.map((step) => [step.action, step.with])).toEqual([
         ["actions/cache/restore", expect.objectContaining({ key: "dscheck-Linux-specs-matrix0-7-1-1" })],
         ["actions/cache/save", expect.objectContaining({ key: "dscheck-Linux-specs-matrix0-7-1-1" })],
-        ["actions/upload-artifact", { name: "dscheck-report", path: "./dscheck-report", overwrite: "true" }],
+        [
+          "actions/upload-artifact",
+          {
+            name: "dscheck-report",
+            path: "./dscheck-report",
+            overwrite: "true",
+            "include-hidden-files": "false",
+          },
+        ],
         ["github/codeql-action/upload-sarif", { sarif_file: "./dscheck-report/results.sarif" }],
       ]);
   });
