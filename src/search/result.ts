@@ -233,7 +233,9 @@ export interface SearchResult {
   })[];
   /** For each action that was never enabled: the reason, as the end of a sentence. Absent if not known. */
   readonly whyNever?: Readonly<Record<string, string>>;
+  /** In the result of a finished check, this covers the whole command. `searchSeconds` then has the time of the search. */
   readonly seconds: number;
+  readonly searchSeconds?: number;
   /** `diskBytes` is set if the states are on disk. `bytesPerState` then measures disk space instead of memory. */
   readonly memory: {
     readonly peakBytes: number;
@@ -325,6 +327,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly countsCases?: true;
   /** Temporal properties are being decided, on all states or on the first levels. */
   readonly isDeciding?: boolean;
+  /** Set while a resumed search reads its checkpoint. The counts and the depth are incomplete until then. */
+  readonly isRestoring?: true;
   /** The work that the search does while its counts stand still, such as "testing the rounds". */
   readonly task?: string;
   /** Set while the states of a library's nodes are audited. */

@@ -217,6 +217,7 @@ export function progressText(progress: Progress, perSecond: number): string {
     const cases = `${short(distinct - queued)} cases done  ${short(queued)} waiting`;
     return `search by paths  ${cases}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
   }
+  if (progress.isRestoring) return `restoring the checkpoint  ${bytes(memoryBytes)}  ${clock(seconds)}`;
   const stored = `${short(distinct)} ${progress.countsSets ? "stored" : "distinct"}`;
   // A search that generates nothing says what it does instead.
   const task = isDeciding === true ? "checking liveness" : perSecond === 0 ? progress.task : undefined;
