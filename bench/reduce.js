@@ -5,6 +5,7 @@
  */
 import { fileURLToPath } from "node:url";
 import { BenchError, measuredRun } from "./measured-run.js";
+import { CHECKS_BY_PATHS } from "./paths/checks.js";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 
@@ -46,7 +47,7 @@ const STAR_BUGS = [
 const CUT_OFF = "--max-seconds 600";
 
 /**
- * @typedef {{ verdict: string, stored: number, cpuSeconds: number, mebibytes: number, hasRounds: boolean }} Measured
+ * @typedef {{ verdict: string, stored: number, cpuSeconds: number, mebibytes: number, method: string }} Measured
  * @typedef {{ text: string, isMet: (reduced: Measured, ordinary: Measured) => boolean }} Target
  * @typedef {{ name: string, words: string, isCompared?: true, target?: Target }} Row
  * With `isCompared`, the ordinary search runs too.
@@ -145,6 +146,11 @@ const ROWS = [
   { name: "zab-star, 3 requests", words: `${star(5, 3, 3)} ${CUT_OFF}` },
   { name: "zab-star, 3 requests, 4 epochs", words: `${star(5, 3, 4)} ${CUT_OFF}` },
   { name: "zab-star, 7 servers", words: `${star(7, 2, 3)} ${CUT_OFF}` },
+  ...CHECKS_BY_PATHS.map(({ name, words, verdict }) => ({
+    name: `paths, ${name}`,
+    words,
+    target: inTime(verdict),
+  })),
 ];
 
 const interrupt = new AbortController();
@@ -157,14 +163,14 @@ async function measure(words) {
     cwd: ROOT,
     signal: interrupt.signal,
   });
-  const { verdict, error, states, reduce, memory } = JSON.parse(run.output);
+  const { verdict, error, states, reduce, memory, attempts } = JSON.parse(run.output);
   if (error !== null) throw new BenchError(`${line} failed: ${error.message}`);
   return {
     verdict,
     stored: reduce?.sets?.stored ?? states.distinct,
     cpuSeconds: run.cpuSeconds,
     mebibytes: memory.peakBytes / 2 ** 20,
-    hasRounds: reduce?.rounds?.applied === true,
+    method: attempts.at(-1).method,
   };
 }
 
@@ -186,7 +192,7 @@ try {
   for (const { name, words, isCompared, target } of rows) {
     console.log(name);
     const reduced = await measure(`${words} --reduce`);
-    print(reduced.hasRounds ? "sets and rounds" : "sets", reduced);
+    print(reduced.method, reduced);
     const ordinary = isCompared ? await measure(`${words} --no-deadlock`) : reduced;
     if (isCompared) print("states", ordinary);
     if (target === undefined) continue;

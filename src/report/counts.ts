@@ -11,7 +11,7 @@ export function setsInWords({ generated, stored, queued }: SetCounts): string {
   return `${grouped(generated)} generated, ${grouped(stored)} stored, ${grouped(queued)} queued`;
 }
 
-export function casesInWords({ done, waiting, localStates }: PathCounts): string {
+function casesInWords({ done, waiting, localStates }: PathCounts): string {
   return `${grouped(done)} done, ${grouped(waiting)} waiting, with ${plural(localStates, "local state")}`;
 }
 

@@ -82,7 +82,9 @@ function countsInWords({ distinct, queued, depth }: SearchResult["states"], opti
   const count = (n: number): string => n.toLocaleString("en-US");
   if (hasTrait(options, "shares-cases"))
     return `${count(distinct - queued)} cases done, ${count(queued)} waiting`;
-  const stored = hasTrait(options, "counts-sets") ? "sets of states" : `distinct states, depth ${count(depth)}`;
+  const stored = hasTrait(options, "counts-sets")
+    ? "sets of states"
+    : `distinct states, depth ${count(depth)}`;
   return `${count(distinct)} ${stored}, ${count(queued)} queued`;
 }
 

@@ -52,7 +52,12 @@ export function snapshotOfReport(text: string): Snapshot {
       meanings: Object.fromEntries(violations.map(({ property, meaning }) => [property, meaning])),
       verdict,
       facts: report.reduce?.sets
-        ? [{ label: report.reduce.paths ? "cases" : "sets of states", value: `${grouped(report.reduce.sets.stored)} stored` }]
+        ? [
+            {
+              label: report.reduce.paths ? "cases" : "sets of states",
+              value: `${grouped(report.reduce.sets.stored)} stored`,
+            },
+          ]
         : [
             { label: "states", value: `${grouped(generated)} generated, ${grouped(distinct)} distinct` },
             { label: "depth", value: plural(depth, "step") },

@@ -37,6 +37,9 @@ const DETAILS: Record<Reason, object> = {
   "needs-lasting-messages": {},
   "undeclared-rounds": {},
   "many-sets": {},
+  "large-search": { turn: { setsMin: 1, workMax: 1 } },
+  "long-paths": { progress: null },
+  "unfit-paths": { progress: null },
   "breaks-rounds": {},
   "stale-effect": { bounded: { hasRounds: false } },
   "too-many-rounds": {},
@@ -109,6 +112,14 @@ test("inferred rounds get two turns, and refuse no spec", () => {
   const refused = OBJECTIONS.filter((one) => nextPlan(plans[1], one) === REFUSED);
   // A bounded model never has this objection.
   expect(refused.map(({ reason }) => reason)).toEqual(["unlimited-rounds"]);
+});
+
+test("the search by paths takes turns with that of sets, until it is unfit", () => {
+  const plans = [firstPlan({ method: "sets", skipsIdle: false, symmetry: true })];
+  for (const reason of ["large-search", "long-paths", "large-search", "unfit-paths"] as const)
+    plans.push(nextPlan(plans.at(-1)!, OBJECTIONS.find((one) => one.reason === reason)!) as Plan);
+  expect(plans.map(({ method }) => method).join()).toBe("sets,paths,sets,paths,sets");
+  expect(plans.map(({ paths }) => paths.setsMin)).toEqual([5000, 1, 1, 1, null]);
 });
 
 function manifestOf(plan: Plan): Manifest {

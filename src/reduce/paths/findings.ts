@@ -24,7 +24,10 @@ export function enterFindings(
     else if (question.about === "error") findings.noteActionError(question.action);
     else {
       stats.fill(1, STATS.first + 2 * question.action, STATS.first + 2 * question.action + 2);
-      const budget = model.actions[question.action].transport?.budget;
+      const { transport } = model.actions[question.action];
+      // No graph has a fact about a loss or a duplicate, which always changes its network.
+      if (transport !== null) transitions.refused.note(question.action, [true], 0);
+      const budget = transport?.budget;
       if (budget !== undefined && model.variables.includes(budget))
         control[BFS.boundsHit] |= transitions.bitOfBudget[budget.ordinal];
     }

@@ -26,6 +26,7 @@ import { inferRounds } from "../rounds/infer/inferred-rounds.ts";
 import { unnoticed } from "../rounds/infer/sample-walk.ts";
 import { goalsOf, guidedProgram, hashesAlong, systemFor, traceReporter } from "../traces.ts";
 import { AimedWalks } from "./aimed-walks.ts";
+import { BoundedPaths } from "./bounded-paths.ts";
 import { Effort } from "./effort.ts";
 import { failureWithFewDelays } from "./few-delays.ts";
 import { failureOfLongWalks } from "./long-walks.ts";
@@ -104,11 +105,12 @@ export class RefutingProgram {
   }
 
   #searches(): Search[] {
-    const { reason, actions = [] } = this.#plan.postponed!.objection;
+    const { reason, actions = [], bounded } = this.#plan.postponed!.objection;
     const { model, transitions } = this.#context.engine;
     const work = model.roundsDefinition === null ? LITTLE_WORK : { ...WORK, ...WORK_AFTER[reason] };
     const share = Math.min(1, transitions.instances.length / FULL_INSTANCES) ** 2;
     if (this.#plan.method === "few-rounds") return [{ work: work.fewRounds, failureIn: failureInFewRounds }];
+    const paths = reason === "no-real-trace" ? new BoundedPaths(this.#context, bounded?.rounds ?? 0) : null;
     return [
       {
         work: share * work.aimedWalks,
@@ -116,6 +118,8 @@ export class RefutingProgram {
       },
       { work: work.longWalks, failureIn: failureOfLongWalks },
       { work: share * work.fewDelays, failureIn: failureWithFewDelays },
+      // This search counts its own work.
+      { work: 0, failureIn: (system) => paths?.failureIn(system) ?? null },
     ];
   }
 

@@ -9,7 +9,6 @@ export const LABELS = [
   "Search",
   "States",
   "Sets",
-  "Cases",
   "Size",
   "Time",
   "Next",

@@ -1,6 +1,6 @@
 /** The sentences that the search by paths adds to a report. */
 import type { PathCounts, SearchResult } from "../../search/result.ts";
-import { grouped, plural } from "../layout.ts";
+import { plural } from "../layout.ts";
 
 export function pathsInWords({ reduce, stopped, violations }: SearchResult, compact: boolean): string[] {
   const { paths, earlierPaths } = reduce ?? {};
@@ -8,9 +8,9 @@ export function pathsInWords({ reduce, stopped, violations }: SearchResult, comp
     stopped === null || counts.completeSpends < 0 ? [] : [completeInWords(counts, violations.length > 0)];
   if (earlierPaths !== undefined) return claim(earlierPaths);
   if (paths === undefined) return [];
-  const walked = `real walks have tested the formulas of ${grouped(paths.walked)} of ${plural(paths.done, "case")}`;
+  const walked = `real walks have tested the formulas of ${plural(paths.walked, "case")}`;
   return [
-    "by paths: a SAT solver looked for one path per node, in one case for each way to spend the budgets",
+    `by paths, in ${plural(paths.done, "case")} with ${plural(paths.localStates, "local state")}. A case is one way to spend the budgets`,
     ...(compact || paths.walked === 0 ? [] : [walked]),
     ...claim(paths),
   ];

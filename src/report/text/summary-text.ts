@@ -2,7 +2,7 @@
 
 import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
-import { casesInWords, setsInWords } from "../counts.ts";
+import { setsInWords } from "../counts.ts";
 import { bytes, duration, grouped, listed, plural } from "../layout.ts";
 import { noteFailure, noteFields, notesOf } from "../notes.ts";
 import { type Expected, type RunInfo, usersCommand } from "../run-info.ts";
@@ -70,7 +70,7 @@ export function summaryLines(
     ...row("Faults", hasScope ? faultsOfRun(run, result, compact) : []),
     ...row("Assumed", assumed.length === 0 ? [] : [`but not checked: ${assumed.join("; ")}`]),
     ...row("Search", searchInWords(run, result, compact)),
-    ...row(labelOfCounts(result), countsInWords(result, compact)),
+    ...row(result.reduce?.sets === undefined ? "States" : "Sets", countsInWords(result, compact)),
     ...row("Size", sizeOfRun(run, result)),
     ...row("Time", [timeInWords(result, compact)]),
     ...row(
@@ -140,13 +140,10 @@ function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Pa
   return [...texts, ...methodInWords(run, result, compact)];
 }
 
-function labelOfCounts({ reduce }: SearchResult): Label {
-  if (reduce?.paths !== undefined) return "Cases";
-  return reduce?.sets === undefined ? "States" : "Sets";
-}
-
 function countsInWords({ states, sampled, reduce }: SearchResult, compact: boolean): string[] {
-  if (reduce?.paths !== undefined) return [casesInWords(reduce.paths)];
+  // Scripts may read this line, so the cases of a search by paths keep its form.
+  if (reduce?.sets !== undefined && reduce.paths !== undefined)
+    return [`${setsInWords(reduce.sets)}; each is a case`];
   if (reduce?.sets !== undefined)
     return [
       `${setsInWords(reduce.sets)}; ${compact ? "each is a set of states" : "sets of states, stored exactly, not as hashes"}`,

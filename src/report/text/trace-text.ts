@@ -226,7 +226,16 @@ export function thrower({ property, instance, question }: Violation): string {
 }
 
 /** How a trace was found, which determines whether it is a shortest one. */
-type Origin = "search" | "partial" | "depthFirst" | "sets" | "paths" | "bounded" | "simulation" | "walk" | "replay";
+type Origin =
+  | "search"
+  | "partial"
+  | "depthFirst"
+  | "sets"
+  | "paths"
+  | "bounded"
+  | "simulation"
+  | "walk"
+  | "replay";
 
 export function originOf({ method, sampled, isDepthFirst, states, stopped, reduce }: SearchResult): Origin {
   if (method === "few-rounds") return "bounded";

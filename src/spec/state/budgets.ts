@@ -78,8 +78,12 @@ export interface BoundTest {
 /** Collects an action's tests of lifted bounds. The amount of `failing`, and any higher one, exceeds its bound. */
 export const liftedTests = new Scoped<{ made: BoundTest[]; failing: BoundTest | null } | null>(null);
 
+/** Gives all lifted bounds a limit, for a search that only looks for a counterexample. */
+export const liftedLimit = new Scoped<number>(Number.POSITIVE_INFINITY);
+
 /** See unlimited/lifted-bounds.ts. */
 export function isWithinLifted(bound: Bound, amount: number): boolean {
+  if (amount > liftedLimit.value) return false;
   const { made, failing } = liftedTests.value ?? {};
   made?.push({ bound, amount });
   return failing?.bound !== bound || amount < failing.amount;

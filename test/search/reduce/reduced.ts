@@ -29,7 +29,7 @@ export interface Reduced extends Explored {
 }
 
 export interface ReducedOptions extends TestOptions {
-  /** Changes the first plan, which infers no rounds of a bounded model. */
+  /** Changes the first plan, which infers no rounds of a bounded model, and tries no search by paths. */
   readonly first?: Partial<Plan>;
   /** Whether a relaxed search may follow an exact one. */
   readonly mayRelax?: true;
@@ -57,7 +57,8 @@ export function reduced(
   memory = reusedMemory(model, 1),
 ): Reduced | string {
   const given: SearchOptions = searchOptions({ method: "reduce", deadlock: false, ...options });
-  const asked: Plan = { ...given.plan, infersRounds: "never", ...first };
+  const paths = { ...given.plan.paths, setsMin: null };
+  const asked: Plan = { ...given.plan, infersRounds: "never", paths, ...first };
   const method = methodOn(model, withPlan(given, asked));
   let last = asked;
   try {

@@ -49,7 +49,7 @@ export class Agenda {
   readonly solved: SolvedCase[] = [];
   readonly violations: FoundViolation[] = [];
   vertexCount = 0;
-  #work = 0;
+  work = 0;
   readonly #setup: AgendaSetup;
   /** Each case has the index of the result that has added it, or -1. */
   readonly #cases: { readonly case: Case; readonly addedBy: number }[] = [];
@@ -108,7 +108,7 @@ export class Agenda {
     }
     const index = this.solved.push(result) - 1;
     const { case: solved } = this.#cases[index];
-    this.#work += result.work;
+    this.work += result.work;
     this.vertexCount += result.vertexCount;
     for (const { key, spend, route } of result.children) {
       if (this.#addedBy.has(key)) continue;
@@ -142,7 +142,7 @@ export class Agenda {
     if (doubtful !== undefined) return unfit(`${doubtful} has paths, but no real trace`);
     if (isDrained()) return "complete";
     if (this.vertexCount >= this.#setup.verticesMax) return unfit("its local states reached --max-states");
-    return this.#work > this.#setup.workMax
+    return this.work > this.#setup.workMax
       ? { because: "it has used its share of the work", isFinal: false }
       : null;
   }

@@ -1,0 +1,36 @@
+/** The search by paths at full size: the checks that need it, and mistakes that it must not pass. */
+// Resumes at any test.
+import { afterAll, expect, test } from "vitest";
+import { MISTAKES, sourceOf } from "../../bench/find/paper/mistakes.js";
+import { CHECKS_BY_PATHS } from "../../bench/paths/checks.js";
+import { inNewProcess } from "../cli/binary.ts";
+import { type BundledSpec, bundledText } from "../support/engine.ts";
+
+const reportOf = (words: string) => JSON.parse(inNewProcess(`${words} --format json`.split(" ")).stdout);
+
+test.for(CHECKS_BY_PATHS)("$name: $verdict", ({ words, verdict }) => {
+  expect(reportOf(`${words} --reduce`)).toMatchObject({ verdict, error: null });
+});
+
+test("a suspicion about any number of terms gets a real trace", () => {
+  const words = "examples/paper/raft-thesis.ts --set changes=0 --set maxTerm=any --set bug=drop-log";
+  expect(reportOf(words)).toMatchObject({ verdict: "violated", error: null });
+});
+
+const specs: BundledSpec[] = [];
+afterAll(() => {
+  for (const spec of specs) spec.dispose();
+});
+
+// A search that gives way or stops has not passed. The search of sets that follows it has its own tests.
+test.for(MISTAKES.filter(({ size }) => size !== undefined))(
+  "the mistake $name does not pass",
+  async (mistake) => {
+    const spec = await bundledText(sourceOf(mistake));
+    specs.push(spec);
+    const options = { method: "paths", deadlock: false, workers: 2, secondsMax: 60 } as const;
+    const outcome = await spec.searchOnce(options, mistake.size);
+    const { violations, stopped, failure } = outcome.abandoned ?? outcome;
+    expect(violations.length > 0 || stopped !== null || failure !== null).toBe(true);
+  },
+);
