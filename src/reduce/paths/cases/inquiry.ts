@@ -2,6 +2,7 @@
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { Path } from "../../../walks/system.ts";
 import type { Abstraction } from "../abstraction.ts";
+import { Detours } from "../confirm/detours.ts";
 import { Follower } from "../confirm/follow.ts";
 import { type RealModel, routeOf } from "../confirm/real-model.ts";
 import { RealTrace } from "../confirm/real-trace.ts";
@@ -20,11 +21,11 @@ import type { Work } from "../work.ts";
 import type { CaseSuspicion, Child, FoundViolation, Job, SolvedCase } from "./case.ts";
 import type { CaseSymmetry } from "./symmetry.ts";
 
-/** For one question in one case: how many models are followed, and how far. Evidence may also come from another case. */
+/** For one question in one case: how many models are followed, how far, and how many get detours. Evidence may also come from another case. */
 const EFFORT = {
-  failure: { models: 30, states: 1500 },
-  doubt: { models: 30, states: 1500 },
-  evidence: { models: 3, states: 300 },
+  failure: { models: 30, states: 1500, detours: 4 },
+  doubt: { models: 30, states: 1500, detours: 4 },
+  evidence: { models: 3, states: 300, detours: 1 },
 };
 
 /** What a worker gives an inquiry. */
@@ -158,16 +159,17 @@ export class Inquiry {
     const models = this.#models;
     const fields = new Set<number>();
     let isProof = true;
+    let detoursLeft = effort.detours;
     for (let left = effort.models; gate !== FALSE; left--) {
       const paths = models.find(gate);
       if (paths === null) break;
       if (left === 0) return { fields: [...fields] };
       const followed = new Follower(this.graph, paths, question, this.#work).search(effort.states);
       if (typeof followed === "object") {
-        const path = new RealTrace(this.#real, this.graph, followed, this.#work).search(
-          this.#job.case.start,
-          question,
-        );
+        const { start } = this.#job.case;
+        let path = new RealTrace(this.#real, this.graph, followed, this.#work).search(start, question);
+        if (path === null && detoursLeft-- > 0)
+          path = new Detours(this.#real, this.graph, paths, this.#work).search(start, question);
         if (path !== null) return { path };
       }
       // Lemma 9: excluding any other paths still helps to find a trace, but no refutation follows from it.

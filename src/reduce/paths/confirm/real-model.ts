@@ -7,7 +7,7 @@ import { ROW } from "../../../engine/evaluation/evaluation-tree.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import type { Ids } from "../../../walks/model-steps.ts";
 import type { ModelSystem } from "../../../walks/model-system.ts";
-import type { Offer, Path, Step } from "../../../walks/system.ts";
+import type { Checked, Offer, Path, Step } from "../../../walks/system.ts";
 import { ABSENT, PairMap } from "../../tables.ts";
 import { goalsOf, systemFor } from "../../traces.ts";
 import type { Abstraction } from "../abstraction.ts";
@@ -100,7 +100,13 @@ export class RealModel {
     return reads.some((read) => (read & (BEYOND - 1)) % state.length === slot);
   }
 
-  /** Whether a state is evidence for a question. */
+  /** The other searches evaluate goals outside the constraints too, but no actions. */
+  isEvidence(question: Question, state: Ids, place: Checked): boolean {
+    const counts = place === "inside" || question.about === "state";
+    return question.role === "evidence" && counts && this.shows(question, state);
+  }
+
+  /** Whether a state answers a question with yes. */
   shows(question: Question, state: Ids): boolean {
     const { system } = this;
     const { checks } = system.engine;

@@ -26,11 +26,15 @@ interface Script {
   readonly messages: Set<Message>;
 }
 
-interface State {
+/** A real state, with the way to it. */
+export interface Reached {
   readonly ids: Ids;
+  readonly last: { readonly from: Reached; readonly step: Step<Ids> } | null;
+}
+
+interface State extends Reached {
   /** By node: how many rows of the script it has had. */
   readonly done: readonly number[];
-  readonly last: { readonly from: State; readonly step: Step<Ids> } | null;
 }
 
 function scriptOf(graph: Graph, { last, nodes, message }: Answered): Script {
@@ -81,11 +85,9 @@ export class RealTrace {
     });
     const first = { ids: system.starts[start], done: this.#script.rows.map(() => 0), last: null };
     if (system.startFailures[start] !== null) return pathTo(first, system.startFailures[start]);
-    const isEvidence = ({ ids, done }: State): boolean =>
-      question.role === "evidence" &&
-      done.every((count, node) => count === this.#script.rows[node].length) &&
-      this.#real.shows(question, ids);
-    if (isEvidence(first)) return pathTo(first, null);
+    const isDone = ({ done }: State): boolean =>
+      done.every((count, node) => count === this.#script.rows[node].length);
+    if (isDone(first) && this.#real.isEvidence(question, first.ids, "inside")) return pathTo(first, null);
     this.#queue.push(first, 0);
     for (
       let from = this.#queue.pop();
@@ -95,9 +97,7 @@ export class RealTrace {
       for (const next of this.#successors(from)) {
         const checked = system.check(from.ids, next.last!.step);
         if (typeof checked === "object") return pathTo(next, checked.failure);
-        // The other searches evaluate goals outside the constraints too, but no actions.
-        if ((checked === "inside" || question.about === "state") && isEvidence(next))
-          return pathTo(next, null);
+        if (isDone(next) && this.#real.isEvidence(question, next.ids, checked)) return pathTo(next, null);
         if (checked === "inside")
           this.#queue.push(
             next,
@@ -185,7 +185,7 @@ export class RealTrace {
   }
 }
 
-function stepsTo(end: State): Step<Ids>[] {
+export function stepsTo(end: Reached): Step<Ids>[] {
   const steps: Step<Ids>[] = [];
   for (let { last } = end; last !== null; last = last.from.last) steps.unshift(last.step);
   return steps;
