@@ -217,7 +217,7 @@ function declareRaft(m: Model, p: Values, { prefix, learnIgnored, ...given }: Pa
     hasOnlyFeatures: true,
     variant: { ownFeatures, withOwnNames, learnIgnored },
   });
-  declareRounds(m, cluster);
+  declareRounds(m, cluster, all);
   const environment = m.faults(nodes, { crash: p.crash, restart: p.restart, powerLoss: p.powerLoss });
   declareGivingUp(m, cluster, {
     stepDown: m.faultBudget("stepDown", p.stepDown),

@@ -61,6 +61,8 @@ export interface Feature<
   readonly fields?: Partial<Part<A, "fields">>;
   /** The names of the added fields that survive a restart. */
   readonly persistent?: readonly (keyof Part<A, "fields">)[];
+  /** The added fields of servers and messages that hold a term or a log. `maxElections=any` renumbers their terms. */
+  readonly termFields?: readonly string[];
   /**
    * Defines new rules, which later features may replace. The argument `rules` holds the final rules, after all features
    * have applied. It is not complete yet when this hook runs, so use it only inside the body of a rule.
@@ -122,6 +124,7 @@ const PARTS = [
   "name",
   "fields",
   "persistent",
+  "termFields",
   "ownRules",
   "rules",
   "marks",

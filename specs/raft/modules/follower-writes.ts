@@ -71,6 +71,7 @@ function withQueuedWrites(me: Me, before: Me, rules: ClusterWith<FollowerWrites>
 export const followerWrites = feature<FollowerWrites>({
   name: "follower writes",
   fields: { queued: 0, truncated: List(), lastWritten: 0, owed: List() },
+  termFields: ["truncated"],
   ownRules: (rules) => ({
     mayAcknowledge: (me, index) => index <= me.lastWritten,
     writtenAfterTruncation: (me, kept) => Math.min(me.lastWritten, kept),

@@ -122,6 +122,7 @@ export const preVote = (
   feature<PreVote>({
     name: "pre-vote",
     fields: { preVotes: Set() },
+    termFields: ["grantedFor"],
     ownRules: (rules) => ({
       polling: (me) => me.set("preVotes", Set([me.id])),
       grantsPreVote: (me, { term, lastLogTerm, lastLogIndex }) =>

@@ -47,6 +47,7 @@ export const snapshots = (count: number, restarts: boolean, isChunked = false): 
     name: "snapshots",
     fields: { snapshotIndex: 0 },
     persistent: ["snapshotIndex"],
+    termFields: ["snapshot"],
     ownRules: () => ({
       needsSnapshot: (me, nextIndex) => nextIndex <= me.snapshotIndex,
       installs: (me, snapshot) => snapshot.size > me.commitIndex,
