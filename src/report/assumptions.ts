@@ -6,12 +6,16 @@ import { listed } from "./layout.ts";
 import type { RunInfo } from "./run-info.ts";
 import type { Shortcuts } from "./shortcuts.ts";
 
+const UNAUDITED_STATES = "the spec is also pure and symmetric in the states that were not audited";
+
 /** Returns the assumptions that were known before the search, and then those that the search met. */
 export function assumptionsOf(run: RunInfo, result: SearchResult): string[] {
   const ofShortcuts = run.shortcuts === undefined ? [] : assumedOfShortcuts(run.shortcuts);
   const ofSymmetry =
     run.trustsSymmetry && !hasDroppedSymmetry(result) ? ["the spec is symmetric (--trust-symmetry)"] : [];
-  return [...new Set([...ofSymmetry, ...(run.assumed ?? []), ...(result.assumed ?? []), ...ofShortcuts])];
+  const ofAudit = result.shortAudit?.isComplete === false ? [UNAUDITED_STATES] : [];
+  const declared = [...(run.assumed ?? []), ...(result.assumed ?? [])];
+  return [...new Set([...ofSymmetry, ...ofAudit, ...declared, ...ofShortcuts])];
 }
 
 /** Even a trusted symmetry is dropped if a trace refutes it, or if the ordered search checks a temporal property. */

@@ -89,7 +89,13 @@ function kindOf(run: RunInfo, result: SearchResult, { verdict, isPass }: Judgeme
     if (refines && isPass) return verdict === "holds" ? "refines" : "refines-within";
   }
   const hasChecked = properties.length > 0 || run.deadlockChecked || run.hasAssertions || onlyAssumes(run);
-  return isPass && !hasChecked ? "counted" : verdict;
+  return isPass && (!hasChecked || coversNothing(run, result)) ? "counted" : verdict;
+}
+
+/** Whether a check with "any" has no property left of which it can say that it holds. */
+export function coversNothing({ limitReaders }: RunInfo, { properties }: SearchResult): boolean {
+  const hasClaim = properties.some(({ verdict }) => verdict === "holds" || verdict === "vacuous");
+  return limitReaders !== undefined && !hasClaim;
 }
 
 function kindOfStop({ stopped, noEvidence, findings = [] }: SearchResult): ConclusionKind {

@@ -228,6 +228,13 @@ export interface RunInfo {
     /** The highest number that these parameters allow. */
     readonly roundsMax: number;
   };
+  /** Set if parameters that are "any" are more than limits. The search then does not cover these properties. */
+  readonly limitReaders?: {
+    readonly parameters: readonly string[];
+    readonly properties: readonly string[];
+    /** Whether the steps may depend on the parameters too. */
+    readonly hasSteps: boolean;
+  };
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The suspicions about the spec; absent if there are none. Reports read them through `noteFields`. */
@@ -240,6 +247,8 @@ export interface RunInfo {
   readonly hasAssertions?: true;
   readonly deadlockChecked: boolean;
   readonly audited: boolean;
+  /** Set for a search on Spark, which has no audit although the user has not turned it off. */
+  readonly isOnCluster?: true;
 }
 
 export interface AddedProperty {
@@ -273,9 +282,9 @@ export interface Expected {
   readonly met: boolean;
 }
 
-/** Whether `--reduce` has left a property out. Any other property that is not checked needs larger parameters. */
-export function isLeftOut({ kind, verdict }: SearchResult["properties"][number]): boolean {
-  return verdict === "not-checked" && kind !== "reachable";
+/** Whether `--reduce` or "any" has left a property out. Any other property that is not checked needs larger parameters. */
+export function isLeftOut({ kind, verdict, why }: SearchResult["properties"][number]): boolean {
+  return verdict === "not-checked" && (kind !== "reachable" || why !== undefined);
 }
 
 /** Returns the user's option that selected the search over sets. Any number of rounds implies `--reduce`. */
@@ -289,6 +298,7 @@ export function usersCommand({ command, unlimitedRounds }: RunInfo): string {
 }
 
 export function whyNotChecked(property: SearchResult["properties"][number]): string {
+  if (property.why !== undefined) return property.why;
   return isLeftOut(property)
     ? "--reduce checks no temporal property"
     : "the model's parameters are too small for this property";

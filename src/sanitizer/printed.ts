@@ -4,10 +4,13 @@
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { beforeEdits, type Shifts } from "./lint/edits.ts";
+import type { SourceFile } from "./lint/parsed-module.ts";
 
 export interface Printed {
   readonly text: string;
   readonly shifts: Shifts;
+  /** The files whose code the text has. */
+  readonly files?: readonly SourceFile[];
 }
 
 export function writePrinted(file: string, printed: Printed): void {

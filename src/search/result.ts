@@ -48,12 +48,23 @@ export interface PropertyResult {
   readonly name: string;
   readonly kind: PropertyKind;
   readonly verdict: PropertyVerdict;
-  /** Why a property is vacuous, e.g. `its range q has no members`. Absent if the reason is an always-false premise. */
+  /**
+   * Why a property is vacuous, e.g. `its range q has no members`. Absent if the reason is an always-false premise.
+   * Also why a check for any number of rounds does not cover the property.
+   */
   readonly why?: string;
   /** Set for a state predicate under PROPERTY in TLA+: it is checked in the initial states only. */
   readonly isInitial?: true;
   /** Set for a POSTCONDITION or a _POSSIBLE of TLA+. */
   readonly role?: "postcondition" | "possible";
+}
+
+/** The search in memory that audits a spec before a search on Spark. */
+export interface ShortAudit {
+  /** The number of distinct states that it has found. */
+  readonly states: number;
+  /** Whether it has explored all states of the model. */
+  readonly isComplete: boolean;
 }
 
 /** The name of the bound that is reported when a TLA+ spec has ended its own search. */
@@ -161,6 +172,8 @@ export interface SearchResult {
    * for purity and symmetry. Audits of other functions are not counted. Absent if the audit is off.
    */
   readonly audit?: { readonly runs: number; readonly audited: number };
+  /** Present for a TypeScript spec on Spark. */
+  readonly shortAudit?: ShortAudit;
   /**
    * The number of states in which the cross-check evaluated the spec directly and agreed with the search. Null if it
    * could not run, e.g. because states were on disk. Absent if the workers did not finish.

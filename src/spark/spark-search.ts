@@ -9,6 +9,7 @@ import { searchedSpec } from "../check/checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../check/errors.ts";
 import { locator } from "../check/load/source-map.ts";
 import { SpecThread } from "../check/load/spec-thread.ts";
+import { isTla } from "../check/load/tla-files.ts";
 import { Notebook } from "../check/notes/notebook.ts";
 import type { CheckRequest } from "../check/prepare/prepare.ts";
 import { removeDirectory, temporaryDirectory } from "../check/system/temporary-directory.ts";
@@ -24,6 +25,7 @@ import { environmentToSend } from "./environment.ts";
 import type { Job } from "./expanding-program.ts";
 import type { Notify } from "./setup/executors.ts";
 import type { ClusterStorage } from "./setup/partitions.ts";
+import { auditFirstStates } from "./short-audit.ts";
 import { openCluster } from "./spark-cluster.ts";
 import { DIST_URL, type DriverOptions, IMMUTABLE_URL, type SentFiles, SparkDriver } from "./spark-driver.ts";
 import type { Committed } from "./stored-search.ts";
@@ -91,6 +93,9 @@ export async function searched(
     // Warn now, and not only in the report: without symmetry, the search may take days longer.
     if (symmetryOff !== null) process.stderr.write(`dscheck: ${symmetryOff.message}\n`);
     onLoaded?.(loadInfo);
+    // A TLA+ spec is pure, and its SYMMETRY is now proved, off, or trusted by the user.
+    const audited = isTla(ask.file) ? null : await auditFirstStates(spec, options, hooks);
+    if (audited !== null && "refusal" in audited) return audited.refusal;
     const { begunIn } = ask.options;
     const about = {
       ...(await searchedSpec(resolve(ask.file), ask.bundle, ask.options)),
@@ -126,7 +131,8 @@ export async function searched(
     await cluster.addOwnSeen();
     for (const observation of notebook.observations) onObserved?.(observation);
     const spent = { seconds: seconds(), peakBytes: process.memoryUsage.rss() };
-    const result = resultOnCluster(found, { ...options, workers: cluster.executors.tasksPeak }, spent);
+    const counted = resultOnCluster(found, { ...options, workers: cluster.executors.tasksPeak }, spent);
+    const result = audited === null ? counted : { ...counted, shortAudit: audited.audit };
     return outcomeOf(symmetryOff === null ? result : { ...result, symmetryOff }, found.failure);
   } finally {
     await thread.end();

@@ -165,7 +165,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     shortcutsOn: readonly string[] = [],
   ): Model {
     const limits = this.withLimits(values);
-    expectOnlyLimits(this, limits, (finite) => this.#sealed(finite));
+    expectOnlyLimits(this.parameters, limits, (finite) => this.#sealed(finite));
     const sealed = this.#sealed(limits, shortcutsOff, shortcutsOn);
     for (const [name, parameter] of Object.entries(this.parameters))
       if (limits[name] === UNLIMITED && parameter.default !== UNLIMITED)

@@ -17,11 +17,6 @@ export function computesWith(fault: string): string {
   return `amount of ${fault}`;
 }
 
-/** The word for a place at which a property uses an integer parameter. */
-export function usedByProperty(parameter: string): string {
-  return `property with ${parameter}`;
-}
-
 /** Line and column in the bundle. */
 export type Point = readonly [line: number, column: number];
 /** The range of columns in which a stack trace may locate a call. */

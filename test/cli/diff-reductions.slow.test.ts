@@ -136,3 +136,25 @@ test.each([
   expect(text).toContain(`CHANGED: ${change}`);
   expect(code).toBe(1);
 });
+
+test("the code that runs only without a shortcut is audited", () => {
+  const spec = scratch.write(
+    "second.ts",
+    `import { defineSpec } from "dscheck";
+export default defineSpec({
+  name: "second",
+  model(m) {
+    const nodes = m.scalarset("node", 2);
+    const [, second] = nodes;
+    const up = m.perNode("up", nodes, false);
+    const done = m.cell("done", false);
+    m.action("Start", { i: nodes }, (s, { i }) => !nodes.some((n) => s.get(up, n)) && s.set(up, i, true));
+    if (!m.reduces("late", true)) m.action("Late", (s) => s.get(up, second) && s.set(done, true));
+    m.invariant("NotDone", (s) => !s.get(done));
+    m.final("Any", () => true);
+  },
+});`,
+  );
+  const { code, stderr } = dscheck(["diff", spec, "--reductions"]);
+  expect([code, stderr]).toEqual([78, expect.stringContaining("action Late is not symmetric")]);
+});

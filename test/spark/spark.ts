@@ -36,6 +36,7 @@ function lasting(report: CheckReport): Lasting {
     warnings: ____,
     secondOpinion: _____,
     attempts: ______,
+    shortAudit: _______,
     ...rest
   } = report;
   return rest;

@@ -45,8 +45,10 @@ test("snapshots hold", async () => {
   expect((await check(MODULES, { snapshots: true, nodes: 3 })).conclusion?.kind).toBe("holds-within");
 });
 
-test.for([
-  ...rows.flatMap(([name, outcome]) => (outcome === "holds" && name !== "snapshots" ? { [name]: true } : [])),
+test.for<CheckOptions["set"]>([
+  ...rows.flatMap(([name, outcome]) =>
+    outcome === "holds" && name !== "snapshots" ? [{ [name]: true }] : [],
+  ),
   { snapshots: true, compaction: true, nodes: 3 },
   { snapshots: true, chunks: 2, nodes: 3 },
   { tornWrites: true },

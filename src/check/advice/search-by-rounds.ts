@@ -6,33 +6,41 @@ import { inferRounds } from "../../reduce/rounds/infer/inferred-rounds.ts";
 import { obstaclesOf } from "../../reduce/rounds/infer/refusal.ts";
 import type { Obstacle } from "../../reduce/rounds/infer/remedies.ts";
 import { hasUnfitStructure } from "../../reduce/rounds/infer/structure.ts";
+import { isOnlyLimit, type SpecCode } from "../../sanitizer/limits/only-limit.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { TESTED_ROUNDS } from "../../spec/rounds.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
-import { computesWith, placeOfWord } from "../../spec/source-facts.ts";
 import { mentionsRounds, plainIntegers } from "../../spec/unlimited/parameters.ts";
 import { orElse } from "../errors.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
+import { codeOf } from "../load/spec-code.ts";
 
 export interface BoundedModel {
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly properties: PropertySelection;
 }
 
-/** Returns a parameter for which walks show no obstacle to "any"; else null. */
-export function parameterOfRoundsIn(loaded: LoadedFile, request: BoundedModel): string | null {
+/** Returns a parameter for which "any" covers the bounded model, and for which walks show no obstacle; else null. */
+export function parameterOfRoundsIn(
+  loaded: LoadedFile,
+  request: BoundedModel,
+  code: SpecCode = codeOf(loaded.bundle),
+): string | null {
+  const values = loaded.resolve(request.parameters);
   // A walk for a wrong parameter takes seconds.
-  const candidates = plainIntegers(loaded.spec.parameters).filter(
-    ([name, one]) => one.allowsAny ?? (mentionsRounds(name, one) && isOnlyLimit(name, loaded)),
+  const likely = plainIntegers(loaded.spec.parameters).filter(
+    ([name, one]) => (one.allowsAny ?? mentionsRounds(name, one)) && areTested(Number(values[name])),
   );
+  const candidates = likely.filter(([name]) => isOnlyLimit(name, code));
   const suits = (name: string): boolean =>
     orElse(() => obstaclesToAny(loaded, name, request), null)?.length === 0;
   return candidates.map(([name]) => name).find(suits) ?? null;
 }
 
-/** Otherwise "any" may not cover the bounded model, and a loop up to Infinity may crash the process. */
-function isOnlyLimit(name: string, { spec: { location } }: LoadedFile): boolean {
-  return placeOfWord(computesWith(name), location) === location;
+/** A higher bound includes rounds about which "any" only makes an assumption. A spec may treat a bound of 0 specially. */
+function areTested(rounds: number): boolean {
+  return rounds > 0 && rounds < TESTED_ROUNDS;
 }
 
 /** Returns null, or throws, if the model has no rounds that a search can use. */

@@ -35,7 +35,7 @@ export function lintBundle(compiled: CompiledBundle, rules: readonly Rule[]): It
     throw new UserError(EXIT.spec, `${place.file}:${place.line}: ${linted.mistake}`, place);
   }
   writeFileSync(file, linted.text);
-  writePrinted(file, { text, shifts: linted.shifts });
+  writePrinted(file, { text, shifts: linted.shifts, files: sourceFilesOf(compiled.metafile) });
   return linted.computedImports;
 }
 

@@ -96,6 +96,7 @@ export function runInfo(
     ...((model.frontEnd?.hasAssertions ?? callsAssert(spec.location)) && { hasAssertions: true }),
     deadlockChecked: search.deadlock && model.frontEnd?.checksDeadlock !== false,
     audited: search.audit !== false,
+    ...(options.isOnCluster && { isOnCluster: true }),
     ...frontEndInfo(file, model, parameters, options),
   };
 }

@@ -1,8 +1,10 @@
 /** Runs in the first worker of a check: loads the spec, and validates the options against it. */
 
+import type { RunInfo } from "../../report/run-info.ts";
 import { watchEnvironment } from "../../sanitizer/patches/environment-reads.ts";
 import type { Prepared } from "../../search/worker-messages.ts";
-import { undeclaredAny } from "../../spec/unlimited/parameters.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { undeclaredAny, unlimitedIntegers } from "../../spec/unlimited/parameters.ts";
 import { asInRelease } from "../../spec/variants/former-models.ts";
 import type { Variant } from "../../walks/variants.ts";
 import { errorData } from "../error-data.ts";
@@ -29,16 +31,34 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     allowWrites();
     const bundled = openBundle(bundle);
     const loaded = await openSpec(file, bundled);
+    const withUses = await checkOnlyLimits(loaded, bundle, options);
     await checkUnlimited(loaded, options);
     const { parameters, model } = variantFor(loaded, options);
     if (needsReduce(model, options)) return { refused: UNLIMITED_ROUNDS };
     const listsNeighbours = options.varies && !options.hasNeighbours;
     const neighbours = listsNeighbours ? neighboursOf(loaded.spec, { parameters, model }, options) : null;
-    const loadInfo = { ...runInfo(loaded, model, parameters, options), ...(neighbours && { neighbours }) };
+    const run = withUses(runInfo(loaded, model, parameters, options), model);
+    const loadInfo = { ...run, ...(neighbours && { neighbours }) };
     return { spec: { moduleUrl: bundled.url, parameters }, model, loadInfo };
   } catch (error) {
     return { refused: errorData(error) };
   }
+}
+
+/** Returns a function that adds to a RunInfo what "any" does not cover. Only a check with "any" loads the parser. */
+async function checkOnlyLimits(
+  { spec, resolve }: LoadedFile,
+  bundle: BundleFile,
+  options: CheckedOptions,
+): Promise<(run: RunInfo, model: Model) => RunInfo> {
+  const unlimited = unlimitedIntegers(
+    spec.parameters,
+    spec.withLimits(resolve(givenParameters(spec, options))),
+  );
+  if (unlimited.length === 0) return (run) => run;
+  const { otherUsesIn, withOtherUses } = await import("./only-limits.ts");
+  const uses = otherUsesIn(bundle, unlimited);
+  return (run, model) => withOtherUses(run, uses, model, bundle);
 }
 
 async function checkUnlimited(loaded: LoadedFile, options: CheckedOptions): Promise<void> {

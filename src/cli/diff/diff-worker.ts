@@ -27,7 +27,7 @@ import { readPrinted } from "../../sanitizer/printed.ts";
 import { FOR_MESSAGES, followPlanHere } from "../../search/attempt/in-thread.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
-import { TESTED_ROUNDS, unlimitedRoundsOf } from "../../spec/rounds.ts";
+import { unlimitedRoundsOf } from "../../spec/rounds.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
 import { Stepper } from "../../step/stepper.ts";
 import type { TraceStep, Violation } from "../../step/trace.ts";
@@ -153,12 +153,12 @@ export async function parameterOfRounds(
   const { model, parameters } = variantOf(given)!;
   if (model.roundsDefinition !== null) return null;
   const { parameterOfRoundsIn } = await import("../../check/advice/search-by-rounds.ts");
-  const name = parameterOfRoundsIn(version.loaded!, { parameters, properties });
+  const { codeOf } = await import("../../check/load/spec-code.ts");
+  // A repair must pass the very properties of the bug, so packaged code gets no exception.
+  const code = { ...codeOf(version.loaded!.bundle), isTrusted: () => false };
+  const name = parameterOfRoundsIn(version.loaded!, { parameters, properties }, code);
   dismissSpecError();
-  // A higher bound includes rounds about which that search only makes an assumption.
-  if (name === null || !(Number(parameters[name]) < TESTED_ROUNDS)) return null;
-  const { isOnlyLimit } = await import("../../diff/repair/only-limit.ts");
-  return isOnlyLimit(name, readPrinted(version.loaded!.bundle.file).text) ? name : null;
+  return name;
 }
 
 export async function outline(given: GivenParameters, properties: PropertySelection): Promise<Outline> {

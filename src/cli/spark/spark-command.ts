@@ -32,7 +32,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
     const { spark, storage } = sparkOptions(given);
     const checked = checkOptions(rawOptions(given), "command");
     const memoryBytesMax = given.values.has("max-memory") ? checked.search.memoryBytesMax : PROCESS_BYTES;
-    // Turn the audit off: it needs all evaluations in one process, but on a cluster each process sees only some.
+    // A cluster cannot audit. A short search in memory does that first (spark/short-audit.ts).
     const options: CheckedOptions = {
       ...checked,
       search: { ...checked.search, memoryBytesMax, audit: false },

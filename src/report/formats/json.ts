@@ -194,6 +194,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
    * once.
    */
   readonly audit: NonNullable<SearchResult["audit"]> | null;
+  /** How far a search in memory has audited a TypeScript spec before its search on Spark; absent otherwise. */
+  readonly shortAudit?: NonNullable<SearchResult["shortAudit"]>;
   /** How many states were cross-checked by evaluating the spec directly; null without a cross-check. */
   readonly secondOpinion: { readonly states: number } | null;
   /**
@@ -298,6 +300,7 @@ export function checkReport(
     reached: result.reached,
     coverage: result.coverage,
     audit: result.audit ?? null,
+    ...(result.shortAudit && { shortAudit: result.shortAudit }),
     secondOpinion: result.crossCheck ?? null,
     ...(result.inOrder === undefined ? {} : { inOrder: result.inOrder }),
     warnings: warningsOf(run, result),

@@ -248,7 +248,7 @@ function caseByVerdict({ name, kind, verdict, why }: PropertyResult, input: Repo
       return of("skipped", `vacuous${sawAll ? `: ${why ?? "its premise was never true"}` : " so far"}`);
     }
     case "not-checked":
-      return of("skipped", `not checked: ${whyNotChecked({ name, kind, verdict })}`);
+      return of("skipped", `not checked: ${whyNotChecked({ name, kind, verdict, ...(why && { why }) })}`);
     case "undecided":
       return of("skipped", undecided(input));
     case "holds":

@@ -208,6 +208,7 @@ function auditInWords(run: RunInfo, result: SearchResult, compact: boolean): str
     texts.push(
       `symmetry and purity: checked for ${grouped(audit.audited)} of ${grouped(audit.runs)} cached evaluations of actions`,
     );
+  if (run.isOnCluster && !run.trustsSymmetry) return texts;
   if (!run.audited)
     texts.push(
       `purity and symmetry were not audited (${run.trustsSymmetry ? "--trust-symmetry" : "--no-audit"})`,

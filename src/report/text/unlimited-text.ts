@@ -4,7 +4,7 @@ import { NOTHING_FOUND } from "../../plan/objection.ts";
 import { isRefuting } from "../../plan/plan.ts";
 import { addedInWords, type SearchResult, UNDECLARED_ROUNDS } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
-import { judgementOf } from "../conclusion.ts";
+import { coversNothing, judgementOf } from "../conclusion.ts";
 import { hang, listed } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 import type { Paragraph } from "./labels.ts";
@@ -26,15 +26,14 @@ const PLURALS: ReadonlyMap<string, string> = new Map([
 /** The limits at which the search of an infinite model ends. */
 const LIMITS: readonly (string | undefined)[] = ["states", "seconds", "memory", "capacity", "disk"];
 
-export function unlimitedInWords(
-  { unlimitedFaults, unlimitedRounds }: RunInfo,
-  result: SearchResult,
-): string[] {
+export function unlimitedInWords(run: RunInfo, result: SearchResult): string[] {
+  const { unlimitedFaults, unlimitedRounds } = run;
   const all = [
     ...(unlimitedRounds ? [unlimitedRounds.budget] : []),
     ...(unlimitedFaults ?? []).map(pluralOf),
   ];
-  if (all.length > 0 && judgementOf(result).isComplete) return [`This covers any number of ${listed(all)}.`];
+  if (all.length > 0 && judgementOf(result).isComplete)
+    return coversNothing(run, result) ? [] : [`This covers any number of ${listed(all)}.`];
   if (unlimitedFaults === undefined) return [];
   const faults = `any number of ${listed(unlimitedFaults.map(pluralOf))}`;
   if (result.violations.some(repeatsFault))

@@ -55,7 +55,7 @@ function claimInWords(run: RunInfo, result: SearchResult): string {
     (run.implementation.lacksDigests
       ? `The driver of ${run.implementation.library} gives no digests, so each history of a node counted as a state of its own.`
       : `This verdict on ${run.implementation.library} rests on the driver's digests. ${audit}`);
-  return [outcome, digests, uncovered].filter(Boolean).join(" ");
+  return [outcome, digests, uncovered, ...shortAuditInWords(result)].filter(Boolean).join(" ");
 }
 
 /** Returns the sentences of a verdict about the checks that the options left out. */
@@ -66,7 +66,12 @@ export function skippingInWords({ run, result }: { run: RunInfo; result: SearchR
 /** Like `skippingInWords`, without the properties that the user has left out. */
 export function blindSpotsInWords({ run, result }: { run: RunInfo; result: SearchResult }): string[] {
   const untested = result.failure === null ? noTemporalInWords(run, result) : [];
-  return [...untested, ...skipIdleInWords(result), ...reduceInWords(run, result)];
+  return [
+    ...untested,
+    ...limitReadersInWords(run, result),
+    ...skipIdleInWords(result),
+    ...reduceInWords(run, result),
+  ];
 }
 
 function leftOutInWords({ selected }: RunInfo): string[] {
@@ -93,6 +98,23 @@ function noTemporalInWords(run: RunInfo, result: SearchResult): string[] {
   ];
 }
 
+function limitReadersInWords(run: RunInfo, { properties, failure }: SearchResult): string[] {
+  const withdrawn = properties.filter((one) => isLeftOut(one) && one.why !== undefined);
+  if (withdrawn.length === 0 || failure !== null) return [];
+  const names = `${listed(withdrawn.map(({ name }) => name))} ${withdrawn.length === 1 ? "was" : "were"}`;
+  return [`${names} NOT CHECKED (${reduceOption(run)}), because ${withdrawn[0].why}.`];
+}
+
+function shortAuditInWords({ shortAudit }: SearchResult): string[] {
+  if (shortAudit === undefined) return [];
+  const states = plural(shortAudit.states, "state");
+  return shortAudit.isComplete
+    ? [`A search in memory has audited purity and symmetry in the whole model (${states}).`]
+    : [
+        `A search in memory has audited purity and symmetry in the first ${states}; the others were NOT AUDITED.`,
+      ];
+}
+
 function skipIdleInWords({ skipIdle, failure }: SearchResult): string[] {
   if (skipIdle === undefined || failure !== null) return [];
   const unchecked = "Deadlocks were NOT CHECKED (--skip-idle).";
@@ -101,7 +123,9 @@ function skipIdleInWords({ skipIdle, failure }: SearchResult): string[] {
 
 function reduceInWords(run: RunInfo, { reduce, failure, properties }: SearchResult): string[] {
   if (reduce === undefined || failure !== null) return [];
-  const temporal = properties.filter(isLeftOut).map(({ name }) => name);
+  const temporal = properties
+    .filter((one) => isLeftOut(one) && one.why === undefined)
+    .map(({ name }) => name);
   const others = `the temporal ${temporal.length === 1 ? "property" : "properties"} ${temporal.join(", ")}`;
   const unchecked = `Deadlocks${temporal.length === 0 ? "" : ` and ${others}`} were NOT CHECKED (${reduceOption(run)}).`;
   return reduce.applied ? [unchecked] : [unchecked, `The ordinary search ran, because ${reduce.because}.`];
@@ -127,7 +151,9 @@ function outcomeInWords(kind: ConclusionKind, run: RunInfo, result: SearchResult
     case "holds-within":
       return holdsInWords(kind === "holds-within", run, result);
     case "counted":
-      return "COUNTED the states only: no property was checked, and the deadlock check was off.";
+      return run.limitReaders === undefined
+        ? "COUNTED the states only: no property was checked, and the deadlock check was off."
+        : `COUNTED the states only: with ${reduceOption(run)}, the search does not cover the bounded models.`;
     case "refines":
     case "refines-within":
       return `REFINES${kind === "refines" ? "" : " WITHIN BOUNDS"}: ${run.meanings[REFINES]}. The abstract spec's fairness is not checked, so its liveness properties do not carry over.`;

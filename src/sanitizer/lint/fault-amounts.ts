@@ -1,12 +1,12 @@
 /**
  * Finds the places where a user's spec computes with the amount of a fault, as in `p.crash + 1`. With "any", the amount is
  * Infinity, and the result may fit no number of faults. A spec may pass the amount to a budget, and test whether it is 0
- * or Infinity. The same goes for an integer parameter without `allowsAny`, which may also be passed to `m.bound`.
+ * or Infinity. For a limit on rounds, see limits/only-limit.ts.
  *
  * Any field with the name of a fault counts as its amount. The places become notes only if that fault is "any".
  */
 import { isStandardFault } from "../../spec/faults/index.ts";
-import { computesWith, usedByProperty } from "../../spec/source-facts.ts";
+import { computesWith } from "../../spec/source-facts.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import type { Node, NodeOf } from "./syntax.ts";
@@ -25,7 +25,6 @@ interface Read {
 
 export const faultAmounts: Rule = (module) => {
   const declared = new Set<string | null>();
-  const limits = new Set<string | null>();
   const reads: Read[] = [];
   return {
     MemberExpression(node) {
@@ -35,7 +34,6 @@ export const faultAmounts: Rule = (module) => {
     Property(node) {
       const name = keyName(node.key, node.computed);
       if (declaresBudget(node.value)) declared.add(name);
-      if (declaresLimit(module, node.value)) limits.add(name);
       if (module.parentOf(node)!.type !== "ObjectPattern") return;
       const target = node.value.type === "AssignmentPattern" ? node.value.left : node.value;
       for (const use of readsOf(module, target)) reads.push({ name, node: use });
@@ -46,13 +44,10 @@ export const faultAmounts: Rule = (module) => {
     finish() {
       const { words } = module.found;
       for (const { name, node } of reads) {
-        if (name === null || !(declared.has(name) || isStandardFault(name) || limits.has(name))) continue;
-        if (limits.has(name) && ["bound", "budget"].includes(calleeName(module.parentOf(node)!) ?? ""))
-          continue;
+        if (name === null || !(declared.has(name) || isStandardFault(name))) continue;
         if (!module.isOwn(node) || module.fileOf(node)!.isPackaged || isHarmless(module, node, name))
           continue;
         if (!words.has(computesWith(name))) words.set(computesWith(name), node);
-        if (limits.has(name) && isInProperty(module, node)) words.set(usedByProperty(name), node);
       }
     },
   };
@@ -103,11 +98,11 @@ function readsOf(module: ParsedModule, target: Node): Node[] {
   return references.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node);
 }
 
-/** Returns "loss" for a variable that holds `m.faultBudget("loss", ...)`, and likewise the name of an `m.bound`. */
+/** Returns "loss" for a variable that holds `m.faultBudget("loss", ...)`. */
 function budgetNameOf(module: ParsedModule, variable: Node): string | null {
   const value = module.declaredValueOf(variable);
   if (value?.type !== "CallExpression") return null;
-  return declaresBudget(value) || calleeName(value) === "bound" ? nameIn(value) : null;
+  return declaresBudget(value) ? nameIn(value) : null;
 }
 
 function nameIn({ arguments: [first] }: NodeOf<"CallExpression">): string | null {
@@ -117,18 +112,6 @@ function nameIn({ arguments: [first] }: NodeOf<"CallExpression">): string | null
 /** Matches the parameter and the method. esbuild may append a number to a name. */
 function declaresBudget(node: Node): boolean {
   return /^faultBudget\d*$/.test(calleeName(node) ?? "");
-}
-
-/** The option `expected` only decides whether a goal is checked. */
-function isInProperty(module: ParsedModule, node: Node): boolean {
-  const around = module.ancestorsOf(node);
-  if (around.some((one) => one.type === "Property" && keyName(one.key, one.computed) === "expected"))
-    return false;
-  return around.some((one) => ["invariant", "stepProperty", "reachable"].includes(calleeName(one) ?? ""));
-}
-
-function declaresLimit(module: ParsedModule, node: Node): boolean {
-  return /^integer\d*$/.test(calleeName(node) ?? "") && !module.textOf(node).includes("allowsAny");
 }
 
 function calleeName(node: Node): string | null {

@@ -75,12 +75,16 @@ export interface BoundTest {
   readonly amount: number;
 }
 
-/** Collects an action's tests of lifted bounds. The amount of `failing`, and any higher one, exceeds its bound. */
-export const liftedTests = new Scoped<{ made: BoundTest[]; failing: BoundTest | null } | null>(null);
+/** For each lifted bound that a call treats as finite, the least amount that exceeds it. */
+export type Exceeding = ReadonlyMap<Bound, number>;
+
+/** Collects the tests of lifted bounds that an action passes. */
+export const liftedTests = new Scoped<{ passed: BoundTest[]; exceeding: Exceeding } | null>(null);
 
 /** See unlimited/lifted-bounds.ts. */
 export function isWithinLifted(bound: Bound, amount: number): boolean {
-  const { made, failing } = liftedTests.value ?? {};
-  made?.push({ bound, amount });
-  return failing?.bound !== bound || amount < failing.amount;
+  const { passed, exceeding } = liftedTests.value ?? {};
+  if (exceeding?.has(bound) && amount >= exceeding.get(bound)!) return false;
+  passed?.push({ bound, amount });
+  return true;
 }

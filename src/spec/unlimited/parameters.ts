@@ -1,10 +1,8 @@
 /** Decides from the declarations whether a parameter may be "any". check/prepare/limits-rounds.ts then tries the model. */
 
-import type { SourceLocation } from "../call-site.ts";
 import { needsNumber, UNLIMITED } from "../faults/amounts.ts";
 import type { Declarations } from "../model/declarations.ts";
 import type { IntegerParameter, Parameters, ParameterValue } from "../parameters.ts";
-import { placeOfWord, usedByProperty } from "../source-facts.ts";
 
 type Values = Readonly<Record<string, ParameterValue>>;
 
@@ -20,17 +18,22 @@ export function mentionsRounds(name: string, { meaning }: IntegerParameter): boo
   return /term|round|ballot|epoch|view|election|timeout|generation/i.test(`${name} ${meaning}`);
 }
 
+/** Returns the parameters that are "any", apart from faults. */
+export function unlimitedIntegers(parameters: Parameters, limits: Values): [string, IntegerParameter][] {
+  return plainIntegers(parameters).filter(([name]) => limits[name] === UNLIMITED);
+}
+
 /** Returns the parameters that are "any", although the spec does not say that they may be. */
 export function undeclaredAny(parameters: Parameters, limits: Values): [string, IntegerParameter][] {
-  return plainIntegers(parameters).filter(([name, one]) => limits[name] === UNLIMITED && !one.allowsAny);
+  return unlimitedIntegers(parameters, limits).filter(([, one]) => !one.allowsAny);
 }
 
 /**
- * Refuses "any" for a parameter that a property uses, or that gives the size of an id set or a range. It compares two finite
+ * Refuses "any" for a parameter that gives the size of an id set or a range. It compares two finite
  * models, because a loop up to Infinity would not end.
  */
 export function expectOnlyLimits(
-  { parameters, location }: { readonly parameters: Parameters; readonly location: SourceLocation | null },
+  parameters: Parameters,
   limits: Values,
   declare: (values: Values) => Declarations,
 ): void {
@@ -46,8 +49,6 @@ export function expectOnlyLimits(
         name,
         "it gives the size of an id set or of a range, and does not only limit the rounds",
       );
-    if (placeOfWord(usedByProperty(name), location) !== location)
-      throw needsNumber(name, "a property uses it, so it does not only limit the rounds");
   }
 }
 

@@ -58,7 +58,9 @@ export class Trials {
     const { statesMax, memoryBytesMax, deadlock } = this.#settings;
     const common = { memoryBytesMax, deadlock };
     const model = this.#modelWithout(off);
-    const searched = searchHere(model, { ...common, plan: planFor("levels"), properties: null, statesMax });
+    // The check of the spec has not audited the code that runs only without a shortcut.
+    const whole = { ...common, plan: planFor("levels"), properties: null, statesMax, audit: true };
+    const searched = searchHere(model, whole);
     const first = this.#trialOf(off, model, searched);
     if (first.isComplete || first.losses.some(({ preserved }) => preserved === null)) return first;
 

@@ -46,9 +46,10 @@ test("a mistake in the election has a real trace", { tags: "costly" }, async () 
   expect(report).toMatchObject({ exitCode: EXIT.invariant, violations: [{ property: "ElectionSafety" }] });
 });
 
-test("a spec that compares the parameter itself gets a note", { tags: "costly" }, async () => {
+test("a guard may compare the parameter itself", { tags: "costly" }, async () => {
   const report = await check([["!s.within(maxTerm, term)", "term > p.maxTerm"]], { requests: 0 });
-  expect(report).toMatchObject({ exitCode: EXIT.ok, notes: [{ kind: "any", name: "maxTerm" }] });
+  expect(report).toMatchObject({ exitCode: EXIT.ok, conclusion: { kind: "holds-within" } });
+  expect(report.notes ?? []).toEqual([]);
 });
 
 test.for([

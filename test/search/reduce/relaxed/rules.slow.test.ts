@@ -276,6 +276,19 @@ const REFUSED: [name: string, more: More[], reason: RegExp, variant?: Variant][]
     /Last.* has a step only when it reaches the bound epochs/,
   ],
   [
+    "a step happens only if two amounts exceed the bound",
+    [
+      acting(
+        "Last",
+        ({ s, me, maxEpoch, become }) =>
+          !s.within(maxEpoch, me.epoch + 2) &&
+          !s.within(maxEpoch, me.epoch + 1) &&
+          become({ role: "holder" }),
+      ),
+    ],
+    /Last.* has a step only when it reaches the bound epochs/,
+  ],
+  [
     "replies go to clients",
     [
       (m, declared) => {

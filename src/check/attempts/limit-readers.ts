@@ -1,0 +1,20 @@
+/** Withdraws what a search with "any" has found to hold only because a limit was Infinity (prepare/only-limits.ts). */
+import { judged } from "../../report/conclusion.ts";
+import { listed } from "../../report/layout.ts";
+import type { RunInfo } from "../../report/run-info.ts";
+import type { PropertyResult, PropertyVerdict, SearchResult } from "../../search/result.ts";
+
+/** These verdicts say that no state of some kind exists. The others have a trace, or claim nothing. */
+const OF_ABSENCE: readonly PropertyVerdict[] = ["holds", "vacuous", "unreached"];
+
+export function withoutLimitReaders(result: SearchResult, run: RunInfo | null): SearchResult {
+  if (run?.limitReaders === undefined) return result;
+  const { parameters, properties: affected, hasSteps } = run.limitReaders;
+  const why = `${hasSteps ? "the steps may depend" : "the answer depends"} on the value of ${listed(parameters)}`;
+  const withdrawn = (one: PropertyResult): PropertyResult =>
+    affected.includes(one.name) && OF_ABSENCE.includes(one.verdict)
+      ? { ...one, verdict: "not-checked", why }
+      : one;
+  const { verdict, ...facts } = { ...result, properties: result.properties.map(withdrawn) };
+  return verdict === "unreached" ? judged({ ...facts, isAtEnd: true }) : { verdict, ...facts };
+}

@@ -1,0 +1,33 @@
+/**
+ * The audit needs all evaluations in one process, but on a cluster each process sees only some. So a short search on this
+ * machine audits the first states, before Spark starts.
+ */
+import { objectionOfAttempt, resultOfAttempt, type SearchOutcome } from "../search/attempt/outcome.ts";
+import type { SearchHooks, SearchOptions, UnloadedSpec } from "../search/options.ts";
+import type { ShortAudit } from "../search/result.ts";
+import { searchInThreads } from "../search/search.ts";
+
+/** This many states usually take less time than the start of Spark. */
+const STATES_MAX = 200_000;
+
+/** Only a spec that seldom reuses an evaluation meets this limit. */
+const SECONDS_MAX = 120;
+
+/** Returns how far the audit went, or the outcome with which it ends this attempt. */
+export async function auditFirstStates(
+  spec: UnloadedSpec,
+  { splitFrom, ...options }: SearchOptions,
+  { signal, onObserved }: SearchHooks,
+): Promise<{ readonly audit: ShortAudit } | { readonly refusal: SearchOutcome }> {
+  const statesMax = Math.min(options.statesMax ?? STATES_MAX, STATES_MAX);
+  // One worker stops at the same state in every run, so a resumed search gets the same plan.
+  const short = { ...options, audit: true, workers: 1, statesMax, secondsMax: SECONDS_MAX };
+  const outcome = await searchInThreads(spec, short, {
+    ...(signal && { signal }),
+    ...(onObserved && { onObserved }),
+  });
+  const { failure, states, isAtEnd, stopped } = resultOfAttempt(outcome);
+  if (failure !== null || objectionOfAttempt(outcome) !== null || stopped?.by === "interrupt")
+    return { refusal: outcome };
+  return { audit: { states: states.distinct, isComplete: isAtEnd && states.queued === 0 } };
+}
