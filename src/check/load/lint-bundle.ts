@@ -32,7 +32,7 @@ export function lintBundle(compiled: CompiledBundle, rules: readonly Rule[]): Li
     throw new UserError(EXIT.spec, `${place.file}:${place.line}: ${linted.mistake}`, place);
   }
   writeFileSync(file, linted.text);
-  writePrinted(file, { text, shifts: linted.shifts });
+  writePrinted(file, { text, shifts: linted.shifts, files: sourceFilesOf(compiled.metafile) });
   return linted;
 }
 

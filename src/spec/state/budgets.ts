@@ -75,8 +75,11 @@ export interface BoundTest {
   readonly amount: number;
 }
 
-/** Collects an action's tests of lifted bounds. The amount of `failing`, and any higher one, exceeds its bound. */
-export const liftedTests = new Scoped<{ made: BoundTest[]; failing: BoundTest | null } | null>(null);
+/** For each lifted bound that a call treats as finite, the least amount that exceeds it. */
+export type Exceeding = ReadonlyMap<Bound, number>;
+
+/** Collects the tests of lifted bounds that an action passes. */
+export const liftedTests = new Scoped<{ passed: BoundTest[]; exceeding: Exceeding } | null>(null);
 
 /** Gives all lifted bounds a limit, for a search that only looks for a counterexample. */
 export const liftedLimit = new Scoped<number>(Number.POSITIVE_INFINITY);
@@ -84,7 +87,8 @@ export const liftedLimit = new Scoped<number>(Number.POSITIVE_INFINITY);
 /** See unlimited/lifted-bounds.ts. */
 export function isWithinLifted(bound: Bound, amount: number): boolean {
   if (amount > liftedLimit.value) return false;
-  const { made, failing } = liftedTests.value ?? {};
-  made?.push({ bound, amount });
-  return failing?.bound !== bound || amount < failing.amount;
+  const { passed, exceeding } = liftedTests.value ?? {};
+  if (exceeding?.has(bound) && amount >= exceeding.get(bound)!) return false;
+  passed?.push({ bound, amount });
+  return true;
 }
