@@ -15,7 +15,8 @@ import {
   walksInWords,
 } from "../report/text/simulation-text.ts";
 import type { Paint } from "../report/text/style.ts";
-import { originOf, violationLines } from "../report/text/trace-text.ts";
+import { originOf } from "../report/text/trace-origin.ts";
+import { violationLines } from "../report/text/trace-text.ts";
 import { skippingInWords } from "../report/text/verdict-text.ts";
 import { findingsInWords } from "../report/type-check.ts";
 import { type Warning, warningsOf, warningText } from "../report/warnings.ts";

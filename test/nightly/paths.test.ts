@@ -3,6 +3,7 @@
 import { afterAll, expect, test } from "vitest";
 import { MISTAKES, sourceOf } from "../../bench/find/paper/mistakes.js";
 import { CHECKS_BY_PATHS } from "../../bench/paths/checks.js";
+import { resultOfAttempt } from "../../src/search/attempt/outcome.ts";
 import { inNewProcess } from "../cli/binary.ts";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
 
@@ -30,7 +31,7 @@ test.for(MISTAKES.filter(({ size }) => size !== undefined))(
     specs.push(spec);
     const options = { method: "paths", deadlock: false, workers: 2, secondsMax: 60 } as const;
     const outcome = await spec.searchOnce(options, mistake.size);
-    const { violations, stopped, failure } = outcome.abandoned ?? outcome;
+    const { violations, stopped, failure } = resultOfAttempt(outcome);
     expect(violations.length > 0 || stopped !== null || failure !== null).toBe(true);
   },
 );

@@ -1,5 +1,4 @@
 /** The model with one choice of precisions, and the caches that are valid for it. */
-import { IgnoreTests } from "./graph/ignored.ts";
 import { SpendClasses } from "./graph/spends.ts";
 import { Answers } from "./local/answers.ts";
 import type { Message } from "./local/calls.ts";
@@ -17,7 +16,6 @@ export class Abstraction {
   readonly steps: Steps;
   readonly answers: Answers;
   readonly spends: SpendClasses;
-  readonly ignoreTests: IgnoreTests;
   readonly cores = new RowTable();
 
   constructor(subject: Subject, precisions: readonly Precision[]) {
@@ -28,7 +26,6 @@ export class Abstraction {
     this.steps = new Steps(subject, this.layout, sharings);
     this.answers = new Answers(subject, this.layout, sharings);
     this.spends = new SpendClasses(this.layout);
-    this.ignoreTests = new IgnoreTests(subject, this.layout);
   }
 
   coreOf(node: number, row: readonly number[]): Row {

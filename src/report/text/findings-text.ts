@@ -7,7 +7,8 @@ import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { findingRows } from "./findings.ts";
 import { labelled } from "./labels.ts";
-import { causeLines, originOf, type TextOptions, violationLines } from "./trace-text.ts";
+import { originOf } from "./trace-origin.ts";
+import { causeLines, type TextOptions, violationLines } from "./trace-text.ts";
 
 /** A known finding gets only its command, so that the new ones stand out. */
 export function findingBlocks(run: RunInfo, result: SearchResult, options: TextOptions): string[][] {

@@ -14,7 +14,8 @@ import { tracesOf } from "./findings.ts";
 import { findingBlocks, findingTableLines } from "./findings-text.ts";
 import { valueTableLines } from "./size-text.ts";
 import { summaryLines } from "./summary-text.ts";
-import { causeLines, originOf, type TextOptions, violationLines } from "./trace-text.ts";
+import { originOf } from "./trace-origin.ts";
+import { causeLines, type TextOptions, violationLines } from "./trace-text.ts";
 import { suspicionBlocks } from "./unlimited-text.ts";
 import { isError } from "./verdict-text.ts";
 

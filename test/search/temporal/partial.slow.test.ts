@@ -1,7 +1,7 @@
 /** Temporal properties in a search that is not complete: at each limit, and while the search grows. */
 
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { originOf } from "../../../src/report/text/trace-text.ts";
+import { originOf } from "../../../src/report/text/trace-origin.ts";
 import waitingClient from "../../fixtures/waiting-client.ts";
 import type { TestOptions } from "../../support/engine.ts";
 import { type BundledSpec, bundled, explore } from "../../support/engine.ts";

@@ -10,6 +10,7 @@ import { Abstraction } from "../abstraction.ts";
 import { type FirstWalks, firstWalks } from "../confirm/first-walks.ts";
 import { RealModel } from "../confirm/real-model.ts";
 import type { Graph } from "../graph/graph.ts";
+import { IgnoreTests } from "../graph/ignored.ts";
 import type { Message } from "../local/calls.ts";
 import { Evaluator } from "../local/evaluator.ts";
 import { type Precision, Refinement } from "../local/fields.ts";
@@ -36,6 +37,7 @@ export class CaseSolver {
   readonly #symmetries = new Map<number, CaseSymmetry>();
   /** The latest two, because a job may not yet know what an earlier case has refined. */
   #abstractions: Abstraction[] = [];
+  readonly #ignoreTests = new WeakMap<Abstraction, IgnoreTests>();
   #real: RealModel;
   /** The kinds of message that this worker has reported, and the messages that it has looked at. */
   readonly #messageKinds = new Set<string>();
@@ -87,6 +89,11 @@ export class CaseSolver {
       this.#real = new RealModel(this.#context, this.#real.known);
     const means = {
       abstraction,
+      ignoreTests: cached(
+        this.#ignoreTests,
+        abstraction,
+        () => new IgnoreTests(this.subject, abstraction.layout),
+      ),
       symmetry: cached(this.#symmetries, start, () => new CaseSymmetry(this.subject, start)),
       questions: this.questions.filter(({ name }) => !job.settled.includes(name)),
       realWith: (settled: readonly string[]) => this.#realWith(settled),

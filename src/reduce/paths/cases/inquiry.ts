@@ -6,13 +6,14 @@ import { Detours } from "../confirm/detours.ts";
 import { Follower } from "../confirm/follow.ts";
 import { type RealModel, routeOf } from "../confirm/real-model.ts";
 import { RealTrace } from "../confirm/real-trace.ts";
-import { type Witnessed, witness } from "../confirm/witness.ts";
+import { type WalkResult, witness } from "../confirm/witness.ts";
 import { FALSE, isSupported } from "../formula/circuit.ts";
 import { Formula } from "../formula/formula.ts";
 import { Models } from "../formula/models.ts";
 import { QuestionGates } from "../formula/question-gates.ts";
 import { graphOf } from "../graph/builder.ts";
 import type { Graph } from "../graph/graph.ts";
+import type { IgnoreTests } from "../graph/ignored.ts";
 import type { Spend } from "../graph/spends.ts";
 import { Unfit } from "../obstacles.ts";
 import type { Question } from "../questions.ts";
@@ -31,6 +32,7 @@ const EFFORT = {
 /** What a worker gives an inquiry. */
 export interface Means {
   readonly abstraction: Abstraction;
+  readonly ignoreTests: IgnoreTests;
   readonly symmetry: CaseSymmetry;
   /** The questions that are still open. */
   readonly questions: readonly Question[];
@@ -70,7 +72,7 @@ export class Inquiry {
     this.#work = work;
     const watched = questions.flatMap((question) => (question.about === "enabled" ? question.action : []));
     this.graph = graphOf(abstraction, { start: abstraction.subject.starts[start], spends, watched }, work);
-    abstraction.ignoreTests.expectTrue(this.graph, work);
+    means.ignoreTests.expectTrue(this.graph, work);
     const formula = new Formula(this.graph);
     const gates = new QuestionGates(formula, symmetry.symmetriesOf(spends), work);
     // Each question gets a gate of its own, so that excluding its paths affects no other question.
@@ -196,7 +198,7 @@ export class Inquiry {
     });
   }
 
-  #walk(enabled: readonly Candidate[]): Witnessed {
+  #walk(enabled: readonly Candidate[]): WalkResult {
     const { index, case: given, isKnown } = this.#job;
     const leadsToCase = (spend: Spend): boolean => {
       const key = this.#keyWith(spend);

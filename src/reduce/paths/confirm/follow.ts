@@ -49,7 +49,7 @@ export interface Answered {
   readonly message: Message | null;
 }
 
-export type Followed = Answered | "impossible" | "too-long";
+export type FollowResult = Answered | "impossible" | "too-long";
 
 interface Successor extends Data {
   readonly call: Call;
@@ -76,7 +76,7 @@ export class Follower {
     this.#work = work;
   }
 
-  search(statesMax: number): Followed {
+  search(statesMax: number): FollowResult {
     this.#queue.push(this.#firstState(), 0);
     let stateCount = 0;
     for (let state = this.#queue.pop(); state !== undefined; state = this.#queue.pop()) {

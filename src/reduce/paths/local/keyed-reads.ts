@@ -11,7 +11,7 @@ import type { PartReader } from "../../../engine/split/split.ts";
 import type { Operation } from "../../../spec/state/state.ts";
 import type { Id } from "../../../spec/values/ids.ts";
 import { cached } from "../../../util/maps.ts";
-import type { Layout, Place, Stored } from "./layout.ts";
+import type { Layout, Place, StoredField } from "./layout.ts";
 import { addPlacesOfRead } from "./reads.ts";
 
 export interface KeyedEvaluation {
@@ -30,7 +30,7 @@ export class KeyedReads {
   readonly #recorder = new Recorder();
   /** The reads of keys. Each has the number of the recorder's reads before it. */
   readonly #keyReads: { readonly after: number; readonly place: Place }[] = [];
-  readonly #maps = new Map<Stored, { readonly split: SplitCollection; readonly proxy: unknown }>();
+  readonly #maps = new Map<StoredField, { readonly split: SplitCollection; readonly proxy: unknown }>();
 
   constructor(layout: Layout, state: Int32Array) {
     this.#layout = layout;
@@ -62,18 +62,18 @@ export class KeyedReads {
     };
   }
 
-  #keyed(slot: number, name: string | null): Stored | undefined {
+  #keyed(slot: number, name: string | null): StoredField | undefined {
     return this.#layout.storedAt(slot)?.find(({ isKeyed, field }) => isKeyed && field.name === name);
   }
 
-  #proxied(stored: Stored, value: unknown): { split: SplitCollection; proxy: unknown } {
+  #proxied(stored: StoredField, value: unknown): { split: SplitCollection; proxy: unknown } {
     return cached(this.#maps, stored, () => {
       const split = this.#splitOf(stored, value as ImmutableMap<unknown, unknown>);
       return { split, proxy: collectionProxy(split, READER) };
     });
   }
 
-  #splitOf({ field, places }: Stored, map: ImmutableMap<unknown, unknown>): SplitCollection {
+  #splitOf({ field, places }: StoredField, map: ImmutableMap<unknown, unknown>): SplitCollection {
     const note = (place: Place): void => {
       this.#keyReads.push({ after: this.#recorder.reads.length, place });
     };
@@ -120,7 +120,7 @@ export class KeyedReads {
     );
   }
 
-  #keptIn(stored: Stored | undefined, value: unknown): readonly Place[] {
+  #keptIn(stored: StoredField | undefined, value: unknown): readonly Place[] {
     const split = stored && this.#maps.get(stored)?.split;
     const changes = split === undefined ? null : changesOf(value, split, READER);
     if (changes === null) {

@@ -33,7 +33,7 @@ export interface Place {
 }
 
 /** A field in one slot, and its places. Only a keyed field has several. */
-export interface Stored {
+export interface StoredField {
   readonly field: Field;
   readonly slot: number;
   readonly isKeyed: boolean;
@@ -50,7 +50,7 @@ export class Layout {
   readonly budgetSlots: number[] = [];
   readonly #budgetPlaces: Place[] = [];
   /** By slot. */
-  readonly #stored: Stored[][] = [];
+  readonly #stored: StoredField[][] = [];
   /** By slot of a variable that has fields: the id of its records' type. */
   readonly #shapes: number[] = [];
   /** By field: the entries of the Maps by their id, and the ids by the text of the entries. */
@@ -106,7 +106,7 @@ export class Layout {
   }
 
   /** Returns undefined for the slot of a budget or a link. */
-  storedAt(slot: number): readonly Stored[] | undefined {
+  storedAt(slot: number): readonly StoredField[] | undefined {
     return this.#stored[slot];
   }
 
@@ -141,7 +141,7 @@ export class Layout {
   }
 
   /** Returns the id of a field's value in a part of its slot. */
-  #fieldIn(part: number, { field: { position, variable }, slot }: Stored): number {
+  #fieldIn(part: number, { field: { position, variable }, slot }: StoredField): number {
     if (position < 0) return part;
     const { parts } = this.engine;
     if (parts.member(variable.ordinal, part, 0) !== this.#shapes[slot])
@@ -150,12 +150,12 @@ export class Layout {
   }
 
   /** Returns the values of a field's places, if its slot holds this part. */
-  valuesIn(part: number, stored: Stored): readonly number[] {
+  valuesIn(part: number, stored: StoredField): readonly number[] {
     return this.valuesOf(stored, this.#fieldIn(part, stored));
   }
 
   /** Returns the values of a field's places, if the field has the value with this id. */
-  valuesOf({ field, isKeyed }: Stored, id: number): readonly number[] {
+  valuesOf({ field, isKeyed }: StoredField, id: number): readonly number[] {
     return isKeyed ? cached(this.#entries[field.index], id, () => this.#entriesOf(field, id)) : [id];
   }
 
@@ -189,7 +189,7 @@ export class Layout {
     this.writeRow(state, node, row);
   }
 
-  #idOf({ field, isKeyed, places }: Stored, row: readonly number[]): number {
+  #idOf({ field, isKeyed, places }: StoredField, row: readonly number[]): number {
     if (!isKeyed) return row[places[0].offset];
     const values = places.map(({ offset }) => row[offset]);
     return cached(this.#maps[field.index], values.join(), () => this.#mapOf(field, values));

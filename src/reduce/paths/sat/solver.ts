@@ -5,7 +5,7 @@
  */
 import { CLAUSE, ClauseStore } from "./clause-store.ts";
 import { type Cnf, type Literal, not } from "./cnf.ts";
-import { Learner } from "./learner.ts";
+import { ConflictAnalysis } from "./conflict-analysis.ts";
 import { NO_REASON, Trail } from "./trail.ts";
 import { VariableOrder } from "./variable-order.ts";
 
@@ -34,7 +34,7 @@ export class Solver {
   readonly #store: ClauseStore;
   readonly #trail: Trail;
   readonly #order: VariableOrder;
-  readonly #learner: Learner;
+  readonly #analysis: ConflictAnalysis;
   /** By variable: 0 if it was last true, and 1 if it was last false or has had no value. */
   readonly #phases: Uint8Array;
   #hasNoModel = false;
@@ -50,7 +50,7 @@ export class Solver {
     this.#store = new ClauseStore(cnf.variableCount);
     this.#trail = new Trail(cnf, this.#store);
     this.#order = new VariableOrder(cnf.variableCount);
-    this.#learner = new Learner(this.#trail, this.#store, this.#order);
+    this.#analysis = new ConflictAnalysis(this.#trail, this.#store, this.#order);
     this.#phases = new Uint8Array(cnf.variableCount).fill(1);
     const { all, length } = cnf.clauses;
     for (let at = 0; at < length; at += all[at] + 1)
@@ -136,7 +136,7 @@ export class Solver {
       this.#hasNoModel = true;
       return;
     }
-    const { literals, glue } = this.#learner.learnFrom(conflict);
+    const { literals, glue } = this.#analysis.learnFrom(conflict);
     this.#hooks.proof?.learned(literals);
     this.#conflictCount++;
     this.#order.decay();

@@ -20,7 +20,7 @@ export interface Learned {
   readonly glue: number;
 }
 
-export class Learner {
+export class ConflictAnalysis {
   readonly #trail: Trail;
   readonly #store: ClauseStore;
   readonly #order: VariableOrder;

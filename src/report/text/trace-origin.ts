@@ -1,0 +1,36 @@
+/** How a trace was found, which determines whether it is a shortest one. */
+import type { SearchResult } from "../../search/result.ts";
+
+export type Origin =
+  | "search"
+  | "partial"
+  | "depthFirst"
+  | "sets"
+  | "paths"
+  | "bounded"
+  | "simulation"
+  | "walk"
+  | "replay";
+
+export function originOf({ method, sampled, isDepthFirst, states, stopped, reduce }: SearchResult): Origin {
+  if (method === "few-rounds") return "bounded";
+  if (method === "walks") return "simulation";
+  if (method === "paths") return "paths";
+  if (reduce?.applied) return "sets";
+  if (sampled !== undefined) return sampled.walks ? "walk" : "simulation";
+  if (isDepthFirst) return "depthFirst";
+  // A shorter path may lead to a loop through states that the search has not expanded.
+  return states.queued > 0 || (stopped !== null && stopped.by !== "bounds") ? "partial" : "search";
+}
+
+export const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
+  search: "A shortest trace",
+  partial: "A shortest trace",
+  depthFirst: "A trace from a depth-first search (shorter traces may exist)",
+  sets: "A trace from a search of state sets, with needless steps removed (shorter traces may exist)",
+  paths: "A trace from a search by paths, with needless steps removed (shorter traces may exist)",
+  bounded: "A trace from a bounded search, with needless steps removed (shorter traces may exist)",
+  simulation: "A trace from a simulation, with needless steps removed (shorter traces may exist)",
+  walk: "A random walk (shorter traces may exist)",
+  replay: "The trace",
+};
