@@ -138,5 +138,11 @@ export default defineSpec({
     m.reachable("ClosedEmpty", (s) => s.get(closedWith) === 0, { meaning: "recovery finds no entry" });
     m.reachable("Recovered", (s) => s.get(closedWith) === 1, { meaning: "recovery keeps the entry" });
     m.final("Closed", (s) => s.get(closedWith) !== null);
+
+    m.simplifies({
+      "one entry": "The ledger has one entry.",
+      "one ensemble": "The ledger has one ensemble, which is also the write quorum.",
+      "no error replies": "A fenced bookie drops the writer's request without a reply.",
+    });
   },
 });

@@ -158,5 +158,12 @@ export default defineSpec({
       expected: p.timeouts > 0 && p.operations > 1,
       meaning: "an operation completes a write that timed out",
     });
+
+    m.simplifies({
+      "one client": "One client, which is its own coordinator, uses one key on three replicas.",
+      "no conditions": "A write has no condition.",
+      "atomic prepare": "A majority answers a Prepare in one step.",
+      "no late requests": "A request is lost when its operation ends.",
+    });
   },
 });

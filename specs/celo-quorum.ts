@@ -72,5 +72,9 @@ export default defineSpec({
     });
     // A round that ends without a block is followed by a round change, which the spec omits.
     m.final("RoundOver", (s) => honest.every((i) => s.get(validator, i).proposal !== null));
+
+    m.simplifies({
+      "one round": "There is one round for one block, without locks or round changes.",
+    });
   },
 });

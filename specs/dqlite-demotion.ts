@@ -54,5 +54,9 @@ export default defineSpec({
     m.eventually("LeaderFound", (s) => s.get(leader) === "voter", {
       meaning: "eventually a voter is the leader, so clients can find the leader",
     });
+
+    m.simplifies({
+      "two servers": "The cluster has the demoted leader and one voter.",
+    });
   },
 });

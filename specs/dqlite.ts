@@ -9,6 +9,7 @@
 import { choice, defineSpec, faultBudget, integer, value } from "dscheck";
 import { declareCluster, hasFault } from "./raft/cluster.ts";
 import { DEFECTS, declareDisks } from "./raft/features/dqlite-disk.ts";
+import { batches } from "./raft/modules/batches.ts";
 import { declareProperties } from "./raft/properties.ts";
 import { paperRules } from "./raft/protocol.ts";
 
@@ -39,6 +40,7 @@ export default defineSpec({
     nodes: integer({ default: 3, min: 1, max: 5, meaning: "number of servers" }),
     maxElections: integer({ default: 2, max: 9, meaning: "total number of elections that may start" }),
     requests: integer({ default: 2, max: 9, meaning: "client requests; each appends one log entry" }),
+    entriesMax: integer({ default: 1, min: 1, max: 9, meaning: "maximum entries per AppendEntries" }),
     snapshots: integer({ default: 1, max: 9, meaning: "total number of snapshots that may be taken" }),
     restart: faultBudget({ default: 1, meaning: "crashes, each followed by a restart from disk" }),
     powerLoss: faultBudget({
@@ -74,9 +76,11 @@ export default defineSpec({
     const disks = m.feature("disk", () => declareDisks(m, nodes, { ...p, restart: p.restart + p.powerLoss }));
     const cluster = declareCluster(m, nodes, {
       maxElections: p.maxElections,
+      entriesMax: p.entriesMax,
       requests: p.requests,
       ...disks,
       rules,
+      features: p.entriesMax > 1 ? [batches] : [],
       faults: p,
       heartbeats: false,
       // Each entry carries its own index, so that the properties notice when a restart loads an entry at the wrong

@@ -147,5 +147,12 @@ export default defineSpec({
       meaning: "every replica recovers the instance, and commits it",
     });
     m.final("Committed", (s) => replicas.every((i) => s.get(instance, i).isCommitted));
+
+    m.simplifies({
+      "one instance": "Three replicas decide one instance.",
+      "slow path": "There is no fast path, and recovery skips the PreAccept phase.",
+      "one counter": "All ballots come from one counter.",
+      "no commits": "Commit messages never arrive.",
+    });
   },
 });

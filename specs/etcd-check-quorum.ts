@@ -65,5 +65,10 @@ export default defineSpec({
     m.eventually("TakesPart", (s) => s.get(leader) === "returned", {
       meaning: "after a partition heals, the server that was cut off eventually joins the other servers",
     });
+
+    m.simplifies({
+      "no terms": "The state says only whether the returned server has a later term.",
+      "two servers": "The third server behaves like the leader, and is left out.",
+    });
   },
 });

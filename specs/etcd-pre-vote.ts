@@ -83,5 +83,11 @@ export default defineSpec({
     m.eventually("LeaderElected", (s) => s.get(leader) !== null, {
       meaning: "eventually one of the two servers is elected",
     });
+
+    m.simplifies({
+      "equal logs": "All logs are equal.",
+      "no real vote": "A server that grants the pre-vote would also vote.",
+      "long timeouts": "A server does not ask again while its request or the response is in flight.",
+    });
   },
 });

@@ -160,5 +160,12 @@ export default defineSpec({
         meaning: "a record is committed, and a broker that lost its disk is in the ISR",
       },
     );
+
+    m.simplifies({
+      "prompt messages": "Only AlterPartition requests are delayed.",
+      "prompt fencing": "The controller fences a broker as soon as it fails.",
+      "reliable leader": "Only followers fail.",
+      "log lengths": "A log is only its length.",
+    });
   },
 });

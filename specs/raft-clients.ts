@@ -9,6 +9,7 @@ import { declareAvailability } from "./raft/availability.ts";
 import { BUG_NAMES, withBug } from "./raft/bugs.ts";
 import { declareCluster, hasFault } from "./raft/cluster.ts";
 import { declareClients } from "./raft/features/clients.ts";
+import { batches } from "./raft/modules/batches.ts";
 import { declareProperties } from "./raft/properties.ts";
 import { changedRules, paperRules } from "./raft/protocol.ts";
 
@@ -20,6 +21,7 @@ export default defineSpec({
     nodes: integer({ default: 3, min: 1, max: 5, meaning: "number of servers" }),
     maxElections: integer({ default: 2, max: 9, meaning: "total number of elections that may start" }),
     operations: integer({ default: 1, min: 1, max: 5, meaning: "number of client operations" }),
+    entriesMax: integer({ default: 1, min: 1, max: 9, meaning: "maximum entries per AppendEntries" }),
     retries: integer({ default: 0, max: 5, meaning: "total number of retries by clients" }),
     repeats: choice(["applied", "ignored"], {
       default: "applied",
@@ -47,8 +49,10 @@ export default defineSpec({
     const rules = withBug(paper, p.bug, nodes);
     const cluster = declareCluster(m, nodes, {
       maxElections: p.maxElections,
+      entriesMax: p.entriesMax,
       requests: 0,
       rules,
+      features: p.entriesMax > 1 ? [batches] : [],
       faults: p,
       watchedRules: changedRules(rules),
       clients: false,

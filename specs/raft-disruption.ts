@@ -70,5 +70,11 @@ export default defineSpec({
     m.invariant("Availability", (s) => s.get(hasLeader) || canElect(s), {
       meaning: "one of the two servers that never disconnect is the leader, or could win an election",
     });
+
+    m.simplifies({
+      "three servers": "There are a leader, a follower and the disruptive server.",
+      "no terms": "The state says only whether the disruptive server has a later term.",
+      "atomic elections": "An election is one step.",
+    });
   },
 });

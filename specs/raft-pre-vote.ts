@@ -3,11 +3,10 @@ import { defineSpec, flag, integer } from "dscheck";
 import { declareAvailability } from "./raft/availability.ts";
 import { declareCluster } from "./raft/cluster.ts";
 import { feature } from "./raft/feature.ts";
+import { batches } from "./raft/modules/batches.ts";
 import { type PreVote, preVote } from "./raft/modules/pre-vote.ts";
 import { declareProperties } from "./raft/properties.ts";
 import { paperRules } from "./raft/protocol.ts";
-
-const POLLS = 3;
 
 /** Until pull request #247 (2021), a canonical/raft server cleared its vote when it started a pre-vote. */
 const forgetting = feature<PreVote>({
@@ -25,6 +24,8 @@ export default defineSpec({
     nodes: integer({ default: 3, min: 1, max: 5, meaning: "number of servers" }),
     maxElections: integer({ default: 2, max: 9, meaning: "total number of elections that may start" }),
     requests: integer({ default: 0, max: 9, meaning: "client requests; each appends one log entry" }),
+    entriesMax: integer({ default: 1, min: 1, max: 9, meaning: "maximum entries per AppendEntries" }),
+    polls: integer({ default: 3, max: 20, meaning: "total number of pre-vote rounds that may start" }),
     forgets: flag({ default: false, meaning: "a server clears votedFor when it starts a pre-vote (a bug)" }),
   },
   model(m, p) {
@@ -32,11 +33,16 @@ export default defineSpec({
     const rules = paperRules(nodes);
     const cluster = declareCluster(m, nodes, {
       maxElections: p.maxElections,
+      entriesMax: p.entriesMax,
       requests: p.requests,
       rules,
       faults: p,
       hasOnlyFeatures: true,
-      features: [preVote(POLLS, m.reduces("pre-votes", true)), ...(p.forgets ? [forgetting] : [])],
+      features: [
+        ...(p.entriesMax > 1 ? [batches] : []),
+        preVote(p.polls, m.reduces("pre-votes", true)),
+        ...(p.forgets ? [forgetting] : []),
+      ],
     });
     declareProperties(
       m,

@@ -35,15 +35,16 @@
  * parameter `unreduced` switches one or all off. A shortcut also switches off automatically if a seeded bug
  * (raft/bugs.ts) or a fault invalidates its argument.
  *
- * Abstractions that omit behaviours:
- * - An AppendEntries carries at most one entry, and the leader waits for a follower's response before it sends that
- *   follower the next one. `retry` ends the wait, and `duplication` delivers a message twice. Bugs that involve
- *   reordered acknowledgements need one of the two.
- * - A leader writes an entry to disk in the step that appends it. In a power loss, a follower therefore loses its
- *   unsynced entries, but a leader loses no entry.
+ * Shortcuts that omit behaviours, and that no parameter switches off (raft/cluster/omissions.ts lists them all):
+ * - "no pipelining": the leader waits for a follower's response before it sends that follower the next AppendEntries.
+ *   `retry` ends the wait, and `duplication` delivers a message twice. Bugs that involve reordered acknowledgements
+ *   need one of the two.
+ * - "disk": a leader writes an entry to disk in the step that appends it. In a power loss, a follower therefore loses
+ *   its unsynced entries, but a leader loses no entry.
  *
  * Faults, each with a budget that is 0 by default: restart (keeps currentTerm, votedFor and log), powerLoss (keeps only
- * what was synced to disk), stepDown, retry, loss and duplication. Bounds: elections, requests, optionally the term.
+ * what was synced to disk), stepDown, retry, loss and duplication. Bounds: elections, requests, the entries in one
+ * AppendEntries, and optionally the term.
  *
  * History variables record the number of winners of each term, and each committed entry with the first term in which
  * it was committed. The guarantees of figure 3 read them, because they are about a whole behaviour. Without them, a
@@ -60,6 +61,7 @@ import { declareCluster, hasFault } from "./raft/cluster.ts";
 import { FORMER_VALUES, withFormer } from "./raft/former-parameters.ts";
 import { declareGivingUp } from "./raft/giving-up.ts";
 import { declareLiveness } from "./raft/liveness.ts";
+import { batches } from "./raft/modules/batches.ts";
 import { declareProperties } from "./raft/properties.ts";
 import { changedRules, paperRules } from "./raft/protocol.ts";
 import { REDUCTIONS } from "./raft/reductions.ts";
@@ -97,6 +99,7 @@ export default defineSpec({
       meaning: "the highest term in which an election may start",
     }),
     requests: integer({ default: 2, max: 20, meaning: "client requests; each appends one log entry" }),
+    entriesMax: integer({ default: 1, min: 1, max: 9, meaning: "maximum entries per AppendEntries" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
     powerLoss: faultBudget({ default: 0, meaning: "power losses: restarts that lose unsynced data" }),
     stepDown: faultBudget({ default: 0, meaning: "times that a candidate or leader steps down" }),
@@ -135,6 +138,7 @@ export default defineSpec({
     const cluster = declareCluster(m, nodes, {
       ...p,
       rules,
+      features: p.entriesMax > 1 ? [batches] : [],
       faults: p,
       watchedRules: changedRules(rules),
       hasOnlyFeatures: true,

@@ -121,5 +121,9 @@ export default defineSpec({
     m.invariant("NoSlotLoss", (s) => names.some((name) => s.get(seen[name]).hasSlots), {
       meaning: "node C always believes that the shard's hash slots have an owner, either node P or node R",
     });
+
+    m.simplifies({
+      "three nodes": "There are a primary, its replica and one observer.",
+    });
   },
 });

@@ -68,5 +68,10 @@ export default defineSpec({
     m.invariant("DeadLinkNoticed", (s) => s.get(isFreed) || s.get(pingAge) <= p.timeout, {
       meaning: "a node closes a link if a ping on that link gets no reply within the timeout",
     });
+
+    m.simplifies({
+      "one link": "Only the link from P1 to P2 can fail.",
+      "capped ages": "All ages beyond the timeout are one value.",
+    });
   },
 });

@@ -67,6 +67,8 @@ export default defineSpec({
       },
     );
 
+    m.limit("values", p.values);
+
     return { log, learned };
   },
 });

@@ -210,5 +210,12 @@ export default defineSpec({
       },
     );
     m.final("Decided", (s) => honest.every((i) => hasDecided(s, i)));
+
+    m.simplifies({
+      "one height": "The nodes decide one block.",
+      "equal power": "All nodes have the same voting power.",
+      "valid values": "All values are valid.",
+      "vote counts": "The state has the number of votes, and not their senders.",
+    });
   },
 });

@@ -88,6 +88,7 @@ import {
   type Extension,
 } from "./zab/ensemble.ts";
 import { declareLiveness } from "./zab/liveness.ts";
+import { declareOmissions } from "./zab/omissions.ts";
 import { declareProperties } from "./zab/properties.ts";
 import { accepts, equalEpochOf, PAPER, type Rules } from "./zab/protocol.ts";
 import {
@@ -266,6 +267,7 @@ export function declareZab(m: Model, p: Values, variation: Variation | null): vo
   });
   const awaited = own || { isQuorum: (count: number) => count >= quorumSize };
   if (p.calm) declareLiveness(m, p, ensemble, { ...version, ...awaited }, calm);
+  declareOmissions(m, p);
   variation?.declare?.(m, { ...ensemble, rules: watched });
 
   // A search that grows too large prints this advice. That spec checks no liveness.

@@ -82,5 +82,7 @@ export default defineSpec({
       meaning: "every client request is eventually served",
     });
     m.final("Served", (s) => s.get(served) === p.requests);
+
+    m.limit("requests", p.requests);
   },
 });

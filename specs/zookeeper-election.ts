@@ -137,5 +137,11 @@ export default defineSpec({
       },
       { meaning: "in one election round, a server that changes its vote never changes it back" },
     );
+
+    m.simplifies({
+      "one election": "The servers hold one election.",
+      "no resends": "No notification is sent again after a timeout.",
+      "no observers": "Every server votes.",
+    });
   },
 });

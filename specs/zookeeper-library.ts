@@ -53,5 +53,12 @@ export default defineSpec({
     declareRecovery(m, system);
     declareWarnings(system);
     m.final("Quiet", () => true);
+
+    // Without a budget, no action tries to spend it.
+    for (const name of ["writes", "snapshots"] as const) if (p[name] === 0) m.limit(name, 0);
+    m.simplifies({
+      election: "An election is one step, which orders the votes as ZooKeeper does.",
+      connections: "Both ends of a connection notice its loss in one step.",
+    });
   },
 });

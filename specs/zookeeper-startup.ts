@@ -71,5 +71,9 @@ export default defineSpec({
     m.invariant("ErrorSeen", (s) => !s.get(hasStarted) || s.get(accepts) || s.get(state) !== "RUNNING", {
       meaning: "a leader that can no longer accept followers is not in the state RUNNING",
     });
+
+    m.simplifies({
+      "one leader": "The model has only one leader and its followers.",
+    });
   },
 });

@@ -45,6 +45,7 @@ import {
   type Zxid,
 } from "./zab/server.ts";
 import { declareFiles, FILE_SWITCHES, type FileSwitches, type Packet } from "./zookeeper/files.ts";
+import { declareOmissions } from "./zookeeper/omissions.ts";
 import {
   accepted,
   type Log,
@@ -554,5 +555,7 @@ export default defineSpec({
     m.reachable("Committed", (s) => nodes.every((i) => s.get(server, i).applied > common.size), {
       expected: p.requests >= 1,
     });
+
+    declareOmissions(m, p);
   },
 });

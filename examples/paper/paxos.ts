@@ -163,5 +163,8 @@ export default defineSpec({
     });
 
     m.reachable("AllDecided", { i: nodes }, (s, { i }) => s.get(server, i).decided.size === p.slots);
+
+    m.limit("slots", p.slots);
+    m.assume("every server has all three roles, and only a proposer learns that its command was chosen");
   },
 });

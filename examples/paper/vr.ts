@@ -184,5 +184,7 @@ export default defineSpec({
       const me = s.get(replica, i);
       return me.lastNormal > 0 && me.commit === p.requests;
     });
+
+    m.assume("no violation needs Commit messages, recovery, state transfer or the client table");
   },
 });

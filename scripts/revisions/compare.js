@@ -45,9 +45,26 @@ export function resultDifferences(old, now) {
   const failed = [old, now].find(({ states, error }) => !states || error);
   if (failed !== undefined) return [`the check failed: ${JSON.stringify(failed.error ?? failed.output)}`];
   return [
-    ...RESULTS.flatMap((name) => differencesIn(old[name], now[name], name)),
+    ...RESULTS.flatMap((name) => differencesIn(storedIn(old, now)[name], storedIn(now, now)[name], name)),
     ...differencesIn(tracedSteps(old), tracedSteps(now), "traces"),
   ];
+}
+
+/**
+ * Returns a report without the limits of `m.limit` in `now`, and with the verdict that it has without them. A stored search does
+ * not have these limits: the report adds them.
+ * @param {Record<string, unknown>} report
+ * @param {Record<string, unknown>} now
+ * @returns {Record<string, unknown>}
+ */
+function storedIn(report, now) {
+  const boundsOf = (/** @type {Record<string, unknown>} */ { bounds = [] }) =>
+    /** @type {{ name: string, hit: boolean, isDeclared?: true }[]} */ (bounds);
+  const declared = boundsOf(now).flatMap(({ name, isDeclared }) => (isDeclared ? name : []));
+  if (declared.length === 0) return report;
+  const bounds = boundsOf(report).filter(({ name }) => !declared.includes(name));
+  const isUnbounded = report.verdict === "holds-within" && !bounds.some(({ hit }) => hit);
+  return { ...report, bounds, verdict: isUnbounded ? "holds" : report.verdict };
 }
 
 /**

@@ -156,5 +156,11 @@ export default defineSpec({
       "Done",
       (s) => s.left(operations) === 0 && clients.every((c) => s.get(client, c).phase === "idle"),
     );
+
+    m.limit("clients", p.clients);
+    m.limit("values", p.values);
+    m.simplifies({
+      "atomic replies": "A query and its answer are one step, and so are a store and its acknowledgement.",
+    });
   },
 });

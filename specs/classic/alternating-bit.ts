@@ -158,5 +158,10 @@ export default defineSpec({
     m.reachable("Resent", (s) => s.channel(net, S, R).size >= 2, {
       meaning: "the sender resends a value while the first copy is in flight",
     });
+
+    m.limit("maxQueue", p.maxQueue);
+    m.simplifies({
+      "no duplicates": "A channel never duplicates a message, unless --faults allows it.",
+    });
   },
 });

@@ -73,5 +73,11 @@ export default defineSpec({
       meaning: "a computation that has terminated does not resume",
     });
     m.reachable("Detected", (s) => s.get(detected));
+
+    m.limit("maxPending", p.maxPending);
+    m.simplifies({
+      "global observer": "The observer sees all nodes and all messages at once.",
+      "no payload": "A message has no content.",
+    });
   },
 });

@@ -89,5 +89,10 @@ export default defineSpec({
       },
     );
     m.reachable("Elected", (s) => nodes.some((i) => s.get(process, i).status === "won"));
+
+    m.simplifies({
+      "no failures": "No node fails, and no message is lost, unless --faults allows it.",
+      "no work": "The leader does nothing after its election.",
+    });
   },
 });

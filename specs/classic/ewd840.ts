@@ -102,5 +102,9 @@ export default defineSpec({
       m.infinitelyOften("AlwaysDetected", detected, {
         meaning: "if every node is passive infinitely often, termination is eventually detected",
       });
+
+    m.simplifies({
+      "no network": "A message activates its receiver in the step that sends it.",
+    });
   },
 });

@@ -110,5 +110,10 @@ export default defineSpec({
       { meaning: "a memory cell changes only when a requested write stores its value in that cell" },
     );
     m.reachable("ConcurrentRequests", (s) => processors.every((i) => s.get(client, i).phase === "busy"));
+
+    m.simplifies({
+      "one request": "A processor has one request at a time.",
+      "no caches": "A request reaches the memory directly.",
+    });
   },
 });

@@ -144,5 +144,15 @@ export default defineSpec({
         servers.some((i) => servers.some((j) => !s.get(config, i).members.equals(s.get(config, j).members))),
       { expected: p.nodes > 1 && p.maxVersion > 1, meaning: "a primary can change the members" },
     );
+
+    // The constraints apply these limits.
+    m.limit("maxTerm", p.maxTerm, { mayCutOff: false });
+    m.limit("maxVersion", p.maxVersion, { mayCutOff: false });
+    m.simplifies({
+      "no log": "There is no operation log.",
+      "no messages": "A node copies a configuration or a term from another node's state.",
+      "atomic elections": "The vote of a quorum is one step.",
+      "no restarts": "No node restarts, unless --faults allows it.",
+    });
   },
 });

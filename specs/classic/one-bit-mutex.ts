@@ -138,5 +138,10 @@ export default defineSpec({
     );
     m.reachable("Inside", (s) => nodes.some((i) => s.get(process, i).at === "critical"));
     m.reachable("AllGiveWay", (s) => nodes.every((i) => s.get(process, i).at === "giveWay"));
+
+    m.simplifies({
+      "no failures": "No process fails, unless --faults allows it.",
+      "atomic bits": "A process reads or writes one bit in one step.",
+    });
   },
 });

@@ -103,5 +103,12 @@ export default defineSpec({
     m.reachable("Chosen", (s) => quorums.some((q) => q.every((a) => s.get(sent2b, a).has(0))), {
       meaning: "a value can be chosen in the first ballot",
     });
+
+    m.limit("values", p.values);
+    m.limit("ballots", p.ballots);
+    m.simplifies({
+      "acceptors only": "There are no learners or clients, and any process may act for any ballot.",
+      "no crashes": "No acceptor loses its state, unless --faults allows it.",
+    });
   },
 });

@@ -179,5 +179,15 @@ export default defineSpec({
       expected: p.learning === "heartbeat" || p.nodes === 1 || p.maxLog > 1,
       meaning: "every node can learn that an entry is committed",
     });
+
+    // The constraints apply these limits.
+    m.limit("maxTerm", p.maxTerm, { mayCutOff: false });
+    m.limit("maxLog", p.maxLog, { mayCutOff: false });
+    m.simplifies({
+      "no messages": "A node copies an entry or a commit point from another node's state.",
+      "atomic elections": "An election is one step, in which all nodes see the new term.",
+      entries: "An entry is only its term.",
+      "no restarts": "No node restarts, unless --faults allows it.",
+    });
   },
 });

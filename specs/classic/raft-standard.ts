@@ -406,5 +406,15 @@ export default defineSpec({
       meaning: "two servers are leaders at the same time",
       expected: p.maxElections >= 2 && p.nodes >= 3,
     });
+
+    m.limit("values", p.values);
+    m.simplifies({
+      "core only": "There are no membership changes or snapshots, and a client submits each value once.",
+      "atomic candidacy": "A candidate starts its election and asks all others in one step.",
+      "no pipelining":
+        "A leader waits for a follower's response before it sends that follower the next AppendEntries.",
+      "one entry": "As in the source, a message has room for only one entry.",
+      "no repeats": "A server never repeats a vote request or an empty AppendEntries.",
+    });
   },
 });

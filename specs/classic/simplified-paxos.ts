@@ -102,5 +102,12 @@ export default defineSpec({
     );
 
     m.reachable("Decided", (s) => s.get(decision) !== null, { meaning: "a value can be decided" });
+
+    m.limit("values", p.values);
+    m.limit("maxBallot", p.maxBallot);
+    m.simplifies({
+      "acceptors only": "There are no clients, and any process may act for any ballot.",
+      "shared decision": "All learners share one decision.",
+    });
   },
 });

@@ -89,5 +89,10 @@ export default defineSpec({
     m.reachable("AllAborted", (s) => managers.every((i) => s.get(phase, i) === "aborted"), {
       meaning: "all resource managers can abort",
     });
+
+    m.simplifies({
+      "no recovery": "No manager crashes and recovers, unless --faults allows it.",
+      "no transaction": "The transaction has no content.",
+    });
   },
 });

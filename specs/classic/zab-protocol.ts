@@ -626,5 +626,10 @@ export default defineSpec({
       },
       { meaning: "no follower delivers a transaction of an earlier epoch before its leader does" },
     );
+
+    m.assume("the election has an oracle");
+    m.simplifies({
+      connections: "Both ends of a connection notice its loss in one step.",
+    });
   },
 });

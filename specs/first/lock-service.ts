@@ -82,5 +82,10 @@ export default defineSpec({
       meaning: "a write never undoes a write made under a later grant",
     });
     m.reachable("AllWritten", (s) => s.get(stored) === p.grants);
+
+    m.simplifies({
+      "no data": "A write stores only its token.",
+      "no crashes": "No client or server crashes, unless --faults allows it.",
+    });
   },
 });

@@ -97,5 +97,10 @@ export default defineSpec({
     );
     // This must be true in some state.
     m.reachable("AllReplicated", (s) => isQuiet(s) && s.get(added) === p.writes);
+
+    m.simplifies({
+      "no removals": "No item is removed.",
+      "no resends": "A lost message is not sent again.",
+    });
   },
 });

@@ -95,5 +95,12 @@ export default defineSpec({
     m.reachable("AllPaid", (s) => s.get(payments).toSet().size === p.invoices);
     // The system may stop in such a state. Stopping in any other state is reported as a deadlock.
     m.final("AtTheEnd", (s) => workers.every((w) => s.get(checkpoint, w) === p.invoices));
+
+    m.limit("invoices", p.invoices);
+    m.simplifies({
+      "one worker": "One worker pays one invoice at a time.",
+      "reliable bank": "The bank never fails.",
+      "atomic checkpoints": "A checkpoint is written whole or not at all.",
+    });
   },
 });

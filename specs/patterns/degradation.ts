@@ -121,5 +121,10 @@ export default defineSpec({
 
     // The system may stop in such a state. Stopping in any other state is reported as a deadlock.
     m.final("Answered", (s) => ["served", "failed"].includes(s.get(request).status));
+
+    m.simplifies({
+      "one request": "There is one request, without load or caches.",
+      "no recovery": "A service that is down stays down, and a call to it fails at once.",
+    });
   },
 });

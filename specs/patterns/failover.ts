@@ -100,5 +100,10 @@ export default defineSpec({
     m.reachable("OrderAfterFailover", (s) => s.get(confirmed).some((epoch) => epoch > 0), {
       expected: p.partition + p.crash > 0,
     });
+
+    m.simplifies({
+      "no heartbeats": "The standby notices silence without heartbeats.",
+      "reliable store": "Both servers always reach the store, which never fails.",
+    });
   },
 });

@@ -35,13 +35,14 @@ export default defineSpec({
       meaning: "how long a replica keeps the tombstone of a deleted item",
     }),
     nodes: integer({ default: 3, min: 2, max: 4, meaning: "number of replicas" }),
+    deletions: integer({ default: 1, min: 1, max: 4, meaning: "how often a user deletes the item" }),
     partition: faultBudget({ default: 1, meaning: "partitions, of any length" }),
   },
   model(m, p) {
     const replicas = m.scalarset("replica", p.nodes); // interchangeable ids: r1, r2, ...
     const stored = m.perNode<Replica, Entry>("stored", replicas, "item", { persistent: true });
     const net = m.network<Have>("net", replicas, { kind: "bag" }); // delivers late, and in any order
-    const deletions = m.budget("deletions", 1);
+    const deletions = m.budget("deletions", p.deletions);
 
     // This adds the actions Partition and Heal.
     const faults = m.faults(replicas, { partition: p.partition });
@@ -98,5 +99,11 @@ export default defineSpec({
     const isGone = (s: StateView) => replicas.every((i) => s.get(stored, i) === "nothing");
     m.reachable("GoneEverywhere", isGone);
     m.final("Gone", isGone);
+
+    m.simplifies({
+      "no rewrites": "The item is not written again.",
+      "global view": "A replica sees the whole system when it decides to purge.",
+      "one message": "Each link carries one message at a time.",
+    });
   },
 });

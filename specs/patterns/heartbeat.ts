@@ -91,5 +91,10 @@ export default defineSpec({
     m.reachable("DoneAfterReassignment", (s) => s.get(attempts) > 1 && s.get(commits) === 1, {
       expected: p.pause + p.crash > 0,
     });
+
+    m.simplifies({
+      "no messages": "Heartbeats and commits arrive at once.",
+      "reliable scheduler": "The scheduler never fails, and its clock is exact.",
+    });
   },
 });

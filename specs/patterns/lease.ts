@@ -93,5 +93,12 @@ export default defineSpec({
     });
     // This must be true in some state. It rules out a repair that is safe only because it refuses every write.
     m.reachable("SecondHolderWrites", (s) => s.get(storedToken) === 2);
+
+    m.simplifies({
+      "no messages": "Calls take no time.",
+      "no renewals": "A lease is never renewed.",
+      "no data": "A write stores only its token.",
+      "exact clock": "The clock of the lock service is exact.",
+    });
   },
 });

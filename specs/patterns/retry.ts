@@ -96,5 +96,11 @@ export default defineSpec({
     });
     // The system may stop in such a state. Stopping in any other state is reported as a deadlock.
     m.final("AllAnswered", (s) => clients.every((c) => s.get(status, c) === "answered"));
+
+    m.simplifies({
+      "lasting keys": "A key never expires.",
+      "serial requests": "The server handles one request at a time.",
+      "one request": "Each client has one request.",
+    });
   },
 });

@@ -113,5 +113,11 @@ export default defineSpec({
     );
     // This must be true in some state.
     m.reachable("Finished", isFinished);
+
+    m.limit("coins", p.coins);
+    m.simplifies({
+      "one snapshot": "There is one snapshot, and no step collects its records.",
+      "no failures": "No node fails, and no message is lost, unless --faults allows it.",
+    });
   },
 });

@@ -60,7 +60,12 @@ export default defineSpec({
   model(m, p) {
     // [refusals] An acceptor does not answer a request that it refuses. Unsound if a proposer reacts to a refusal.
     // [disk] A node stores its promise and its vote in the step that sends them. Unsound if a node can lose them.
-    m.simplifies(["refusals", "disk"]);
+    // [no learners] Only a proposer learns that its value is chosen. Unsound if a node acts on what others have learned.
+    m.simplifies({
+      disk: "A node stores its promise and its vote in the step that sends them.",
+      "no learners": "Only a proposer learns that its value is chosen.",
+      refusals: "An acceptor does not answer a request that it refuses.",
+    });
     const nodes = m.scalarset("node", p.nodes);
     const server = m.perNode("server", nodes, Server());
     const net = m.network<Message>("network", nodes, { kind: "bag" });

@@ -5,22 +5,11 @@
  * and figure numbers refer to this paper. dscheck's specs/raft.ts has the same states, with more faults and properties.
  *
  * Messages arrive in any order, or never. There are no clocks, so a server may time out at any moment. The numbers of
- * elections, client requests and restarts are bounded.
+ * elections, client requests, restarts and entries in one message are bounded.
  *
- * The spec has ten simplifications:
- * - [entries]    an entry is only its term, and has no command;
- * - [disk]       a write to disk is part of the step that causes it;
- * - [applying]   a server applies an entry as soon as it is committed;
- * - [refusals]   a refused vote and a request with a stale term get no response;
- * - [steps]      an event and its consequences are one step;
- * - [sending]    a leader sends as soon as it has something to send;
- * - [one entry]  a leader sends a follower one entry at a time, and never retries;
- * - [heartbeats] a heartbeat only announces a commit;
- * - [cap]        the leader limits leaderCommit as the follower will;
- * - [ignored]    the network drops a message that can have no effect.
- *
- * A comment with the same name in brackets marks each one. Its "Unsound if" lists changes to the protocol after which
- * the simplification could hide a bug. Remove the simplification before you make such a change.
+ * The spec has eleven shortcuts, which `m.simplifies` lists at the end of the file. A comment with the same name in
+ * brackets marks each one. Its "Unsound if" lists changes to the protocol after which the shortcut could hide a bug.
+ * Remove the shortcut before you make such a change.
  */
 import {
   defineSpec,
@@ -115,14 +104,13 @@ export default defineSpec({
       meaning: "total number of elections that may start",
     }),
     requests: integer({ default: 2, max: 20, meaning: "client requests; each appends one log entry" }),
+    entriesMax: integer({ default: 1, min: 1, max: 9, meaning: "maximum entries per AppendEntries" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
     learn: flag({ default: false, meaning: "lets dscheck learn which messages to ignore" }),
     lemmas: flag({ default: false, meaning: "adds invariants that show a mistake before it does harm" }),
     progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
   model(m, p) {
-    m.simplifies(["entries", "disk", "applying", "refusals", "steps"]);
-    m.simplifies(["sending", "one entry", "heartbeats", "cap", "ignored"]);
     const nodes = m.scalarset("node", p.nodes);
     const server = m.perNode("server", nodes, Server());
     const net = m.network<Message>("network", nodes, { kind: "bag" });
@@ -162,8 +150,9 @@ export default defineSpec({
       const me = withTerm(s.get(server, i), term);
       const lastTerm = me.log.last(0);
       const isUpToDate = lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= me.log.size);
-      // [refusals] A refused vote gets no response, nor does any request with a stale term. The response could only
-      // carry a later term, which the sender can also learn from the RequestVote of that term.
+      // [vote refusals] A refused vote gets no response.
+      // [refusals] Nor does any request with a stale term. The response could only carry a later term, which the sender
+      // can also learn from the RequestVote of that term.
       // Unsound if a refusal has another effect, a term can decrease, or some server does not handle each RequestVote.
       // To remove it, answer every request with `currentTerm` and a result, and call `withTerm` for each response.
       if (term < me.currentTerm || !mayVoteFor(me, from) || !isUpToDate) return s.set(server, i, me);
@@ -218,12 +207,12 @@ export default defineSpec({
       return next.set(server, i, me.merge({ awaiting, commitSent })).send(net, messages);
     }
 
-    // [one entry] A leader sends a follower at most one entry, waits for the response, and never repeats a request.
-    // Unsound if a bug needs batches, pipelining or retries. `--faults duplication=1` delivers a message twice.
-    // To remove it, delete `awaiting`, and send all entries from `nextIndex` on.
+    // [no pipelining] A leader sends a follower one request, waits for the response, and never repeats a request.
+    // Unsound if a bug needs pipelining or retries. `--faults duplication=1` delivers a message twice.
+    // To remove it, delete `awaiting`.
     function nextEntry(me: Server, i: Node, j: Node): (Message & Append) | null {
       if (me.awaiting.has(j) || me.matchIndex.get(j)! >= me.log.size) return null;
-      const append = appendAfter(me, me.nextIndex.get(j)! - 1, 1);
+      const append = appendAfter(me, me.nextIndex.get(j)! - 1, p.entriesMax);
       return { type: "AppendEntries", from: i, to: j, term: me.currentTerm, ...append };
     }
 
@@ -506,6 +495,24 @@ export default defineSpec({
         byRound: [wins],
         keepsRound: (me) => me.role === "leader",
       },
+    });
+
+    // --- what the report lists under Bounds and Assumed ---
+
+    m.limit("entriesMax", p.entriesMax, { mayCutOff: p.requests > p.entriesMax });
+    m.simplifies({
+      applying: "A server applies an entry as soon as it knows of the commit.",
+      cap: "The leader limits leaderCommit as the follower would.",
+      disk: "A write to disk is part of the step that causes it, unless the spec has an action for that write.",
+      entries: "An entry is only its term, and has no command.",
+      heartbeats: "A heartbeat only announces a commit, and only once.",
+      ignored: "The network drops a message that can have no effect.",
+      "no pipelining":
+        "A leader waits for a follower's response before it sends that follower the next AppendEntries.",
+      refusals: "A request with a stale term gets no response.",
+      sending: "A leader sends as soon as it has something to send.",
+      steps: "An event and its consequences are one step.",
+      "vote refusals": "A server does not respond when it refuses a vote in the candidate's term.",
     });
   },
 });

@@ -8,8 +8,8 @@
  * A leader has a connection to each follower. Messages arrive in order until the connection breaks. The numbers of
  * client requests, broken connections and restarts are bounded.
  *
- * A comment that starts with a name in brackets marks a simplification. "Unsound if" lists changes to the protocol
- * after which the simplification could hide a bug. Remove the simplification before you make such a change.
+ * A comment that starts with a name in brackets marks a shortcut. "Unsound if" lists changes to the protocol
+ * after which the shortcut could hide a bug. Remove the shortcut before you make such a change.
  */
 import {
   assert,
@@ -156,8 +156,6 @@ export default defineSpec({
     },
   ],
   model(m, p) {
-    m.simplifies(["payload", "disk", "replies", "forgetting", "own vote"]);
-    m.simplifies(["joining", "steps", "proposing", "connections"]);
     const nodes = m.scalarset("node", p.nodes);
     const server = m.perNode("server", nodes, Server());
     const net = m.network<Message>("network", nodes, { kind: "fifo" });
@@ -295,6 +293,7 @@ export default defineSpec({
       return establish(broadcast(recorded, i, ["ACKEPOCH"], newLeader(next)), i);
     }
 
+    // [whole history] NEWLEADER carries the whole history. Unsound if a leader sends only a difference, as ZooKeeper does.
     function newLeader({ currentEpoch, history }: Server): Body {
       return { type: "NEWLEADER", epoch: currentEpoch, history };
     }
@@ -432,6 +431,7 @@ export default defineSpec({
     if (p.disconnect > 0) m.action("Disconnect", { i: nodes, j: nodes }, disconnect, { fault: "disconnect" });
 
     // A server restarts with only its persistent state. This also ends a crash or a pause from `--faults`.
+    // [idle restarts] A server that has no state to lose does not restart. Unsound if a restart has another effect.
     function restart(s: State, { node }: { node: Node }) {
       const me = s.get(server, node);
       const next = me.merge({ ...LOOKING, delivered: 0 });
@@ -616,5 +616,22 @@ export default defineSpec({
         { meaning: "a leader commits every request that it has accepted, unless it stops leading" },
       );
     }
+
+    // --- what the report lists under Assumed ---
+
+    if (p.restart > 0)
+      m.simplifies({ "idle restarts": "A server that has no state to lose does not restart." });
+    m.simplifies({
+      connections: "Both ends of a connection notice its loss in one step.",
+      disk: "A write to disk is part of the step that causes it, unless the spec has an action for that write.",
+      forgetting: "A server clears the data of its role when it gives up that role.",
+      joining: "Choosing a leader and connecting to it are one step.",
+      "own vote": "A leader sends itself no messages, and is in every quorum.",
+      payload: "A transaction is only its zxid.",
+      proposing: "Appending a transaction and proposing it are one step.",
+      replies: "A leader keeps only the senders of the replies that it waits for, and the best reply.",
+      steps: "The reply that completes a quorum and the leader's reaction are one step.",
+      "whole history": "A leader sends a follower its whole history, and not DIFF, TRUNC or SNAP.",
+    });
   },
 });

@@ -41,7 +41,7 @@ export function declareAvailability(
   const hasTimers = !isOfPaper(rules, "timedOut") || !rules.standsAtTimeout;
   if (hasTimers || m.hasFault("oneWayPartition"))
     m.assume(
-      "for Availability, every election timer expires, even one that a leader without a quorum keeps resetting",
+      'for "Availability", every election timer expires, even one that a leader without a quorum keeps resetting',
     );
 
   const reaches = (s: StateView, i: Node, j: Node): boolean =>

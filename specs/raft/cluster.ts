@@ -7,6 +7,7 @@ import { declareHidden } from "./cluster/added-invariants.ts";
 import { blameForIgnored } from "./cluster/advice.ts";
 import { type Context, declareContext } from "./cluster/context.ts";
 import { declareLaterActions, hasWork } from "./cluster/later-actions.ts";
+import { declareOmissions } from "./cluster/omissions.ts";
 import type { ClusterOptions } from "./cluster/options.ts";
 import { declareClaims, planOf } from "./cluster/plan.ts";
 import { declarePreserved } from "./cluster/preserved.ts";
@@ -30,6 +31,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOpt
   declarePreserved(m, c);
   declareGrounds(m, c.grounds);
   declareClaims(m, c);
+  declareOmissions(m, c);
 
   declareElection(m, c);
   declareLeader(m, c);

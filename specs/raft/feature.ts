@@ -107,6 +107,11 @@ export interface Feature<
    * The verdict then lists the other reductions as an assumption.
    */
   readonly keeps?: { readonly [Name in Reduction]?: readonly (keyof All)[] | false };
+  /**
+   * The feature's own shortcuts, each with a sentence, as for `m.simplifies`. The value false removes a shortcut of the core
+   * or of an earlier feature from the report.
+   */
+  readonly simplifies?: { readonly [shortcut: string]: string | false };
   /** Lemmas of the core that do not hold with this feature. The guarantees of figure 3 cannot be waived. */
   readonly waives?: readonly Lemma[];
   /**
@@ -129,6 +134,7 @@ const PARTS = [
   "committed",
   "ignores",
   "keeps",
+  "simplifies",
   "waives",
   "declare",
 ] satisfies (keyof Feature)[];

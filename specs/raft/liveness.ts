@@ -37,6 +37,9 @@ export function declareLiveness(
   losesMessages = m.hasFault("loss"),
 ): void {
   const { nodes, server, net, rules, become, campaign, laterActions = [], hasWork } = cluster;
+  m.simplifies({
+    calm: "Once faults stop, only one server times out, and only when no message is in flight.",
+  });
   // `beats` is true if the action SendHeartbeat exists. A leader can then send heartbeats forever, and the network may
   // never be empty. So in that case `isQuiet` ignores heartbeats.
   const beats = laterActions.includes("SendHeartbeat");

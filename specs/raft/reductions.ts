@@ -60,6 +60,7 @@
  * `dscheck diff --reductions` tests it on a small model, with the values of cluster/preserved.ts.
  */
 import type { Model, Network, PerNode } from "dscheck";
+import { named } from "../variant/wording.ts";
 import { isOfPaper, type Rules } from "./protocol.ts";
 import {
   type AppendEntries,
@@ -74,6 +75,7 @@ import {
 } from "./server.ts";
 
 export { heartbeat, nextMessage } from "./sending.ts";
+export { named };
 
 export const REDUCTIONS = ["ignored", "refusals", "sending", "heartbeats", "steps", "entries"] as const;
 /** The name of a shortcut. */
@@ -219,7 +221,7 @@ export function declareAssumed(m: Model, on: readonly Reduction[], { features, o
   const claimants = [...named("feature", features), ...named("option", options)];
   if (unchecked.length === 0 || claimants.length === 0) return;
   const keep = features.length + options.length === 1 ? "keeps" : "keep";
-  m.assume(`${claimants.join(" and ")} ${keep} ${named("reduction", unchecked)[0]} sound`);
+  m.assume(`${claimants.join(" and ")} ${keep} ${named("shortcut", unchecked)[0]} sound`);
 }
 
 /** The parts of a spec that the arguments above do not cover, and that no `keeps` speaks for. */
@@ -242,12 +244,7 @@ export function declareUncovered(m: Model, on: readonly Reduction[], uncovered: 
   if (unchecked.length === 0 || parts.length === 0) return;
   const stay = unchecked.length === 1 ? "stays" : "stay";
   const remedy = hasSwitch ? " (set unreduced=all to drop this assumption)" : "";
-  m.assume(`${named("reduction", unchecked)[0]} ${stay} sound with ${parts.join(" and ")}${remedy}`);
-}
-
-/** Returns a phrase such as `the features a, b` in a one-element list, or an empty list if there are no names. */
-export function named(noun: string, names: readonly string[]): string[] {
-  return names.length === 0 ? [] : [`the ${noun}${names.length === 1 ? "" : "s"} ${names.join(", ")}`];
+  m.assume(`${named("shortcut", unchecked)[0]} ${stay} sound with ${parts.join(" and ")}${remedy}`);
 }
 
 // --- refusals ------------------------------------------------------------------------------------------

@@ -56,6 +56,16 @@ export default defineSpec({
     m.feature("library", () => declareLibrary(m, p, cluster));
     m.feature("application", () => declareApplication(m, p, cluster));
     declareProperties(m, p, cluster);
+
+    // Without a budget, no action tries to spend it.
+    for (const name of ["heartbeats", "changes", "snapshots"] as const) if (p[name] === 0) m.limit(name, 0);
+    if (!p.batching)
+      m.simplifies({ "no batching": "A node takes no input until it has saved and sent its last output." });
+    m.simplifies({
+      "no payload": "An entry has no content.",
+      "core only": "There is no PreVote, CheckQuorum, learner, joint consensus or read.",
+      "synchronous writes": "A node sends nothing while it saves.",
+    });
     return cluster.variables;
   },
 });

@@ -68,7 +68,7 @@ export function withOwn<P extends Parameters>(packaged: P, own: Parameters): P {
 /** Makes a pass name these parameters, because the author may have meant to set their defaults. */
 export function declareTakenParameters(m: Model, packaged: Parameters, own: Parameters): void {
   for (const name of Object.keys(own).filter((one) => Object.hasOwn(packaged, one)))
-    m.assume(`the variant's own parameter ${name} is not meant to set ${qualified(name)}`);
+    m.assume(`the variant's own parameter "${name}" is not meant to set "${qualified(name)}"`);
 }
 
 /** Returns assumptions that read the packaged parameters, whatever the names of the own ones. */

@@ -34,8 +34,10 @@
  *                older notifications, so a server can handle one after its sender has sent a newer one. Only the
  *                comparisons with `unreduced=notifications` show that this changes no verdict, within their bounds.
  */
+
 import type { Model } from "dscheck";
 import { ruleNameOf } from "../variant/with-server.ts";
+import { named } from "../variant/wording.ts";
 import { isBetter, type Notification, type Voter } from "./fast-election.ts";
 import { equalEpochOf, type Rules } from "./protocol.ts";
 import { looking, type ServerRecord } from "./server.ts";
@@ -162,17 +164,12 @@ export function declareUncovered(
   const rules = parts.filter((part) => part !== "afterMessage" && part !== "declare");
   const causes = [
     ...named("replaced rule", rules),
-    ...(parts.includes("afterMessage") ? ["afterMessage"] : []),
+    ...(parts.includes("afterMessage") ? ['the hook "afterMessage"'] : []),
     ...(parts.includes("declare") ? ["the spec's own actions and properties"] : []),
   ];
   const stay = on.length === 1 ? "stays" : "stay";
   const remedy = hasSwitch ? " (set unreduced=all to drop this assumption)" : "";
-  m.assume(`${named("reduction", on)[0]} ${stay} sound with ${causes.join(" and ")}${remedy}`);
-}
-
-/** Returns a phrase such as `the reductions a, b` in a one-element list, or an empty list if there are no names. */
-function named(noun: string, names: readonly string[]): string[] {
-  return names.length === 0 ? [] : [`the ${noun}${names.length === 1 ? "" : "s"} ${names.join(", ")}`];
+  m.assume(`${named("shortcut", on)[0]} ${stay} sound with ${causes.join(" and ")}${remedy}`);
 }
 
 /** Returns whether a reduction is on. If `reductions` is a name, it says which reductions are off. */

@@ -237,6 +237,7 @@ export class ReducedProgram {
     if (this.#relaxed?.mayLackSteps(this.#context)) return false;
     try {
       if (!rounds.finish(store, () => this.#context.mustStop)) return false;
+      this.#relaxed?.noteOverspent(this.#context, this.#rounds!.remarks);
       return (
         this.#bounded?.confirmCoverage(this.#context, search, this.#rounds!.remarks) ?? this.#apart.finish()
       );

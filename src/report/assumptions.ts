@@ -19,9 +19,16 @@ function hasDroppedSymmetry({ symmetry, symmetryOff, inOrder }: SearchResult): b
   return symmetry.length === 0 && (symmetryOff !== undefined || inOrder !== undefined);
 }
 
-export function hideNothing(noun: string, names: readonly string[]): string {
-  const subject = names.length === 1 ? `${noun} ${names[0]} hides` : `${noun}s ${listed(names)} hide`;
-  return `the ${subject} no violation`;
+export function quoted(name: string): string {
+  return `"${name}"`;
+}
+
+/** Sorts the names, so that the order of a spec's declarations does not show. */
+export function hideNothing(names: readonly string[]): string {
+  const all = listed(names.toSorted().map(quoted));
+  return names.length === 1
+    ? `the shortcut ${all} hides no violation`
+    : `the shortcuts ${all} hide no violation`;
 }
 
 export function assumedOfShortcuts(
@@ -34,12 +41,12 @@ export function assumedOfShortcuts(
     (name) => !untested.some(({ shortcut, group }) => shortcut === name && !group),
   );
   return [
-    ...(tested.length === 0 ? [] : [`${claim("shortcut", tested)} (tested on a small model)`]),
+    ...(tested.length === 0 ? [] : [`${claim(tested)} (tested on a small model)`]),
     ...untested.map(
       ({ shortcut, because, group }) =>
-        `${hideNothing("shortcut", group ?? [shortcut])}${group ? " together" : ""} (NOT TESTED: ${because})`,
+        `${hideNothing(group ?? [shortcut])}${group ? " together" : ""} (NOT TESTED: ${because})`,
     ),
-    ...(simplifications.length === 0 ? [] : [claim("simplification", simplifications)]),
+    ...(simplifications.length === 0 ? [] : [`${claim(simplifications)} (always on, so not tested)`]),
   ];
 }
 
@@ -50,7 +57,7 @@ export function assumedInWords(claims: readonly string[]): string[] {
 
 export function switchedOffInWords({ shortcut, hides, group, readBy }: SwitchedOffShortcut): string {
   if (group !== undefined) {
-    const names = listed(group.map((name) => `"${name}"`));
+    const names = listed(group.map(quoted));
     return `The shortcuts ${names} were switched off, because they hide ${hides} in a small model.`;
   }
   if (readBy !== undefined)

@@ -198,6 +198,8 @@ export interface RunInfo {
   /** The value of the parameter `model-of`, if it has selected one of those models. */
   readonly modelOf?: string;
   readonly simplifications?: readonly string[];
+  /** The sentence of each shortcut that is on, if the spec gives one. */
+  readonly shortcutMeanings?: Readonly<Record<string, string>>;
   /** Set after a pass of a spec with shortcuts, and if dscheck has switched one off. */
   readonly shortcuts?: Shortcuts;
   /** The assumptions that are known before the search, such as those of `m.assume`; absent if there are none. */

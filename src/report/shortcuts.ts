@@ -33,6 +33,8 @@ export interface Shortcuts {
   readonly on: readonly string[];
   /** The names of `m.simplifies`. */
   readonly simplifications: readonly string[];
+  /** A sentence for each of these shortcuts that the spec explains; absent if it explains none. */
+  readonly meanings?: Readonly<Record<string, string>>;
   /** Whether the sources are those of a packaged spec. Their shortcuts are not tested again. */
   readonly isRecorded: boolean;
   readonly tests: readonly ShortcutTest[];

@@ -11,6 +11,7 @@ import { CONTROL, coverageOf, STATS, total } from "../engine/store/memory.ts";
 import type { AuditedShare } from "../sanitizer/audit/audit-plan.ts";
 import { type ActionDefinition, isTemporal } from "../spec/model/definitions.ts";
 import { appliedView } from "../spec/model/front-end.ts";
+import type { Model } from "../spec/model/model.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";
 import { note } from "../spec/notes.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
@@ -95,6 +96,17 @@ function joinedByName(results: readonly PropertyResult[]): PropertyResult[] {
     joined.set(result.name, { ...worst, kind: result.kind });
   }
   return [...joined.values()];
+}
+
+/** Adds the limits of `m.limit`. A constraint of the same name gets its value, and a budget counts as reached. */
+function withDeclaredLimits(observed: readonly BoundResult[], { declaredLimits }: Model): BoundResult[] {
+  const all = [...observed];
+  for (const [name, { limit, mayCutOff }] of declaredLimits) {
+    const at = all.findIndex((one) => one.name === name && (one.limit ?? limit) === limit);
+    if (at < 0) all.push({ name, kind: "bound", limit, hit: mayCutOff, isDeclared: true });
+    else all[at] = { ...all[at], limit, hit: all[at].hit || mayCutOff, isDeclared: true };
+  }
+  return all;
 }
 
 /** Merges the conjuncts of each TLA+ constraint. They share its name. The constraint is hit if any conjunct is. */
@@ -355,7 +367,7 @@ export class ResultData {
       return { name, kind, limit, hit };
     };
     const view = appliedView(model.frontEnd, this.#options.trustsView);
-    return [
+    const observed = [
       // A VIEW applied with --trust-view may hide states that matter, so it is listed like a constraint.
       ...(view?.doubt == null ? [] : [constraintBound(`VIEW ${view.name}`)]),
       ...model.bounds.map(({ name, limit }) => bound(name, "bound", limit)),
@@ -368,6 +380,7 @@ export class ResultData {
         .filter((check) => check.kind === "constraint")
         .map((check) => constraintBound(check.name, findings.excluded(check))),
     ];
+    return withDeclaredLimits(observed, model);
   }
 
   #whyNever(): Record<string, string> {

@@ -67,6 +67,8 @@ export interface BoundResult {
   readonly limit: number | null;
   /** Whether the bound has blocked a step or excluded a state. */
   readonly hit: boolean;
+  /** Set for a limit of `m.limit`. `hit` then says that it may have cut off a behaviour. */
+  readonly isDeclared?: true;
 }
 
 export interface SearchFailure {

@@ -92,9 +92,18 @@ export class Variants {
     const rows = this.sizing.map((name) => this.#resized(name));
     const all = [this.given, ...rows.flat(), ...this.#combined(rows)];
     const budgets = this.limiting.filter((name) => !this.sizing.includes(name));
-    const raised = all.map((first) => this.#allRaised(first, budgets));
+    // A higher limit of `m.limit` can remove behaviours, as larger batches do. So only one variant raises these.
+    const usual = budgets.filter((name) => !this.#setsOnlyDeclaredLimits(name));
+    const raised = all.map((first) => this.#allRaised(first, usual));
+    if (usual.length < budgets.length) raised.push(this.#allRaised(this.given, budgets));
     if (budgets.length < this.limiting.length) raised.push(this.#allRaised(this.given, this.limiting));
     return firstByKey(raised, ({ parameters }) => JSON.stringify(parameters));
+  }
+
+  #setsOnlyDeclaredLimits(name: string): boolean {
+    const { declaredLimits } = this.given.model;
+    if (declaredLimits.size === 0) return false;
+    return this.limitsChangedBy(name).every((limit) => declaredLimits.has(limit));
   }
 
   #allRaised(first: Variant, names: readonly string[]): Variant {
@@ -256,7 +265,8 @@ export function canStart({ model }: Variant): boolean {
 }
 
 /** Returns the limit of each bound and budget. */
-export function limitsOf({ bounds, variables }: Model): Map<string, number> {
+export function limitsOf({ bounds, variables, declaredLimits }: Model): Map<string, number> {
   const budgets = variables.filter(({ role }) => role === "budget");
-  return new Map([...bounds, ...budgets].map(({ name, limit }) => [name, limit]));
+  const declared = [...declaredLimits].map(([name, { limit }]) => ({ name, limit }));
+  return new Map([...declared, ...bounds, ...budgets].map(({ name, limit }) => [name, limit]));
 }

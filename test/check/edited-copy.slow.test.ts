@@ -23,7 +23,8 @@ test.for(readOriginals())("the list of $spec has all its actions and simplificat
   expect(original.actions).toEqual(names);
   const faults = [...text.matchAll(/m\.action\("(\w+)".*\{ fault: /g)].map(([, name]) => name);
   expect(original.faults).toEqual(faults);
-  const declared = [...text.matchAll(/m\.simplifies\((\[.*\])\)/g)].flatMap(([, list]) => JSON.parse(list));
+  const [declaration] = /m\.simplifies\(\{\n[^}]*/.exec(text)!;
+  const declared = [...declaration.matchAll(/^ {6}"?([a-z ]+)"?:/gm)].map(([, name]) => name);
   expect(original.simplifications).toEqual(declared);
 });
 
@@ -41,7 +42,7 @@ test("a copy with a new action names it and the paper's version, and still passe
   );
   expect(code).toBe(0);
   expect(text).toContain(
-    "the shortcuts are sound with Abandon (they were justified only for the original, specs/plain/paxos.ts; dscheck's examples/paper/paxos.ts has none)",
+    `the shortcuts are sound with "Abandon" (they were justified only for the original, specs/plain/paxos.ts; dscheck's examples/paper/paxos.ts has none)`,
   );
 });
 
@@ -57,7 +58,7 @@ test.each([
   ],
   ['m.receive("Overhear", net, () => undefined);', "Overhear"],
 ])("a copy with %s names it", (added, name) => {
-  expect(checkOfCopy(added)[1]).toContain(`the shortcuts are sound with ${name} (`);
+  expect(checkOfCopy(added)[1]).toContain(`the shortcuts are sound with "${name}" (`);
 });
 
 test("a handler that takes any message counts as new, and a comment in the star of Zab does not", () => {
@@ -67,7 +68,7 @@ test("a handler that takes any message counts as new, and a comment in the star 
   );
   const assumedIn = (text: string) =>
     dscheck([scratch.write("copy.ts", text), "--nodes", "2"]).stdout.replaceAll(/\s+/g, " ");
-  expect(assumedIn(paxos)).toContain("sound with the further messages of HandleAccepted");
+  expect(assumedIn(paxos)).toContain('sound with the further messages of "HandleAccepted"');
   const star = assumedIn(`${readFileSync("specs/plain/zab-star.ts", "utf8")}// A comment.\n`);
   expect([star.includes("HOLDS"), star.includes("justified")]).toEqual([true, false]);
 });

@@ -134,7 +134,7 @@ describe("a correct library", { tags: "costly" }, () => {
 
   test("gets a verdict that names the unused inputs", () => {
     expect(search({ bug: "none", set: "" }).text).toContain(
-      "the inputs without a budget do not matter (heartbeat,",
+      'the inputs without a budget do not matter ("heartbeat",',
     );
   });
 });
@@ -177,7 +177,7 @@ describe("the command", () => {
     for (const name of ["MatchGrows", "NextAboveMatch", "ReportsCommittedWrites"])
       expect(text).toContain(`${name} is vacuous`);
     expect(text).toMatch(/not checked, because .*SecondLeader, SnapshotInstalled/);
-    expect(text).toContain("the budgets that no input can spend do not matter (restart=3)");
+    expect(text).toContain('the budgets that no input can spend do not matter ("restart=3")');
   });
 
   test("calls no property vacuous if the driver shows everything", { tags: "costly" }, () => {

@@ -465,7 +465,29 @@ describe("the default report", () => {
     const tests = on.map((shortcut) => ({ shortcut, parameters: {}, states: 1, isComplete: true }));
     const shortcuts = { on, isRecorded, tests, simplifications: [], untested: [], switchedOff: [] };
     expect(textOf({ shortcuts })).toMatch(/Assumed .*2 shortcuts.*Verdict .*assumptions/);
-    expect(textOf({ shortcuts }, HOLDS, false)).toContain("ignored and refusals hide no violation");
+    expect(textOf({ shortcuts }, HOLDS, false)).toContain('"ignored" and "refusals" hide no violation');
+  });
+
+  test("has one word for all shortcuts, sorts their names, and explains them only with --verbose", () => {
+    const shortcuts = {
+      on: ["votes", "ignored"],
+      simplifications: ["no disk"],
+      meanings: { votes: "Votes are merged.", "no disk": "No node has a disk." },
+      isRecorded: false,
+      tests: ["votes", "ignored"].map((shortcut) => ({
+        shortcut,
+        parameters: {},
+        states: 1,
+        isComplete: true,
+      })),
+      untested: [],
+      switchedOff: [],
+    };
+    expect(textOf({ shortcuts }, HOLDS, false)).toContain(
+      'the shortcuts "ignored" and "votes" hide no violation (tested on a small model); the shortcut "no disk" hides no violation (always on, so not tested) "no disk": No node has a disk. "votes": Votes are merged.',
+    );
+    expect(textOf({ shortcuts })).toContain("2 of the spec's 3 shortcuts hide no violation (tested");
+    expect(textOf({ shortcuts })).not.toContain("Votes are merged");
   });
 
   test("gives the size of the model, even if no bound was reached", () => {

@@ -50,3 +50,12 @@ test("counts, traces and failures are differences, but wording is not", () => {
   expect(after('"leader"', '"primary"')[0]).toMatch(/^traces\./);
   expect(resultDifferences({ error: "broken" }, { error: "broken" })).toEqual(['the check failed: "broken"']);
 });
+
+test("a limit of m.limit is no difference, but another new bound is one", () => {
+  const old = { verdict: "holds", states: {}, violations: [], bounds: [] };
+  const bound = { name: "batchMax", hit: true };
+  const withBound = (one: object) =>
+    resultDifferences(old, { ...old, verdict: "holds-within", bounds: [one] });
+  expect(withBound({ ...bound, isDeclared: true })).toEqual([]);
+  expect(withBound(bound)).not.toEqual([]);
+});

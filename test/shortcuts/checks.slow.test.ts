@@ -57,8 +57,8 @@ test("a harmless shortcut stays on, and the verdict names it beside other assump
   });
   expect(report.assumed).toEqual([
     "the reduction to one counter loses nothing",
-    "the shortcut odd values hides no violation (tested on a small model)",
-    "the simplification no disk hides no violation",
+    'the shortcut "odd values" hides no violation (tested on a small model)',
+    'the shortcut "no disk" hides no violation (always on, so not tested)',
   ]);
 });
 

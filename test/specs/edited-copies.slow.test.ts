@@ -113,16 +113,18 @@ test("a Zab server that looks again but keeps its leader fails, also without the
 });
 
 test.each(["raft", "zab", "zab-star", "paxos"])(
-  "an edited plain/%s.ts names its simplifications",
+  "an edited plain/%s.ts names the shortcuts that its comments mark",
   async (name) => {
     const text = textOf(`plain/${name}.ts`);
     const marked = new Set([...text.matchAll(/\/\/ \[([a-z -]+)\]/g)].map(([, mark]) => mark));
     // These have assumptions of their own.
     for (const mark of ["oracle", "free election", "ordering by leader"]) marked.delete(mark);
+    // This one needs a budget for restarts.
+    marked.delete("idle restarts");
     const { assumed = [] } = await checked(scratch.write("plain.ts", `${text}\nexport const mine = 1;`), {
       nodes: 2,
     });
-    const [, names] = /the simplifications? (.*) hides? no violation/.exec(assumed.at(-1)!)!;
-    expect(new Set(names.split(/, | and /))).toEqual(marked);
+    const [, names] = /the shortcuts (.*) hide no violation/.exec(assumed.at(-1)!)!;
+    expect(new Set(names.replaceAll('"', "").split(/, | and /))).toEqual(marked);
   },
 );

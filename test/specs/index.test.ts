@@ -68,13 +68,6 @@ test("specs/raft/README.md links to every file and folder beside it", () => {
   ]);
 });
 
-test("the header of plain/raft.ts lists the simplifications that its comments mark", () => {
-  const text = readFileSync(join(SPECS, "plain/raft.ts"), "utf8");
-  const names = (start: RegExp): string[] => [...text.matchAll(start)].map(([, name]) => name!);
-  expect(names(/^ \* - \[(.+?)\]/gm)).toHaveLength(10);
-  expect(names(/^ \* - \[(.+?)\]/gm)).toEqual(names(/\/\/ \[(.+?)\]/g));
-});
-
 test.each(["raft", "zab"])("the header of %s.ts names every action, and functions that exist", (name) => {
   const textOf = (file: string): string => readFileSync(join(SPECS, file), "utf8");
   const [header] = textOf(`${name}.ts`).split("*/");

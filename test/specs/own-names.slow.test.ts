@@ -152,7 +152,7 @@ describe("an own rule with a packaged name", () => {
     const names = Object.keys(rulesOf(smallRaft));
     const model = modelOf(smallRaft({ ownRules: () => each(names, "mine") }));
     expect(search(model).levels).toEqual(search(modelOf(smallRaft({}))).levels);
-    expect(model.assumed.join()).toContain("own rule mayCommit is not meant to replace");
+    expect(model.assumed.join()).toContain('own rule "mayCommit" is not meant to replace');
   });
 
   test("can be replaced, and so can the packaged one", () => {

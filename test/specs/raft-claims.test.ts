@@ -14,7 +14,7 @@ test("the reductions that a feature keeps are an assumption", () => {
   };
   expect(assumed({})).toEqual([]);
   expect(assumed({ keeps: { ignored: [], steps: [] } })).toEqual([
-    "the feature mine keeps the reduction steps sound",
+    `the feature "mine" keeps the shortcut "steps" sound`,
   ]);
 });
 

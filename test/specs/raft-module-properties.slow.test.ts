@@ -257,7 +257,7 @@ export default defineRaft({
 
   test("makes the shortcuts that stay on an assumption", () => {
     expect(modelWith({ declare: ofEach(() => true) }).assumed).toEqual([
-      "the reductions refusals, sending, heartbeats, entries stay sound with the spec's own actions and properties (set unreduced=all to drop this assumption)",
+      `the shortcuts "refusals", "sending", "heartbeats" and "entries" stay sound with the spec's own actions and properties (set unreduced=all to drop this assumption)`,
     ]);
   });
 });
@@ -265,6 +265,6 @@ export default defineRaft({
 test("compaction adds no assumption on timers, and only its own name", () => {
   const spec = defineRaft({ name: "mine" });
   expect(spec.instantiate(spec.resolve({ snapshots: true, compaction: true })).assumed).toEqual([
-    "the features snapshots, compaction keep the reductions refusals, heartbeats, steps sound",
+    `the features "snapshots" and "compaction" keep the shortcuts "refusals", "heartbeats" and "steps" sound`,
   ]);
 });

@@ -46,7 +46,7 @@ describe("the reductions", () => {
   test("are named in the verdict if they stay on with a replaced rule", () => {
     const change: Change = { rules: () => ({ mayAppend: () => true }) };
     expect(modelWith({ change }).assumed).toEqual([
-      "the reductions refusals, sending, heartbeats, entries stay sound with the replaced rule mayAppend (set unreduced=all to drop this assumption)",
+      `the shortcuts "refusals", "sending", "heartbeats" and "entries" stay sound with the replaced rule "mayAppend" (set unreduced=all to drop this assumption)`,
     ]);
     expect(modelWith({ change }, { unreduced: "all" }).assumed).toEqual([]);
     expect(modelWith({ change }, { changed: false }).assumed).toEqual([]);
@@ -60,7 +60,7 @@ describe("the reductions", () => {
     });
     expect(model.shortcutsOff).toContain("sending");
     expect(model.assumed).toEqual([
-      "the reductions refusals, heartbeats stay sound with the replaced rule mayAppend and the spec's own actions and properties",
+      `the shortcuts "refusals" and "heartbeats" stay sound with the replaced rule "mayAppend" and the spec's own actions and properties`,
     ]);
   });
 

@@ -112,15 +112,15 @@ describe("the reductions", () => {
 
   test("are named in the verdict if the change can observe them", () => {
     expect(modelWith({ declare: () => {} }).assumed).toEqual([
-      `the reductions forgetting, joining stay sound with the spec's own actions and properties${remedy}`,
+      `the shortcuts "forgetting" and "joining" stay sound with the spec's own actions and properties${remedy}`,
       oracle,
     ]);
     expect(modelWith(restarting, { requests: 2 }).assumed).toEqual([
-      `the reductions forgetting, joining, payload stay sound with the replaced rule restarted${remedy}`,
+      `the shortcuts "forgetting", "joining" and "payload" stay sound with the replaced rule "restarted"${remedy}`,
       oracle,
     ]);
     expect(modelWith({ rules: () => ({ commitsAll: false }) }, { election: "fast" }).assumed).toEqual([
-      "the reduction notifications stays sound with the replaced rule commitsAll",
+      `the shortcut "notifications" stays sound with the replaced rule "commitsAll"`,
     ]);
   });
 
@@ -139,7 +139,7 @@ describe("the reductions", () => {
       declareEnsemble(m, m.scalarset("node", 2), { ...bounds, ...flags, rules, election: "oracle" });
     });
     expect(model.assumed).toEqual([
-      "the reductions forgetting, joining, payload stay sound with the spec's own actions and properties",
+      `the shortcuts "forgetting", "joining" and "payload" stay sound with the spec's own actions and properties`,
       oracle,
     ]);
   });

@@ -12,6 +12,7 @@ export default defineSpec({
   name: "promises",
   parameters: {
     nodes: integer({ default: 2, min: 1, meaning: "voters" }),
+    campaigns: integer({ default: 2, meaning: "elections that may start" }),
     race: flag({ default: false, meaning: "a node records its vote only after an await" }),
   },
   model(m, p) {
@@ -19,7 +20,7 @@ export default defineSpec({
     const network = m.network<LibraryMessage<Node>>("net", nodes, { kind: "bag" });
     const driver = p.race ? "node driver.mjs --race" : "node driver.mjs";
     const cluster = m.implementation<Node, View>("voter", nodes, { driver, network });
-    const campaigns = m.budget("campaigns", 2);
+    const campaigns = m.budget("campaigns", p.campaigns);
 
     m.action("Campaign", { i: nodes }, (s, { i }) => cluster.input(s.spend(campaigns), i, "campaign"));
     m.action(

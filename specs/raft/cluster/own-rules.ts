@@ -33,7 +33,7 @@ export function withOwnRules(
   // The author may have written `ownRules` in place of `rules`, and would then take Raft's pass for the variant's.
   for (const name of shared)
     m.assume(
-      `the variant's own rule ${name} is not meant to replace Raft's ${name} (to replace it, move it to \`rules\`)`,
+      `the variant's own rule "${name}" is not meant to replace Raft's "${name}" (to replace it, move it to \`rules\`)`,
     );
   return adapted;
 }

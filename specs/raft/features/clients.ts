@@ -86,6 +86,7 @@ export function declareClients(
   options: ClientsOptions,
 ): void {
   const operations = m.scalarset("operation", options.operations);
+  m.limit("operations", options.operations);
   const submitted = m.cell("submitted", Set<Operation>());
   const refused = m.cell("refused", Set<Operation>());
   const retries = m.budget("retries", options.retries);

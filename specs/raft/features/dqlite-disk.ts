@@ -190,6 +190,12 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
   const restart = m.faultBudget("restart", options.restart);
   const writeError = m.faultBudget("writeError", options.writeError);
   let servers: Cluster;
+  if (options.snapshots === 0) m.limit("snapshots", 0);
+  m.simplifies({
+    "kept entries": "A log keeps the entries of its snapshot, so a leader never sends the snapshot.",
+    "unreadable disks": "A server that cannot read its disk does not restart.",
+    "no shutdown": "A server stops only by a crash, which closes no segment.",
+  });
 
   /** Returns how many of the first `size` entries are on disk. Only the defect failed-write-kept makes it fewer. */
   const storedOf = (mine: DiskRecord, size: number): number =>

@@ -22,6 +22,9 @@ export function declareLateWrites(
   { membersOf }: Membership,
   asserts: boolean,
 ): void {
+  m.simplifies({
+    "unwritten entries": "A leader counts an entry before it has written it, and a crash loses no entry.",
+  });
   const stored = m.perNode("stored", nodes, 0);
   m.action("WriteDone", { i: nodes }, (s, { i }) => {
     const me = s.get(server, i);

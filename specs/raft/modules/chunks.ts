@@ -69,6 +69,10 @@ const positionIn = (snapshot: Log, number: number): Position => value({ index: s
 export const chunks = (count: number): AnyFeature =>
   feature<Chunks>({
     name: "chunks",
+    simplifies: {
+      "whole snapshots": false,
+      "one chunk": "A leader sends a follower one chunk at a time.",
+    },
     fields: { chunks: List(), nextChunk: Map() },
     ownRules: () => ({
       acceptsChunk: (me, { snapshot, number }) =>
@@ -93,6 +97,7 @@ export const chunks = (count: number): AnyFeature =>
     // The last chunk acts like InstallSnapshot. The other chunks change no log, commit index or vote.
     keeps: restingOn("acceptsChunk", "afterChunk", "afterRefusal"),
     declare(m, cluster) {
+      m.limit("chunks", count);
       declareSender(m, cluster, count);
       declareReceiver(m, cluster, count);
     },

@@ -70,6 +70,12 @@ function withQueuedWrites(me: Me, before: Me, rules: ClusterWith<FollowerWrites>
 
 export const followerWrites = feature<FollowerWrites>({
   name: "follower writes",
+  simplifies: {
+    "prompt votes": "A follower writes terms and votes at once, even before its queued entries.",
+    "finished writes": "A server finishes its writes when it campaigns, or takes or receives a snapshot.",
+    "truncating writes": "One write both truncates the log on disk and appends an entry.",
+    "dropped acknowledgements": "A server that adopts a later term drops the acknowledgements that it owes.",
+  },
   fields: { queued: 0, truncated: List(), lastWritten: 0, owed: List() },
   ownRules: (rules) => ({
     mayAcknowledge: (me, index) => index <= me.lastWritten,

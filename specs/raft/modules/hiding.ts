@@ -48,6 +48,9 @@ function withGuardedHooks(one: AnyFeature): AnyFeature {
 const hiding = feature<{ rules: Pick<Rules, "readableLog"> }>({
   // The verdict names the features that keep reductions, and a variant has chosen only this switch.
   name: "compaction",
+  simplifies: {
+    "kept entries": false,
+  },
   // `readableLog` hides the entries from the rules that get a log and no server.
   ownRules: () => ({ readableLog: (me) => me.log }),
   rules: (all) =>

@@ -30,6 +30,9 @@ const written = (me: Me): number => me.log.size - me.unwritten;
 export const leaderWrites = (failures: number): AnyFeature =>
   feature<LeaderWrites>({
     name: "leader writes",
+    simplifies: {
+      "ordered writes": "A leader's writes complete in order.",
+    },
     fields: { unwritten: 0 },
     ownRules: () => ({ afterFailedWrite: asFollower }),
     rules: ({ restarted }) => ({

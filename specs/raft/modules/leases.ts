@@ -54,6 +54,9 @@ export const leases = (
 ): AnyFeature =>
   feature<Leases>({
     name: "leases",
+    simplifies: {
+      "lasting promises": "A follower's promise not to vote survives a restart.",
+    },
     fields: { promisedUntil: 0, grants: Map(), isLeaseRevoked: false },
     persistent: ["promisedUntil"],
     ownRules: (rules) => ({

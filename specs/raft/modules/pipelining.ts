@@ -35,6 +35,9 @@ const probing = (me: Me, j: Node): Me =>
 
 export const pipelining = feature<Pipelining>({
   name: "pipelining",
+  simplifies: {
+    "no pipelining": false,
+  },
   fields: { streaming: Set() },
   ownRules: () => ({ nextAfterSuccess: (nextIndex, matchIndex) => Math.max(nextIndex, matchIndex + 1) }),
   rules: ({ elected, maySend, sent, retrying }) => ({

@@ -81,6 +81,10 @@ export function confirming<Me extends AnyServer>(
 export const readIndex = (readers: Readers): AnyFeature =>
   feature<ReadIndex>({
     name: "ReadIndex",
+    simplifies: {
+      "oldest state": "A read returns the state at its read index, and never a later one.",
+      "one round a read": "Each read has its own round of heartbeats.",
+    },
     fields: { pendingReads: Map() },
     ownRules: (rules) => ({
       askedToConfirm: (me) => rules.others(me, me.id),

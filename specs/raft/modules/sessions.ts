@@ -101,6 +101,7 @@ export function declareSessions(
   },
 ): AnyFeature {
   const clients = m.scalarset("client", counts.clients);
+  m.limit("clients", counts.clients);
   /** Per client: the serial number of its last issued command, and (`answered`) of its last committed command. */
   const issued = m.cell("issued", Map<Client, number>());
   const answered = m.cell("answered", Map<Client, number>());
@@ -115,6 +116,9 @@ export function declareSessions(
 
   return feature<Sessions>({
     name: "sessions",
+    simplifies: {
+      "fixed sessions": "Every client has a session from the start, and at most one open command.",
+    },
     fields: { machine: Machine() },
     ownRules: () => ({
       executes: (session, serial) => session !== "expired" && serial > session,
@@ -141,6 +145,8 @@ export function declareSessions(
     declare(_, { nodes, server, requests, rules, become }) {
       const resends = m.budget("resends", counts.resends);
       const expiries = m.budget("expiries", counts.expiries);
+      // Without a budget, no action tries to spend it.
+      if (counts.expiries === 0) m.limit("expiries", 0);
       const two = { i: nodes, client: clients };
       const accepts = (s: State, i: Node): boolean =>
         s.get(server, i).role === "leader" && rules.mayAppend(s.get(server, i));

@@ -7,7 +7,7 @@
  * prevIndex may name an earlier compacted entry, if the follower has acknowledged that entry.
  *
  * A snapshot travels in one message, and a follower installs it in one step. compaction.ts, chunks.ts and
- * torn-writes.ts remove these simplifications.
+ * torn-writes.ts remove these shortcuts.
  */
 import type { Model } from "dscheck";
 import { type AnyFeature, type ClusterWith, feature, restingOn, type ServerWith } from "../feature.ts";
@@ -45,6 +45,10 @@ interface OwnRules<Me> {
 export const snapshots = (count: number, restarts: boolean, isChunked = false): AnyFeature =>
   feature<Snapshots>({
     name: "snapshots",
+    simplifies: {
+      "kept entries": "A log keeps its compacted entries, so a rule can still read them.",
+      "whole snapshots": "A snapshot travels in one message.",
+    },
     fields: { snapshotIndex: 0 },
     persistent: ["snapshotIndex"],
     ownRules: () => ({

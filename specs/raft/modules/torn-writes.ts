@@ -41,6 +41,9 @@ type Crash = (s: State, disks: readonly Me[]) => State[];
 export const tornWrites = (count: number, hasSnapshots: boolean): AnyFeature =>
   feature<All>({
     name: "torn writes",
+    simplifies: {
+      "silent tears": "A server that crashes between two writes sends nothing in that step.",
+    },
     ownRules: () => ({
       tornVote: (before, after) =>
         after.currentTerm > before.currentTerm && after.votedFor !== null

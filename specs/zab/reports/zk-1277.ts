@@ -1,10 +1,11 @@
 /** ZOOKEEPER-1277: the counter of a zxid overflows into its epoch, so a leader uses the zxids of the next leader. */
-import { flag, value } from "dscheck";
+import { flag, integer, value } from "dscheck";
 import { defineZab } from "../define.ts";
 import { epochOf, firstZxid, lastZxid } from "../server.ts";
 
 const parameters = {
   fixed: flag({ default: false, meaning: "a leader resigns before the counter overflows" }),
+  submits: integer({ default: 2, max: 9, meaning: "client requests, one transaction each" }),
 };
 
 export default defineZab({
@@ -12,9 +13,9 @@ export default defineZab({
   parameters,
   // No rule chooses the zxid, so Submit replaces Request. The counter has room for one transaction.
   defaults: { requests: 0, disconnect: 0 },
-  change: ({ fixed }) => ({
+  change: ({ fixed, submits: submitsMax }) => ({
     declare(m, { nodes, server, net, rules, resign }) {
-      const submits = m.budget("submits", 2);
+      const submits = m.budget("submits", submitsMax);
       m.action("Submit", { i: nodes }, (s, { i }) => {
         const me = s.get(server, i);
         if (me.role !== "leading" || me.phase !== "broadcast") return;

@@ -4,11 +4,12 @@
  * The client is connected to the leader, and reads as soon as sync() returns. The repair's quorum operation is the
  * leader's next transaction, so it spends one of the `requests`.
  */
-import { choice, flag } from "dscheck";
+import { choice, flag, integer } from "dscheck";
 import { defineZab } from "../define.ts";
 import { lastZxid, type ServerFields, type Zxid } from "../server.ts";
 
 const parameters = {
+  syncs: integer({ default: 1, max: 9, meaning: "calls of sync()" }),
   waitsFor: choice(["open", "open-or-new", "new"], {
     default: "open",
     meaning:
@@ -62,11 +63,14 @@ export default defineZab<Sync, typeof parameters>({
   name: "zk-1675",
   parameters,
   defaults: { lazy: true, restart: 0, requests: 2 },
-  change: ({ waitsFor, lateAck }) => ({
+  change: ({ waitsFor, lateAck, syncs: syncsMax }) => ({
     fields: { syncEpoch: 0, syncPosition: 0, mustSee: 0 },
     declare(m, { nodes, server }) {
       if (lateAck) m.startAfter(LATE_ACK);
-      const syncs = m.budget("syncs", 1);
+      const syncs = m.budget("syncs", syncsMax);
+      m.simplifies({
+        "prompt read": "The client is connected to the leader, and reads as soon as sync() returns.",
+      });
 
       // A client has read at server j. Then another client calls sync() at leader i.
       m.action("Sync", { i: nodes, j: nodes }, (s, { i, j }) => {

@@ -42,6 +42,9 @@ export function runInfo(
     ...model.assumed,
     ...ofQuorums,
   ];
+  const explained = [...model.shortcutMeanings].filter(
+    ([name]) => model.shortcutsOn.has(name) || model.simplifications.has(name),
+  );
   const faultsOff = Object.entries(spec.parameters).flatMap(([name, parameter]) =>
     parameter.type === "integer" && parameter.fault && parameters[name] === 0 ? name : [],
   );
@@ -72,6 +75,7 @@ export function runInfo(
     ...(model.shortcutsOn.size > 0 && { shortcutsOn: [...model.shortcutsOn.keys()] }),
     ...formerModelsOf(model),
     ...(model.simplifications.size > 0 && { simplifications: [...model.simplifications] }),
+    ...(explained.length > 0 && { shortcutMeanings: Object.fromEntries(explained) }),
     ...(model.shortcutsOff.size === 0 ? {} : { shortcutsOff: [...model.shortcutsOff] }),
     ...(model.shortcutRemedies.size > 0 && {
       shortcutRemedies: Object.fromEntries(model.shortcutRemedies),

@@ -3,6 +3,7 @@
  * unsound. A copy may have any name, so its declarations identify it.
  */
 import { readFileSync } from "node:fs";
+import { quoted } from "../../report/assumptions.ts";
 import { listed } from "../../report/layout.ts";
 import type { Declared, RunInfo } from "../../report/run-info.ts";
 import { orElse } from "../errors.ts";
@@ -27,12 +28,15 @@ export function readOriginals(): Original[] {
 }
 
 /** Returns the assumption that a copy with new actions makes; nothing for any other spec. */
-export function assumedOfCopy({ simplifications = [], declared }: RunInfo): string[] {
+export function assumedOfCopy(run: RunInfo): string[] {
+  const { simplifications = [], shortcutsOn = [], shortcutsOff = [], declared } = run;
   if (simplifications.length === 0) return [];
   const own = declared.actions.filter(({ isBuiltIn }) => !isBuiltIn);
   const names = own.map(({ name }) => name);
   const [original] = orElse(readOriginals, [])
     .filter((one) => isCopyOf(one, simplifications, names))
+    // The full Raft and Zab have the same names as their plain versions, but can switch some of these shortcuts off.
+    .filter((one) => ![...shortcutsOn, ...shortcutsOff].some((name) => one.simplifications.includes(name)))
     .sort((a, b) => additionsTo(a, own).length - additionsTo(b, own).length);
   const added = original === undefined ? [] : additionsTo(original, own);
   if (added.length === 0) return [];
@@ -47,8 +51,8 @@ export function assumedOfCopy({ simplifications = [], declared }: RunInfo): stri
 /** A new message shows as a new handler, or as a handler that takes any message. */
 function additionsTo({ actions, faults }: Original, own: Declared["actions"]): string[] {
   return own.flatMap(({ name, takesAnyMessage }) => {
-    if (!actions.includes(name) && !faults.includes(name)) return [name];
-    return takesAnyMessage ? [`the further messages of ${name}`] : [];
+    if (!actions.includes(name) && !faults.includes(name)) return [quoted(name)];
+    return takesAnyMessage ? [`the further messages of ${quoted(name)}`] : [];
   });
 }
 

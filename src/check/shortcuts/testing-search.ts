@@ -146,7 +146,7 @@ function withShortcuts(
   found: SearchResult,
   evidence: Omit<Shortcuts, "on" | "simplifications">,
 ): RunInfo {
-  const { shortcutsOn: on = [], simplifications = [] } = run;
+  const { shortcutsOn: on = [], simplifications = [], shortcutMeanings: meanings } = run;
   if (on.length + simplifications.length + evidence.switchedOff.length === 0) return run;
   // Random walks can miss the failure that the test has found.
   const missed =
@@ -167,7 +167,7 @@ function withShortcuts(
   return {
     ...run,
     ...(ofCopy.length > 0 && { assumed: [...(run.assumed ?? []), ...ofCopy] }),
-    shortcuts: { on, simplifications, ...evidence },
+    shortcuts: { on, simplifications, ...(meanings && { meanings }), ...evidence },
     ...(notes.length > 0 && { notes: [...(run.notes ?? []), ...notes] }),
   };
 }

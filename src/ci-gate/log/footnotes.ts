@@ -10,8 +10,8 @@ import { WIDTH } from "./table.ts";
 
 type Fact =
   | { readonly kind: "sentence" | "claim"; readonly text: string }
-  /** One name from a claim about several shortcuts or simplifications. `ending` is the rest of that claim. */
-  | { readonly kind: "name"; readonly text: string; readonly noun: string; readonly ending: string };
+  /** One name from a claim about several shortcuts. `ending` is the rest of that claim. */
+  | { readonly kind: "name"; readonly text: string; readonly ending: string };
 
 export function footnoteLines(rows: readonly CiRow[]): string[] {
   const all = rows.filter(({ isScenario }) => !isScenario).map(({ name }) => name);
@@ -38,18 +38,18 @@ function factsOf({ good, input, caveats = [], statesBefore }: CiRow): Fact[] {
 
 /** Divides a claim that lists names, because the lists of two checks often differ in only one name. */
 function claimsOf({ run, result }: ReportInput): Fact[] {
-  const lists: { noun: string; names: readonly string[]; start: string }[] = [];
+  const lists: { names: readonly string[]; start: string }[] = [];
   if (run.shortcuts !== undefined)
-    assumedOfShortcuts(run.shortcuts, (noun, names) => {
-      const start = hideNothing(noun, names);
-      lists.push({ noun, names, start });
+    assumedOfShortcuts(run.shortcuts, (names) => {
+      const start = hideNothing(names);
+      lists.push({ names, start });
       return start;
     });
   return conclusionOf(run, result).assumed.flatMap((claim): Fact[] => {
     const list = lists.find(({ start }) => claim.startsWith(start) && !claim.startsWith(`${start} together`));
     if (list === undefined) return [{ kind: "claim", text: claim }];
     const ending = claim.slice(list.start.length);
-    return list.names.map((text) => ({ kind: "name", text, noun: list.noun, ending }));
+    return list.names.map((text) => ({ kind: "name", text, ending }));
   });
 }
 
@@ -57,9 +57,9 @@ function sentencesOf(facts: readonly Fact[]): string[] {
   const textsOf = (kind: Fact["kind"]): string[] =>
     facts.flatMap((one) => (one.kind === kind ? one.text : []));
   const named = facts.filter((fact) => fact.kind === "name");
-  const joined = groups(named, ({ noun, ending }) => noun + ending).map((same) => {
+  const joined = groups(named, ({ ending }) => ending).map((same) => {
     const names = same.map(({ text }) => text);
-    return hideNothing(same[0].noun, names) + same[0].ending;
+    return hideNothing(names) + same[0].ending;
   });
   return [...assumedInWords([...textsOf("claim"), ...joined]), ...textsOf("sentence")];
 }

@@ -103,6 +103,7 @@ function description(loaded: LoadedFile, values: Record<string, ParameterValue>,
         .map(({ name, limit, fault }) => ({ name, limit, kind: fault ? "fault" : "budget" })),
       ...model.bounds.map(({ name, limit }) => ({ name, limit, kind: "bound" })),
       ...model.constraints.map(({ name }) => ({ name, limit: null, kind: "constraint" })),
+      ...[...model.declaredLimits].map(([name, { limit }]) => ({ name, limit, kind: "bound" })),
     ],
     actions: model.actions.map((action) => ({
       name: action.name,

@@ -1,9 +1,10 @@
 /** Describes what a search covered: the properties that it decided, the bounds that it reached, and its gaps. */
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
-import { assumedOfShortcuts, hideNothing } from "../assumptions.ts";
+import { assumedOfShortcuts, hideNothing, quoted } from "../assumptions.ts";
 import { type Conclusion, conclusionOf } from "../conclusion.ts";
 import { grouped, listed, plural } from "../layout.ts";
 import { dependencyText, isLeftOut, type RunInfo, reduceOption, unsoundShortcut } from "../run-info.ts";
+import type { Shortcuts } from "../shortcuts.ts";
 
 function named({ properties }: SearchResult, verdict: PropertyResult["verdict"]): string[] {
   return properties.filter((property) => property.verdict === verdict).map(({ name }) => name);
@@ -108,15 +109,30 @@ export function assumptionsInWords(
   compact: boolean,
 ): string[] {
   if (shortcuts === undefined) return [...assumed];
-  const claim = (noun: string, names: readonly string[]): string =>
-    compact && names.length > 1
-      ? `the spec's ${names.length} ${noun}s, which omit some behaviours, hide no violation`
-      : hideNothing(noun, names);
-  const all = [...shortcuts.on, ...shortcuts.simplifications];
+  const all = namesOf(shortcuts);
+  const claim = (names: readonly string[]): string => {
+    if (!compact || names.length === 1) return hideNothing(names);
+    return names.length < all.length
+      ? `${names.length} of the spec's ${all.length} shortcuts hide no violation`
+      : `the spec's ${all.length} shortcuts, which omit some behaviours, hide no violation`;
+  };
   const hint = compact && all.length > 1 ? " (--verbose names them)" : "";
-  if (shortcuts.isRecorded && all.length > 0) return [...assumed, claim("shortcut", all) + hint];
+  if (shortcuts.isRecorded && all.length > 0) return [...assumed, claim(all) + hint];
   const [inFull, shown] = [assumedOfShortcuts(shortcuts), assumedOfShortcuts(shortcuts, claim)];
   return assumed.map((text) => shown[inFull.indexOf(text)] ?? text);
+}
+
+function namesOf({ on, simplifications }: Shortcuts): string[] {
+  return [...new Set([...on, ...simplifications])].sort();
+}
+
+/** Returns a sentence for each shortcut that the spec explains. */
+export function shortcutsInWords({ shortcuts }: RunInfo): string[] {
+  if (shortcuts === undefined) return [];
+  const meanings = new Map(Object.entries(shortcuts.meanings ?? {}));
+  return namesOf(shortcuts).flatMap((name) =>
+    meanings.has(name) ? `${quoted(name)}: ${meanings.get(name)}` : [],
+  );
 }
 
 /** Gaps in coverage do not matter after a violation or an error, unless some property is said to hold. */

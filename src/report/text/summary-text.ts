@@ -14,6 +14,7 @@ import {
   checkedInWords,
   coverageInWords,
   methodInWords,
+  shortcutsInWords,
 } from "./coverage-text.ts";
 import { faultsOfRun, lacksFaults } from "./faults-text.ts";
 import { type Label, labelled, type Paragraph } from "./labels.ts";
@@ -67,7 +68,12 @@ export function summaryLines(
     ]),
     ...row("Bounds", hasScope ? boundsInWords(run, result, compact) : []),
     ...row("Faults", hasScope ? faultsOfRun(run, result, compact) : []),
-    ...row("Assumed", assumed.length === 0 ? [] : [`but not checked: ${assumed.join("; ")}`]),
+    ...row(
+      "Assumed",
+      assumed.length === 0
+        ? []
+        : [`but not checked: ${assumed.join("; ")}`, ...(compact ? [] : shortcutsInWords(run))],
+    ),
     ...row("Search", searchInWords(run, result, compact)),
     ...row(result.reduce?.sets === undefined ? "States" : "Sets", countsInWords(result, compact)),
     ...row("Size", sizeOfRun(run, result)),

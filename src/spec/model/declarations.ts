@@ -80,6 +80,10 @@ export class Declarations {
   readonly switchedOff = new Set<string>();
   /** The names of `m.simplifies()`. @internal */
   readonly simplifications = new Set<string>();
+  /** A sentence for each shortcut that the spec has explained. @internal */
+  readonly shortcutMeanings = new Map<string, string>();
+  /** The limits of `m.limit()`, by name. They are no part of a stored search. @internal */
+  readonly declaredLimits = new Map<string, { readonly limit: number; readonly mayCutOff: boolean }>();
   /** @internal */
   readonly preserved: PreservedDefinition[] = [];
   /** The shortcuts that the spec has passed to `m.replaysWith`, with its answers. @internal */

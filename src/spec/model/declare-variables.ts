@@ -237,6 +237,28 @@ export function addBound(model: Declarations, name: string, limit: number): Boun
   return bound;
 }
 
+export function addDeclaredLimit(
+  model: Declarations,
+  name: string,
+  limit: number,
+  options: { readonly mayCutOff?: boolean },
+): void {
+  expectDeclaring(model, "m.limit()");
+  if (typeof name !== "string" || name === "")
+    throw new SpecError('m.limit() takes a name and a number, such as m.limit("batchMax", p.batchMax)');
+  checkOptions(`${name}: m.limit()`, options, ["mayCutOff"]);
+  const { mayCutOff = true } = options;
+  if (typeof mayCutOff !== "boolean")
+    throw new SpecError(`${name}: mayCutOff of m.limit() must be true or false, got ${show(mayCutOff)}`);
+  if (limit === UNLIMITED) return;
+  if (!Number.isSafeInteger(limit) || limit < 0)
+    throw new SpecError(`the limit ${name} must be an integer >= 0, got ${show(limit)}`);
+  const earlier = model.declaredLimits.get(name) ?? { limit, mayCutOff };
+  if (earlier.limit !== limit)
+    throw new SpecError(`m.limit() declares ${name} as ${earlier.limit} and as ${limit}; rename one of them`);
+  model.declaredLimits.set(name, { limit, mayCutOff: mayCutOff || earlier.mayCutOff });
+}
+
 function limitInWords(limit: number): string {
   return limit === UNLIMITED
     ? 'Infinity; if the limit depends on a fault that is "any", give that fault a number'

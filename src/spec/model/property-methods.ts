@@ -13,6 +13,7 @@ import type { Id } from "../values/ids.ts";
 import { VariantMethods } from "../variants/variant-methods.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
 import { addProperty } from "./declare-properties.ts";
+import { addDeclaredLimit } from "./declare-variables.ts";
 import { checkDeclaration } from "./declared.ts";
 import type { PreservedDefinition, PropertyDefinition, SeenParameters, TemporalKind } from "./definitions.ts";
 import type {
@@ -245,15 +246,44 @@ export class PropertyMethods extends VariantMethods {
   }
 
   /**
-   * Names the shortcuts that the spec cannot switch off, so that dscheck cannot test them. A passing verdict lists them.
+   * Declares a limit that the spec applies by itself, such as the size of a batch. dscheck cannot see when it cuts off a
+   * behaviour, so the report lists it under `Bounds` unless `mayCutOff` is false. `--vary` raises its parameter.
    * @example
-   * m.simplifies(["atomic writes", "no retries"]);
+   * m.limit("batchMax", 2, { mayCutOff: true });
    */
-  simplifies(names: readonly string[]): void {
+  limit(name: string, limit: number, options: { readonly mayCutOff?: boolean } = {}): void {
+    addDeclaredLimit(this, name, limit, options);
+  }
+
+  /**
+   * Names the shortcuts that the spec cannot switch off, so that dscheck cannot test them. A passing verdict lists them.
+   * An object gives each name a sentence, which `--verbose` prints.
+   * @example
+   * m.simplifies({ "atomic writes": "A write to disk is part of the step that causes it." });
+   */
+  simplifies(shortcuts: readonly string[] | Readonly<Record<string, string>>): void {
     expectDeclaring(this, "m.simplifies()");
-    if (!Array.isArray(names) || names.some((name) => typeof name !== "string" || name === ""))
-      throw new SpecError('m.simplifies() takes a list of names, such as ["atomic writes"]');
-    for (const name of names) this.simplifications.add(name);
+    const isList = Array.isArray(shortcuts);
+    if (isList ? !shortcuts.every(isText) : !areSentences(shortcuts))
+      throw new SpecError(
+        'm.simplifies() takes a list of names, such as ["atomic writes"], or an object with a sentence for each name',
+      );
+    for (const name of isList ? shortcuts : Object.keys(shortcuts)) this.simplifications.add(name);
+    if (areSentences(shortcuts)) this.explains(shortcuts);
+  }
+
+  /**
+   * Gives shortcuts of `m.reduces` a sentence each. `--verbose` prints the sentences of those that are on.
+   * @example
+   * m.explains({ "merged votes": "A candidate counts all votes in one step." });
+   */
+  explains(shortcuts: Readonly<Record<string, string>>): void {
+    expectDeclaring(this, "m.explains()");
+    if (!areSentences(shortcuts))
+      throw new SpecError(
+        'm.explains() takes a sentence for each shortcut, such as { "no disk": "No node has a disk." }',
+      );
+    for (const [name, sentence] of Object.entries(shortcuts)) this.shortcutMeanings.set(name, sentence);
   }
 
   /** Marks declared properties as the protocol's guarantees, as opposed to its lemmas. `--only guarantees` selects them. */
@@ -309,4 +339,18 @@ function addTemporal(model: Declarations, kind: TemporalKind, name: string, rest
   const [test, options] = (kind === "leadsTo" ? others : [first, ...others]) as [Test, InvariantOptions?];
   for (const run of [first, test]) checkDeclaration({ method: kind, name, run, options, known: ["meaning"] });
   addProperty(model, { name, kind, test, premise: kind === "leadsTo" ? first : null }, ranges, options);
+}
+
+function isText(text: unknown): boolean {
+  return typeof text === "string" && text !== "";
+}
+
+function areSentences(given: unknown): given is Readonly<Record<string, string>> {
+  const isObject = Object.prototype.toString.call(given) === "[object Object]";
+  return (
+    isObject &&
+    Object.entries(given as object)
+      .flat()
+      .every(isText)
+  );
 }

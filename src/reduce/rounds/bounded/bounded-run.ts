@@ -79,7 +79,7 @@ export class BoundedRun {
   confirmCoverage(context: WorkerContext, { space, paths }: BoxSearch, remarks: Remarks): boolean {
     const { control, engine } = context;
     const { amounts } = this.relaxed;
-    this.#correctBudgets(context, remarks);
+    this.#correctBudgets(context);
     const coverage = {
       actions: new Set([...engine.model.actions.keys()].filter((action) => space.hasStep(action))),
       limits: control[BFS.boundsHit],
@@ -96,15 +96,11 @@ export class BoundedRun {
    * also with amounts that the state lacks. So the budget counts only if a step has spent more than it read, or if a step
    * that read nothing found it empty.
    */
-  #correctBudgets({ control, engine }: WorkerContext, remarks: Remarks): void {
+  #correctBudgets({ control, engine }: WorkerContext): void {
     const { overspent, spentUnread } = this.relaxed.amounts;
-    for (const budget of engine.model.variables.filter(({ role }) => role === "budget")) {
-      const bit = engine.transitions.bitOfBudget[budget.ordinal];
-      if (overspent.has(budget)) {
-        control[BFS.boundsHit] |= bit;
-        remarks.confirm(bit);
-      } else if (!spentUnread.has(budget)) control[BFS.boundsHit] &= ~bit;
-    }
+    for (const budget of engine.model.variables.filter(({ role }) => role === "budget"))
+      if (!overspent.has(budget) && !spentUnread.has(budget))
+        control[BFS.boundsHit] &= ~engine.transitions.bitOfBudget[budget.ordinal];
   }
 
   /** Throws an objection if the search without rounds could decide more. `traced`: the failures that have a trace. */

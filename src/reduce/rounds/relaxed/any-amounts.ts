@@ -9,12 +9,16 @@ import { Scoped } from "../../../spec/scoped.ts";
 import { CLAIMS_MAX, spentOf, supposedAmounts } from "../../../spec/state/budgets.ts";
 import { type Outcome, State } from "../../../spec/state/state.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
+import { cached } from "../../../util/maps.ts";
 
 type Amounts = Map<StateVariable, number>;
 
 export class AnyAmounts {
-  /** The budgets of which an outcome has spent more than it had read. The engine never sees such an outcome. */
-  readonly overspent = new Set<StateVariable>();
+  /**
+   * The budgets of which an outcome has spent more than it had read, each with the ordinals of these actions. The engine never
+   * sees such an outcome.
+   */
+  readonly overspent = new Map<StateVariable, Set<number>>();
   /** The budgets that an outcome has spent without reading them. */
   readonly spentUnread = new Set<StateVariable>();
   readonly #onRead: () => void;
@@ -39,14 +43,15 @@ export class AnyAmounts {
     return this.#isOn.during(false, run);
   }
 
-  #noteSpends(outcome: Outcome, amounts: Amounts): void {
-    if (Array.isArray(outcome)) for (const one of outcome) this.#noteSpends(one, amounts);
+  #noteSpends(action: ActionDefinition, outcome: Outcome, amounts: Amounts): void {
+    if (Array.isArray(outcome)) for (const one of outcome) this.#noteSpends(action, one, amounts);
     if (!(outcome instanceof State)) return;
     const operations = State.operationsOf(outcome);
     for (const { kind: budget } of operations.filter(({ code }) => code === "spend")) {
       const amount = amounts.get(budget);
       if (amount === undefined) this.spentUnread.add(budget);
-      else if (spentOf(budget, operations) > amount) this.overspent.add(budget);
+      else if (spentOf(budget, operations) > amount)
+        cached(this.overspent, budget, () => new Set<number>()).add(action.ordinal);
     }
   }
 
@@ -54,7 +59,7 @@ export class AnyAmounts {
     const amounts: Amounts = new Map();
     const run = (): Outcome => {
       const outcome = supposedAmounts.during(amounts, () => allOf(action.run(s, argument)));
-      this.#noteSpends(outcome, amounts);
+      this.#noteSpends(action, outcome, amounts);
       return outcome;
     };
     const first = run();

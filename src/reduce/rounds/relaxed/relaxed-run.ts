@@ -1,6 +1,7 @@
 /** The parts of a reduced search's program that only a relaxed search needs: its set-up, its goals, and its end. */
 import type { Check } from "../../../engine/properties/check.ts";
 import { ObjectionError } from "../../../plan/objection-error.ts";
+import { BFS } from "../../../search/bfs/control.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import { hasWrittenRenumbering } from "../../../search/methods/method-on-model.ts";
 import { addedInWords, type RelaxedRounds } from "../../../search/methods/relaxed.ts";
@@ -15,6 +16,7 @@ import { systemFor } from "../../traces.ts";
 import { RealSearch } from "../confirm/real-search.ts";
 import { type InferredRounds, inferRounds } from "../infer/inferred-rounds.ts";
 import { wholeRefusal } from "../infer/refusal.ts";
+import type { Remarks } from "../remarks.ts";
 import { AnyAmounts } from "./any-amounts.ts";
 import { learnedForget } from "./live-fields.ts";
 import { Relaxation } from "./relaxation.ts";
@@ -52,6 +54,19 @@ export class RelaxedRun {
 
   during<Result>(search: () => Result): Result {
     return this.amounts.during(search);
+  }
+
+  /**
+   * Marks the budgets that have refused a step which had read them. The engine sees no such step, so it would miss a budget that
+   * allows no step at all. Call this after a complete search.
+   */
+  noteOverspent({ control, engine }: WorkerContext, remarks: Remarks): void {
+    for (const [budget, actions] of this.amounts.overspent) {
+      const bit = engine.transitions.bitOfBudget[budget.ordinal];
+      control[BFS.boundsHit] |= bit;
+      remarks.confirm(bit);
+      for (const action of actions) engine.transitions.refused.note(action, [false], bit);
+    }
   }
 
   /** An action that throws for one amount of a budget loses its steps for all others. */
