@@ -14,7 +14,7 @@ import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { show } from "../values/show.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
 import { checkIds, checkName, checkOptions } from "./declared.ts";
-import type { NetworkOptions, PerNodeOptions } from "./options.ts";
+import type { LimitOptions, NetworkOptions, PerNodeOptions } from "./options.ts";
 
 /** The search tracks bounds and budgets as bits of one 32-bit word. */
 const BOUNDS_MAX = 31;
@@ -241,7 +241,7 @@ export function addDeclaredLimit(
   model: Declarations,
   name: string,
   limit: number,
-  options: { readonly mayCutOff?: boolean },
+  options: LimitOptions,
 ): void {
   expectDeclaring(model, "m.limit()");
   if (typeof name !== "string" || name === "")

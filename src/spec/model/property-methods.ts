@@ -19,6 +19,7 @@ import type { PreservedDefinition, PropertyDefinition, SeenParameters, TemporalK
 import type {
   ExplainedOptions,
   InvariantOptions,
+  LimitOptions,
   PremiseOptions,
   ReachableOptions,
   StepOptions,
@@ -251,7 +252,7 @@ export class PropertyMethods extends VariantMethods {
    * @example
    * m.limit("batchMax", 2, { mayCutOff: true });
    */
-  limit(name: string, limit: number, options: { readonly mayCutOff?: boolean } = {}): void {
+  limit(name: string, limit: number, options: LimitOptions = {}): void {
     addDeclaredLimit(this, name, limit, options);
   }
 

@@ -39,9 +39,11 @@ test("each assumption is listed once, even if the checks combine it with differe
   expect(footnoteLines(rows)).toEqual([
     "",
     "In all checks:",
-    '  ASSUMED, not checked: no lies; the shortcut "disk" hides no violation (always on, so not tested).',
+    '  ASSUMED, not checked: no lies; the shortcut "disk" hides no violation (always',
+    "  on, so not tested).",
     "In c1:",
-    '  ASSUMED, not checked: the shortcut "entries" hides no violation (always on, so not tested).',
+    '  ASSUMED, not checked: the shortcut "entries" hides no violation (always on, so',
+    "  not tested).",
     "",
   ]);
 });
