@@ -470,7 +470,7 @@ describe("the default report", () => {
 
   test("has one word for all shortcuts, sorts their names, and explains them only with --verbose", () => {
     const shortcuts = {
-      on: ["votes", "ignored"],
+      on: ["votes", "ignored", "audited"],
       simplifications: ["no disk"],
       meanings: { votes: "Votes are merged.", "no disk": "No node has a disk." },
       isRecorded: false,

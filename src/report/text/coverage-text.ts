@@ -122,8 +122,10 @@ export function assumptionsInWords(
   return assumed.map((text) => shown[inFull.indexOf(text)] ?? text);
 }
 
-function namesOf({ on, simplifications }: Shortcuts): string[] {
-  return [...new Set([...on, ...simplifications])].sort();
+/** Returns the assumed shortcuts. One that the search itself has checked is not among those of a test. */
+function namesOf({ isRecorded, on, tests, untested, simplifications }: Shortcuts): string[] {
+  const switched = isRecorded ? on : [...tests, ...untested].map(({ shortcut }) => shortcut);
+  return [...new Set([...switched, ...simplifications])].sort();
 }
 
 /** Returns a sentence for each shortcut that the spec explains. */
