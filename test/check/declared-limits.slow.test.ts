@@ -70,7 +70,7 @@ test("with any number of rounds, a budget of 0 is a bound although its action re
 test("Raft lists entriesMax if a log can be longer, and a higher value shows a bug in batches", async () => {
   const reached = async (requests: number) => {
     const { conclusion } = await checked("specs/raft.ts", { nodes: 2, parameters: { requests } });
-    return conclusion.bounds!.map(({ name }) => name);
+    return conclusion!.bounds!.map(({ name }) => name);
   };
   expect(await reached(1)).toEqual(["elections", "requests"]);
   expect(await reached(2)).toEqual(["elections", "requests", "entriesMax"]);
