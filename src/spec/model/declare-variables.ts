@@ -14,7 +14,7 @@ import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { show } from "../values/show.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
 import { checkIds, checkName, checkOptions } from "./declared.ts";
-import type { NetworkOptions, PerNodeOptions } from "./options.ts";
+import type { LimitOptions, NetworkOptions, PerNodeOptions } from "./options.ts";
 
 /** The search tracks bounds and budgets as bits of one 32-bit word. */
 const BOUNDS_MAX = 31;
@@ -235,6 +235,28 @@ export function addBound(model: Declarations, name: string, limit: number): Boun
   claimBoundName(model, bound.name);
   model.bounds.push(bound);
   return bound;
+}
+
+export function addDeclaredLimit(
+  model: Declarations,
+  name: string,
+  limit: number,
+  options: LimitOptions,
+): void {
+  expectDeclaring(model, "m.limit()");
+  if (typeof name !== "string" || name === "")
+    throw new SpecError('m.limit() takes a name and a number, such as m.limit("batchMax", p.batchMax)');
+  checkOptions(`${name}: m.limit()`, options, ["mayCutOff"]);
+  const { mayCutOff = true } = options;
+  if (typeof mayCutOff !== "boolean")
+    throw new SpecError(`${name}: mayCutOff of m.limit() must be true or false, got ${show(mayCutOff)}`);
+  if (limit === UNLIMITED) return;
+  if (!Number.isSafeInteger(limit) || limit < 0)
+    throw new SpecError(`the limit ${name} must be an integer >= 0, got ${show(limit)}`);
+  const earlier = model.declaredLimits.get(name) ?? { limit, mayCutOff };
+  if (earlier.limit !== limit)
+    throw new SpecError(`m.limit() declares ${name} as ${earlier.limit} and as ${limit}; rename one of them`);
+  model.declaredLimits.set(name, { limit, mayCutOff: mayCutOff || earlier.mayCutOff });
 }
 
 function limitInWords(limit: number): string {
