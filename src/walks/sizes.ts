@@ -28,9 +28,10 @@ function sizesOf({ idSets, actions }: Model): Map<string, number> {
 }
 
 /** Returns the limit of each bound and budget. */
-export function limitsOf({ bounds, variables }: Model): Map<string, number> {
+export function limitsOf({ bounds, variables, declaredLimits }: Model): Map<string, number> {
   const budgets = variables.filter(({ role }) => role === "budget");
-  return new Map([...bounds, ...budgets].map(({ name, limit }) => [name, limit]));
+  const declared = [...declaredLimits].map(([name, { limit }]) => ({ name, limit }));
+  return new Map([...declared, ...bounds, ...budgets].map(({ name, limit }) => [name, limit]));
 }
 
 export class Sizes {
