@@ -1,0 +1,263 @@
+/** Deliberate faults in the search by paths. Each breaks one lemma, so that the search passes a spec which must fail. */
+import type { SituationName } from "../situations/all.ts";
+import type { Edit } from "./with-fault.ts";
+
+export interface Fault extends Edit {
+  readonly lemma: number;
+  readonly title: string;
+  readonly passes: SituationName;
+  /** Set if the real walks of the audit need not contradict the wrong proof. */
+  readonly escapesAudit?: true;
+}
+
+export const FAULTS: readonly Fault[] = [
+  {
+    lemma: 1,
+    title: "an initial message is never in flight",
+    file: "formula/formula.ts",
+    text: "isInitial ? TRUE :",
+    replacement: "isInitial ? FALSE :",
+    passes: "the token starts in the network",
+  },
+  {
+    lemma: 2,
+    title: "the deletion of a key is lost",
+    file: "local/effects.ts",
+    text: "writes.set(places[at], values[at]);",
+    replacement: "if (places[at].key === null || values[at] !== 0) writes.set(places[at], values[at]);",
+    passes: "the size and the sum of a Map flow into a message, after a deletion",
+  },
+  {
+    lemma: 2,
+    title: "the read of a key is not noted",
+    file: "local/keyed-reads.ts",
+    text: "note(places[at]);",
+    replacement: "",
+    passes: "a step reads one key of a Map, which changes later",
+  },
+  {
+    lemma: 2,
+    title: "the iteration of a Map reads no key",
+    file: "local/keyed-reads.ts",
+    text: "places.forEach(note);",
+    replacement: "",
+    passes: "a step iterates over a Map, which changes later",
+  },
+  {
+    lemma: 2,
+    title: "a Map inside a stored value reads no key",
+    file: "local/keyed-reads.ts",
+    text: "this.#layout.engine.parts.codec.encode(value);",
+    replacement: "return;",
+    passes: "a step stores a whole Map in a List, without reading a key",
+  },
+  {
+    lemma: 3,
+    title: "equal spends happen only once",
+    file: "graph/spends.ts",
+    text: "equal & ~spent",
+    replacement: "equal & -equal & ~spent",
+    passes: "a node makes the same spend twice, and needs an answer in between",
+  },
+  {
+    lemma: 3,
+    title: "the order of spends is reversed",
+    file: "graph/spends.ts",
+    text: "read > amount",
+    replacement: "read !== UNREAD && read < amount",
+    passes: "requests take their numbers from s.left, and the second depends on the first",
+  },
+  {
+    lemma: 4,
+    title: "the causes are never settled",
+    file: "graph/builder.ts",
+    text: "this.#causes.settle()",
+    replacement: "[]",
+    passes: "a message first seems to need a spend of its receiver, but a longer way sends it without",
+    escapesAudit: true,
+  },
+  {
+    lemma: 5,
+    title: "s.left has only its last value",
+    file: "graph/builder.ts",
+    text: "amount <= amounts[offset]",
+    replacement: "amount <= rests[offset]",
+    passes: "a step reads a budget before another node spends it",
+    escapesAudit: true,
+  },
+  {
+    lemma: 5,
+    title: "a late weak value does not follow the moves",
+    file: "graph/builder.ts",
+    text: "if (move.keeps[weakIndex])",
+    replacement: "if (false)",
+    passes: "a spend depends on a Set that was filled at an earlier vertex",
+  },
+  {
+    lemma: 6,
+    title: "no move keeps a weak value",
+    file: "formula/formula.ts",
+    text: "if (keeps[weakIndex] &&",
+    replacement: "if (false &&",
+    passes: "a spend depends on a Set that was filled at an earlier vertex",
+  },
+  {
+    lemma: 6,
+    title: "a walk leaves each vertex by one move",
+    file: "formula/one-path.ts",
+    text: "circuit.cnf.addAtMostOne(ends);",
+    replacement:
+      "circuit.cnf.addAtMostOne(ends); for (const { exits } of members) circuit.cnf.addAtMostOne(exits.map(({ id }) => taken[id]));",
+    passes: "a walk leaves a vertex of an inner cycle by two moves",
+  },
+  {
+    lemma: 7,
+    title: "a walk clause lacks its border",
+    file: "formula/one-path.ts",
+    text: "...this.#border(exit, members[0], isTaken)",
+    replacement: "",
+    passes: "a walk leaves a vertex of an inner cycle by two moves",
+  },
+  {
+    lemma: 8,
+    title: "a circle has no cause outside",
+    file: "formula/circles.ts",
+    text: "[not(gate), ...outside]",
+    replacement: "[not(gate)]",
+    passes: "one invariant fails only if two messages cause each other, and a second one really fails",
+  },
+  {
+    lemma: 9,
+    title: "the key of a followed state lacks the spends",
+    file: "confirm/follow.ts",
+    // biome-ignore lint/suspicious/noTemplateCurlyInString: the text is source code
+    text: ";${amounts};${vertices.map(({ id }) => id)}",
+    replacement: "",
+    passes: "a spend changes nothing but its budget",
+  },
+  {
+    lemma: 9,
+    title: "excluded paths include their detours",
+    file: "formula/models.ts",
+    text: ", ...detours]",
+    replacement: "]",
+    passes: "two Sets are full together only after a detour",
+  },
+  {
+    lemma: 10,
+    title: "any renaming lets an instance be skipped",
+    file: "cases/symmetry.ts",
+    text: "compare(others[at], own) === 0",
+    replacement: "true",
+    passes: "a step reads a budget before another node spends it",
+    escapesAudit: true,
+  },
+  {
+    lemma: 10,
+    title: "an error counts as an idle step",
+    file: "graph/builder.ts",
+    text: "if (outcome.threw) {",
+    replacement: "if (outcome.threw && !outcome.label.isIdle) {",
+    passes: "an assertion on a Set fails after the last spend",
+  },
+  {
+    lemma: 10,
+    title: "one exempt step exempts its whole move",
+    file: "formula/question-gates.ts",
+    text: "formula.someEdge(checked)",
+    replacement: "FALSE",
+    passes: "an exempt action and a checked one make the same move",
+  },
+  {
+    lemma: 11,
+    title: "renamings need not fix the initial state",
+    file: "cases/symmetry.ts",
+    text: "equalWords(renamed, 0, state, state.length)",
+    replacement: "true",
+    passes: "one node starts as the leader, and only the spend of another node fails",
+    escapesAudit: true,
+  },
+  {
+    lemma: 11,
+    title: "the key of a case lacks the variable",
+    file: "cases/symmetry.ts",
+    text: "[renaming.slots[slot], field,",
+    replacement: "[0, 0,",
+    passes: "two variables have a field of the same name",
+    escapesAudit: true,
+  },
+  {
+    lemma: 13,
+    title: "an update that changes nothing is no edge",
+    file: "local/outcomes.ts",
+    text: "!isUpdate && ",
+    replacement: "",
+    passes: "a step records an event that the history already has",
+  },
+  {
+    lemma: 13,
+    title: "a step records only its first event",
+    file: "local/updates.ts",
+    text: "codes.reduce(",
+    replacement: "codes.slice(0, 1).reduce(",
+    passes: "one step records two events, and their order matters",
+  },
+  {
+    lemma: 14,
+    title: "a state outside a constraint is not checked",
+    file: "confirm/follow.ts",
+    text: "this.#answerIn(state) ??",
+    replacement: "(this.#isInside(state) ? this.#answerIn(state) : null) ??",
+    passes: "only a state outside the constraint fails",
+  },
+  {
+    lemma: 14,
+    title: "an excluded vertex is never tested again",
+    file: "graph/builder.ts",
+    text: "this.#constraints.settle()",
+    replacement: "false",
+    passes: "a vertex is inside the constraint only after another node has moved",
+  },
+  {
+    lemma: 14,
+    title: "a constraint sees only the rest of a budget",
+    file: "graph/constraints.ts",
+    text: "if (node === BUDGETS) return true;",
+    replacement:
+      "if (node === BUDGETS) return this.#mayHoldIn(test, branch.child(valueAt(branch.read)), sets);",
+    passes: "a constraint reads a budget, and holds only before the case's last spend",
+  },
+  {
+    lemma: 15,
+    title: "a step sees no later value of a cell",
+    file: "graph/builder.ts",
+    text: "this.#cellReaders.push(reader);",
+    replacement: "",
+    passes: "a step needs a value that a cell has only for a while",
+  },
+  {
+    lemma: 15,
+    title: "a step reads only the last value of a cell",
+    file: "formula/formula.ts",
+    text: "fitting.map(({ id }) => this.visited[id])",
+    replacement: "fitting.map(({ id }) => this.isLast[id])",
+    passes: "a step needs a value that a cell has only for a while",
+  },
+  {
+    lemma: 15,
+    title: "renamings need not fix the first value of a cell",
+    file: "cases/symmetry.ts",
+    text: "equalWords(renamed, 0, state, state.length)",
+    replacement:
+      "state.every((part, slot) => part === renamed[slot] || subject.nodes.at(slot) === subject.nodes.cells)",
+    passes: "only the first value of a cell distinguishes the nodes",
+    escapesAudit: true,
+  },
+];
+
+/** Lemma 12. The truth tables detect this fault. */
+export const FAULT_OF_SOLVER: Edit = {
+  file: "sat/learner.ts",
+  text: "? this.#isImplied(binaryWith(reason) >> 1, depth + 1)",
+  replacement: "? true",
+};
