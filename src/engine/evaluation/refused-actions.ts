@@ -14,6 +14,8 @@ const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4, missed: 8 } as const;
 /** Words per action: the KNOWN flags, and a mask of the bounds that it hit and the budgets that it spent. */
 const WORDS = 2;
 
+export const EMPTY_BUDGET = "the budget that it spends is 0";
+
 export class RefusedActions {
   readonly persisted: NamedWords[];
   readonly #words: Int32Array;
@@ -70,7 +72,7 @@ export class RefusedActions {
     if ((known & KNOWN.hadOutcome) === 0)
       return limits.length === 0 ? falseGuardInWords(action) : `the bound ${named(limits)} disables it`;
     const empty = limits.filter(({ isBudget, limit }) => isBudget && limit === 0);
-    if (empty.length > 0) return `the budget that it spends is 0 (${named(empty)})`;
+    if (empty.length > 0) return `${EMPTY_BUDGET} (${named(empty)})`;
     return limits.length === 0
       ? "whenever its guard is true, the action makes a call that disables the step, such as sendOnce() of a message that was already sent"
       : `whenever its guard is true, a budget or bound disables the action (${named(limits)})`;

@@ -54,6 +54,8 @@ const OF_MODEL: Readonly<Record<keyof Declarations, Row>> = {
   modelOf: ACCEPTED,
   formerModels: ACCEPTED,
   assumed: ACCEPTED,
+  shortcutMeanings: ACCEPTED,
+  declaredLimits: ACCEPTED,
   notes: ACCEPTED,
   notesIfUnused: ACCEPTED,
   hasExtraParameters: ACCEPTED,

@@ -1,4 +1,6 @@
 /** Enters the results of all cases into the first worker's engine, so that its outcomes are built as in any search. */
+
+import { EMPTY_BUDGET } from "../../engine/evaluation/refused-actions.ts";
 import { specWarningsIn } from "../../engine/evaluation/spec-warnings.ts";
 import { FOUND } from "../../engine/properties/checks.ts";
 import { STATS } from "../../engine/store/memory.ts";
@@ -8,7 +10,10 @@ import type { Outcomes } from "../../search/result-data.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { SolvedCase } from "./cases/case.ts";
 import { ACTION_FACT } from "./graph/graph.ts";
+import type { Samples } from "./local/fields.ts";
 import type { PathsSearch } from "./search.ts";
+
+type Reasons = NonNullable<Outcomes["whyNever"]>;
 
 /**
  * A violation, a goal, a premise and an enabled action count only with a real trace. A limit counts as reached if it has
@@ -62,16 +67,54 @@ function messagesOn({ ordinal }: StateVariable, solved: readonly SolvedCase[]): 
   );
 }
 
-/** Each worker's engine has other values. The warnings use only those that do not depend on the workers. */
+/**
+ * A step property is vacuous if none of its actions changes the state. Returns the name of one whose actions do that in the
+ * graphs, but in none of the first walks.
+ */
+export function undecidedStepProperty({ agenda, solver }: PathsSearch): string | null {
+  const { subject, firstWalks } = solver;
+  const writesInGraphs = (action: number): boolean =>
+    agenda.solved.some(({ ofActions }) => (ofActions[action] & ACTION_FACT.wrote) !== 0);
+  const undecided = subject.stepChecks.find(({ except }) => {
+    const actions = subject.engine.model.actions.filter(({ ordinal }) => !except.has(ordinal));
+    return (
+      actions.some(({ ordinal }) => writesInGraphs(ordinal)) &&
+      actions.every(({ ordinal }) => !firstWalks.hasWritten[ordinal])
+    );
+  });
+  return undecided?.name ?? null;
+}
+
+/** The engine's reasons take each outcome for a real one. A budget of 0 is a true reason in any case. */
+export function whyNeverOf({ agenda, solver }: PathsSearch, given: Reasons = {}): Reasons {
+  const { actions } = solver.subject.engine.model;
+  const hadOutcome = (name: string): boolean => {
+    const action = actions.findIndex((one) => one.name === name);
+    return agenda.solved.some(({ ofActions }) => (ofActions[action] & ACTION_FACT.hadOutcome) !== 0);
+  };
+  const corrected = Object.entries(given).map(([name, reason]) =>
+    hadOutcome(name) && !reason.startsWith(EMPTY_BUDGET)
+      ? [name, "no behaviour within the bounds enables it"]
+      : [name, reason],
+  );
+  return Object.fromEntries(corrected);
+}
+
+/**
+ * A warning about a value needs a real one, so it comes from the first walks. A message is never sent if no graph has it.
+ * Neither kind depends on the workers, although each of their engines has other values.
+ */
 export function warningsOf({ agenda, solver }: PathsSearch): Outcomes["specWarnings"] {
   const { model, parts } = solver.subject.engine;
+  const { samples } = solver.firstWalks;
   const decoded = (encoded: string): unknown => parts.codec.decode(Buffer.from(encoded, "hex"));
-  return specWarningsIn(
-    model,
-    (variable) => [
-      ...solver.firstWalks.samples(variable),
-      ...messagesOn(variable, agenda.solved).map(decoded),
-    ],
-    () => false,
-  );
+  const possible: Samples = (variable) => [
+    ...samples(variable),
+    ...messagesOn(variable, agenda.solved).map(decoded),
+  ];
+  const warningsIn = (values: Samples) => specWarningsIn(model, values, () => false);
+  return [
+    ...warningsIn(samples).filter(({ kind }) => kind !== "unsent"),
+    ...warningsIn(possible).filter(({ kind }) => kind === "unsent"),
+  ];
 }

@@ -25,7 +25,13 @@ import { whyNoPaths } from "./accepted.ts";
 import type { FoundViolation, UnsolvedCase } from "./cases/case.ts";
 import { obstacleIn } from "./cases/case-solver.ts";
 import { pathOf } from "./confirm/real-model.ts";
-import { enterFindings, undecidedTransport, warningsOf } from "./findings.ts";
+import {
+  enterFindings,
+  undecidedStepProperty,
+  undecidedTransport,
+  warningsOf,
+  whyNeverOf,
+} from "./findings.ts";
 import { Stopped, Unfit } from "./obstacles.ts";
 import { PathsSearch } from "./search.ts";
 
@@ -139,8 +145,11 @@ export class PathsProgram {
     // The search of sets may meet the expected failure first.
     if (ending === "violated" && expectedFailure !== undefined && violations[0].name !== expectedFailure)
       return `it has found a failure of ${violations[0].name}, and not of ${expectedFailure}`;
-    const transport = ending === "complete" ? undecidedTransport(search) : null;
-    return transport && `no walk has shown ${transport}`;
+    if (ending !== "complete") return null;
+    const transport = undecidedTransport(search);
+    if (transport !== null) return `no walk has shown ${transport}`;
+    const property = undecidedStepProperty(search);
+    return property && `no walk has shown a change to which ${property} applies`;
   }
 
   /** Replays and shrinks each route. A guided search then finds the violations again, and reports them as any search does. */
@@ -176,7 +185,7 @@ export class PathsProgram {
       reached: [],
       slowVariables: [],
       specWarnings: search === null ? [] : warningsOf(search),
-      ...(search !== null && { paths: search.counts }),
+      ...(search !== null && { paths: search.counts, whyNever: whyNeverOf(search, outcomes.whyNever) }),
     };
   }
 }

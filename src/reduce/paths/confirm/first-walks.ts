@@ -14,6 +14,8 @@ export interface FirstWalks {
   readonly samples: Samples;
   /** The names of the questions that have evidence. */
   readonly shown: readonly string[];
+  /** By action: whether it has returned a changed state. */
+  readonly hasWritten: readonly boolean[];
 }
 
 /** `real` must be new, so that it knows only the values of these walks. */
@@ -32,10 +34,11 @@ export function firstWalks(real: RealModel, questions: readonly Question[], poll
       state = step.to;
     }
   }
-  const { model, parts } = system.engine;
+  const { model, parts, transitions } = system.engine;
   const values = model.variables.map(({ ordinal }) => parts.valuesOf(ordinal, Number.POSITIVE_INFINITY)!);
   return {
     samples: ({ ordinal }) => values[ordinal],
+    hasWritten: model.actions.map((action) => transitions.refused.everWrote(action)),
     shown: evidence.filter((question) => !open.includes(question)).map(({ name }) => name),
   };
 }

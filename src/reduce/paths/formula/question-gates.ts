@@ -66,7 +66,7 @@ export class QuestionGates {
     const { answers, subject } = graph.abstraction;
     const gatesOf = (instances: readonly CheckInstance[]): Literal =>
       circuit.or(instances.map((instance) => gateOf(answers.of(check, instance))));
-    if (subject.engine.model.picksByOrder) return gatesOf(check.instances);
+    if (subject.evaluator.hidesOrder) return gatesOf(check.instances);
     const isFirst = (instance: CheckInstance): boolean =>
       this.#symmetries.every(
         (renaming) => (check.renamed.of(instance, renaming) ?? instance).ordinal >= instance.ordinal,
@@ -109,9 +109,9 @@ export class QuestionGates {
     return ends.gate;
   }
 
-  #valueOf({ value, readsOrder }: Answer): Answer["value"] {
+  #valueOf({ value, seesOrder }: Answer): Answer["value"] {
     this.#work.add(COST.leaf);
-    if (readsOrder) this.#hasReadOrder = true;
+    if (seesOrder) this.#hasReadOrder = true;
     return value;
   }
 

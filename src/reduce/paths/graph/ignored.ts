@@ -1,6 +1,7 @@
 /**
- * Tests the claims of a written `m.ignore` on the graphs: an ignored message has no effect, and it stays ignored. The search
- * drops no message, so no verdict rests on them. But the other searches refuse a false claim, and this one must not hide it.
+ * Tests the claims of a written `m.ignore` on the graphs: an ignored message has no effect, stays ignored, and blocks
+ * no queue. The search drops no message, so no verdict rests on them. But the other searches refuse a false claim, and this
+ * one must not hide it.
  */
 import { ignores } from "../../../engine/evaluation/evaluate-spec.ts";
 import { Recorder } from "../../../engine/evaluation/observe.ts";
@@ -8,7 +9,7 @@ import type { Link } from "../../../engine/ignore/ignored.ts";
 import { cached } from "../../../util/maps.ts";
 import type { Message } from "../local/calls.ts";
 import { Refinement } from "../local/fields.ts";
-import type { Layout } from "../local/layout.ts";
+import { BUDGETS, type Layout } from "../local/layout.ts";
 import { placesOfReads } from "../local/reads.ts";
 import { Branch, type Evaluation, type Memoized, resultOf, type ValueAt } from "../local/tree.ts";
 import { Unfit } from "../obstacles.ts";
@@ -31,7 +32,8 @@ export class IgnoreTests {
   }
 
   /** Throws if a claim fails on the graphs, even on an impossible step. Another method then decides whether it is false. */
-  expectTrue({ messages, nodes }: Graph, work: Work): void {
+  expectTrue(graph: Graph, work: Work): void {
+    const { messages, nodes } = graph;
     for (const message of messages)
       for (const test of this.#testsOf(message)) {
         const { vertices } = nodes[message.node];
@@ -40,7 +42,11 @@ export class IgnoreTests {
         );
         work.add(COST.leaf * vertices.length);
         for (const vertex of ignoring)
-          if (hasEffect(message, vertex) || vertex.exits.some(({ to }) => !ignoring.has(to)))
+          if (
+            hasEffect(message, vertex) ||
+            vertex.exits.some(({ to }) => !ignoring.has(to)) ||
+            (test.link.network.role === "channel" && !isConsumed(message, vertex, graph))
+          )
             throw new Unfit(`the test of m.ignore(${test.link.network.name}) may be false`);
       }
   }
@@ -73,6 +79,16 @@ export class IgnoreTests {
     if (weak !== undefined) throw new Refinement(weak.field!, "strong");
     return { reads, leaf: { isIgnored } };
   }
+}
+
+/** Tries only the first value of each weak place and of the cells. */
+function isConsumed({ calls }: Message, vertex: Vertex, { nodes, spends }: Graph): boolean {
+  const valueAt: ValueAt = ({ node, offset, weakIndex }) => {
+    if (node === BUDGETS) return spends.rests[offset];
+    const { core, weak } = node === vertex.node ? vertex : nodes[node].vertices[0];
+    return weakIndex < 0 ? core.values[offset] : weak[weakIndex].values[0];
+  };
+  return calls.some((call) => resultOf(call, valueAt).outcomes.length > 0);
 }
 
 function hasEffect(message: Message, { loop, exits }: Vertex): boolean {

@@ -11,7 +11,7 @@ import { Branch, type Evaluation, type Memoized, type ValueAt } from "./tree.ts"
 export interface Answer {
   readonly value: boolean | "error";
   /** Whether the answer may depend on the order of ids. */
-  readonly readsOrder: boolean;
+  readonly seesOrder: boolean;
 }
 
 export class Answers {
@@ -33,7 +33,7 @@ export class Answers {
       const evaluate = (valueAt: ValueAt): Evaluation<Answer> => {
         this.#subject.engine.parts.resizeIfNeeded();
         const shared = substitute && sharedEvaluation(this.of(check, substitute), sharing!, valueAt);
-        return shared === null || shared.leaf.readsOrder ? this.#evaluate(check, instance, valueAt) : shared;
+        return shared === null || shared.leaf.seesOrder ? this.#evaluate(check, instance, valueAt) : shared;
       };
       return { root: new Branch<Answer>(), evaluate };
     });
@@ -43,15 +43,14 @@ export class Answers {
     const before = this.#stateOf(valueAt);
     const after =
       check.kind === "step" ? this.#stateOf((place) => valueAt(this.#layout.afterStep(place))) : before;
-    const { made, further } = this.#subject.evaluator.ask(check, instance, before, after);
-    const { answer, readsOrder } = made;
-    // If the order of ids may matter, the audit must see every value that a renaming would read.
-    const reads = placesOfReads(this.#layout, readsOrder ? [...made.reads, ...further] : made.reads);
+    const { made, seesOrder, further } = this.#subject.evaluator.ask(check, instance, before, after);
+    const { answer } = made;
+    const reads = placesOfReads(this.#layout, [...made.reads, ...further]);
     for (const place of reads) {
       if (place.weakIndex >= 0) throw new Refinement(place.field!, "strong");
       if (place.node === BUDGETS) this.#subject.expectExactBudget(place.offset);
     }
-    return { reads, leaf: { value: typeof answer === "boolean" ? answer : "error", readsOrder } };
+    return { reads, leaf: { value: typeof answer === "boolean" ? answer : "error", seesOrder } };
   }
 
   #stateOf(valueAt: ValueAt): Int32Array {

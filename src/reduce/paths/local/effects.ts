@@ -8,6 +8,7 @@ import { EMPTY_LINK } from "../../../engine/parts/part-values.ts";
 import type { ActionEvaluation, CompiledOutcome } from "../../../engine/transitions/action-evaluations.ts";
 import { RuleError } from "../../../spec/errors.ts";
 import { SENDING } from "../../../spec/state/state-variable.ts";
+import { withoutEarlyStops } from "../../../spec/values/early-stops.ts";
 import { Unfit } from "../obstacles.ts";
 import type { Subject } from "../subject.ts";
 import { NO_BUDGET } from "./calls.ts";
@@ -32,7 +33,7 @@ export interface Acted {
   readonly effects: readonly Effect[];
   readonly threw: boolean;
   readonly boundsHit: number;
-  readonly readsOrder: boolean;
+  readonly seesOrder: boolean;
 }
 
 /** One evaluation of an action instance. `message` is the engine's id of its message, or -1. */
@@ -55,7 +56,11 @@ export class Acting {
 
   evaluate(valueAt: ValueAt): Evaluation<Acted> {
     this.#writeState(valueAt);
-    const { made, further } = this.#subject.evaluator.act(this.#instance, this.#message, this.#state);
+    const { made, seesOrder, further } = this.#subject.evaluator.act(
+      this.#instance,
+      this.#message,
+      this.#state,
+    );
     const own = this.#readable(placesOfReads(this.#layout, made.reads));
     const ofAudit = this.#readable(placesOfReads(this.#layout, further));
     // The class of a spend says whether the step has read its budget, so that must not depend on the names of ids.
@@ -63,12 +68,12 @@ export class Acting {
       throw this.#unfit("reads a budget only for some order of the ids");
     const keyed = this.#byKey(made, own);
     // If the order of ids may matter, the audit must see every value that a renaming would read, so all keys count.
-    const reads = (keyed?.reads ?? own).concat(made.readsOrder ? [...own, ...ofAudit] : []);
+    const reads = (keyed?.reads ?? own).concat(seesOrder ? [...own, ...ofAudit] : []);
     const effects = made.outcomes.map((outcome, at) =>
       this.#effectOf(outcome, keyed?.kept[at] ?? [], { reads, valueAt }),
     );
-    const { error, boundsHit, readsOrder } = made;
-    return { reads, leaf: { effects, threw: error !== null, boundsHit, readsOrder } };
+    const { error, boundsHit } = made;
+    return { reads, leaf: { effects, threw: error !== null, boundsHit, seesOrder } };
   }
 
   #unfit(finding: string): Unfit {
@@ -110,7 +115,8 @@ export class Acting {
     if (keyedPlace === undefined) return null;
     const keyed = this.#subject.evaluator.during(() => {
       try {
-        return new KeyedReads(this.#layout, this.#state).evaluate(this.#instance, this.#received);
+        const reads = new KeyedReads(this.#layout, this.#state);
+        return withoutEarlyStops(() => reads.evaluate(this.#instance, this.#received));
       } catch (error) {
         if (!(error instanceof RuleError)) throw error;
         dismissSpecError();

@@ -1,42 +1,53 @@
 /**
  * Calls the spec's functions through the engine, and lets the audit test each evaluation. The engine's memoization is
  * bypassed, because the callers have trees of their own.
+ *
+ * A result stands for all states that agree on its reads, and for their renamings. So its reads must include those that any
+ * renaming would make. A loop over ids therefore never stops early, and an evaluation that may see their order gets the
+ * reads of its full audit. The other audits are samples that differ between workers, but should find no further read.
  */
 import type { Engine } from "../../../engine/engine.ts";
 import { readsOrder } from "../../../engine/evaluation/call-frame.ts";
 import type { Instance } from "../../../engine/evaluation/instances.ts";
 import type { Read } from "../../../engine/evaluation/observe.ts";
+import { memoizesCalls } from "../../../engine/evaluation/recorded-calls.ts";
 import type { Check, CheckInstance } from "../../../engine/properties/check.ts";
 import type { CheckAnswer } from "../../../engine/properties/checks.ts";
 import { CONTROL } from "../../../engine/store/memory.ts";
 import type { ActionEvaluation } from "../../../engine/transitions/action-evaluations.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import { restartsBlindly } from "../../../spec/faults/restart.ts";
+import { withoutEarlyStops } from "../../../spec/values/early-stops.ts";
 import { Stopped } from "../obstacles.ts";
 
 /** The audit chooses evaluations by level, and this search has no levels. So this many evaluations count as one. */
 const LEVEL_EVALUATIONS = 100;
 
-/** `further` has the reads that only the audit's renamings have made. */
 export interface Audited<Made> {
   readonly made: Made;
+  /** Whether the result may depend on the order of ids. It then serves only its own instance. */
+  readonly seesOrder: boolean;
+  /** The reads that only the audit's renamings have made. */
   readonly further: readonly Read[];
 }
 
 export interface Answered {
   readonly answer: CheckAnswer;
   readonly reads: readonly Read[];
-  readonly readsOrder: boolean;
 }
 
 export class Evaluator {
   readonly engine: Engine;
+  /** Whether any evaluation may see the order of ids: through a value of `model()`, or through a side effect. */
+  readonly hidesOrder: boolean;
   readonly #context: WorkerContext;
   readonly #mustStop: () => boolean;
   #count = 0;
 
   constructor(context: WorkerContext, mustStop: () => boolean) {
     this.engine = context.engine;
+    const { model, parts } = context.engine;
+    this.hidesOrder = parts.names.order > 1 && (model.picksByOrder || memoizesCalls(model, false));
     this.#context = context;
     this.#mustStop = mustStop;
     // A record that a function gets but does not use cannot change its result. Counting it would read all weak fields.
@@ -47,21 +58,24 @@ export class Evaluator {
   act(instance: Instance, message: number, state: Int32Array): Audited<ActionEvaluation> {
     const { transitions } = this.engine;
     return this.during(() => {
-      const made = transitions.observe(instance, message, state);
-      return { made, further: transitions.onEvaluation?.(instance, message, state, made) ?? [] };
+      const made = withoutEarlyStops(() => transitions.observe(instance, message, state));
+      const further = transitions.onEvaluation?.(instance, message, state, made);
+      return this.#withFurther(made, made.readsOrder, further);
     });
   }
 
   ask(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): Audited<Answered> {
     const { checks } = this.engine;
     return this.during(() => {
-      const { answer, reads } = checks.observe(check, instance.bound, before, after);
-      const made = { answer, reads, readsOrder: readsOrder() };
-      return {
-        made,
-        further: checks.onEvaluation?.({ check, instance, before, after, answer, reads }) ?? [],
-      };
+      const { answer, reads } = withoutEarlyStops(() => checks.observe(check, instance.bound, before, after));
+      const hasReadOrder = readsOrder();
+      const further = checks.onEvaluation?.({ check, instance, before, after, answer, reads });
+      return this.#withFurther({ answer, reads }, hasReadOrder, further);
     });
+  }
+
+  #withFurther<Made>(made: Made, hasReadOrder: boolean, further: readonly Read[] = []): Audited<Made> {
+    return { made, seesOrder: hasReadOrder || this.hidesOrder || further.length > 0, further };
   }
 
   /** Repeats some evaluations, because the spec's module variables may have changed since. */

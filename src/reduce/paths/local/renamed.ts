@@ -64,11 +64,10 @@ export class Sharings {
     this.#layout = layout;
   }
 
-  /** Returns the renaming that gives the first names to these arguments; null if they have them, or if nothing is shared. */
+  /** Returns the renaming that gives the first names to these arguments; null if they have them. */
   of(given: readonly unknown[]): Sharing | null {
     const layout = this.#layout;
     const { model, parts } = layout.engine;
-    if (model.picksByOrder) return null;
     const to = new Int32Array(parts.names.nameCount);
     for (const set of parts.names.sets) {
       const members: readonly unknown[] = membersOf(set);

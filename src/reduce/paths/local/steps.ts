@@ -87,7 +87,7 @@ export class Steps {
         substitute.sharing,
         valueAt,
       );
-      if (!shared.leaf.readsOrder) return this.#resultOf(instance, shared, valueAt, back);
+      if (!shared.leaf.seesOrder) return this.#resultOf(instance, shared, valueAt, back);
     }
     const reads: Place[] = [];
     const leaf = resultOf(this.#actedBy(instance, message), valueAt, (place) => reads.push(place));
