@@ -24,13 +24,19 @@ export const RECORD: Data = {
   guards: ["s.get(node, i).phase === P", "s.get(node, i).phase !== P", "s.get(node, i).phase <= K"],
   effects: [
     setting("phase", "P"),
-    setting("phase", "Math.min(3, me.phase + 1)"),
-    setting("phase", "(me.phase + 1 + n) % 4"),
+    setting("phase", "Math.max(me.phase, 1 + n)"),
+    setting("phase", "me.phase === 1 + K ? 3 : me.phase"),
   ],
   observations: ["s.get(node, i).phase === P", "s.get(node, i).phase === 3", "s.get(node, i).phase >= 2"],
 };
 
 export const OPTIONAL_DATA = {
+  // A repeated message changes a counter again, so these specs have many paths without a real trace.
+  counters: {
+    declarations: [],
+    guards: ["s.get(node, i).phase % 2 === n", "s.get(node, i).phase < 3"],
+    effects: [setting("phase", "Math.min(3, me.phase + 1)"), setting("phase", "(me.phase + 1 + n) % 4")],
+  },
   "several variables": {
     declarations: ['const flag = m.perNode("flag", nodes, 0, { persistent: K === 0 });'],
     guards: ["s.get(flag, i) === K", "s.get(flag, i) === n"],

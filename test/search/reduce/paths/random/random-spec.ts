@@ -127,7 +127,11 @@ class Writer {
   #variables(): string[] {
     const dice = this.#dice;
     const features = this.#features;
-    const persistent = ["term", ...dice.some(["phase", "peer", "heard", "match"])];
+    const persistent = [
+      "term",
+      ...dice.some(["peer", "heard", "match"]),
+      ...(dice.chance(1, 6) ? ["phase"] : []),
+    ];
     const first = features.has("several initial states") ? "anyOf([Node(), Node({ phase: 1 })])" : "Node()";
     const network = [
       `kind: "${KINDS.find((kind) => features.has(kind))}"`,
@@ -156,7 +160,9 @@ class Writer {
     ];
     if (changes.length === 0) return [];
     const order = this.#features.has("scalarsets") ? "arrange(nodes)" : "nodes.members";
-    return [`m.initial((s, arrange) => { const [i, j] = ${order}, n = K; return s${changes.join("")}; });`];
+    return [
+      `m.initial((s, arrange) => { const [i, j] = ${order}, n = K, term = 0; return s${changes.join("")}; });`,
+    ];
   }
 
   #guard(): string {
@@ -179,7 +185,7 @@ class Writer {
     const n = this.#uses("s.left", 3)
       ? `s.left(${dice.one(this.#budgets)}) % 2`
       : dice.one(["n", "K", "s.get(node, i).phase % 2"]);
-    return `{ type: "${dice.one(types)}", from: i, to: ${to}, n: ${n}, term: s.get(node, i).term }`;
+    return `{ type: "${dice.one(types)}", from: i, to: ${to}, n: ${n}, term: Math.max(term, s.get(node, i).term) }`;
   }
 
   #send(types: readonly string[]): string {
@@ -198,8 +204,9 @@ class Writer {
     const ranges = this.#features.has("computed ranges")
       ? "{ i: nodes }, { j: (s, { i }) => nodes.filter((k) => !s.get(node, i).heard.has(k) && s.get(node, i).phase < 3) }"
       : "{ i: nodes, j: nodes }";
+    const newTerm = this.#features.has("m.ignore") ? "s.get(node, i).term + 1" : "0";
     const action = (name: string, result: string): string =>
-      `m.action("${name}", ${ranges}, (s, { i, j }) => { const n = K; return i !== j && ${result}; });`;
+      `m.action("${name}", ${ranges}, (s, { i, j }) => { const n = K, term = ${newTerm}; return i !== j && ${result}; });`;
     const spending = (budget: string): string => {
       const guard = dice.chance(1, 3) ? `(${this.#guard()} || s.get(node, i).phase === 0) && ` : "";
       const send = dice.chance(1, 3) ? this.#sendSeveral(["A"]) : this.#send(["A", "A", "B"]);
