@@ -257,7 +257,7 @@ export const FAULTS: readonly Fault[] = [
 
 /** Lemma 12. The truth tables detect this fault. */
 export const FAULT_OF_SOLVER: Edit = {
-  file: "sat/learner.ts",
+  file: "sat/conflict-analysis.ts",
   text: "? this.#isImplied(binaryWith(reason) >> 1, depth + 1)",
   replacement: "? true",
 };

@@ -50,6 +50,7 @@ export async function copyWith(edits: readonly Edit[]): Promise<Copy> {
 
 /** Adds the modules that stay outside the copy to `sharedPaths`. */
 function editing(edits: readonly Edit[], sharedPaths: Set<string>): Plugin {
+  const sources = new Map(edits.map((edit) => [join(SOURCE, edit.file), editedSource(edit)]));
   return {
     name: "editing",
     setup({ onResolve, onLoad }) {
@@ -60,8 +61,8 @@ function editing(edits: readonly Edit[], sharedPaths: Set<string>): Plugin {
         return { path, external };
       });
       onLoad({ filter: /./ }, ({ path }) => {
-        const edit = edits.find(({ file }) => join(SOURCE, file) === path);
-        return edit && { contents: editedSource(edit), loader: "ts" };
+        const contents = sources.get(path);
+        return contents === undefined ? undefined : { contents, loader: "ts" };
       });
     },
   };
