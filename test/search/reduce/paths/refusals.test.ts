@@ -370,11 +370,10 @@ describe("the audit", () => {
       const nodes = m.scalarset("node", 2);
       const tries = m.budget("tries", 1);
       const votes = m.perNode("votes", nodes, nodes.toSet() as Set<ModelValue<"node">>);
-      m.action(
-        "Try",
-        { i: nodes },
-        (s, { i }) => s.get(votes, i).some((j) => j === i || s.left(tries) < 0) && s.spend(tries),
-      );
+      m.action("Try", { i: nodes }, (s, { i }) => {
+        const [first] = s.get(votes, i);
+        return (first === i || s.left(tries) >= 0) && s.spend(tries);
+      });
     });
     expect(byPaths(model)).toBe("Try reads a budget only for some order of the ids");
   });

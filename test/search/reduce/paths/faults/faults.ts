@@ -159,6 +159,7 @@ export const FAULTS: readonly Fault[] = [
     text: "if (outcome.threw) {",
     replacement: "if (outcome.threw && !outcome.label.isIdle) {",
     passes: "an assertion on a Set fails after the last spend",
+    escapesAudit: true,
   },
   {
     lemma: 10,

@@ -101,6 +101,19 @@ export const SPENDS = {
       m.invariant("SmallQuorum", { i: nodes }, (s, { i }) => s.get(quorum, i) < 2);
     },
   },
+  "a loop over ids reads a budget only if it does not stop early": {
+    fails: [],
+    objection: "Try reads a budget only for some order of the ids",
+    declare(m) {
+      const nodes = m.scalarset("node", 2);
+      const tries = m.budget("tries", 1);
+      m.action(
+        "Try",
+        { i: nodes },
+        (s, { i }) => nodes.some((j) => j === i || s.left(tries) < 0) && s.spend(tries),
+      );
+    },
+  },
   "two variables have a field of the same name": {
     fails: ["OwnBallotIsPromised"],
     declare(m) {
