@@ -40,9 +40,6 @@ export interface PathsSetup extends WorkerSetup {
   readonly board: SharedArrayBuffer;
 }
 
-/** The search of sets may still end within these limits, so they end only this attempt. */
-const GIVES_WAY_AT: Readonly<Record<number, string>> = { [STOP.memory]: "it reached --max-memory" };
-
 export class PathsProgram {
   readonly #context: WorkerContext;
   /** The control words that the main thread writes. Only the first worker's engine uses them. */
@@ -113,9 +110,14 @@ export class PathsProgram {
     stats[STATS.expanded] = agenda.solved.length;
   }
 
-  #objection({ because, isFinal }: UnsolvedCase): ObjectionError {
+  /** An objection reports no violation, so a search that has found one must claim nothing. */
+  #objection({ because, isFinal, isLimit }: UnsolvedCase): ObjectionError {
     const search = this.#search;
-    const progress = search && { solved: isFinal ? [] : search.agenda.solved, counts: search.counts };
+    const hasClaim = (!isFinal || isLimit) && search?.agenda.violations.length === 0;
+    const progress = search && {
+      solved: isFinal ? [] : search.agenda.solved,
+      counts: { ...search.counts, ...(!hasClaim && { completeSpends: -1 }) },
+    };
     return new ObjectionError({ reason: isFinal ? "unfit-paths" : "long-paths", because, progress });
   }
 
@@ -125,7 +127,10 @@ export class PathsProgram {
     const search = this.#search;
     const ending = search?.agenda.ending ?? null;
     const stop = ending === null ? control[CONTROL.interrupt] : STOP.none;
-    const because = GIVES_WAY_AT[stop] ?? (search && this.#whyUndecided(search));
+    // The search of sets may need less memory.
+    if (stop === STOP.memory)
+      throw this.#objection({ because: "it reached --max-memory", isFinal: true, isLimit: true });
+    const because = search && this.#whyUndecided(search);
     if (because) throw this.#objection({ because, isFinal: true });
     if (ending !== null && typeof ending === "object") throw this.#objection(ending);
     // From here on, a limit lets the worker finish its traces.

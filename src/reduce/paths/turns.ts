@@ -18,8 +18,11 @@ const TURN_FACTOR = 8;
 /** A search that stores fewer sets for each one that it has expanded may end soon, so it keeps its turn. */
 const GROWTH_MIN = 2;
 
-/** A set takes about as long as this many units of work.ts. */
-const WORK_PER_SET = 3000;
+/** The cheapest sets take about as long as this many units of work.ts. */
+const WORK_PER_SET = 200;
+
+/** A turn gets this share of the work that the whole search of sets is expected to need. */
+const SHARE = 0.25;
 
 /** A lower `--max-states` marks a trial, or a search that is meant to be short. */
 const STATES_MIN = 20_000;
@@ -47,7 +50,7 @@ export function watchForPaths(
     setsMin *= 2;
     if (growth < GROWTH_MIN || findings.violations().length > 0) return;
     const turn = {
-      workMax: paths.workMax + shareAt(growth) * setCount * WORK_PER_SET,
+      workMax: paths.workMax + SHARE * expectedSets(setCount, growth) * WORK_PER_SET,
       setsMin: TURN_FACTOR * setCount,
     };
     throw new ObjectionError({
@@ -58,7 +61,10 @@ export function watchForPaths(
   };
 }
 
-/** Returns the work of a turn, as a multiple of the work that the search of sets has done. */
-function shareAt(growth: number): number {
-  return Math.min(1000, growth ** 6 / 4);
+/**
+ * A search ends when its growth has fallen to 1. In the measured searches of Raft and Zab, the growth fell by less than 0.2
+ * whenever the sets doubled. So this estimate is on the low side.
+ */
+function expectedSets(setCount: number, growth: number): number {
+  return setCount * 2 ** ((Math.min(growth, 6) - 1.2) / 0.2);
 }

@@ -2,7 +2,15 @@
 import { Stopped, TooMuchWork } from "./obstacles.ts";
 
 /** The units of work for each thing that a case does. One unit takes about as long as the solver needs to set a value. */
-export const COST = { step: 4, edge: 40, vertex: 1000, leaf: 8, realStep: 20, walkStep: 1500 } as const;
+export const COST = {
+  step: 4,
+  edge: 40,
+  vertex: 1000,
+  leaf: 8,
+  realStep: 20,
+  walkStep: 1500,
+  evaluation: 500,
+} as const;
 
 /** Asks whether to stop after this many units. */
 const POLL_INTERVAL = 20_000;

@@ -16,6 +16,13 @@ export function withoutEarlyStops<T>(run: () => T): T {
   return budget.during({ membersLeft: MEMBERS_MAX }, run);
 }
 
+/** Returns the result of `run`, and also its result without early stops if it has such a loop. The plain call comes last. */
+export function withAndWithoutStops<T>(run: () => T): { readonly plain: T; readonly whole: T | null } {
+  const members = { membersLeft: MEMBERS_MAX };
+  const whole = budget.during(members, run);
+  return members.membersLeft === MEMBERS_MAX ? { plain: whole, whole: null } : { plain: run(), whole };
+}
+
 /** Returns whether this call of `some` or `every` must test all members, and counts them if so. */
 export function mustTestAll(collection: { readonly size: number }): boolean {
   if (budget.value.membersLeft <= 0) return false;

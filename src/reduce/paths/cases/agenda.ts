@@ -141,7 +141,8 @@ export class Agenda {
       .map(([name]) => name);
     if (doubtful !== undefined) return unfit(`${doubtful} has paths, but no real trace`);
     if (isDrained()) return "complete";
-    if (this.vertexCount >= this.#setup.verticesMax) return unfit("its local states reached --max-states");
+    if (this.vertexCount >= this.#setup.verticesMax)
+      return { ...unfit("its local states reached --max-states"), isLimit: true };
     return this.work > this.#setup.workMax
       ? { because: "it has used its share of the work", isFinal: false }
       : null;

@@ -17,7 +17,7 @@ import { type Precision, Refinement } from "../local/fields.ts";
 import { TooMuchWork, Unfit } from "../obstacles.ts";
 import { type Question, questionsOf } from "../questions.ts";
 import { Subject } from "../subject.ts";
-import { Work } from "../work.ts";
+import { COST, Work } from "../work.ts";
 import type { CaseResult, Job, SolvedCase } from "./case.ts";
 import { Inquiry } from "./inquiry.ts";
 import { CaseSymmetry } from "./symmetry.ts";
@@ -63,11 +63,17 @@ export class CaseSolver {
 
   /** Throws only if the search must stop, or after a bug in dscheck. */
   solve(job: Job): CaseResult {
+    const { evaluator } = this.subject;
+    // Only for the first case are the caches the same in any worker. So only its evaluations can count.
+    const evaluations = new Work(job.workMax, this.#mustStop);
+    if (job.index === 0) evaluator.onEvaluation = () => evaluations.add(COST.evaluation);
     try {
       return this.#solveRefining(job, new Work(job.workMax, this.#mustStop));
     } catch (error) {
       if (error instanceof TooMuchWork) return { because: "one case is too large", isFinal: false };
       return { because: obstacleIn(error), isFinal: true };
+    } finally {
+      evaluator.onEvaluation = null;
     }
   }
 

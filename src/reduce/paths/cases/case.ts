@@ -71,6 +71,8 @@ export interface SolvedCase {
 export interface UnsolvedCase {
   readonly because: string;
   readonly isFinal: boolean;
+  /** Set if the search has only met a limit of the user. Any other final reason may put the solved cases in doubt too. */
+  readonly isLimit?: true;
 }
 
 export type CaseResult = SolvedCase | UnsolvedCase;

@@ -43,9 +43,9 @@ export class Answers {
     const before = this.#stateOf(valueAt);
     const after =
       check.kind === "step" ? this.#stateOf((place) => valueAt(this.#layout.afterStep(place))) : before;
-    const { made, seesOrder, further } = this.#subject.evaluator.ask(check, instance, before, after);
+    const { made, seesOrder, ofLoops, further } = this.#subject.evaluator.ask(check, instance, before, after);
     const { answer } = made;
-    const reads = placesOfReads(this.#layout, [...made.reads, ...further]);
+    const reads = placesOfReads(this.#layout, [...made.reads, ...ofLoops, ...further]);
     for (const place of reads) {
       if (place.weakIndex >= 0) throw new Refinement(place.field!, "strong");
       if (place.node === BUDGETS) this.#subject.expectExactBudget(place.offset);

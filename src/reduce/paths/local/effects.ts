@@ -8,7 +8,7 @@ import { EMPTY_LINK } from "../../../engine/parts/part-values.ts";
 import type { ActionEvaluation, CompiledOutcome } from "../../../engine/transitions/action-evaluations.ts";
 import { RuleError } from "../../../spec/errors.ts";
 import { SENDING } from "../../../spec/state/state-variable.ts";
-import { withoutEarlyStops } from "../../../spec/values/early-stops.ts";
+import { withAndWithoutStops } from "../../../spec/values/early-stops.ts";
 import { Unfit } from "../obstacles.ts";
 import type { Subject } from "../subject.ts";
 import { NO_BUDGET } from "./calls.ts";
@@ -56,19 +56,17 @@ export class Acting {
 
   evaluate(valueAt: ValueAt): Evaluation<Acted> {
     this.#writeState(valueAt);
-    const { made, seesOrder, further } = this.#subject.evaluator.act(
-      this.#instance,
-      this.#message,
-      this.#state,
-    );
+    const { evaluator } = this.#subject;
+    const { made, seesOrder, ofLoops, further } = evaluator.act(this.#instance, this.#message, this.#state);
     const own = this.#readable(placesOfReads(this.#layout, made.reads));
-    const ofAudit = this.#readable(placesOfReads(this.#layout, further));
+    const ofRenamings = this.#readable(placesOfReads(this.#layout, [...ofLoops, ...further]));
     // The class of a spend says whether the step has read its budget, so that must not depend on the names of ids.
-    if (ofAudit.some((place) => place.node === BUDGETS))
+    if (ofRenamings.some((place) => place.node === BUDGETS && !own.includes(place)))
       throw this.#unfit("reads a budget only for some order of the ids");
-    const keyed = this.#byKey(made, own);
+    const all = [...own, ...ofRenamings];
+    const keyed = this.#byKey(made, all);
     // If the order of ids may matter, the audit must see every value that a renaming would read, so all keys count.
-    const reads = (keyed?.reads ?? own).concat(seesOrder ? [...own, ...ofAudit] : []);
+    const reads = keyed === null ? all : keyed.reads.concat(seesOrder ? all : []);
     const effects = made.outcomes.map((outcome, at) =>
       this.#effectOf(outcome, keyed?.kept[at] ?? [], { reads, valueAt }),
     );
@@ -115,8 +113,10 @@ export class Acting {
     if (keyedPlace === undefined) return null;
     const keyed = this.#subject.evaluator.during(() => {
       try {
-        const reads = new KeyedReads(this.#layout, this.#state);
-        return withoutEarlyStops(() => reads.evaluate(this.#instance, this.#received));
+        const { plain, whole } = withAndWithoutStops(() =>
+          new KeyedReads(this.#layout, this.#state).evaluate(this.#instance, this.#received),
+        );
+        return whole === null ? plain : { ...plain, reads: [...plain.reads, ...whole.reads] };
       } catch (error) {
         if (!(error instanceof RuleError)) throw error;
         dismissSpecError();

@@ -2,8 +2,8 @@
  * Calls the spec's functions through the engine, and lets the audit test each evaluation. The engine's memoization is
  * bypassed, because the callers have trees of their own.
  *
- * A result stands for all states that agree on its reads, and for their renamings. So its reads must include those that any
- * renaming would make. A loop over ids therefore never stops early, and an evaluation that may see their order gets the
+ * A result stands for all states that agree on its reads, and for their renamings. Its reads must include those that any
+ * renaming would make. So it gets the reads of its loops without early stops. If it may see the order of ids, it also gets the
  * reads of its full audit. The other audits are samples that differ between workers, but should find no further read.
  */
 import type { Engine } from "../../../engine/engine.ts";
@@ -17,7 +17,7 @@ import { CONTROL } from "../../../engine/store/memory.ts";
 import type { ActionEvaluation } from "../../../engine/transitions/action-evaluations.ts";
 import type { WorkerContext } from "../../../search/context.ts";
 import { restartsBlindly } from "../../../spec/faults/restart.ts";
-import { withoutEarlyStops } from "../../../spec/values/early-stops.ts";
+import { withAndWithoutStops } from "../../../spec/values/early-stops.ts";
 import { Stopped } from "../obstacles.ts";
 
 /** The audit chooses evaluations by level, and this search has no levels. So this many evaluations count as one. */
@@ -27,6 +27,8 @@ export interface Audited<Made> {
   readonly made: Made;
   /** Whether the result may depend on the order of ids. It then serves only its own instance. */
   readonly seesOrder: boolean;
+  /** The reads of the same evaluation without early stops. */
+  readonly ofLoops: readonly Read[];
   /** The reads that only the audit's renamings have made. */
   readonly further: readonly Read[];
 }
@@ -40,6 +42,8 @@ export class Evaluator {
   readonly engine: Engine;
   /** Whether any evaluation may see the order of ids: through a value of `model()`, or through a side effect. */
   readonly hidesOrder: boolean;
+  /** Called before each evaluation. */
+  onEvaluation: (() => void) | null = null;
   readonly #context: WorkerContext;
   readonly #mustStop: () => boolean;
   #count = 0;
@@ -58,24 +62,37 @@ export class Evaluator {
   act(instance: Instance, message: number, state: Int32Array): Audited<ActionEvaluation> {
     const { transitions } = this.engine;
     return this.during(() => {
-      const made = withoutEarlyStops(() => transitions.observe(instance, message, state));
-      const further = transitions.onEvaluation?.(instance, message, state, made);
-      return this.#withFurther(made, made.readsOrder, further);
+      const { plain: made, whole } = withAndWithoutStops(() => transitions.observe(instance, message, state));
+      const audited = this.#auditBy(made.readsOrder, () =>
+        transitions.onEvaluation?.(instance, message, state, made),
+      );
+      return { made, ofLoops: whole?.reads ?? [], ...audited };
     });
   }
 
   ask(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): Audited<Answered> {
     const { checks } = this.engine;
     return this.during(() => {
-      const { answer, reads } = withoutEarlyStops(() => checks.observe(check, instance.bound, before, after));
-      const hasReadOrder = readsOrder();
-      const further = checks.onEvaluation?.({ check, instance, before, after, answer, reads });
-      return this.#withFurther({ answer, reads }, hasReadOrder, further);
+      const { plain: made, whole } = withAndWithoutStops(() =>
+        checks.observe(check, instance.bound, before, after),
+      );
+      const { answer, reads } = made;
+      const audited = this.#auditBy(readsOrder(), () =>
+        checks.onEvaluation?.({ check, instance, before, after, answer, reads }),
+      );
+      return { made, ofLoops: whole?.reads ?? [], ...audited };
     });
   }
 
-  #withFurther<Made>(made: Made, hasReadOrder: boolean, further: readonly Read[] = []): Audited<Made> {
-    return { made, seesOrder: hasReadOrder || this.hidesOrder || further.length > 0, further };
+  #auditBy(
+    hasReadOrder: boolean,
+    runAudit: () => readonly Read[] | undefined,
+  ): Pick<Audited<unknown>, "seesOrder" | "further"> {
+    const { audit } = this.#context.audit;
+    const countBefore = audit?.lopsidedCount;
+    const further = runAudit() ?? [];
+    const isSuspect = further.length > 0 || audit?.lopsidedCount !== countBefore;
+    return { seesOrder: hasReadOrder || this.hidesOrder || isSuspect, further };
   }
 
   /** Repeats some evaluations, because the spec's module variables may have changed since. */
@@ -86,6 +103,7 @@ export class Evaluator {
   /** Runs one evaluation. Throws if it shows that the spec breaks a rule. */
   during<Result>(evaluate: () => Result): Result {
     if (this.#mustStop()) throw new Stopped();
+    this.onEvaluation?.();
     const { parts, tree, memory } = this.engine;
     parts.resizeIfNeeded();
     if (this.#count++ % LEVEL_EVALUATIONS === 0) {
