@@ -32,7 +32,7 @@ type GivenLocation = SourceLocation | null | (() => SourceLocation | null);
 /** A fact about a search that decides which notes its report has. */
 export type Observation =
   | { readonly type: "note"; readonly note: Note }
-  /** A function of `m.noteIfUnused` was called. */
+  /** A function of `m.noteIfUnused` was called, or `s.within` on a bound that is "any". */
   | { readonly type: "used"; readonly name: string }
   /** A part of the search was stored without its observations, so any function may have been called. */
   | { readonly type: "gap" };
@@ -58,6 +58,10 @@ export function note(kind: string, name: string, message: string, location?: Giv
   observe(key, { type: "note", note: { kind, name, message, ...place } });
 }
 
+export function observeUse(name: string): void {
+  observe(`used ${name}`, { type: "used", name });
+}
+
 /** Returns a function that behaves like `watched`, and records its first call under `name`. */
 export function recordingUse<Given extends readonly unknown[], Result>(
   name: string,
@@ -65,7 +69,7 @@ export function recordingUse<Given extends readonly unknown[], Result>(
 ): (...given: Given) => Result {
   let isUsed = false;
   function recording(this: unknown, ...given: Given): Result {
-    if (!isUsed) observe(`used ${name}`, { type: "used", name });
+    if (!isUsed) observeUse(name);
     isUsed ||= holder.value === null;
     return Reflect.apply(watched, this, given);
   }

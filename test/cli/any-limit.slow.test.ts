@@ -57,6 +57,21 @@ test.each(["", "allowsAny: true,"])("an invariant that reads its bound is not ch
   expect(code).toBe(EXIT.ok);
 });
 
+test.each([
+  ["an invariant", 'm.invariant("Room", { i: nodes }, (s, { i }) => fits(s, i));'],
+  ["a step property", 'm.stepProperty("Room", { i: nodes }, (s, t, { i }) => fits(t, i));'],
+  [
+    "a late test",
+    'm.invariant("Room", { i: nodes }, (s, { i }) => s.get(server, i).term === 0 || fits(s, i));',
+  ],
+])("%s is not checked if it tests a bound that a helper returns", (_, property) => {
+  const text = spec(`const boundOf = () => terms;
+    const fits = (s, i) => s.within(boundOf(), s.get(server, i).term + 1);
+    ${property}`);
+  expect(run(text, "--set maxTerm=1").text).toMatch(/VIOLATED: .* Room/);
+  expect(run(text, "--set maxTerm=any").text).toMatch(/Checked Natural holds .* Room was NOT CHECKED/);
+});
+
 test("no property is checked if a step depends on the bound", () => {
   expect(run(spec(AT_LIMIT), "--set maxTerm=1").code).toBe(EXIT.invariant);
   const { text } = run(spec(AT_LIMIT), "--set maxTerm=any");

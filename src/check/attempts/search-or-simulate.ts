@@ -21,7 +21,7 @@ import { simulate } from "../simulate/simulate.ts";
 import type { Search, SimulationHooks } from "../simulate/state.ts";
 import type { FailureProgress } from "./failure-progress.ts";
 import { withRefusal } from "./false-ignore.ts";
-import { withoutLimitReaders } from "./limit-readers.ts";
+import { withObservedReaders, withoutLimitReaders } from "./limit-readers.ts";
 import { runAttempts, type SearchOnce, SPLIT_FROM } from "./run-attempts.ts";
 import { withBoundedCheck } from "./unlimited-rounds.ts";
 
@@ -70,6 +70,7 @@ export async function searchOrSimulate(
       { startedAt: performance.now(), ...ownHooks, ...saving.hooks, onObserved: notebook.add, onLoaded },
       searchOnce,
     ).catch((error) => Promise.reject(refusal(file, error)));
+    loadedInfo &&= withObservedReaders(loadedInfo, notebook.observations);
     const covered = withoutLimitReaders(withBoundedCheck(last, loadedInfo, given), loadedInfo);
     const found = withoutRefuted(covered, loadedInfo);
     return { found, loadedInfo, plan: last.plan, objection: last.objection };

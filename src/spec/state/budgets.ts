@@ -1,6 +1,7 @@
 /** The calls `s.spend` and `s.left`, and `s.within` on a lifted bound. */
 import { RuleError } from "../errors.ts";
 import { UNLIMITED } from "../faults/amounts.ts";
+import { observeUse, runningFunction } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
 import { show } from "../values/show.ts";
 import { expectRole, type Role, type StateVariable } from "./state-variable.ts";
@@ -81,8 +82,14 @@ export type Exceeding = ReadonlyMap<Bound, number>;
 /** Collects the tests of lifted bounds that an action passes. */
 export const liftedTests = new Scoped<{ passed: BoundTest[]; exceeding: Exceeding } | null>(null);
 
-/** See unlimited/lifted-bounds.ts. */
+/** The name of the use that is observed if a function other than an action tests a lifted bound. */
+export function liftedTestIn(functionName: string): string {
+  return `s.within in ${functionName}`;
+}
+
+/** See unlimited/lifted-bounds.ts for actions, and check/attempts/limit-readers.ts for properties. */
 export function isWithinLifted(bound: Bound, amount: number): boolean {
+  if (liftedTests.value === null) observeUse(liftedTestIn(runningFunction.value));
   const { passed, exceeding } = liftedTests.value ?? {};
   if (exceeding?.has(bound) && amount >= exceeding.get(bound)!) return false;
   passed?.push({ bound, amount });
