@@ -2,6 +2,7 @@
 import type { ParsedModule } from "../lint/parsed-module.ts";
 import { isFunction, type Node } from "../lint/syntax.ts";
 import { calls } from "./calls.ts";
+import { readsOfVariable } from "./reads.ts";
 
 /** Whether the code around the expression `limit` only disables steps, and fewer of them if the limit is higher. */
 export function isGuard(module: ParsedModule, limit: Node): boolean {
@@ -28,9 +29,30 @@ function blocksStep(module: ParsedModule, node: Node, value: boolean): boolean {
       );
     case "IfStatement":
       return value && returnsNothing(module, parent.consequent) && blocksByReturning(module, parent);
+    case "VariableDeclarator":
+      return laterReadsOf(module, parent)?.every((read) => blocksStep(module, read, value)) ?? false;
     default:
-      return !value && isResult(module, node) && blocksByReturning(module, node);
+      if (!isResult(module, node)) return false;
+      return (!value && blocksByReturning(module, node)) || blocksCallers(module, node, value);
   }
+}
+
+/** Whether `result` is returned by a helper, and each call of that helper blocks its step if it has this value. */
+function blocksCallers(module: ParsedModule, result: Node, value: boolean): boolean {
+  const helper = module.ancestorsOf(result).find(isFunction)!;
+  const definition = helper.type === "FunctionDeclaration" ? helper : module.parentOf(helper)!;
+  const blocks = (read: Node): boolean => {
+    const call = module.parentOf(read)!;
+    return call.type === "CallExpression" && call.callee === read && blocksStep(module, call, value);
+  };
+  return laterReadsOf(module, definition)?.every(blocks) ?? false;
+}
+
+/** Returns the reads of the name that `definition` declares. Returns null if one is not behind it, and so could lead in a circle. */
+function laterReadsOf(module: ParsedModule, definition: Node): Node[] | null {
+  const isNamed = definition.type === "FunctionDeclaration" || definition.type === "VariableDeclarator";
+  const reads = isNamed && definition.id ? readsOfVariable(module, definition.id) : null;
+  return reads?.every(({ start }) => start >= definition.end) ? reads : null;
 }
 
 function returnsNothing(module: ParsedModule, statement: Node): boolean {
