@@ -72,6 +72,14 @@ test.each([
   expect(run(text, "--set maxTerm=any").text).toMatch(/Checked Natural holds .* Room was NOT CHECKED/);
 });
 
+test("a spec that tests for Infinity keeps its verdict, with a note", () => {
+  const { text } = run(
+    spec('if (p.maxTerm === Infinity) m.invariant("Also", () => true);'),
+    "--set maxTerm=any",
+  );
+  expect(text).toMatch(/Natural and Also hold .* tests whether maxTerm is Infinity.* Verdict HOLDS/);
+});
+
 test("no property is checked if a step depends on the bound", () => {
   expect(run(spec(AT_LIMIT), "--set maxTerm=1").code).toBe(EXIT.invariant);
   const { text } = run(spec(AT_LIMIT), "--set maxTerm=any");

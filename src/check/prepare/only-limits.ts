@@ -9,6 +9,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Note } from "../../spec/notes.ts";
 import type { IntegerParameter } from "../../spec/parameters.ts";
 import { mentionsRounds } from "../../spec/unlimited/parameters.ts";
+import { groups } from "../../util/maps.ts";
 import { wrongOption } from "../errors.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import { codeOf } from "../load/spec-code.ts";
@@ -25,7 +26,7 @@ export function otherUsesIn(
   const code = codeOf(bundle);
   return unlimited.flatMap(([parameter, declared]) => {
     const uses = otherUsesOf(parameter, code);
-    const ofProperties = uses.filter(({ propertyLines }) => propertyLines.length > 0);
+    const ofProperties = uses.filter((use) => use.propertyLines.length > 0 && !use.isDeliberate);
     const refusal = (reason: string) => wrongOption(needsNumber(parameter, reason).message);
     if (ofProperties.some(({ isCounted }) => isCounted)) throw refusal("a property counts up to it");
     if (ofProperties.length > 0 && !declared.allowsAny && !mentionsRounds(parameter, declared))
@@ -34,7 +35,7 @@ export function otherUsesIn(
   });
 }
 
-/** Adds the affected properties to the description of a run, and a note for each parameter. */
+/** Adds the affected properties to the description of a run, and a note for each parameter. A deliberate use gets only the note. */
 export function withOtherUses(
   run: RunInfo,
   uses: readonly ParameterUse[],
@@ -43,18 +44,16 @@ export function withOtherUses(
 ): RunInfo {
   const relevant = uses.filter((use) => use.changesModel || properties.some((one) => affects(use, one)));
   if (relevant.length === 0) return run;
-  const parameters = [...new Set(relevant.map(({ parameter }) => parameter))];
-  const affected = properties.filter((one) => relevant.some((use) => affects(use, one)));
-  const notes = parameters.map((name) => noteOn(relevant.find((use) => use.parameter === name)!, file));
-  return {
-    ...run,
-    limitReaders: {
-      parameters,
-      properties: affected.map(({ name }) => name),
-      hasSteps: relevant.some(({ changesModel }) => changesModel),
-    },
-    notes: [...(run.notes ?? []), ...notes],
+  const withdrawing = relevant.filter(({ isDeliberate }) => !isDeliberate);
+  const affected = properties.filter((one) => withdrawing.some((use) => affects(use, one)));
+  const limitReaders = {
+    parameters: [...new Set(withdrawing.map(({ parameter }) => parameter))],
+    properties: affected.map(({ name }) => name),
+    hasSteps: withdrawing.some(({ changesModel }) => changesModel),
   };
+  const byParameter = groups([...withdrawing, ...relevant], ({ parameter }) => parameter);
+  const notes = [...(run.notes ?? []), ...byParameter.map(([first]) => noteOn(first, file))];
+  return { ...run, ...(withdrawing.length > 0 && { limitReaders }), notes };
 }
 
 /** A goal makes no claim about the bounded models, so other steps do not affect it. */
@@ -63,11 +62,14 @@ function affects({ changesModel, propertyLines }: OtherUse, { kind, location }: 
   return propertyLines.some((line) => location === null || location.line === line);
 }
 
-function noteOn({ parameter, position }: ParameterUse, file: string): Note {
+function noteOn({ parameter, position, isDeliberate }: ParameterUse, file: string): Note {
+  const problem = isDeliberate
+    ? `The spec tests whether ${parameter} is Infinity, so the verdict for "any" may differ from that for a number. Also`
+    : `The spec uses ${parameter} for more than a limit, but gets Infinity for "any". Pass it only to m.bound or m.budget, or`;
   return {
     kind: "any",
     name: parameter,
-    message: `The spec uses ${parameter} for more than a limit, but gets Infinity for "any". Pass it only to m.bound or m.budget, or check with numbers, such as ${parameter}=2`,
+    message: `${problem} check with numbers, such as ${parameter}=2`,
     location: { file, ...afterEdits(readPrinted(file).shifts, position) },
   };
 }

@@ -28,10 +28,14 @@ export interface OtherUse {
   readonly propertyLines: readonly number[];
   /** Whether it ends a loop or a range, which would be endless with "any". */
   readonly isCounted: boolean;
+  /** Whether it is a comparison with Infinity, by which the spec itself says what "any" means. */
+  readonly isDeliberate: boolean;
 }
 
 /** The comparisons that give one answer for all positive numbers, with the number on the left. */
 const TESTS_FOR_ZERO = ["> 0", "<= 0", "=== 0", "!== 0", "== 0", "!= 0", ">= 1", "< 1"];
+
+const TESTS_FOR_ANY = ["=== Infinity", "!== Infinity"];
 
 /** The answer covers the positive values of the parameter. */
 export function isOnlyLimit(parameter: string, code: SpecCode): boolean {
@@ -40,7 +44,8 @@ export function isOnlyLimit(parameter: string, code: SpecCode): boolean {
 
 export function otherUsesOf(parameter: string, { module, isTrusted }: SpecCode): OtherUse[] {
   const { numbers, tests } = new LimitFlow(module, parameter, isTrusted);
-  const isAllowed = (number: Node): boolean => isGuard(module, number) || isTestedForZero(module, number);
+  const isAllowed = (number: Node): boolean =>
+    isGuard(module, number) || isTested(module, number, TESTS_FOR_ZERO);
   const ofNumbers = numbers
     .filter((number) => !isTrusted(number) && !isAllowed(number))
     .map((number) => useAt(module, number, dependentsOf(module, number)));
@@ -57,14 +62,15 @@ function useAt(module: ParsedModule, node: Node, dependents: readonly Dependent[
     changesModel: dependents.includes("model"),
     propertyLines: declarations.map(({ callee }) => module.edits.positionOf(callee.end).line),
     isCounted: isCounted(module, node),
+    isDeliberate: isTested(module, node, TESTS_FOR_ANY),
   };
 }
 
 /** `p.maxTerm - 1 > 0` is no such test. */
-function isTestedForZero(module: ParsedModule, number: Node): boolean {
+function isTested(module: ParsedModule, number: Node, tests: readonly string[]): boolean {
   const parent = module.parentOf(number)!;
   if (number.type !== "MemberExpression" || parent.type !== "BinaryExpression") return false;
-  return TESTS_FOR_ZERO.includes(`${parent.operator} ${module.textOf(parent.right)}`);
+  return tests.includes(`${parent.operator} ${module.textOf(parent.right)}`);
 }
 
 function isCounted(module: ParsedModule, number: Node): boolean {
