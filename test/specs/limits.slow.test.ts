@@ -7,7 +7,7 @@ import { SWITCHES } from "../../specs/raft/modules/index.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { ParameterValues } from "../../src/walks/batch.ts";
-import { limitsOf } from "../../src/walks/variants.ts";
+import { limitsOf } from "../../src/walks/sizes.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const PAPERS = ["paxos", "raft", "raft-thesis", "vr", "zab"].map((name) => `examples/paper/${name}.ts`);

@@ -70,9 +70,9 @@ describe("an asymmetric property is an objection, although the first case of eac
 
 test("an ignored message that blocks its queue is an objection", () => {
   const model = modelOf((m) => {
-    const { a, b, net, message, move } = twoNodes(m, "fifo");
+    const { a, b, at, net, message, move } = twoNodes(m, "fifo");
     move("Start", a, [0, 1], (s) => s.send(net, message("Noise", b)));
-    m.ignore(net, () => true);
+    m.ignore(net, at, () => true);
   });
   expect(byPaths(model)).toBe("the test of m.ignore(net) may be false");
 });
