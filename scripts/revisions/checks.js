@@ -16,7 +16,11 @@ const FURTHER = [
   ...["first/lock-service.ts", "raft-leases.ts", "raft/reports/or-1749.ts", "replicated-log.ts"].map(
     (spec) => [`specs/${spec}`, "--max-depth", "12"],
   ),
-  ...["raft", "zab", "vr", "paxos"].map((name) => [`specs/../examples/paper/${name}.ts`, "--max-depth", "9"]),
+  ...["raft", "raft-thesis", "zab", "vr", "paxos"].map((name) => [
+    `specs/../examples/paper/${name}.ts`,
+    "--max-depth",
+    "9",
+  ]),
   [...RAFT_LIBRARY, "--nodes", "2", "--faults", "restart=1", "--max-depth", "10"],
   [...RAFT_LIBRARY, "--set", "shapes=1", "--set", "additions=1", "--set", "removals=1", "--max-depth", "5"],
 ].map((words) => [...words, "--workers", "1"]);
