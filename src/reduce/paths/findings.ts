@@ -68,19 +68,19 @@ function messagesOn({ ordinal }: StateVariable, solved: readonly SolvedCase[]): 
 }
 
 /**
- * A step property is vacuous if none of its actions changes the state. Returns the name of one whose actions do that in the
+ * A step property is vacuous if none of its enabled actions changes the state. Returns the name of one whose actions do that in the
  * graphs, but in none of the first walks.
  */
 export function undecidedStepProperty({ agenda, solver }: PathsSearch): string | null {
   const { subject, firstWalks } = solver;
   const writesInGraphs = (action: number): boolean =>
     agenda.solved.some(({ ofActions }) => (ofActions[action] & ACTION_FACT.wrote) !== 0);
+  const enabled = solver.questions.flatMap((question) =>
+    question.about === "enabled" && agenda.settled.includes(question.name) ? question.action : [],
+  );
   const undecided = subject.stepChecks.find(({ except }) => {
-    const actions = subject.engine.model.actions.filter(({ ordinal }) => !except.has(ordinal));
-    return (
-      actions.some(({ ordinal }) => writesInGraphs(ordinal)) &&
-      actions.every(({ ordinal }) => !firstWalks.hasWritten[ordinal])
-    );
+    const actions = enabled.filter((action) => !except.has(action));
+    return actions.some(writesInGraphs) && !actions.some((action) => firstWalks.hasWritten[action]);
   });
   return undecided?.name ?? null;
 }

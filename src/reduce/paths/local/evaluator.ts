@@ -51,7 +51,9 @@ export class Evaluator {
   constructor(context: WorkerContext, mustStop: () => boolean) {
     this.engine = context.engine;
     const { model, parts } = context.engine;
-    this.hidesOrder = parts.names.order > 1 && (model.picksByOrder || memoizesCalls(model, false));
+    // A spec with side effects gets the full audit for each evaluation, which then finds those that see an order.
+    const hasUnauditedEffects = context.options.audit === false && memoizesCalls(model, false);
+    this.hidesOrder = parts.names.order > 1 && (model.picksByOrder || hasUnauditedEffects);
     this.#context = context;
     this.#mustStop = mustStop;
     // A record that a function gets but does not use cannot change its result. Counting it would read all weak fields.
@@ -88,10 +90,8 @@ export class Evaluator {
     hasReadOrder: boolean,
     runAudit: () => readonly Read[] | undefined,
   ): Pick<Audited<unknown>, "seesOrder" | "further"> {
-    const { audit } = this.#context.audit;
-    const countBefore = audit?.lopsidedCount;
     const further = runAudit() ?? [];
-    const isSuspect = further.length > 0 || audit?.lopsidedCount !== countBefore;
+    const isSuspect = further.length > 0 || this.#context.audit.audit?.hasLopsidedInstance === true;
     return { seesOrder: hasReadOrder || this.hidesOrder || isSuspect, further };
   }
 

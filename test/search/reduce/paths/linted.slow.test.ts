@@ -1,4 +1,4 @@
-/** Specs that the search by paths understands only with the facts and the edits of the lint. No audit helps it here. */
+/** Specs that the search by paths understands only with the facts and the edits of the lint. */
 import { expect, test } from "vitest";
 import { resultOfAttempt } from "../../../../src/search/attempt/outcome.ts";
 import { specText } from "../../../cli/binary.ts";
@@ -33,8 +33,10 @@ const MODELS: Readonly<Record<string, string>> = {
 test.for(Object.keys(MODELS))("%s hides no violation", async (name) => {
   const spec = await bundledText(specText({ model: MODELS[name] }));
   try {
-    const outcome = await spec.searchOnce({ method: "paths", deadlock: false, audit: false });
-    expect(resultOfAttempt(outcome).violations).toMatchObject([{ property: "Safe" }]);
+    for (const audit of [false, true]) {
+      const outcome = await spec.searchOnce({ method: "paths", deadlock: false, audit });
+      expect(resultOfAttempt(outcome).violations).toMatchObject([{ property: "Safe" }]);
+    }
   } finally {
     spec.dispose();
   }
