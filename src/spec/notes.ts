@@ -58,6 +58,11 @@ export function note(kind: string, name: string, message: string, location?: Giv
   observe(key, { type: "note", note: { kind, name, message, ...place } });
 }
 
+/** The name of the use that is observed if a function other than an action tests a lifted bound. */
+export function liftedTestIn(functionName: string): string {
+  return `s.within in ${functionName}`;
+}
+
 export function observeUse(name: string): void {
   observe(`used ${name}`, { type: "used", name });
 }

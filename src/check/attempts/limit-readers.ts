@@ -3,8 +3,7 @@ import { judged } from "../../report/conclusion.ts";
 import { listed } from "../../report/layout.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { PropertyResult, PropertyVerdict, SearchResult } from "../../search/result.ts";
-import type { Observation } from "../../spec/notes.ts";
-import { liftedTestIn } from "../../spec/state/budgets.ts";
+import { liftedTestIn, type Observation } from "../../spec/notes.ts";
 
 /** These verdicts say that no state of some kind exists. The others have a trace, or claim nothing. */
 const OF_ABSENCE: readonly PropertyVerdict[] = ["holds", "vacuous", "unreached"];

@@ -1,7 +1,7 @@
 /** The calls `s.spend` and `s.left`, and `s.within` on a lifted bound. */
 import { RuleError } from "../errors.ts";
 import { UNLIMITED } from "../faults/amounts.ts";
-import { observeUse, runningFunction } from "../notes.ts";
+import { liftedTestIn, observeUse, runningFunction } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
 import { show } from "../values/show.ts";
 import { expectRole, type Role, type StateVariable } from "./state-variable.ts";
@@ -84,11 +84,6 @@ export const liftedTests = new Scoped<{ passed: BoundTest[]; exceeding: Exceedin
 
 /** Gives all lifted bounds a limit, for a search that only looks for a counterexample. */
 export const liftedLimit = new Scoped<number>(Number.POSITIVE_INFINITY);
-
-/** The name of the use that is observed if a function other than an action tests a lifted bound. */
-export function liftedTestIn(functionName: string): string {
-  return `s.within in ${functionName}`;
-}
 
 /** See unlimited/lifted-bounds.ts for actions, and check/attempts/limit-readers.ts for properties. */
 export function isWithinLifted(bound: Bound, amount: number): boolean {

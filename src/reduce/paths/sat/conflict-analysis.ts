@@ -13,7 +13,7 @@ const MARK = { none: 0, implied: 1, notImplied: 2 } as const;
 /** Minimizing gives up at this depth of its recursion. */
 const DEPTH_MAX = 200;
 
-export interface Learned {
+export interface LearnedClause {
   /** The first literal is of the conflict's level, and the second of the highest other level. */
   readonly literals: Literal[];
   /** The number of levels among the literals. */
@@ -43,7 +43,7 @@ export class ConflictAnalysis {
     this.#levelSeenAt = new Int32Array(trail.levels.length + 1);
   }
 
-  learnFrom(conflict: number): Learned {
+  learnFrom(conflict: number): LearnedClause {
     const { levels } = this.#trail;
     this.#conflictCount++;
     this.#literals = [0];
