@@ -11,6 +11,10 @@ const RAFT_LIBRARY = [
   "driver=node test/driver/fixtures/full-raft-driver.mjs none",
 ];
 
+/** This driver needs Maven and a JDK. So set ZOOKEEPER_DRIVER to the output of `node examples/drivers/build.js zookeeper 3.9.6`. */
+const { ZOOKEEPER_DRIVER } = process.env;
+const ZOOKEEPER_LIBRARY = ["specs/zookeeper-library.ts", "--set", `driver=${ZOOKEEPER_DRIVER}`];
+
 /** Checks of the specs that have no small recorded model. */
 const FURTHER = [
   ...["first/lock-service.ts", "raft-leases.ts", "raft/reports/or-1749.ts", "replicated-log.ts"].map(
@@ -23,6 +27,7 @@ const FURTHER = [
   ]),
   [...RAFT_LIBRARY, "--nodes", "2", "--faults", "restart=1", "--max-depth", "10"],
   [...RAFT_LIBRARY, "--set", "shapes=1", "--set", "additions=1", "--set", "removals=1", "--max-depth", "5"],
+  ...(ZOOKEEPER_DRIVER === undefined ? [] : [[...ZOOKEEPER_LIBRARY, "--max-depth", "2"]]),
 ].map((words) => [...words, "--workers", "1"]);
 
 /** These modes store no search. */

@@ -222,7 +222,7 @@ export const REVISED_FILES: readonly string[] = [
   "zab/votes.ts fb0a6d57c8ab9200 6fafad2c5b5c370e 76a5f8fddcb17bb9@15 e14fa1aed3ec49ad@16 fb0a6d57c8ab9200@18",
   "zookeeper-disk-error.ts 2e74328a6c956036 77236d7faf49d666 669b324523aecb9e@18",
   "zookeeper-election.ts cff6f5f14ded7b82 2c682444f3669e57 666c0dd50b7aea32@18",
-  "zookeeper-library.ts 28b53edb005b929c 99d341540b9f19d5 28b53edb005b929c@18",
+  "zookeeper-library.ts 55ff21f8d1788aa5 e651bf880d55f98c 28b53edb005b929c@18",
   "zookeeper-startup.ts 29c458a84d67fc32 955b2a35f16e744f a878a969f17749c6@18",
   "zookeeper.ts a4de70a8719b265b be7deeaf2a024815 0851824b4c82d9ec@13 ab0b72e6187691a6@14 86bc7fdd594a59d8@15 31b35276a3f0efa2@18",
   "zookeeper/files.ts 6ced082e0a66a688 fdbee1a401eb6cd1 6ced082e0a66a688@18",
