@@ -29,7 +29,7 @@ test.for(MISTAKES.filter(({ size }) => size !== undefined))(
   async (mistake) => {
     const spec = await bundledText(sourceOf(mistake));
     specs.push(spec);
-    const options = { method: "paths", deadlock: false, workers: 2, secondsMax: 60 } as const;
+    const options = { method: "paths", deadlock: false, workers: 1, statesMax: 20_000 } as const;
     const outcome = await spec.searchOnce(options, mistake.size);
     const { violations, stopped, failure } = resultOfAttempt(outcome);
     expect(violations.length > 0 || stopped !== null || failure !== null).toBe(true);

@@ -106,7 +106,7 @@ function sizeOfRun({ declared }: RunInfo, { census, simulation }: SearchResult):
 
 /** Names the furthest attempt, if the counts of the last one are lower. */
 function effortInWords({ effort, states, reduce, simulation }: SearchResult): string[] {
-  if (effort === undefined || simulation !== undefined) return [];
+  if (effort === undefined || simulation !== undefined || reduce?.paths !== undefined) return [];
   const counts = [
     ...(effort.states > states.distinct ? [plural(effort.states, "state")] : []),
     ...(effort.sets > (reduce?.sets?.stored ?? 0) ? [plural(effort.sets, "set")] : []),
