@@ -49,7 +49,7 @@ export function unlimitedInWords(run: RunInfo, result: SearchResult): string[] {
 /** Says which search has found a violation, or that dscheck has looked for one before a refusal. */
 export function refutingInWords({ method, attempts = [], violations, failure }: SearchResult): string[] {
   if (isRefuting(method) && violations.length > 0) {
-    const finder = method === "walks" ? "Random walks" : "A bounded search of the first rounds";
+    const finder = method === "walks" ? "A search for bugs" : "A bounded search of the first rounds";
     return [
       `the search of sets for any number of rounds gave no verdict. ${finder} then found this violation`,
     ];
