@@ -18,7 +18,10 @@ function addingBudget(name) {
   );
 }
 
-export const BATCH = replacing("me.nextIndex.get(j)! - 1, 1)", "me.nextIndex.get(j)! - 1, me.log.size)");
+export const BATCH = replacing(
+  "me.nextIndex.get(j)! - 1, p.entriesMax)",
+  "me.nextIndex.get(j)! - 1, me.log.size)",
+);
 
 /** A follower that refuses entries names the index from which the leader should send. */
 export const BACKTRACK = combined(

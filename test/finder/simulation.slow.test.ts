@@ -79,7 +79,20 @@ test("--vary says that it needs a TypeScript spec", () => {
 });
 
 test("NOTHING FOUND names the faults that were off and the parameters that stayed fixed", () => {
-  const words = ["examples/paper/paxos.ts", "--simulate", "--vary", "--max-states", "300", "--types", "off"];
+  // Without m.limit, --vary does not know that slots is a size.
+  const text = readFileSync(`${ROOT}examples/paper/paxos.ts`, "utf8").replace(
+    'm.limit("slots", p.slots);',
+    "",
+  );
+  const words = [
+    scratch.write("paxos.ts", text),
+    "--simulate",
+    "--vary",
+    "--max-states",
+    "300",
+    "--types",
+    "off",
+  ];
   const { stdout, code } = dscheck([...words, "--workers", "1"]);
   expect(code).toBe(152);
   expect(stdout.replace(/\s+/g, " ")).toMatch(

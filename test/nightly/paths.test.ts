@@ -3,7 +3,7 @@
 import { afterAll, expect, test } from "vitest";
 import { MISTAKES, sourceOf } from "../../bench/find/paper/mistakes.js";
 import { CHECKS_BY_PATHS } from "../../bench/paths/checks.js";
-import { resultOfAttempt } from "../../src/search/attempt/outcome.ts";
+import { objectionOfAttempt, resultOfAttempt } from "../../src/search/attempt/outcome.ts";
 import { inNewProcess } from "../cli/binary.ts";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
 
@@ -29,9 +29,18 @@ test.for(MISTAKES.filter(({ size }) => size !== undefined))(
   async (mistake) => {
     const spec = await bundledText(sourceOf(mistake));
     specs.push(spec);
-    const options = { method: "paths", deadlock: false, workers: 1, statesMax: 20_000 } as const;
-    const outcome = await spec.searchOnce(options, mistake.size);
-    const { violations, stopped, failure } = resultOfAttempt(outcome);
-    expect(violations.length > 0 || stopped !== null || failure !== null).toBe(true);
+    const [fault, amount] = mistake.faults?.split("=") ?? [];
+    const parameters = { ...mistake.size, ...(fault && { [fault]: Number(amount) }) };
+    const options = {
+      method: "paths",
+      deadlock: false,
+      workers: 1,
+      statesMax: 20_000,
+      secondsMax: 120,
+    } as const;
+    const outcome = await spec.searchOnce(options, parameters);
+    const { violations, stopped } = resultOfAttempt(outcome);
+    const hasGivenWay = objectionOfAttempt(outcome)?.reason === "unfit-paths";
+    expect(violations.length > 0 || stopped !== null || hasGivenWay).toBe(true);
   },
 );
