@@ -1,4 +1,4 @@
-/** What a plan keeps between the turns of the search by paths (reduce/paths/turns.ts). */
+/** The data that a plan keeps between the turns of the search by paths (reduce/paths/turns.ts). */
 
 /** The counts of the search by paths. A case has the behaviours that spend the budgets in the same ways. */
 export interface PathCounts {

@@ -91,20 +91,19 @@ describe.skipIf(NO_SPARK)("a spec that reads data", () => {
     expect(await run(counter(header, "Number(String(size))"), empty(), { here: 3 })).toMatchObject(holds(3));
   });
 
-  test.each([
-    ["the file size.txt", 'import fs from "node:fs";', 'Number(fs.readFileSync("size.txt", "utf8"))'],
-    ["the environment variable SIZE", "", 'Number(process.env["size".toUpperCase()])'],
-  ])(
-    "may read %s in an action, if the executor has the same",
-    { tags: "costly" },
-    async (data, header, size) => {
-      const spec = counter(header, size);
-      expect(await run(spec, empty(), { here: 3, there: 3 })).toMatchObject(holds(3));
-      expect(await run(spec, empty(), { here: 3, there: 2 })).toMatchObject(
-        refused(`${data} is not the same`),
-      );
-    },
-  );
+  test("may read a file in an action, if the executor has the same", { tags: "costly" }, async () => {
+    const spec = counter('import fs from "node:fs";', 'Number(fs.readFileSync("size.txt", "utf8"))');
+    expect(await run(spec, empty(), { here: 3, there: 3 })).toMatchObject(holds(3));
+    expect(await run(spec, empty(), { here: 3, there: 2 })).toMatchObject(
+      refused("the file size.txt is not the same"),
+    );
+  });
+
+  // The audit in memory reads the variable before Spark starts, so the executors get its value.
+  test("gets the user's value of an environment variable in an action", { tags: "costly" }, async () => {
+    const spec = counter("", 'Number(process.env["size".toUpperCase()])');
+    expect(await run(spec, empty(), { here: 3, there: 2 })).toMatchObject(holds(3));
+  });
 
   test("gets a note if dscheck cannot compare the data", async () => {
     const spec = counter('import fs from "node:fs"; const size = fs.statSync("size.txt").size;', "size");

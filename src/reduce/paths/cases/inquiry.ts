@@ -29,7 +29,7 @@ const EFFORT = {
   evidence: { models: 3, states: 300, detours: 1 },
 };
 
-/** What a worker gives an inquiry. */
+/** The means that a worker gives an inquiry. */
 export interface Means {
   readonly abstraction: Abstraction;
   readonly ignoreTests: IgnoreTests;

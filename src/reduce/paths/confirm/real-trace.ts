@@ -19,7 +19,7 @@ const STATES_MAX = 5000;
 /** A step may send a needed message again while fewer copies of it are in flight. */
 const COPIES_MAX = 2;
 
-/** What a real path must do. */
+/** The rows and messages that a real path must have. */
 interface Script {
   /** By node: its rows in turn, each with the budget that the step to it spends. */
   readonly rows: { readonly values: readonly number[]; readonly budget: number }[][];

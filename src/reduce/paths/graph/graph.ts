@@ -115,7 +115,7 @@ export interface Graph {
   readonly facts: GraphFacts;
 }
 
-/** What the evaluations have shown, for the report. Each fact may stem from an impossible step. */
+/** The facts that the evaluations give the report. Each fact may stem from an impossible step. */
 export interface GraphFacts {
   /** The bounds and budgets that have refused a step, as the engine's bits. */
   limitsHit: number;

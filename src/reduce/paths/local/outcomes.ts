@@ -6,7 +6,7 @@ import { BUDGETS, type Place } from "./layout.ts";
 /** Places, each with its value. */
 export type Values = ReadonlyMap<Place, number>;
 
-/** What a step does to one node, and what it sends. */
+/** The effect of a step on one node, and the messages that it sends. */
 export interface Change {
   readonly isUpdate: boolean;
   readonly threw: boolean;
