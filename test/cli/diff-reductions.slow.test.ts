@@ -86,7 +86,7 @@ test("the error of a wrongly kept `ignored` names `keeps` and the rule", { tags:
   const { code, text } = run(variant(votesLate), "--faults", "stepDown=1", "--property", "LogMatching");
   expect(code).toBe(78);
   expect(text).toContain(
-    "the replaced rule mayVoteFor. To switch the shortcut off, write `ignored: false` in `keeps`",
+    'the replaced rule "mayVoteFor". To switch the shortcut off, write `ignored: false` in `keeps`',
   );
   expect(text).not.toContain("m.ignore");
 });
