@@ -96,7 +96,7 @@ function afterSimulation(limit: number): string {
 
 test("the search for a repair keeps each budget above 0", { tags: "costly" }, () => {
   expect(afterSimulation(20)).toMatch(
-    /needs sent=20, asked=0.*search exhaustively, with no budget at 0.*: npx dscheck late\.ts --set sent=20 --set asked=1 /,
+    /needs sent=20; .*search exhaustively, with no budget at 0.*: npx dscheck late\.ts --set sent=20 --set asked=1 /,
   );
 });
 

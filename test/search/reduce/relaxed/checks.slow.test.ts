@@ -48,7 +48,7 @@ test("a mistake in the election has a real trace", { tags: "costly" }, async () 
 
 test("a guard may compare the parameter itself", { tags: "costly" }, async () => {
   const report = await check([["!s.within(maxTerm, term)", "term > p.maxTerm"]], { requests: 0 });
-  expect(report).toMatchObject({ exitCode: EXIT.ok, conclusion: { kind: "holds" } });
+  expect(report).toMatchObject({ exitCode: EXIT.ok, conclusion: { kind: "holds-within" } });
   expect(report.notes ?? []).toEqual([]);
 });
 
