@@ -26,7 +26,7 @@ export const FORMATS = {
 /**
  * Increment this with every correction that may change which states a search stores, how it counts them, or its verdict
  * on a stored state. This covers the engine, the API that specs call, and Immutable.js. A search resumes from the
- * states of an earlier engine only if src/check/upgrade/corrections.ts shows that no correction affects them. Each
+ * states of an earlier engine only if src/stored/upgrade/corrections.ts shows that no correction affects them. Each
  * number needs an entry there. The releases 8f02618, 990d50c and 1ed564e stored no number, and count as engine 1.
  */
 export const ENGINE = 18;

@@ -14,6 +14,8 @@ export {
 } from "./ci-gate/config.ts";
 export type { Pattern } from "./cli/bugs/patterns.ts";
 export type { BugRun, PublishedBug } from "./cli/bugs/registry.ts";
+export { defineMap, type EventRule, type LogMap, type Shown, type ShownState } from "./conform/map.ts";
+export { defineRefinement, type RefinementMap } from "./diff/refinement/map.ts";
 export {
   type Cluster,
   type DriveMap,
@@ -21,9 +23,7 @@ export {
   type RealMessage,
   type RealStep,
   type ScriptStep,
-} from "./cli/drive/map.ts";
-export { defineMap, type EventRule, type LogMap, type Shown, type ShownState } from "./conform/map.ts";
-export { defineRefinement, type RefinementMap } from "./diff/refinement/map.ts";
+} from "./drive/map.ts";
 export { driverHello } from "./driver/implementation.ts";
 export { same } from "./engine/identity/same.ts";
 export { type Replay, type ReplayedStep, type ReplayOptions, type ReplayStep, replay } from "./replay.ts";

@@ -13,8 +13,8 @@
  * The spec's functions are evaluated in a separate thread. As with `check`, the implementation is imported lazily.
  */
 import type { Replay, ReplayOptions, ReplayStep } from "./check/replay/replay-options.ts";
-import { withThreadPoolAwake } from "./check/system/thread-pool.ts";
 import type { ReplayedStep, ReplayReport } from "./report/formats/replay-json.ts";
+import { withThreadPoolAwake } from "./system/thread-pool.ts";
 
 export type { Replay, ReplayedStep, ReplayOptions, ReplayReport, ReplayStep };
 

@@ -33,7 +33,7 @@ const LASTING = {
     "tla/values/misses.ts misses",
   ],
   "only its differences count": ["tla/values/chance.ts drawCount", "tla/values/misses.ts missCount"],
-  "it caches a pure function": ["check/load/content-hash.ts tool", "check/load/lint-bundle.ts recent"],
+  "it caches a pure function": ["load/content-hash.ts tool", "load/lint-bundle.ts recent"],
   "it describes the thread or process": [
     "check/notes/note-log.ts printed",
     "check/run/process-program.ts directory",
@@ -41,7 +41,7 @@ const LASTING = {
     "check/run/process.ts running",
     "check/run/runner.ts staysInThisProcess",
     "check/run/runner.ts warm",
-    "check/system/interrupt.ts interruptedAt",
+    "system/interrupt.ts interruptedAt",
     "engine/loop/loop.ts sharingCount",
     "search/system/memory-gauge.ts hasWarned",
     "search/system/reserved.ts collect",

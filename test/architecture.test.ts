@@ -50,42 +50,16 @@ const sources = filesUnder("src").filter(isTypeScript);
 const specs = filesUnder("specs").filter(isTypeScript);
 const imports = [...sources, ...specs].flatMap((file) => importsOf(file, read(file)));
 
-type Layer =
-  | "util"
-  | "formats"
-  | "spec"
-  | "plan"
-  | "store"
-  | "engine"
-  | "sanitizer"
-  | "step"
-  | "conform"
-  | "diff"
-  | "mutate"
-  | "driver"
-  | "tla"
-  | "search"
-  | "walks"
-  | "reduce"
-  | "report"
-  | "viewer"
-  | "explore"
-  | "check"
-  | "spark"
-  | "io"
-  | "ci-gate"
-  | "cli"
-  | "front"
-  | "specs";
+/** A folder of `src`, or one of the exceptions of `layerOf`. */
+type Layer = keyof typeof MAY_IMPORT;
 
 function layerOf(file: string): Layer | null {
   if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
-  return (/^(?:src\/(util|spec|plan|tla|engine|sanitizer|step|conform|diff|mutate|driver|search|walks|reduce|report|viewer|explore|check|spark|io|ci-gate|cli)|(specs))\//
-    .exec(file)
-    ?.slice(1)
-    .find(Boolean) ?? null) as Layer | null;
+  if (file.startsWith("specs/")) return "specs";
+  const folder = /^src\/([\w-]+)\//.exec(file)?.[1];
+  return folder !== undefined && Object.hasOwn(MAY_IMPORT, folder) ? (folder as Layer) : null;
 }
 
 /** Numbers alone, for all that reads and writes what is stored. */
@@ -106,16 +80,19 @@ const SEARCH_AND_BELOW = [
 /** What a report may know of a search. */
 const RESULTS = ["src/search/result.ts", "src/search/methods/simulation-result.ts"];
 
-/** `check` and the layers on which it builds. */
-const CHECK_AND_BELOW = [
-  FORMATS,
-  ...["check", "report", "reduce", "walks", "search", "sanitizer", "step", "engine", "plan", "spec"].map(
-    (name) => `src/${name}/`,
-  ),
-];
+/** The layers of the main thread up to `check`, from the lowest. */
+const MAIN_THREAD = ["system", "options", "load", "stored", "simulate", "check"];
+
+/** A layer of `MAIN_THREAD`, and the layers on which it builds. */
+function upTo(layer: string): string[] {
+  const own = MAIN_THREAD.slice(0, MAIN_THREAD.indexOf(layer) + 1);
+  return [...[...own, "report", "reduce", "walks"].map((name) => `src/${name}/`), ...SEARCH_AND_BELOW];
+}
+
+const CHECK_AND_BELOW = upTo("check");
 
 /** What each layer may import: prefixes of files, or packages. Built-in modules have a list of their own. */
-const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
+const MAY_IMPORT = {
   util: [],
   formats: [],
   spec: ["src/spec/", "immutable", "acorn"],
@@ -134,21 +111,12 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "eslint-scope",
   ],
   step: ["src/step/", "src/engine/", "src/spec/", "immutable"],
-  conform: ["src/conform/", "src/step/", "src/engine/", "src/spec/", "immutable"],
-  diff: ["src/diff/", "src/engine/", "src/sanitizer/", "src/report/", ...RESULTS, "src/spec/", "src/step/"],
-  mutate: [
-    "src/mutate/",
-    "src/check/",
-    "src/engine/",
-    "src/sanitizer/",
-    "src/search/",
-    "src/spec/",
-    "src/step/",
-  ],
+  conform: ["src/conform/", ...CHECK_AND_BELOW],
+  diff: ["src/diff/", ...CHECK_AND_BELOW],
+  mutate: ["src/mutate/", ...CHECK_AND_BELOW],
   driver: [
     FORMATS,
     "src/driver/",
-    "src/check/",
     "src/walks/",
     "src/search/",
     "src/report/",
@@ -202,33 +170,22 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "@preact/signals",
   ],
   explore: ["src/plan/", "src/explore/", "src/search/", "src/step/", "src/report/", "src/spec/"],
-  // For programs; the command is its user.
-  check: [
-    "src/plan/",
-    FORMATS,
-    "src/check/",
-    "src/sanitizer/",
-    "src/tla/",
-    "src/reduce/",
-    "src/walks/",
-    "src/search/",
-    "src/step/",
-    "src/engine/",
-    "src/spec/",
-    "src/report/",
-    "immutable",
-    "esbuild",
-    "yargs/helpers",
-    "acorn",
-    "@sveltejs/acorn-typescript",
-  ],
+  system: upTo("system"),
+  options: upTo("options"),
+  load: [...upTo("load"), "src/tla/", "esbuild", "acorn", "@sveltejs/acorn-typescript"],
+  stored: upTo("stored"),
+  simulate: upTo("simulate"),
+  check: [...CHECK_AND_BELOW, "src/tla/"],
+  drive: ["src/drive/", "src/driver/", "src/io/", ...CHECK_AND_BELOW],
+  graph: ["src/graph/", "src/io/files.ts", ...CHECK_AND_BELOW],
+  "minimal-faults": ["src/minimal-faults/", ...CHECK_AND_BELOW],
   spark: ["src/spark/", ...CHECK_AND_BELOW],
   io: ["src/io/", ...CHECK_AND_BELOW, "yargs", "yargs/helpers", "yaml"],
   "ci-gate": ["src/ci-gate/", "src/io/", "src/diff/", ...CHECK_AND_BELOW],
   cli: ["src/", "cross-spawn", "esbuild", "immutable", "acorn", "@sveltejs/acorn-typescript"],
   front: [
     PATCHES,
-    "src/check/",
+    ...MAIN_THREAD.map((name) => `src/${name}/`),
     "src/report/",
     ...RESULTS,
     "src/spec/",
@@ -238,14 +195,14 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/ci-gate/config.ts",
     "src/cli/bugs/patterns.ts",
     "src/cli/bugs/registry.ts",
-    "src/cli/drive/map.ts",
+    "src/drive/map.ts",
     "src/conform/map.ts",
     "src/driver/implementation.ts",
     "src/diff/refinement/map.ts",
     "src/engine/identity/same.ts",
   ],
   specs: ["specs/", "dscheck", "immutable"],
-};
+} satisfies Record<string, readonly string[]>;
 
 /**
  * The command and `check()` read and write files; besides them only what starts threads, checkpoints, states on disk, and the
@@ -256,7 +213,9 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/ci-gate/",
   "src/io/",
   "src/spark/",
-  "src/check/",
+  ...MAIN_THREAD.map((name) => `src/${name}/`),
+  "src/conform/logs/",
+  "src/diff/",
   "src/driver/",
   "src/explore/server.ts",
   "src/mutate/read-mutants.ts",
@@ -294,7 +253,7 @@ function wrong({ file, specifier, target }: Import): string | null {
   // General helpers lie below all layers.
   if (target.startsWith("src/util/") && layer !== "specs") return null;
   if (file === WORKER_ENTRY && ["reduce", "walks"].includes(layerOf(target)!)) return null;
-  const allowed = MAY_IMPORT[layer].some((entry) =>
+  const allowed = MAY_IMPORT[layer].some((entry: string) =>
     entry.endsWith("/") ? target.startsWith(entry) : target === entry,
   );
   return allowed ? null : says;
@@ -439,7 +398,7 @@ describe("layers", () => {
   );
 
   test("a TypeScript spec loads nothing of TLA+", () => {
-    const loader = "src/check/load/tla-bundle.ts";
+    const loader = "src/load/tla-bundle.ts";
     expect(
       importersOf((target) => layerOf(target) === "tla").filter((file) => layerOf(file) !== "tla"),
     ).toEqual([loader]);
@@ -478,15 +437,11 @@ describe("layers", () => {
       xmlbuilder2: ["src/report/formats/junit.ts"],
       yargs: ["src/io/arguments.ts"],
       "worker-threads-pool": ["src/search/threads/pool.ts"],
-      esbuild: ["src/check/load/compile.ts"],
+      esbuild: ["src/load/compile.ts"],
       yaml: ["src/io/yaml.ts"],
-      acorn: [
-        "src/check/load/typescript-syntax.ts",
-        "src/sanitizer/lint/syntax.ts",
-        "src/spec/syntax-tree.ts",
-      ],
+      acorn: ["src/load/typescript-syntax.ts", "src/sanitizer/lint/syntax.ts", "src/spec/syntax-tree.ts"],
       "eslint-scope": ["src/sanitizer/lint/parsed-module.ts"],
-      "@sveltejs/acorn-typescript": ["src/check/load/typescript-syntax.ts"],
+      "@sveltejs/acorn-typescript": ["src/load/typescript-syntax.ts"],
     });
   });
 });

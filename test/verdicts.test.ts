@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import type { Answer } from "../src/cli/drive/cluster.ts";
+import type { Answer } from "../src/drive/cluster.ts";
 import { PAGES } from "./pages.ts";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));

@@ -1,16 +1,16 @@
 // @ts-check
-/** Reads the files of `specs` with their rows, and writes src/check/upgrade/revised-files.ts. */
+/** Reads the files of `specs` with their rows, and writes src/stored/upgrade/revised-files.ts. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { withRelease } from "./decide.js";
 
 // The import is by URL, so that the types can be checked where nothing is built.
 const { hashesOf, revisionOf, rowOf } =
-  /** @type {typeof import("../../src/check/upgrade/revision-rows.ts")} */ (
-    await import(new URL("../../dist/check/upgrade/revision-rows.js", import.meta.url).href)
+  /** @type {typeof import("../../src/stored/upgrade/revision-rows.ts")} */ (
+    await import(new URL("../../dist/stored/upgrade/revision-rows.js", import.meta.url).href)
   );
 
-const TABLE = new URL("../../src/check/upgrade/revised-files.ts", import.meta.url);
+const TABLE = new URL("../../src/stored/upgrade/revised-files.ts", import.meta.url);
 
 /** Users also run these specs where they are installed. The path is relative to `specs`, like that of every row. */
 const PAPER = "../examples/paper";

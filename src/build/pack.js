@@ -22,10 +22,7 @@ const entries = new Set(
     "index.js",
     "spec/immutable.js",
     "sanitizer/runtime/index.js",
-    "tla/spec.js",
-    "diff/refinement/refining-spec.js",
-    "check/load/data-files.js",
-    "check/system/thread-pool.js",
+    "system/thread-pool.js",
     "cli/main.js",
     "spark/expanding-program.js",
   ].map((name) => join(dist, name)),
@@ -35,8 +32,8 @@ const entries = new Set(
 for (const name of readdirSync(dist, { recursive: true, encoding: "utf8" })) {
   if (!name.endsWith(".js") || name.startsWith("viewer")) continue;
   const file = join(dist, name);
-  const urls = readFileSync(file, "utf8").matchAll(/new URL\("(\.\/[^"]+\.js)", import\.meta\.url\)/g);
-  for (const [, beside] of urls) entries.add(resolve(dirname(file), beside));
+  const urls = readFileSync(file, "utf8").matchAll(/new URL\("(\.\.?\/[^"]+\.js)", import\.meta\.url\)/g);
+  for (const [, relative] of urls) entries.add(resolve(dirname(file), relative));
 }
 
 /** @type {import("esbuild").Plugin} */

@@ -8,9 +8,6 @@
  */
 import { existsSync } from "node:fs";
 import { join, sep } from "node:path";
-import { UserError, wrongOption } from "../check/errors.ts";
-import { displayPath, pathInside, realPath } from "../check/paths.ts";
-import { removeDirectory, temporaryDirectory } from "../check/system/temporary-directory.ts";
 import {
   commitNamed,
   FULL_HISTORY,
@@ -22,6 +19,9 @@ import {
 import { Checkout } from "../io/revision/checkout.ts";
 import { formerPath } from "../io/revision/former-path.ts";
 import { listed, plural } from "../report/layout.ts";
+import { UserError, wrongOption } from "../system/errors.ts";
+import { displayPath, pathInside, realPath } from "../system/paths.ts";
+import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { type LoadedBase, loadBase } from "./change/base-config.ts";
 import { queuedFor } from "./change/github-event.ts";
 import { goneConfigs } from "./change/gone-configs.ts";

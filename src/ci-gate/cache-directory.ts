@@ -1,10 +1,10 @@
 /** Chooses the directory in which `dscheck ci` keeps results and checkpoints. */
 import { accessSync, constants, existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { wrongOption } from "../check/errors.ts";
-import { displayPath } from "../check/paths.ts";
 import type { Arguments } from "../io/arguments.ts";
 import { warn } from "../io/terminal.ts";
+import { wrongOption } from "../system/errors.ts";
+import { displayPath } from "../system/paths.ts";
 
 export interface CacheDirectory {
   readonly directory: string;

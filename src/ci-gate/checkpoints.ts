@@ -6,25 +6,16 @@
  *
  * Users do not clean the cache. So a checkpoint is removed, with a warning, if it is damaged, if its check was
  * deleted, or if its spec code matches neither the current code nor the base's. A checkpoint of another dscheck version
- * is never changed or removed (check/checkpoints/versions.ts).
+ * is never changed or removed (stored/checkpoints/versions.ts).
  */
 
 import { existsSync, readdirSync } from "node:fs";
 import { basename, join } from "node:path";
-import { LOCK, lockCheckpoint } from "../check/checkpoints/checkpoint-lock.ts";
-import { aboutIn, prepareCheckpoint, removeIfEmpty } from "../check/checkpoints/checkpoints.ts";
-import { differenceFrom, type SearchedSpec, searchedSpec } from "../check/checkpoints/same-spec.ts";
-import { otherSearches, ownDirectory } from "../check/checkpoints/versions.ts";
-import { orElse } from "../check/errors.ts";
-import { bundleSpec } from "../check/load/bundle-spec.ts";
-import { codeHash, environmentHashes, hashOf } from "../check/load/content-hash.ts";
-import { checkOptions } from "../check/options/options.ts";
-import { displayPath } from "../check/paths.ts";
-import { type PresentSpec, presentSpec } from "../check/upgrade/evidence.ts";
-import { withPresentPackage } from "../check/upgrade/revisions.ts";
-import { copyCheckpoint, whyOutdated } from "../check/upgrade/upgrade.ts";
 import { git } from "../io/git.ts";
 import type { Resources } from "../io/raw-options.ts";
+import { bundleSpec } from "../load/bundle-spec.ts";
+import { codeHash, environmentHashes, hashOf } from "../load/content-hash.ts";
+import { checkOptions } from "../options/options.ts";
 import { plural } from "../report/layout.ts";
 import { isResumable } from "../search/checkpoint/checkpoint.ts";
 import {
@@ -35,6 +26,15 @@ import {
 } from "../search/checkpoint/checkpoint-file.ts";
 import type { SearchResult } from "../search/result.ts";
 import { removeTree, replaceFile } from "../search/system/files.ts";
+import { LOCK, lockCheckpoint } from "../stored/checkpoints/checkpoint-lock.ts";
+import { aboutIn, prepareCheckpoint, removeIfEmpty } from "../stored/checkpoints/checkpoints.ts";
+import { differenceFrom, type SearchedSpec, searchedSpec } from "../stored/checkpoints/same-spec.ts";
+import { otherSearches, ownDirectory } from "../stored/checkpoints/versions.ts";
+import { type PresentSpec, presentSpec } from "../stored/upgrade/evidence.ts";
+import { withPresentPackage } from "../stored/upgrade/revisions.ts";
+import { copyCheckpoint, whyOutdated } from "../stored/upgrade/upgrade.ts";
+import { orElse } from "../system/errors.ts";
+import { displayPath } from "../system/paths.ts";
 import type { Base } from "./base-revision.ts";
 import type { LoadedConfig } from "./load-config.ts";
 import type { CiCheck } from "./recorded-check.ts";

@@ -12,7 +12,7 @@
  * This module imports only types, because every spec loads it through the package's main export. load-config.ts
  * validates the values at run time, since a configuration may be written in JavaScript.
  */
-import type { CheckOptions } from "../check/options/check-options.ts";
+import type { CheckOptions } from "../options/check-options.ts";
 import type { TypesMode } from "../report/type-check.ts";
 
 /** One check: a spec, its parameter values, the properties to check, the expected result and the limits. */

@@ -3,16 +3,16 @@
  * or a published bug. They derive the check's options and command line, and compare a report with the expected result.
  */
 
-import { accepts } from "../check/combinations/refuse.ts";
-import type { ConfigOption } from "../check/combinations/table.ts";
-import { traceLengthOf } from "../check/exit-code.ts";
-import type { CheckOptions } from "../check/options/check-options.ts";
-import type { InheritedName } from "../check/options/inherited.ts";
-import { FEATURE_ROWS, optionWords, parameterWords } from "../check/options/option-table.ts";
-import type { RawOptions } from "../check/options/options.ts";
 import type { Resources } from "../io/raw-options.ts";
+import type { CheckOptions } from "../options/check-options.ts";
+import { accepts } from "../options/combinations/refuse.ts";
+import type { ConfigOption } from "../options/combinations/table.ts";
+import type { InheritedName } from "../options/inherited.ts";
+import { FEATURE_ROWS, optionWords, parameterWords } from "../options/option-table.ts";
+import type { RawOptions } from "../options/options.ts";
 import type { CheckReport } from "../report/formats/json.ts";
 import type { Place } from "../step/trace.ts";
+import { traceLengthOf } from "../system/exit-code.ts";
 import type { CheckConfig, ExpectedCounts } from "./config.ts";
 
 /** The options that a check in a configuration may set. The faults count as parameters. */

@@ -5,8 +5,6 @@
 
 import { appendFileSync, existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { orElse } from "../check/errors.ts";
-import { displayPath, pathInside, slashed } from "../check/paths.ts";
 import { attempt } from "../io/files.ts";
 import { categoryOfEnvironment, specFrom } from "../io/report-files.ts";
 import { jsonText } from "../io/terminal.ts";
@@ -15,6 +13,8 @@ import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../report/formats/p
 import { tracesOf } from "../report/text/findings.ts";
 import { removeFile } from "../search/system/files.ts";
 import { writeWhole } from "../search/system/whole-file.ts";
+import { orElse } from "../system/errors.ts";
+import { displayPath, pathInside, slashed } from "../system/paths.ts";
 import type { CiReport } from "./config.ts";
 import { ciAnnotations, ciJunit, ciMarkdown, ciSarif, type Overview } from "./documents.ts";
 import { type CiRow, foremost, overallVerdict, type WrittenFile } from "./gate-text.ts";

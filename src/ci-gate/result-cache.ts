@@ -17,20 +17,14 @@
 
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { bundleSpec } from "../check/load/bundle-spec.ts";
-import {
-  changedVariable,
-  codeHash,
-  environmentHashes,
-  hashOf,
-  toolHash,
-} from "../check/load/content-hash.ts";
-import { dataFiles, hasPackages } from "../check/load/data-files.ts";
-import { displayPath, pathInside, slashed } from "../check/paths.ts";
 import { FORMATS } from "../formats.ts";
 import { mayReadData } from "../io/revision/run-time-reads.ts";
+import { bundleSpec } from "../load/bundle-spec.ts";
+import { changedVariable, codeHash, environmentHashes, hashOf, toolHash } from "../load/content-hash.ts";
+import { dataFiles, hasPackages } from "../load/data-files.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { writeWhole } from "../search/system/whole-file.ts";
+import { displayPath, pathInside, slashed } from "../system/paths.ts";
 import type { CacheDirectory } from "./cache-directory.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import { decisiveOptions } from "./recorded-check.ts";

@@ -1,10 +1,11 @@
 /** Makes the rows and results of the checks and scenarios that did not run to their end. */
-import { errorData } from "../check/error-data.ts";
-import { EXIT } from "../check/errors.ts";
-import { displayPath } from "../check/paths.ts";
-import { packageVersion } from "../check/version.ts";
+
 import { failedInput } from "../report/formats/failed-run.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
+import { errorData } from "../system/error-data.ts";
+import { EXIT } from "../system/errors.ts";
+import { displayPath } from "../system/paths.ts";
+import { packageVersion } from "../system/version.ts";
 import type { CiRow } from "./gate-text.ts";
 import type { CiCheck } from "./recorded-check.ts";
 

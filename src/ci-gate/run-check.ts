@@ -1,12 +1,9 @@
 /** Runs one check of a configuration, unless its result is cached. It has its own process, so a crash affects no other. */
 
-import { UserError } from "../check/errors.ts";
-import { allowingReduce } from "../check/options/implied-reduce.ts";
-import { checkOptions } from "../check/options/options.ts";
-import { displayPath } from "../check/paths.ts";
 import { checkApart } from "../check/run/runner.ts";
-import { shellCommand } from "../check/system/shell.ts";
 import type { Resources } from "../io/raw-options.ts";
+import { allowingReduce } from "../options/implied-reduce.ts";
+import { checkOptions } from "../options/options.ts";
 import { judgementOf } from "../report/conclusion.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { plural } from "../report/layout.ts";
@@ -14,6 +11,9 @@ import { verdictInWords } from "../report/text/verdict-text.ts";
 import { type TypeCheck, typeFailure } from "../report/type-check.ts";
 import { warningText } from "../report/warnings.ts";
 import type { Progress } from "../search/result.ts";
+import { UserError } from "../system/errors.ts";
+import { displayPath } from "../system/paths.ts";
+import { shellCommand } from "../system/shell.ts";
 import type { Base } from "./base-revision.ts";
 import type { CiCheckpoints, SavedSearch } from "./checkpoints.ts";
 import { coverageOf } from "./coverage/coverage.ts";

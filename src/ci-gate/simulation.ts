@@ -2,10 +2,11 @@
  * The rules for a check with `simulate`. It passes if nothing is found, and is never reported as holding. How far a
  * simulation gets may depend on the machine, so it has no expected counts and no coverage rule.
  */
-import { wrongOption } from "../check/errors.ts";
-import { checkOptions, SIMULATED } from "../check/options/options.ts";
+
 import type { Arguments } from "../io/arguments.ts";
+import { checkOptions, SIMULATED } from "../options/options.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
+import { wrongOption } from "../system/errors.ts";
 import type { CheckConfig } from "./config.ts";
 import type { CiCheck } from "./recorded-check.ts";
 

@@ -1,9 +1,9 @@
 /** The thread program of smaller.ts. It declares the model with lower parameters, to suggest only values that the spec accepts. */
 
-import { loadSpec } from "../check/load/load-spec.ts";
-import { allowingReduce } from "../check/options/implied-reduce.ts";
-import { checkOptions } from "../check/options/options.ts";
 import { variantFor } from "../check/prepare/prepare.ts";
+import { loadSpec } from "../load/load-spec.ts";
+import { allowingReduce } from "../options/implied-reduce.ts";
+import { checkOptions } from "../options/options.ts";
 import { mute } from "../sanitizer/patches/spec-console.ts";
 import { SEED } from "../spec/model/front-end.ts";
 import { Variants } from "../walks/variants.ts";

@@ -1,9 +1,10 @@
 /** Suggests settings that make an exhaustive check smaller, after it has run out of time or memory. */
-import { errorData } from "../check/error-data.ts";
-import { EXIT, writeInternalError } from "../check/errors.ts";
-import { SpecThread } from "../check/load/spec-thread.ts";
+
+import { SpecThread } from "../load/spec-thread.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { isTemporal } from "../report/lasso.ts";
+import { errorData } from "../system/error-data.ts";
+import { EXIT, writeInternalError } from "../system/errors.ts";
 import { boundedCheck } from "./fallback/bounded-check.ts";
 import type { CiRow } from "./gate-text.ts";
 import type { CiCheck } from "./recorded-check.ts";

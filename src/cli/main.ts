@@ -4,12 +4,12 @@
  * takes longer than checking a small model.
  */
 
-import { EXIT, InternalError, writeInternalError, wrongOption } from "../check/errors.ts";
-import type { Command } from "../check/options/option-table.ts";
-import { exitOnInterrupt } from "../check/system/interrupt.ts";
-import { withThreadPoolAwake } from "../check/system/thread-pool.ts";
 import type { Arguments } from "../io/arguments.ts";
 import { jsonText, print, warn } from "../io/terminal.ts";
+import type { Command } from "../options/option-table.ts";
+import { EXIT, InternalError, writeInternalError, wrongOption } from "../system/errors.ts";
+import { exitOnInterrupt } from "../system/interrupt.ts";
+import { withThreadPoolAwake } from "../system/thread-pool.ts";
 
 /** Runs a command line, given without node and the script, and then exits the process. */
 export async function main(words: readonly string[]): Promise<void> {
@@ -57,7 +57,7 @@ async function run(words: readonly string[]): Promise<number> {
     return EXIT.ok;
   }
   if (given.flags.has("version")) {
-    const { packageVersion } = await import("../check/version.ts");
+    const { packageVersion } = await import("../system/version.ts");
     await print(`${packageVersion()}\n`);
     return EXIT.ok;
   }
@@ -83,7 +83,7 @@ const COMMANDS: Readonly<Record<Exclude<Command, "tlc">, () => Promise<RunComman
   check: async () => (await import("./check/check-command.ts")).checkCommand,
   conform: async () => (await import("./conform/conform-command.ts")).conformCommand,
   diff: async () => (await import("./diff/diff-command.ts")).diffCommand,
-  drive: async () => (await import("./drive/drive-command.ts")).driveCommand,
+  drive: async () => (await import("./drive-command.ts")).driveCommand,
   describe: async () => (await import("./describe/describe-command.ts")).describeCommand,
   explore: async () => (await import("./explore/explore-command.ts")).exploreCommand,
   init: async () => (await import("./init/init-command.ts")).initCommand,
@@ -97,14 +97,14 @@ const COMMANDS: Readonly<Record<Exclude<Command, "tlc">, () => Promise<RunComman
 
 /** Prints an error in one line, or with the details for a bug report if it is internal. Returns the exit code. */
 async function reportError(error: unknown, words: readonly string[]): Promise<number> {
-  const { errorData } = await import("../check/error-data.ts");
+  const { errorData } = await import("../system/error-data.ts");
   const { code, message, stack } = errorData(error);
   if (stack !== null) writeInternalError(stack);
   else warn(message);
   const { wantsJson } = await import("../io/arguments.ts");
   if (wantsJson(words)) {
     const { errorReport } = await import("../report/formats/failed-run.ts");
-    const { packageVersion } = await import("../check/version.ts");
+    const { packageVersion } = await import("../system/version.ts");
     const document = errorReport(packageVersion(), { code, message, action: null });
     // Ignore a failure to print the JSON: the error message has already gone to standard error.
     await print(jsonText(document)).catch(() => {});

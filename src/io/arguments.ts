@@ -1,13 +1,13 @@
 /**
  * Parses the command line. No other file imports yargs, which only splits the arguments; all validation is here and in
- * check/options/options.ts, so that the error messages are dscheck's own.
+ * options/options.ts, so that the error messages are dscheck's own.
  */
 
 import { Parser } from "yargs/helpers";
-import { wrongOption } from "../check/errors.ts";
-import { CHECK_FLAGS, COMMANDS, type Command, type Flag } from "../check/options/option-table.ts";
+import { CHECK_FLAGS, COMMANDS, type Command, type Flag } from "../options/option-table.ts";
 import { listed } from "../report/layout.ts";
 import { didYouMean, nearestName } from "../spec/did-you-mean.ts";
+import { wrongOption } from "../system/errors.ts";
 import { commaList } from "../util/comma-list.ts";
 import { packagedSpec } from "./packaged-spec.ts";
 

@@ -1,7 +1,7 @@
 /** File system helpers that several commands share. */
 import { readdirSync, readFileSync } from "node:fs";
-import { EXIT, orElse, UserError, wrongOption } from "../check/errors.ts";
 import { decoded } from "../report/decoded.ts";
+import { EXIT, orElse, UserError, wrongOption } from "../system/errors.ts";
 
 /** Runs `work`. If it throws, throws a UserError (EXIT.system) whose message starts with `failure`. */
 export function attempt<Result>(failure: string, work: () => Result): Result {

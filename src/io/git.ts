@@ -1,8 +1,8 @@
 /** Runs git. Every call of git goes through this module. */
 import { spawnSync } from "node:child_process";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { EXIT, oneLine, UserError } from "../check/errors.ts";
-import { realPath, slashed } from "../check/paths.ts";
+import { EXIT, oneLine, UserError } from "../system/errors.ts";
+import { realPath, slashed } from "../system/paths.ts";
 
 /** Git and its clients set these for hooks and `rebase --exec`. They are wrong for another directory or command. */
 const OF_CALLER = /^GIT_(DIR|WORK_TREE|INDEX_FILE|PREFIX|DIFF_OPTS|\w+_PATHSPECS)$/;

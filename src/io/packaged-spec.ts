@@ -2,9 +2,9 @@
 
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { type Command, SPEC_COMMANDS } from "../check/options/option-table.ts";
-import { SPECS } from "../check/packaged.ts";
-import { displayPath, slashed } from "../check/paths.ts";
+import { type Command, SPEC_COMMANDS } from "../options/option-table.ts";
+import { SPECS } from "../system/packaged.ts";
+import { displayPath, slashed } from "../system/paths.ts";
 
 /** Returns the absolute path of the packaged spec named `word`; null if there is none, or `word` is a local file. */
 export function packagedSpec(word: string): string | null {

@@ -1,4 +1,4 @@
-import { wrongOption } from "../check/errors.ts";
+import { wrongOption } from "../system/errors.ts";
 import type { Arguments } from "./arguments.ts";
 
 /** Returns the value of `--port`. 0 means any free port. */

@@ -1,10 +1,10 @@
 /** Converts parsed command-line arguments into the options of a check. */
 
-import type { Features, Usage } from "../check/combinations/features.ts";
-import { wrongOption } from "../check/errors.ts";
-import { FLAG_ROWS, OPTION_ROWS } from "../check/options/option-table.ts";
-import { type CheckedOptions, checkOptions, type RawOptions } from "../check/options/options.ts";
+import type { Features, Usage } from "../options/combinations/features.ts";
+import { FLAG_ROWS, OPTION_ROWS } from "../options/option-table.ts";
+import { type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import type { NotePolicy } from "../report/notes.ts";
+import { wrongOption } from "../system/errors.ts";
 import type { Arguments } from "./arguments.ts";
 
 export function formatOf({ values }: Arguments): "text" | "json" {

@@ -4,9 +4,6 @@
  */
 
 import { dirname, relative, resolve } from "node:path";
-import { wrongOption } from "../check/errors.ts";
-import { isSameFile, statOf } from "../check/load/stat.ts";
-import { isSamePath, slashed } from "../check/paths.ts";
 import type { ReportFile } from "../report/formats/kinds.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import type { RunInfo } from "../report/run-info.ts";
@@ -14,6 +11,9 @@ import type { SourceRoot } from "../report/source-root.ts";
 import { removeFile } from "../search/system/files.ts";
 import { writeWhole } from "../search/system/whole-file.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
+import { wrongOption } from "../system/errors.ts";
+import { isSamePath, slashed } from "../system/paths.ts";
+import { isSameFile, statOf } from "../system/stat.ts";
 import type { Arguments } from "./arguments.ts";
 import { attempt } from "./files.ts";
 import { warn } from "./terminal.ts";

@@ -1,15 +1,15 @@
 /** Reads a scenario file in YAML or JSON. Every error names its line. No other file imports the yaml package. */
 
 import { dirname, resolve } from "node:path";
-import { type UserError, wrongOption } from "../check/errors.ts";
-import { FILE_FIELDS } from "../check/load/tla-files.ts";
 import type { FileRequest, Part } from "../check/replay/run-replay.ts";
 import { expectFields, type Keys, scenarioIn, textIn } from "../check/replay/scenario-fields.ts";
 import { FORMATS } from "../formats.ts";
+import { FILE_FIELDS } from "../options/tla-files.ts";
 import { faultOfMessageFields } from "../spec/front-end/guesses.ts";
 import { show } from "../spec/values/show.ts";
 import { isFields } from "../step/pattern.ts";
 import type { Itf, ItfState } from "../step/trace.ts";
+import { type UserError, wrongOption } from "../system/errors.ts";
 import { isAlias, isMap, isSeq, LineCounter, type Node, parseDocument, visit } from "./yaml.ts";
 
 const FIELDS = [

@@ -1,9 +1,9 @@
 /** Writes text and JSON to standard output, and warnings to standard error. */
 
-import { EXIT, UserError } from "../check/errors.ts";
-import { packageVersion } from "../check/version.ts";
 import { logLine } from "../report/printable.ts";
 import { type Paint, paintFor, wantsColour } from "../report/text/style.ts";
+import { EXIT, UserError } from "../system/errors.ts";
+import { packageVersion } from "../system/version.ts";
 
 /** The exit code that a shell reports for a process that SIGPIPE has killed. */
 const EXIT_SIGPIPE = 128 + 13;

@@ -1,6 +1,6 @@
 /** The only importer of the YAML library. Scenarios need its syntax tree; `init` needs only values. */
 import { parse, stringify } from "yaml";
-import { orElse } from "../check/errors.ts";
+import { orElse } from "../system/errors.ts";
 
 export { isAlias, isMap, isSeq, LineCounter, type Node, parseDocument, visit } from "yaml";
 

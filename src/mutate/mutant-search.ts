@@ -1,9 +1,9 @@
 /** Runs the searches of mutants in a separate thread, and replaces the thread if it hangs or runs out of memory. */
 
-import { SpecThread } from "../check/load/spec-thread.ts";
-import { interrupted } from "../check/system/interrupt.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS } from "../engine/store/memory.ts";
+import { SpecThread } from "../load/spec-thread.ts";
+import { interrupted } from "../system/interrupt.ts";
 import type { MutantSpec, Searched } from "./search.ts";
 
 /** How long a search may take to return after it was asked to stop. */

@@ -5,7 +5,7 @@
  * becomes `!==`, because the whole condition is already replaced by `true` and by `false`.
  */
 
-import { parse } from "../check/load/typescript-syntax.ts";
+import { parse } from "../load/typescript-syntax.ts";
 import { type Node, type NodeOf, partsOf } from "../sanitizer/lint/syntax.ts";
 import { methodCallOf } from "../spec/syntax-tree.ts";
 import type { Edit } from "./edit.ts";

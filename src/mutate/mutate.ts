@@ -5,12 +5,12 @@
  * reproduce the counts of the original spec. Only code that the protocol runs with these parameters is mutated.
  */
 
-import { EXIT, InternalError } from "../check/errors.ts";
-import { bundleData } from "../check/load/bundle.ts";
-import type { CheckedOptions } from "../check/options/options.ts";
 import type { FinishedRun } from "../check/run/in-this-process.ts";
-import { interrupted } from "../check/system/interrupt.ts";
+import { bundleData } from "../load/bundle.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
+import { EXIT, InternalError } from "../system/errors.ts";
+import { interrupted } from "../system/interrupt.ts";
 import { changesOf, countOf, judge, type Tried, type TriedChange } from "./judge.ts";
 import { type MutantSearch, mutantSearch } from "./mutant-search.ts";
 import type { Mutants } from "./read-mutants.ts";

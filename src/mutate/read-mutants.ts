@@ -1,10 +1,10 @@
 /** Collects the mutants of a spec's file and of the modules that it imports from the same package. */
 
 import { readFileSync } from "node:fs";
-import { oneLine } from "../check/errors.ts";
-import { bundle } from "../check/load/bundle.ts";
-import { packageFolderOf } from "../check/load/package-folders.ts";
-import { displayPath } from "../check/paths.ts";
+import { bundle } from "../load/bundle.ts";
+import { packageFolderOf } from "../load/package-folders.ts";
+import { oneLine } from "../system/errors.ts";
+import { displayPath } from "../system/paths.ts";
 import { type Mutant, mutantsIn } from "./mutants.ts";
 import { switchedSource } from "./switched-source.ts";
 

@@ -4,12 +4,12 @@
  * RULES), so a property that calls a mutated helper still runs the original code.
  */
 
-import { type BundleFile, openBundle } from "../check/load/bundle.ts";
-import { type LoadedFile, openSpec } from "../check/load/load-spec.ts";
 import { type FunctionKind, watchCalls } from "../engine/evaluation/call-frame.ts";
 import { CapacityError } from "../engine/parts/capacity-error.ts";
 import { STOP } from "../engine/stop.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
+import { type BundleFile, openBundle } from "../load/bundle.ts";
+import { type LoadedFile, openSpec } from "../load/load-spec.ts";
 import { StepsHash } from "../search/bfs/steps-hash.ts";
 import type { SearchOptions } from "../search/options.ts";
 import { reserve } from "../search/reserve.ts";

@@ -3,10 +3,10 @@
  * search different models. Data that cannot be compared gets a note. Runs on the main thread.
  */
 import { readFileSync } from "node:fs";
-import { READING_MODULES } from "../check/load/metafile.ts";
-import { isTla } from "../check/load/tla-files.ts";
-import type { PresentSpec } from "../check/upgrade/evidence.ts";
+import { READING_MODULES } from "../load/metafile.ts";
+import { isTla } from "../options/tla-files.ts";
 import type { Note } from "../spec/notes.ts";
+import type { PresentSpec } from "../stored/upgrade/evidence.ts";
 import { codeOfFailure, type DataRead, hashOfData } from "./data-reads.ts";
 import { isReadByNode } from "./environment.ts";
 import type { Committed } from "./stored-search.ts";

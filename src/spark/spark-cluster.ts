@@ -1,10 +1,10 @@
 /** Implements Cluster for one search, by requests to a Spark driver. */
 import { randomUUID } from "node:crypto";
-import { EXIT, UserError, wrongOption } from "../check/errors.ts";
-import type { Locator } from "../check/load/source-map.ts";
 import type { Notebook } from "../check/notes/notebook.ts";
 import { FORMATS } from "../formats.ts";
+import type { Locator } from "../load/source-map.ts";
 import type { Note } from "../spec/notes.ts";
+import { EXIT, UserError, wrongOption } from "../system/errors.ts";
 import type { Found } from "./blocks/exchange.ts";
 import type { AskCoordinator, Cluster, ExpandedLevel } from "./cluster-search.ts";
 import type { Progressed } from "./counts.ts";

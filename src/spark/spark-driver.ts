@@ -7,9 +7,9 @@ import { copyFileSync, realpathSync, rmSync, statSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { EXIT, oneLine, UserError } from "../check/errors.ts";
-import { hashOf, toolHash } from "../check/load/content-hash.ts";
-import { removeDirectory, temporaryDirectory } from "../check/system/temporary-directory.ts";
+import { hashOf, toolHash } from "../load/content-hash.ts";
+import { EXIT, oneLine, UserError } from "../system/errors.ts";
+import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
 import { whyEnded, whyFailed } from "./setup/failures.ts";
 

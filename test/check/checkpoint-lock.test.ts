@@ -5,7 +5,7 @@ import { mkdir } from "node:fs/promises";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeEach, expect, test } from "vitest";
-import { lockCheckpoint } from "../../src/check/checkpoints/checkpoint-lock.ts";
+import { lockCheckpoint } from "../../src/stored/checkpoints/checkpoint-lock.ts";
 import { Scratch } from "../cli/binary.ts";
 
 const scratch = new Scratch();

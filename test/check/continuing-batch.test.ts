@@ -1,11 +1,11 @@
 /** The main thread's part of a continuing batch of walks on a library. The searches are made by hand. */
 import { expect, test } from "vitest";
-import { checkOptions } from "../../src/check/options/options.ts";
-import { simulate } from "../../src/check/simulate/simulate.ts";
-import type { Search } from "../../src/check/simulate/state.ts";
+import { checkOptions } from "../../src/options/options.ts";
 import { causesInWords } from "../../src/report/text/findings.ts";
 import type { Task } from "../../src/search/methods/search-kind.ts";
 import type { SearchResult } from "../../src/search/result.ts";
+import { simulate } from "../../src/simulate/simulate.ts";
+import type { Search } from "../../src/simulate/state.ts";
 import { type Candidate, emptyReport } from "../../src/walks/batch.ts";
 import { result, run, violation } from "../report/results.ts";
 

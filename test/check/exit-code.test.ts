@@ -1,17 +1,17 @@
 /** The exit codes of the contract, and `--expect`, from search results as data. */
 import { expect, test } from "vitest";
-import { UserError } from "../../src/check/errors.ts";
+import { judgementOf } from "../../src/report/conclusion.ts";
+import type { SearchFailure, SearchResult } from "../../src/search/result.ts";
+import { AssumptionError, ParameterError, RuleError, SpecError } from "../../src/spec/errors.ts";
+import type { ViolationKind } from "../../src/step/trace.ts";
+import { UserError } from "../../src/system/errors.ts";
 import {
   type Expectation,
   exitCodeOf,
   exitCodeOfError,
   expectedExitCode,
   traceLengthOf,
-} from "../../src/check/exit-code.ts";
-import { judgementOf } from "../../src/report/conclusion.ts";
-import type { SearchFailure, SearchResult } from "../../src/search/result.ts";
-import { AssumptionError, ParameterError, RuleError, SpecError } from "../../src/spec/errors.ts";
-import type { ViolationKind } from "../../src/step/trace.ts";
+} from "../../src/system/exit-code.ts";
 import { result, violation } from "../report/results.ts";
 
 const holds = result();

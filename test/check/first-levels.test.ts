@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { repeatFirstLevels } from "../../src/check/upgrade/first-levels.ts";
 import type { Manifest } from "../../src/search/checkpoint/checkpoint-file.ts";
 import type { SearchOptions } from "../../src/search/options.ts";
 import type { SearchResult } from "../../src/search/result.ts";
+import { repeatFirstLevels } from "../../src/stored/upgrade/first-levels.ts";
 import { DEFAULTS } from "../support/engine.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "dscheck-levels-"));

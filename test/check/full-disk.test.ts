@@ -2,8 +2,8 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { lockCheckpoint } from "../../src/check/checkpoints/checkpoint-lock.ts";
 import { writeReport } from "../../src/io/report-files.ts";
+import { lockCheckpoint } from "../../src/stored/checkpoints/checkpoint-lock.ts";
 import { Scratch } from "../cli/binary.ts";
 import { IS_WINDOWS } from "../support/platform.ts";
 

@@ -1,7 +1,7 @@
 /** The memory and the processors that a process may use, from files as Linux shows them. */
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { hardMemoryLimitBytes, memoryLimitBytes, parseMemory } from "../../src/check/system/memory.ts";
-import { processorCount } from "../../src/check/system/processors.ts";
+import { hardMemoryLimitBytes, memoryLimitBytes, parseMemory } from "../../src/system/memory.ts";
+import { processorCount } from "../../src/system/processors.ts";
 import { Scratch } from "../cli/binary.ts";
 
 const GiB = 2 ** 30;

@@ -1,10 +1,10 @@
 /** The order and the budgets of the walks and neighbours of `--vary`, without a time limit. */
 
 import { expect, test } from "vitest";
-import { checkOptions } from "../../src/check/options/options.ts";
-import { simulate } from "../../src/check/simulate/simulate.ts";
-import type { Search } from "../../src/check/simulate/state.ts";
+import { checkOptions } from "../../src/options/options.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
+import { simulate } from "../../src/simulate/simulate.ts";
+import type { Search } from "../../src/simulate/state.ts";
 import type { WalkBatch } from "../../src/walks/batch.ts";
 import { emptyReport } from "../../src/walks/batch.ts";
 import { result } from "../report/results.ts";

@@ -2,7 +2,7 @@
 import { copyFileSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { EXIT } from "../../src/check/errors.ts";
+import { EXIT } from "../../src/system/errors.ts";
 import { dscheck, ROOT, Scratch, specText } from "../cli/binary.ts";
 
 let scratch: Scratch;

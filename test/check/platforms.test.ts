@@ -3,9 +3,6 @@
 import { execFileSync } from "node:child_process";
 import { join, posix, win32 } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { isSamePath, pathInside, slashed } from "../../src/check/paths.ts";
-import { defaultShare } from "../../src/check/system/memory.ts";
-import { posixWord, quotedFor } from "../../src/check/system/shell.ts";
 import { expandWildcards } from "../../src/cli/conform/wildcards.ts";
 import { manifestMistake, wrongDependency } from "../../src/cli/init/dependency.ts";
 import { logLine } from "../../src/report/printable.ts";
@@ -13,6 +10,9 @@ import { repositoryPath, uriOf } from "../../src/report/source-root.ts";
 import { replaceFile } from "../../src/search/system/files.ts";
 import { callSite } from "../../src/spec/call-site.ts";
 import { pathOf } from "../../src/spec/file-url.ts";
+import { defaultShare } from "../../src/system/memory.ts";
+import { isSamePath, pathInside, slashed } from "../../src/system/paths.ts";
+import { posixWord, quotedFor } from "../../src/system/shell.ts";
 import { Scratch } from "../cli/binary.ts";
 
 const scratch = new Scratch();

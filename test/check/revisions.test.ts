@@ -1,9 +1,9 @@
 /** With which texts of a packaged spec a stored search continues. */
 import { expect, test } from "vitest";
-import { changedFile, type SearchedSpec } from "../../src/check/checkpoints/same-spec.ts";
-import { hashOf } from "../../src/check/load/content-hash.ts";
-import { hashesOf, revisionOf, rowOf, textHashOf } from "../../src/check/upgrade/revision-rows.ts";
-import { withRevisions } from "../../src/check/upgrade/revisions.ts";
+import { hashOf } from "../../src/load/content-hash.ts";
+import { changedFile, type SearchedSpec } from "../../src/stored/checkpoints/same-spec.ts";
+import { hashesOf, revisionOf, rowOf, textHashOf } from "../../src/stored/upgrade/revision-rows.ts";
+import { withRevisions } from "../../src/stored/upgrade/revisions.ts";
 
 const RELEASED = 'export const url = String("a://" + "b");';
 const RECORDED = 'export const url = String("a://b");';

@@ -1,6 +1,6 @@
 /** The advice that follows the refusal of a plain object or array. */
 import { afterAll, expect, test } from "vitest";
-import { rewrittenLine } from "../../src/check/load/rewritten-line.ts";
+import { rewrittenLine } from "../../src/load/rewritten-line.ts";
 import { Scratch } from "../cli/binary.ts";
 
 const scratch = new Scratch();

@@ -1,13 +1,13 @@
 /** The order of a simulation's searches, and how their results combine. */
 
 import { expect, test } from "vitest";
-import { isMet } from "../../src/check/exit-code.ts";
-import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
-import { simulate } from "../../src/check/simulate/simulate.ts";
+import { checkOptions, type RawOptions } from "../../src/options/options.ts";
 import { judgementOf } from "../../src/report/conclusion.ts";
 import type { Task } from "../../src/search/methods/search-kind.ts";
 import type { PropertyResult, SearchResult } from "../../src/search/result.ts";
 import { TLA_DECLARATION } from "../../src/search/spec-calls.ts";
+import { simulate } from "../../src/simulate/simulate.ts";
+import { isMet } from "../../src/system/exit-code.ts";
 import type { WalkBatch } from "../../src/walks/batch.ts";
 import { emptyReport, type WalkReport } from "../../src/walks/batch.ts";
 import type { Answer } from "../../src/walks/progress/answers.ts";

@@ -1,10 +1,10 @@
 /** A stored search does not depend on where dscheck is installed. */
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { changedFile, type SearchedSpec } from "../../src/check/checkpoints/same-spec.ts";
-import { nameOf, settingsOf } from "../../src/check/checkpoints/source-names.ts";
-import { hashOf } from "../../src/check/load/content-hash.ts";
-import { withPresentNames } from "../../src/check/upgrade/former-names.ts";
+import { hashOf } from "../../src/load/content-hash.ts";
+import { changedFile, type SearchedSpec } from "../../src/stored/checkpoints/same-spec.ts";
+import { nameOf, settingsOf } from "../../src/stored/checkpoints/source-names.ts";
+import { withPresentNames } from "../../src/stored/upgrade/former-names.ts";
 import { ROOT, Scratch } from "../cli/binary.ts";
 
 const scratch = new Scratch();

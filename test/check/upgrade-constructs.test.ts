@@ -1,8 +1,8 @@
 /** A search of engine 13 restarts if its spec uses a corrected construct, and continues if it only has similar code. */
 import { describe, expect, test } from "vitest";
-import { correctionsSince } from "../../src/check/upgrade/corrections.ts";
-import type { Evidence } from "../../src/check/upgrade/evidence.ts";
 import { ParsedModule } from "../../src/sanitizer/lint/parsed-module.ts";
+import { correctionsSince } from "../../src/stored/upgrade/corrections.ts";
+import type { Evidence } from "../../src/stored/upgrade/evidence.ts";
 
 interface Stored extends Partial<Evidence["search"]["model"]> {
   readonly words?: readonly string[];

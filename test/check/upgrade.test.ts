@@ -1,13 +1,13 @@
 import { existsSync, linkSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { ownDirectory, resumedDirectory } from "../../src/check/checkpoints/versions.ts";
-import { CORRECTIONS, correctionsSince } from "../../src/check/upgrade/corrections.ts";
-import type { Evidence } from "../../src/check/upgrade/evidence.ts";
-import { packageVersion } from "../../src/check/version.ts";
 import { ENGINE, FORMATS } from "../../src/formats.ts";
 import { ParsedModule } from "../../src/sanitizer/lint/parsed-module.ts";
 import { DirectoryStorage } from "../../src/search/disk/directory-storage.ts";
+import { ownDirectory, resumedDirectory } from "../../src/stored/checkpoints/versions.ts";
+import { CORRECTIONS, correctionsSince } from "../../src/stored/upgrade/corrections.ts";
+import type { Evidence } from "../../src/stored/upgrade/evidence.ts";
+import { packageVersion } from "../../src/system/version.ts";
 import { Scratch } from "../cli/binary.ts";
 
 const scratch = new Scratch();

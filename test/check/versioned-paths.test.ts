@@ -2,7 +2,7 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { pathAfterUpgrade, resumedSpecPath } from "../../src/check/versioned-paths.ts";
+import { pathAfterUpgrade, resumedSpecPath } from "../../src/system/versioned-paths.ts";
 import { ROOT, Scratch } from "../cli/binary.ts";
 
 const SPEC = "specs/first/lock-service.ts";

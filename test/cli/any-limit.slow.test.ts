@@ -1,15 +1,14 @@
 /** "any" covers the bounded models only if the parameter is only a limit. The check and the advice ask the same question. */
 import { createRequire } from "node:module";
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../src/check/errors.ts";
+import { EXIT } from "../../src/system/errors.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 // A bundle imports the built package, and is loaded in a thread.
 const require = createRequire(import.meta.url);
-const built: typeof import("../../src/check/load/spec-thread.ts") &
-  typeof import("../../src/check/load/bundle.ts") = {
-  ...require("../../dist/check/load/spec-thread.js"),
-  ...require("../../dist/check/load/bundle.js"),
+const built: typeof import("../../src/load/spec-thread.ts") & typeof import("../../src/load/bundle.ts") = {
+  ...require("../../dist/load/spec-thread.js"),
+  ...require("../../dist/load/bundle.js"),
 };
 const ADVICE = new URL("../../dist/check/advice/remedies/parameters-thread.js", import.meta.url);
 

@@ -1,8 +1,8 @@
 /** Any number of rounds selects `--reduce`. */
 
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../src/check/errors.ts";
-import { inSpecs } from "../../src/check/packaged.ts";
+import { EXIT } from "../../src/system/errors.ts";
+import { inSpecs } from "../../src/system/packaged.ts";
 import { checked } from "../support/check.ts";
 import { dscheck, Scratch } from "./binary.ts";
 

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
-import { type Budgets, combinationsOf, minimalFaults } from "../../src/cli/check/minimal-faults.ts";
+import { type Budgets, combinationsOf, minimalFaults } from "../../src/minimal-faults/minimal-faults.ts";
 import type { CheckReport } from "../../src/report/formats/json.ts";
 import { dscheck, ROOT, Scratch } from "./binary.ts";
 

@@ -1,7 +1,7 @@
 /** Lists with commas, and other forms in which users type the values of options. */
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../src/check/errors.ts";
 import type { CheckReport } from "../../src/index.ts";
+import { EXIT } from "../../src/system/errors.ts";
 import { dscheck, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();

@@ -18,7 +18,7 @@ const { runCheck } =
 const { runReplay } =
   require("../../dist/check/replay/run-replay.js") as typeof import("../../src/check/replay/run-replay.ts");
 const { readTrace } =
-  require("../../dist/cli/replay/trace-file.js") as typeof import("../../src/cli/replay/trace-file.ts");
+  require("../../dist/io/traces/trace-file.js") as typeof import("../../src/io/traces/trace-file.ts");
 const { readScenario } =
   require("../../dist/io/scenario-file.js") as typeof import("../../src/io/scenario-file.ts");
 const { REPORT_KINDS } =

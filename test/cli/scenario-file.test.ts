@@ -11,7 +11,7 @@ const { runReplay } =
 const { readScenario } =
   require("../../dist/io/scenario-file.js") as typeof import("../../src/io/scenario-file.ts");
 const { readTrace } =
-  require("../../dist/cli/replay/trace-file.js") as typeof import("../../src/cli/replay/trace-file.ts");
+  require("../../dist/io/traces/trace-file.js") as typeof import("../../src/io/traces/trace-file.ts");
 
 const HEAD = `spec: ${join(ROOT, "test/fixtures/drops.ts")}\ninitial: 1\n`;
 

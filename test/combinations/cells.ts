@@ -1,7 +1,7 @@
 /** The cells of the table that a command line can show. */
-import type { Cell } from "../../src/check/combinations/cells.ts";
-import { type Feature, MODES } from "../../src/check/combinations/features.ts";
-import { TABLE } from "../../src/check/combinations/table.ts";
+import type { Cell } from "../../src/options/combinations/cells.ts";
+import { type Feature, MODES } from "../../src/options/combinations/features.ts";
+import { TABLE } from "../../src/options/combinations/table.ts";
 import { NO_SPARK } from "../support/platform.ts";
 import type { CommandMode } from "./lines.ts";
 

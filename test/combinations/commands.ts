@@ -4,15 +4,15 @@
  */
 import { rmSync } from "node:fs";
 import { vi } from "vitest";
-import { errorData } from "../../src/check/error-data.ts";
-import type { CheckedOptions } from "../../src/check/options/options.ts";
 import type { CheckHooks, FinishedRun } from "../../src/check/run/in-this-process.ts";
 import type { TypeRequest } from "../../src/check/types/type-request.ts";
 import { checkCommand } from "../../src/cli/check/check-command.ts";
 import { sparkCommand } from "../../src/cli/spark/spark-command.ts";
 import { tlcCommand } from "../../src/cli/tlc/tlc-command.ts";
 import { parseArguments, wantsJson } from "../../src/io/arguments.ts";
+import type { CheckedOptions } from "../../src/options/options.ts";
 import { selectedAmong } from "../../src/spec/selection.ts";
+import { errorData } from "../../src/system/error-data.ts";
 import { inDirectory } from "./lines.ts";
 
 export type Check = (path: string, options: CheckedOptions, hooks: CheckHooks) => Promise<FinishedRun>;
@@ -41,7 +41,7 @@ vi.mock("../../src/check/run/in-this-process.ts", () => ({
   checkHere: ((path, options, hooks) => now.check(path, options, hooks)) satisfies Check,
 }));
 
-vi.mock("../../src/check/load/spec-thread.ts", () => ({
+vi.mock("../../src/load/spec-thread.ts", () => ({
   SpecThread: class {
     async call(_name: string, _path: string, { search }: CheckedOptions): Promise<unknown> {
       const names = ["Unbroken", "Safe"];
@@ -64,7 +64,7 @@ vi.mock("../../src/check/types/check-types.ts", () => ({
   },
 }));
 
-vi.mock("../../src/check/system/interrupt.ts", () => ({
+vi.mock("../../src/system/interrupt.ts", () => ({
   get interrupted() {
     return now.interrupt.signal;
   },

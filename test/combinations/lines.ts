@@ -1,6 +1,6 @@
 /** Builds the command line that combines a mode with another feature. */
 import { join } from "node:path";
-import type { Mode, Option } from "../../src/check/combinations/features.ts";
+import type { Mode, Option } from "../../src/options/combinations/features.ts";
 import { DIRECTORY, TYPESCRIPT } from "./models.ts";
 
 /** A check of a configuration has no command line. */

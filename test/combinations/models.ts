@@ -3,7 +3,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { ModelKind } from "../../src/check/combinations/features.ts";
+import type { ModelKind } from "../../src/options/combinations/features.ts";
 import "../../src/driver/implementation.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { specOfTla } from "../../src/tla/spec.ts";

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { type Feature, MODEL_KINDS, MODES, type Mode } from "../../src/check/combinations/features.ts";
-import { TABLE } from "../../src/check/combinations/table.ts";
-import { FLAG_ROWS } from "../../src/check/options/option-table.ts";
+import { type Feature, MODEL_KINDS, MODES, type Mode } from "../../src/options/combinations/features.ts";
+import { TABLE } from "../../src/options/combinations/table.ts";
+import { FLAG_ROWS } from "../../src/options/option-table.ts";
 import { cached } from "../../src/util/maps.ts";
 
 const PAGE = fileURLToPath(new URL("../../docs/commands/COMBINATIONS.md", import.meta.url));

@@ -1,16 +1,16 @@
 /** The commands accept and refuse what the table says. No test here starts a process or a search. */
 import { rmSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import type { Feature } from "../../src/check/combinations/features.ts";
-import { refuseCombinations, refuseInMode } from "../../src/check/combinations/refuse.ts";
-import { errorData } from "../../src/check/error-data.ts";
-import { EXIT, UserError, wrongOption } from "../../src/check/errors.ts";
-import { refinementEntry } from "../../src/check/load/refinement-entry.ts";
-import { isTla } from "../../src/check/load/tla-files.ts";
-import { optionFeatures } from "../../src/check/options/option-features.ts";
-import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
-import { checkAgainstModel, givenParameters } from "../../src/check/options/options-for-spec.ts";
+import { refinementEntry } from "../../src/load/refinement-entry.ts";
+import type { Feature } from "../../src/options/combinations/features.ts";
+import { refuseCombinations, refuseInMode } from "../../src/options/combinations/refuse.ts";
+import { optionFeatures } from "../../src/options/option-features.ts";
+import { checkOptions, type RawOptions } from "../../src/options/options.ts";
+import { checkAgainstModel, givenParameters } from "../../src/options/options-for-spec.ts";
+import { isTla } from "../../src/options/tla-files.ts";
 import { refuseOnCluster } from "../../src/spark/refusals.ts";
+import { errorData } from "../../src/system/error-data.ts";
+import { EXIT, UserError, wrongOption } from "../../src/system/errors.ts";
 import { COMMAND_MODES, cellsOf, isAccepted } from "./cells.ts";
 import { run } from "./commands.ts";
 import { type CommandMode, isWorded, lineOf } from "./lines.ts";

@@ -1,7 +1,7 @@
 import { gzipSync } from "node:zlib";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { jsonLines, LogError } from "../../src/cli/conform/json-lines.ts";
+import { jsonLines, LogError } from "../../src/conform/logs/json-lines.ts";
 
 function read(bytes: Buffer, size = 7) {
   const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) =>

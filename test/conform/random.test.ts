@@ -1,8 +1,8 @@
 /** The search, with its narrow passes and its reduction, against one that tries every order and every unseen step. */
 import { expect, test } from "vitest";
-import { mergedLog } from "../../src/cli/conform/logs.ts";
 import { type AnyMap, eventReader } from "../../src/conform/claims.ts";
 import { explainerOf } from "../../src/conform/explain.ts";
+import { mergedLog } from "../../src/conform/logs/logs.ts";
 import { failureFinder } from "../../src/conform/properties.ts";
 import { search } from "../../src/conform/search.ts";
 import { Steps } from "../../src/conform/steps.ts";

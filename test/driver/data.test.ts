@@ -5,7 +5,7 @@ import { Readable } from "node:stream";
 import { deflate, deflateSync, gunzipSync, gzipSync } from "node:zlib";
 import { List } from "immutable";
 import { beforeEach, describe, expect, test } from "vitest";
-import { parseScript } from "../../src/cli/drive/script.ts";
+import { parseScript } from "../../src/drive/script.ts";
 import { readHello } from "../../src/driver/hello.ts";
 import { connectInProcess } from "../../src/driver/in-process.ts";
 import { jsonLines, readLines } from "../../src/driver/lines.ts";

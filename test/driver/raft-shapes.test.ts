@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { fullRaftParameters, raftLibrary } from "../../specs/raft/library.ts";
 import librarySpec from "../../specs/raft-library.ts";
-import { checkOptions } from "../../src/check/options/options.ts";
-import { givenParameters } from "../../src/check/options/options-for-spec.ts";
 import { type DriverFunction, defineSpec, type Spec } from "../../src/index.ts";
+import { checkOptions } from "../../src/options/options.ts";
+import { givenParameters } from "../../src/options/options-for-spec.ts";
 import { mapEntries, recordFields } from "../../src/report/itf.ts";
 import { Stepper } from "../../src/step/stepper.ts";
 

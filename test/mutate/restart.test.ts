@@ -10,7 +10,7 @@ const require = createRequire(import.meta.url);
 const { mutantSearch } =
   require("../../dist/mutate/mutant-search.js") as typeof import("../../src/mutate/mutant-search.ts");
 const { bundle, bundleData } =
-  require("../../dist/check/load/bundle.js") as typeof import("../../src/check/load/bundle.ts");
+  require("../../dist/load/bundle.js") as typeof import("../../src/load/bundle.ts");
 
 test("an error in a state that only a wrong drop from a queue reaches does not count", async () => {
   const file = join(ROOT, "test/fixtures/learned-ignore.ts");

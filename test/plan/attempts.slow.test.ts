@@ -14,7 +14,7 @@ import { CASES, type Case } from "./cases.ts";
 
 const require = createRequire(import.meta.url);
 const { checkHere } = require("../../dist/check/run/in-this-process.js");
-const { checkOptions } = require("../../dist/check/options/options.js");
+const { checkOptions } = require("../../dist/options/options.js");
 const { searchInThreads } = require("../../dist/search/search.js");
 
 const scratch = new Scratch();

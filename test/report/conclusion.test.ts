@@ -1,7 +1,6 @@
 /** Each kind of conclusion goes to each format, and all formats must claim the same. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { exitCodeOf } from "../../src/check/exit-code.ts";
 import { verdictLabel } from "../../src/ci-gate/gate-text.ts";
 import { amended, type ConclusionKind, conclusionOf } from "../../src/report/conclusion.ts";
 import { REPORT_KINDS } from "../../src/report/formats/kinds.ts";
@@ -9,6 +8,7 @@ import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
 import type { SearchResult, Verdict } from "../../src/search/result.ts";
 import type { Violation } from "../../src/step/trace.ts";
+import { exitCodeOf } from "../../src/system/exit-code.ts";
 import { snapshotOfReport } from "../../src/viewer/report-file.ts";
 import { reportInput, result, run, violation } from "./results.ts";
 

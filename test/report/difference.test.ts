@@ -10,7 +10,7 @@ import type { TraceStep } from "../../src/step/trace.ts";
 import { traceStep } from "../../src/step/trace-step.ts";
 import { result, run } from "./results.ts";
 
-vi.mock("../../src/check/load/spec-thread.ts", () => ({
+vi.mock("../../src/load/spec-thread.ts", () => ({
   SpecThread: class {
     call = () => Promise.reject(new TypeError("broken"));
     end = () => Promise.resolve();

@@ -1,8 +1,8 @@
 /** State graphs for Graphviz, read back by Graphviz itself (compiled to WebAssembly). */
 import { Graphviz } from "@hpcc-js/wasm-graphviz";
 import { describe, expect, test } from "vitest";
-import { type DotRun, dotGraph } from "../../src/cli/check/dot.ts";
-import type { GraphState, GraphStep, StateGraph } from "../../src/cli/check/graph.ts";
+import { type DotRun, dotGraph } from "../../src/graph/dot.ts";
+import type { GraphState, GraphStep, StateGraph } from "../../src/graph/graph.ts";
 
 const RUN: DotRun = {
   spec: "lights",

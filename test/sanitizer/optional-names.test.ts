@@ -2,7 +2,7 @@
 
 import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
-import { optionalInTypes } from "../../src/check/load/optional-types.ts";
+import { optionalInTypes } from "../../src/load/optional-types.ts";
 import { lintText } from "./lint-text.ts";
 
 test.each([

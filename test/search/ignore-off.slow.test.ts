@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { modelForScenario } from "../../src/check/replay/scenario-model.ts";
-import { exploreGraph } from "../../src/cli/check/graph.ts";
+import { exploreGraph } from "../../src/graph/graph.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { dscheck, ROOT } from "../cli/binary.ts";
 import spec from "../fixtures/needs-ignored.ts";

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test, vi } from "vitest";
 import { threadsWithin } from "../../src/check/shortcuts/searches/test-memory.ts";
-import { isAddressSpaceLimited } from "../../src/check/system/address-space.ts";
+import { isAddressSpaceLimited } from "../../src/system/address-space.ts";
 import { BINARY, Scratch, specText } from "../cli/binary.ts";
 import { checked } from "../support/check.ts";
 

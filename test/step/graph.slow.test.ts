@@ -1,12 +1,7 @@
 /** State graphs: as many states and steps as a search without symmetry counts, and what is said of each. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import {
-  exploreGraph,
-  type GraphOptions,
-  type GraphState,
-  type StateGraph,
-} from "../../src/cli/check/graph.ts";
+import { exploreGraph, type GraphOptions, type GraphState, type StateGraph } from "../../src/graph/graph.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { Stepper } from "../../src/step/stepper.ts";
 import { declareTable } from "../fixtures/random-spec.ts";

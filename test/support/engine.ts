@@ -127,10 +127,10 @@ export type Explored = Searched;
 // The built package, past the test runner's own module loader: its threads import it as users do.
 const require = createRequire(import.meta.url);
 type SearchModule = typeof import("../../src/search/search.ts");
-type BundleModule = typeof import("../../src/check/load/bundle.ts");
+type BundleModule = typeof import("../../src/load/bundle.ts");
 const built = {
   search: (require("../../dist/search/search.js") as SearchModule).searchInThreads,
-  bundle: (require("../../dist/check/load/bundle.js") as BundleModule).bundle,
+  bundle: (require("../../dist/load/bundle.js") as BundleModule).bundle,
 };
 
 type Search<Outcome> = (

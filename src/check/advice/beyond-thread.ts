@@ -3,18 +3,18 @@
  * happen in a worker of the search: the spec could keep them in a module variable.
  */
 import { isDeepStrictEqual } from "node:util";
+import { type BundleFile, openBundle } from "../../load/bundle.ts";
+import { type LoadedFile, openSpec } from "../../load/load-spec.ts";
+import type { GivenParameter } from "../../options/option-table.ts";
+import { type CheckedOptions, checkOptions } from "../../options/options.ts";
 import { mute } from "../../sanitizer/patches/spec-console.ts";
+import { neighboursOf } from "../../simulate/vary.ts";
 import type { Spec } from "../../spec/define-spec.ts";
+import { orElse } from "../../system/errors.ts";
 import type { ParameterValues } from "../../walks/batch.ts";
 import { limitsOf } from "../../walks/sizes.ts";
 import { canStart, type Variant, Variants } from "../../walks/variants.ts";
-import { orElse } from "../errors.ts";
-import { type BundleFile, openBundle } from "../load/bundle.ts";
-import { type LoadedFile, openSpec } from "../load/load-spec.ts";
-import type { GivenParameter } from "../options/option-table.ts";
-import { type CheckedOptions, checkOptions } from "../options/options.ts";
 import { variantFor } from "../prepare/prepare.ts";
-import { neighboursOf } from "../simulate/vary.ts";
 
 export type Candidate = Pick<CheckedOptions, "given" | "parameters">;
 

@@ -3,13 +3,13 @@
  * `--vary`. A spec may refuse a fault or have nothing to vary, so the candidates are tested before one is printed.
  */
 
+import type { BundleFile } from "../../load/bundle.ts";
+import { adviceFrom, SpecThread } from "../../load/spec-thread.ts";
+import { commandFor, decisive } from "../../options/check-words.ts";
+import type { GivenParameter } from "../../options/option-table.ts";
+import type { CheckedOptions } from "../../options/options.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { BundleFile } from "../load/bundle.ts";
-import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
-import { commandFor, decisive } from "../options/check-words.ts";
-import type { GivenParameter } from "../options/option-table.ts";
-import type { CheckedOptions } from "../options/options.ts";
 import type { Candidate, CandidatesRequest } from "./beyond-thread.ts";
 import { hasWorkForWalks } from "./next-commands.ts";
 

@@ -1,8 +1,9 @@
 /** Builds the command that looks for a bug of unknown size: a simulation, with `--vary` if the spec has something to vary. */
+
+import type { BundleFile } from "../../load/bundle.ts";
+import type { CheckedOptions } from "../../options/options.ts";
+import { simulateCommand, simulationOptions } from "../../options/simulate-command.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { BundleFile } from "../load/bundle.ts";
-import type { CheckedOptions } from "../options/options.ts";
-import { simulateCommand, simulationOptions } from "../options/simulate-command.ts";
 import { firstInThread } from "./beyond.ts";
 
 export async function bugFinderCommand(

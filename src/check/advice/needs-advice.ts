@@ -1,14 +1,14 @@
 /** Adds to a text report the parameters that keep a shortcut off, or a goal of a simulation out of reach. */
 
+import { type Bundle, bundleData } from "../../load/bundle.ts";
+import { adviceFrom, SpecThread } from "../../load/spec-thread.ts";
+import { commandFor } from "../../options/check-words.ts";
+import type { CheckedOptions } from "../../options/options.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { listed } from "../../report/layout.ts";
 import { type Advice, isLeftOut, type Need, type RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { cached } from "../../util/maps.ts";
-import { type Bundle, bundleData } from "../load/bundle.ts";
-import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
-import { commandFor } from "../options/check-words.ts";
-import type { CheckedOptions } from "../options/options.ts";
 import { withValues } from "../shortcuts/switch-off.ts";
 import type { NeedsRequest } from "./needs-thread.ts";
 

@@ -5,10 +5,10 @@ import { STANDARD_FAULT_NAMES } from "../../spec/faults/index.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { SHORTCUTS_OFF } from "../../spec/shortcuts/switch.ts";
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
+import { packageVersion } from "../../system/version.ts";
 import type { ParameterValues } from "../../walks/batch.ts";
 import { Variants } from "../../walks/variants.ts";
 import { selectsVersion } from "../compare/repair.ts";
-import { packageVersion } from "../version.ts";
 import { type Setting, Settings } from "./settings.ts";
 
 /** Budgets and the number of nodes rise by this much, so that only a switch or a kind of fault can be missing. */

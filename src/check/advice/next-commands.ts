@@ -1,15 +1,15 @@
 /** Builds the commands that may follow an exhaustive search that stopped at a limit. */
 import { existsSync } from "node:fs";
+import { wordsFor } from "../../options/check-words.ts";
+import type { Mode, ModelKind } from "../../options/combinations/features.ts";
+import { accepts } from "../../options/combinations/refuse.ts";
+import { optionWords } from "../../options/option-table.ts";
+import type { CheckedOptions } from "../../options/options.ts";
+import { simulateCommand, strictnessWords } from "../../options/simulate-command.ts";
 import type { NextCommands, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
-import type { Mode, ModelKind } from "../combinations/features.ts";
-import { accepts } from "../combinations/refuse.ts";
-import { wordsFor } from "../options/check-words.ts";
-import { optionWords } from "../options/option-table.ts";
-import type { CheckedOptions } from "../options/options.ts";
-import { simulateCommand, strictnessWords } from "../options/simulate-command.ts";
-import { shellCommand } from "../system/shell.ts";
+import { shellCommand } from "../../system/shell.ts";
 
 /** More time helps only after one of these limits. */
 const TIME_LIMITS: ReadonlySet<string> = new Set(["states", "depth", "seconds"]);

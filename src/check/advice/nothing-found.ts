@@ -3,11 +3,12 @@
  * off, raises the parameters that stayed fixed, and adds `--vary`. A bug may need several of these, so one command has them
  * all. The second step gives the same simulation more time.
  */
+
+import { adviceFrom, SpecThread } from "../../load/spec-thread.ts";
+import { commandFor } from "../../options/check-words.ts";
+import type { GivenParameter } from "../../options/option-table.ts";
 import { listed } from "../../report/layout.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
-import { adviceFrom, SpecThread } from "../load/spec-thread.ts";
-import { commandFor } from "../options/check-words.ts";
-import type { GivenParameter } from "../options/option-table.ts";
 import type { Pass } from "./beyond.ts";
 import type { Widened } from "./beyond-thread.ts";
 

@@ -3,15 +3,15 @@
  * --max-nodes`, which chooses among the searches.
  */
 import { extname } from "node:path";
+import { commandFor, decisive } from "../../options/check-words.ts";
+import { optionWords, parameterWords } from "../../options/option-table.ts";
+import type { CheckedOptions } from "../../options/options.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { Needed } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { commandFor, decisive } from "../options/check-words.ts";
-import { optionWords, parameterWords } from "../options/option-table.ts";
-import type { CheckedOptions } from "../options/options.ts";
-import { exhaustiveOptions } from "../simulate/spent/spent.ts";
-import { shellCommand } from "../system/shell.ts";
+import { exhaustiveOptions } from "../../simulate/spent/spent.ts";
+import { shellCommand } from "../../system/shell.ts";
 import { type Proposal, TRIAL_SIZE, type TrialSpec, type Trials, withTrials } from "./trial.ts";
 
 const LOWERING_ENDS = {

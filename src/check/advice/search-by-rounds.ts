@@ -1,6 +1,8 @@
 /** Finds out by walks whether a bounded model suits the check for any number of rounds. It runs in a thread that has loaded the spec. */
 
 import { dismissSpecError } from "../../engine/evaluation/evaluate-spec.ts";
+import type { LoadedFile } from "../../load/load-spec.ts";
+import { codeOf } from "../../load/spec-code.ts";
 import { whyNotReduced } from "../../reduce/reduce-off.ts";
 import { inferRounds } from "../../reduce/rounds/infer/inferred-rounds.ts";
 import { obstaclesOf } from "../../reduce/rounds/infer/refusal.ts";
@@ -12,9 +14,7 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import { TESTED_ROUNDS } from "../../spec/rounds.ts";
 import type { PropertySelection } from "../../spec/selection.ts";
 import { mentionsRounds, plainIntegers } from "../../spec/unlimited/parameters.ts";
-import { orElse } from "../errors.ts";
-import type { LoadedFile } from "../load/load-spec.ts";
-import { codeOf } from "../load/spec-code.ts";
+import { orElse } from "../../system/errors.ts";
 
 export interface BoundedModel {
   readonly parameters: Readonly<Record<string, ParameterValue>>;

@@ -3,9 +3,9 @@
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { orElse } from "../../system/errors.ts";
 import type { ParameterValues } from "../../walks/batch.ts";
 import { canStart } from "../../walks/variants.ts";
-import { orElse } from "../errors.ts";
 
 export type Setting = readonly [name: string, value: ParameterValue];
 

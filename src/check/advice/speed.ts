@@ -2,7 +2,7 @@
 import { listed } from "../../report/layout.ts";
 import type { Advice, Declared, Need, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { documentPath } from "../documents.ts";
+import { documentPath } from "../../system/documents.ts";
 
 /** The stop reasons which mean that the model is too large for the available space or time. */
 const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);

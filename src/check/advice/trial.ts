@@ -1,15 +1,16 @@
 /** Runs short checks of a spec with other parameters, to test advice before it is printed. */
+
+import type { Bundle } from "../../load/bundle.ts";
+import { commandFor, decisive } from "../../options/check-words.ts";
+import { allowingReduce } from "../../options/implied-reduce.ts";
+import { type CheckedOptions, checkOptions } from "../../options/options.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { errorData } from "../../system/error-data.ts";
+import { EXIT, writeInternalError } from "../../system/errors.ts";
 import type { ParameterValues } from "../../walks/batch.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
-import { errorData } from "../error-data.ts";
-import { EXIT, writeInternalError } from "../errors.ts";
-import type { Bundle } from "../load/bundle.ts";
-import { commandFor, decisive } from "../options/check-words.ts";
-import { allowingReduce } from "../options/implied-reduce.ts";
-import { type CheckedOptions, checkOptions } from "../options/options.ts";
 import { withValues } from "../shortcuts/switch-off.ts";
 
 /** A trial stores at most this many states or sets. Each takes a few seconds with the specs of examples/paper. */

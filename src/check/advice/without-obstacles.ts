@@ -3,6 +3,8 @@
  * the reduction at its first obstacle, so it cannot know whether an action is one too. A trial of the command shows that.
  */
 
+import { decisive, leavingOut, wordsFor } from "../../options/check-words.ts";
+import { type CheckedOptions, checkOptions } from "../../options/options.ts";
 import type { Objection, Reason } from "../../plan/objection.ts";
 import { listed } from "../../report/layout.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
@@ -10,10 +12,8 @@ import { resultOfAttempt } from "../../search/attempt/outcome.ts";
 import type { UnloadedSpec } from "../../search/options.ts";
 import type { Obstacles, SearchResult } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, searchInThreads } from "../../search/search.ts";
+import { shellCommand } from "../../system/shell.ts";
 import { runAttempts, SPLIT_FROM } from "../attempts/run-attempts.ts";
-import { decisive, leavingOut, wordsFor } from "../options/check-words.ts";
-import { type CheckedOptions, checkOptions } from "../options/options.ts";
-import { shellCommand } from "../system/shell.ts";
 
 /** The limit of a trial: sets for rounds, and states for learning. Either takes a few seconds with Raft. */
 const TRIAL_SIZE = { rounds: 1000, learning: 50_000 };

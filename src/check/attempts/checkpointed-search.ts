@@ -1,4 +1,8 @@
 /** Prepares a search that writes checkpoints. */
+
+import type { Bundle } from "../../load/bundle.ts";
+import { variablesRead } from "../../load/content-hash.ts";
+import type { CheckedOptions } from "../../options/options.ts";
 import { removeCheckpoint } from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
@@ -9,17 +13,14 @@ import {
   expectSameSearch,
   prepareCheckpoint,
   writtenIn,
-} from "../checkpoints/checkpoints.ts";
-import { searchedSpec } from "../checkpoints/same-spec.ts";
-import { ownDirectory } from "../checkpoints/versions.ts";
-import { oneLine } from "../errors.ts";
-import type { Bundle } from "../load/bundle.ts";
-import { variablesRead } from "../load/content-hash.ts";
+} from "../../stored/checkpoints/checkpoints.ts";
+import { searchedSpec } from "../../stored/checkpoints/same-spec.ts";
+import { ownDirectory } from "../../stored/checkpoints/versions.ts";
+import { presentSpec } from "../../stored/upgrade/evidence.ts";
+import { repeatFirstLevels } from "../../stored/upgrade/first-levels.ts";
+import { restartLines, upgrade } from "../../stored/upgrade/upgrade.ts";
+import { oneLine } from "../../system/errors.ts";
 import type { Notebook } from "../notes/notebook.ts";
-import type { CheckedOptions } from "../options/options.ts";
-import { presentSpec } from "../upgrade/evidence.ts";
-import { repeatFirstLevels } from "../upgrade/first-levels.ts";
-import { restartLines, upgrade } from "../upgrade/upgrade.ts";
 
 export interface CheckToSave {
   readonly path: string;

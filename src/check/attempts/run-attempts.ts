@@ -14,8 +14,8 @@ import {
 } from "../../search/options.ts";
 import type { SearchResult, Unjudged } from "../../search/result.ts";
 import { searchInThreads } from "../../search/search.ts";
-import { resumedPlan, withNewCheckpoint } from "../checkpoints/resumed-plan.ts";
-import { writeInternalError } from "../errors.ts";
+import { resumedPlan, withNewCheckpoint } from "../../stored/checkpoints/resumed-plan.ts";
+import { writeInternalError } from "../../system/errors.ts";
 import { withRefusal } from "./false-ignore.ts";
 import { afterRefuting } from "./refuting.ts";
 

@@ -1,6 +1,10 @@
 /** Searches or simulates the model of a check, with the shortcuts that its options have on. */
 
 import { isDeepStrictEqual } from "node:util";
+import { neverLoaded, strayError } from "../../load/stray-error.ts";
+import { UNLIMITED_ROUNDS } from "../../options/implied-reduce.ts";
+import type { CheckedOptions } from "../../options/options.ts";
+import { isTla } from "../../options/tla-files.ts";
 import type { Objection } from "../../plan/objection.ts";
 import type { Plan } from "../../plan/plan.ts";
 import { judged } from "../../report/conclusion.ts";
@@ -9,16 +13,11 @@ import { objectionOfError, resultOfAttempt } from "../../search/attempt/outcome.
 import type { SearchHooks, SearchOptions } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, searchInThreads } from "../../search/search.ts";
-import { type ErrorData, thrownFrom } from "../error-data.ts";
-import { neverLoaded, strayError } from "../load/stray-error.ts";
-import { isTla } from "../load/tla-files.ts";
+import type { Simulated } from "../../simulate/result.ts";
+import type { Search, SimulationHooks } from "../../simulate/state.ts";
+import { type ErrorData, thrownFrom } from "../../system/error-data.ts";
 import { Notebook } from "../notes/notebook.ts";
-import { UNLIMITED_ROUNDS } from "../options/implied-reduce.ts";
-import type { CheckedOptions } from "../options/options.ts";
 import { type SpecToCheck, unloadedSpec } from "../prepare/unloaded-spec.ts";
-import type { Simulated } from "../simulate/result.ts";
-import { simulate } from "../simulate/simulate.ts";
-import type { Search, SimulationHooks } from "../simulate/state.ts";
 import type { FailureProgress } from "./failure-progress.ts";
 import { withRefusal } from "./false-ignore.ts";
 import { withObservedReaders, withoutLimitReaders } from "./limit-readers.ts";
@@ -84,6 +83,7 @@ export async function searchOrSimulate(
   // Each search of a simulation keeps the messages that this plan keeps. Its result says so, and the walks then keep them too.
   const keeping: Search = (given, ownHooks, search) =>
     loadAndAttempt(given, ownHooks, { ...search, plan: { ...search.plan, ignoreOff: plan.ignoreOff } });
+  const { simulate } = await import("../../simulate/simulate.ts");
   const simulated = await progress.repeatedDuring(simulate(options, options.seed, watched, keeping));
   const { found } = simulated;
   const hasTime = found.seconds < (options.search.secondsMax ?? Infinity);

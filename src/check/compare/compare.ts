@@ -3,13 +3,14 @@
  * verdict, and must never change it. So the correct version runs in its own thread with a time limit, and an internal
  * error becomes a sentence of the explanation. A warning would not do, because warnings can fail a check.
  */
+
+import { SpecThread } from "../../load/spec-thread.ts";
+import { isTla } from "../../options/tla-files.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Comparison, Violation } from "../../step/trace.ts";
-import { errorData } from "../error-data.ts";
-import { EXIT } from "../errors.ts";
-import { SpecThread } from "../load/spec-thread.ts";
-import { isTla } from "../load/tla-files.ts";
+import { errorData } from "../../system/error-data.ts";
+import { EXIT } from "../../system/errors.ts";
 import type { CorrectVersion } from "./compare-thread.ts";
 
 /** A replay takes a fraction of a second. The limit ends a version that never returns. */

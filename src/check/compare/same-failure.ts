@@ -4,14 +4,14 @@
  * test is no search, and it follows no loop: it can miss a failure.
  */
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
+import type { LoadedFile } from "../../load/load-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Path } from "../../step/evaluate.ts";
 import { findingsAt } from "../../step/scenario.ts";
 import { Stepper } from "../../step/stepper.ts";
 import type { TraceStep, Violation } from "../../step/trace.ts";
+import { orElse } from "../../system/errors.ts";
 import { firstByKey } from "../../util/maps.ts";
-import { orElse } from "../errors.ts";
-import type { LoadedFile } from "../load/load-spec.ts";
 import { expansionsOf } from "./first-difference.ts";
 import type { Values } from "./repair.ts";
 

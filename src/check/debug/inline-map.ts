@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import type { Shifts } from "../../sanitizer/lint/edits.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
-import { orElse } from "../errors.ts";
+import { orElse } from "../../system/errors.ts";
 
 const DIRECTIVE = "//# sourceMappingURL=";
 

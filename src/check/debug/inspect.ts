@@ -9,8 +9,8 @@ import { withSingleAttempts } from "../../engine/identity/comparisons.ts";
 import { logLine } from "../../report/printable.ts";
 import { show } from "../../spec/values/show.ts";
 import type { Stepper } from "../../step/stepper.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
 import { specScope } from "../../util/spec-scope.ts";
-import { EXIT, UserError } from "../errors.ts";
 import { describeValues } from "./readable-values.ts";
 import type { RealCall } from "./real-calls.ts";
 

@@ -7,13 +7,13 @@ import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
+import { hashOf } from "../../load/content-hash.ts";
+import { isTla } from "../../options/tla-files.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { removeFile } from "../../search/system/files.ts";
-import { orElse, wrongOption } from "../errors.ts";
-import { hashOf } from "../load/content-hash.ts";
-import { isTla } from "../load/tla-files.ts";
-import { realPath } from "../paths.ts";
-import { shellCommand } from "../system/shell.ts";
+import { orElse, wrongOption } from "../../system/errors.ts";
+import { realPath } from "../../system/paths.ts";
+import { shellCommand } from "../../system/shell.ts";
 
 const FILES_MAX = 200;
 const ID_DIGITS = 6;

@@ -1,6 +1,6 @@
 /** Receives the notes of the commands that take a spec's steps without a search, such as `replay`. */
 import { type Note, type NotePolicy, noteFields, noteText } from "../../report/notes.ts";
-import { oneLine } from "../errors.ts";
+import { oneLine } from "../../system/errors.ts";
 
 /**
  * Collects notes for a command's report. It also prints them on standard error as they arise, because the command may

@@ -5,7 +5,7 @@
 import type { ReportedError } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { type Note, type NoteFields, type NotePolicy, noteFailure, noteFields } from "../../report/notes.ts";
-import { EXIT } from "../errors.ts";
+import { EXIT } from "../../system/errors.ts";
 
 type ReportedRun = Pick<ReportInput, "run" | "result" | "report">;
 

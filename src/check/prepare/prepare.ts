@@ -1,20 +1,20 @@
 /** Runs in the first worker of a check: loads the spec, and validates the options against it. */
 
+import { type BundleFile, openBundle } from "../../load/bundle.ts";
+import { allowWrites } from "../../load/data-files.ts";
+import { type LoadedFile, openSpec } from "../../load/load-spec.ts";
+import { UNLIMITED_ROUNDS } from "../../options/implied-reduce.ts";
+import type { CheckedOptions } from "../../options/options.ts";
+import { checkAgainstModel, givenParameters, needsReduce } from "../../options/options-for-spec.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { watchEnvironment } from "../../sanitizer/patches/environment-reads.ts";
 import type { Prepared } from "../../search/worker-messages.ts";
+import { neighboursOf } from "../../simulate/vary.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { undeclaredAny, unlimitedIntegers } from "../../spec/unlimited/parameters.ts";
 import { asInRelease } from "../../spec/variants/former-models.ts";
+import { errorData } from "../../system/error-data.ts";
 import type { Variant } from "../../walks/variants.ts";
-import { errorData } from "../error-data.ts";
-import { type BundleFile, openBundle } from "../load/bundle.ts";
-import { allowWrites } from "../load/data-files.ts";
-import { type LoadedFile, openSpec } from "../load/load-spec.ts";
-import { UNLIMITED_ROUNDS } from "../options/implied-reduce.ts";
-import type { CheckedOptions } from "../options/options.ts";
-import { checkAgainstModel, givenParameters, needsReduce } from "../options/options-for-spec.ts";
-import { neighboursOf } from "../simulate/vary.ts";
 import { runInfo } from "./model-info.ts";
 
 export interface CheckRequest {

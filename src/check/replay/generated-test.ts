@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { callSite } from "../../spec/call-site.ts";
-import { orElse } from "../errors.ts";
+import { orElse } from "../../system/errors.ts";
 
 const HEADER = /^\s*\/\/ Written by dscheck (\d+\.\d+\.\d+):/;
 

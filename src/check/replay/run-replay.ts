@@ -1,5 +1,14 @@
 /** Runs one replay, from steps to report, for `dscheck replay` and `replay()`. */
 
+import { placeInSpec } from "../../load/bundle.ts";
+import { type LoadedFile, loadSpec } from "../../load/load-spec.ts";
+import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../../load/source-map.ts";
+import { specPath } from "../../load/spec-path.ts";
+import type { InheritedName } from "../../options/inherited.ts";
+import { optionWords, parameterWords } from "../../options/option-table.ts";
+import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../../options/options.ts";
+import { givenParameters } from "../../options/options-for-spec.ts";
+import { restoredFiles, type TlaFiles } from "../../options/tla-files.ts";
 import { scenarioOf } from "../../report/claim.ts";
 import { amended } from "../../report/conclusion.ts";
 import { emptyResult } from "../../report/formats/failed-run.ts";
@@ -28,24 +37,15 @@ import {
 import { Stepper } from "../../step/stepper.ts";
 import type { Violation } from "../../step/trace.ts";
 import { withRelevance } from "../../step/trace-step.ts";
+import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
+import { exitCodeOfError } from "../../system/exit-code.ts";
+import { isPackaged } from "../../system/packaged.ts";
+import { shellCommand } from "../../system/shell.ts";
 import { inlineSourceMap } from "../debug/inline-map.ts";
 import { RealCalls } from "../debug/real-calls.ts";
 import { stackInSource } from "../debug/source-stack.ts";
-import { EXIT, UserError, wrongOption } from "../errors.ts";
-import { exitCodeOfError } from "../exit-code.ts";
-import { placeInSpec } from "../load/bundle.ts";
-import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
-import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
-import { specPath } from "../load/spec-path.ts";
-import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 import { noteDeclarations } from "../notes/declared-notes.ts";
-import type { InheritedName } from "../options/inherited.ts";
-import { optionWords, parameterWords } from "../options/option-table.ts";
-import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
-import { givenParameters } from "../options/options-for-spec.ts";
-import { isPackaged } from "../packaged.ts";
 import { declaredBy, runInfo } from "../prepare/model-info.ts";
-import { shellCommand } from "../system/shell.ts";
 import { hasAction, parametersForSteps } from "./former-model.ts";
 import { scenarioError } from "./scenario-errors.ts";
 import { fitsExactly, modelForScenario, muted, shortcutsForScenario } from "./scenario-model.ts";

@@ -9,7 +9,7 @@ import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isFields } from "../../step/pattern.ts";
 import type { Alternative, Reason, Scenario, ScenarioError } from "../../step/scenario.ts";
 import type { Itf, ItfState, ValueDifference } from "../../step/trace.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
 
 /** A message lists at most this many alternatives, and only counts the rest. */
 const LISTED_MAX = 12;

@@ -1,9 +1,13 @@
 /** Makes the list of advice for one check. Advice never changes the conclusion. */
 
+import { type Bundle, bundleData } from "../../load/bundle.ts";
+import type { CheckedOptions } from "../../options/options.ts";
 import { conclusionOf, judgementOf } from "../../report/conclusion.ts";
 import type { Advice, NextCommands, RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup } from "../../report/shortcuts.ts";
 import type { SearchHooks } from "../../search/options.ts";
+import { isMet } from "../../system/exit-code.ts";
+import { displayPath } from "../../system/paths.ts";
 import { withAdvice, withPlacesInProgress } from "../advice/advising.ts";
 import { diagramAdvice } from "../advice/after-failure.ts";
 import { bugFinderCommand } from "../advice/bug-finder.ts";
@@ -16,10 +20,6 @@ import { withSizeInProgress } from "../advice/size.ts";
 import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "../advice/speed.ts";
 import { strongestCheck } from "../advice/strongest.ts";
 import { type Obstructed, obstacleAdvice, withoutObstacles } from "../advice/without-obstacles.ts";
-import { isMet } from "../exit-code.ts";
-import { type Bundle, bundleData } from "../load/bundle.ts";
-import type { CheckedOptions } from "../options/options.ts";
-import { displayPath } from "../paths.ts";
 
 interface Checked extends Obstructed {
   /** The options of the command that repeats the result. */

@@ -3,12 +3,12 @@
  * `check()` uses a child process only if that enables huge pages. Otherwise it searches in this process.
  */
 
+import { specPath } from "../../load/spec-path.ts";
+import type { CheckOptions } from "../../options/check-options.ts";
+import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../../options/options.ts";
 import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
-import { specPath } from "../load/spec-path.ts";
+import { withHugePages } from "../../system/huge-pages.ts";
 import { withNotePolicy } from "../notes/note-policy.ts";
-import type { CheckOptions } from "../options/check-options.ts";
-import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
-import { withHugePages } from "../system/huge-pages.ts";
 import { RunningTypeCheck } from "../types/beside-search.ts";
 import { typeRequest } from "../types/type-request.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
@@ -80,8 +80,8 @@ async function checkSomewhere(
 
 /** Locks the checkpoint directory. The parent process holds the lock, as it outlives the child that searches. */
 async function holdCheckpoint({ directory, resume }: CheckpointOptions): Promise<() => void> {
-  const { checkpointIn, prepareCheckpoint } = await import("../checkpoints/checkpoints.ts");
+  const { checkpointIn, prepareCheckpoint } = await import("../../stored/checkpoints/checkpoints.ts");
   if (resume) checkpointIn(directory);
   else prepareCheckpoint(directory);
-  return (await import("../checkpoints/checkpoint-lock.ts")).lockCheckpoint(directory);
+  return (await import("../../stored/checkpoints/checkpoint-lock.ts")).lockCheckpoint(directory);
 }

@@ -3,6 +3,9 @@
  * top level, runs in the workers, so that this thread can terminate it.
  */
 
+import { bundleSpec } from "../../load/bundle-spec.ts";
+import { type VariablesRead, variablesRead } from "../../load/content-hash.ts";
+import type { CheckedOptions } from "../../options/options.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
@@ -10,16 +13,13 @@ import type { RunInfo } from "../../report/run-info.ts";
 import { warningsOf } from "../../report/warnings.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { withoutPass } from "../../simulate/outcome.ts";
+import { errorOf, expectedExitCode, isMet } from "../../system/exit-code.ts";
+import { displayPath } from "../../system/paths.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
-import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
-import { bundleSpec } from "../load/bundle-spec.ts";
-import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
-import type { CheckedOptions } from "../options/options.ts";
-import { displayPath } from "../paths.ts";
 import { unloadedSpec } from "../prepare/unloaded-spec.ts";
-import { withoutPass } from "../simulate/outcome.ts";
 import { adviserFor } from "./adviser.ts";
 import { describeRun, explainResult } from "./explain.ts";
 import { secondsSince, type TimedRun, withWholeTime } from "./whole-time.ts";

@@ -6,11 +6,11 @@ import { setFlagsFromString } from "node:v8";
 import type { Progress } from "../../search/result.ts";
 import { freeReserved } from "../../search/system/reserved.ts";
 import { isPoolClean } from "../../search/threads/pool.ts";
+import { errorData } from "../../system/error-data.ts";
+import { orElse } from "../../system/errors.ts";
+import { hideHugePages } from "../../system/huge-pages.ts";
+import { removeDirectory, useTemporaryRoot } from "../../system/temporary-directory.ts";
 import { specScope } from "../../util/spec-scope.ts";
-import { errorData } from "../error-data.ts";
-import { orElse } from "../errors.ts";
-import { hideHugePages } from "../system/huge-pages.ts";
-import { removeDirectory, useTemporaryRoot } from "../system/temporary-directory.ts";
 import { type CheckHooks, checkHere } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
 

@@ -5,16 +5,16 @@
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import type { VariablesRead } from "../../load/content-hash.ts";
+import type { CheckedOptions } from "../../options/options.ts";
 import { grouped } from "../../report/layout.ts";
 import { repeatText } from "../../report/progress/found-text.ts";
 import { inheritedArguments, inheritedEnvironment } from "../../search/node-options.ts";
 import type { Progress } from "../../search/result.ts";
-import { type ErrorData, thrownFrom } from "../error-data.ts";
-import { EXIT, UserError } from "../errors.ts";
-import type { VariablesRead } from "../load/content-hash.ts";
-import type { CheckedOptions } from "../options/options.ts";
-import { withHugePages } from "../system/huge-pages.ts";
-import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
+import { type ErrorData, thrownFrom } from "../../system/error-data.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
+import { withHugePages } from "../../system/huge-pages.ts";
+import { removeDirectory, temporaryDirectory } from "../../system/temporary-directory.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 
 export type ToProcess =

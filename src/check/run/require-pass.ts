@@ -1,10 +1,11 @@
 /** Decides whether a check satisfies `assertHolds`, and writes the error if it does not. */
+
+import type { CheckOptions } from "../../options/check-options.ts";
 import { conclusionOf, lacksTemporal } from "../../report/conclusion.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import { logLine } from "../../report/printable.ts";
+import { EXIT, writeInternalError, wrongOption } from "../../system/errors.ts";
 import { withDebugCommand } from "../debug/saved-failures.ts";
-import { EXIT, writeInternalError, wrongOption } from "../errors.ts";
-import type { CheckOptions } from "../options/check-options.ts";
 import type { FinishedRun } from "./in-this-process.ts";
 
 export function refuseExpect({ expect }: CheckOptions): void {

@@ -1,6 +1,7 @@
 /** Chooses where checks run: in child processes, or all in this process. */
-import { errorData, thrownFrom } from "../error-data.ts";
-import type { CheckedOptions } from "../options/options.ts";
+
+import type { CheckedOptions } from "../../options/options.ts";
+import { errorData, thrownFrom } from "../../system/error-data.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { CheckProcess } from "./process.ts";
 

@@ -4,10 +4,10 @@
  * for the test, and a hidden failure then takes precedence.
  */
 import { isDeepStrictEqual } from "node:util";
+import type { CheckedOptions } from "../../options/options.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { CheckedOptions } from "../options/options.ts";
 import type { TestRequest, TestResult } from "./model-test.ts";
 import { requestForPass } from "./run-test.ts";
 

@@ -6,8 +6,8 @@ import { readFileSync } from "node:fs";
 import { quoted } from "../../report/assumptions.ts";
 import { listed } from "../../report/layout.ts";
 import type { Declared, RunInfo } from "../../report/run-info.ts";
-import { orElse } from "../errors.ts";
-import { inSpecs } from "../packaged.ts";
+import { orElse } from "../../system/errors.ts";
+import { inSpecs } from "../../system/packaged.ts";
 
 export interface Original {
   /** The path in specs/. */

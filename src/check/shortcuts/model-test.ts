@@ -10,9 +10,9 @@ import { AddressSpaceError } from "../../search/reserve.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { withShortcutsOff } from "../../spec/shortcuts/switch.ts";
+import { describeThrown, oneLine, orElse } from "../../system/errors.ts";
 import type { ParameterValues } from "../../walks/batch.ts";
 import { canStart, type Variant } from "../../walks/variants.ts";
-import { describeThrown, oneLine, orElse } from "../errors.ts";
 import {
   type Claim,
   type Contradiction,

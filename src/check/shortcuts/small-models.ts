@@ -3,11 +3,11 @@
 import type { Spec } from "../../spec/define-spec.ts";
 import { asLimit } from "../../spec/faults/amounts.ts";
 import type { IntegerParameter } from "../../spec/parameters.ts";
+import { orElse } from "../../system/errors.ts";
 import { firstByKey } from "../../util/maps.ts";
 import type { ParameterValues } from "../../walks/batch.ts";
 import { Sizes } from "../../walks/sizes.ts";
 import { canStart, type Variant } from "../../walks/variants.ts";
-import { orElse } from "../errors.ts";
 
 /** With two nodes, half of the known mistakes that Raft's shortcuts hide have no effect. */
 const NODES = 3;

@@ -5,20 +5,20 @@
  * The test follows the search, because a violation needs none. A large search gets it sooner (early-test.ts).
  */
 
+import type { Bundle } from "../../load/bundle.ts";
+import type { CheckedOptions } from "../../options/options.ts";
 import type { Objection, SwitchedOffShortcut } from "../../plan/objection.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup, type Shortcuts } from "../../report/shortcuts.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { withoutVerdict } from "../../simulate/outcome.ts";
+import type { Searched } from "../../simulate/state.ts";
 import type { Note, Observation } from "../../spec/notes.ts";
 import { type HiddenRead, hiddenReadsIn } from "../../spec/shortcuts/hidden-fields.ts";
 import { switchNameOf } from "../../spec/shortcuts/switch.ts";
+import { orElse } from "../../system/errors.ts";
 import { firstByKey } from "../../util/maps.ts";
-import { orElse } from "../errors.ts";
-import type { Bundle } from "../load/bundle.ts";
-import type { CheckedOptions } from "../options/options.ts";
-import { withoutVerdict } from "../simulate/outcome.ts";
-import type { Searched } from "../simulate/state.ts";
 import { EarlyTest, type Test } from "./early-test.ts";
 import { assumedOfCopy } from "./edited-copy.ts";
 import type { TestResult } from "./model-test.ts";

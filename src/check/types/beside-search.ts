@@ -5,7 +5,7 @@
 import type { ReportedError } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { type TypeCheck, typeFailure } from "../../report/type-check.ts";
-import { EXIT } from "../errors.ts";
+import { EXIT } from "../../system/errors.ts";
 import { type CheckedTypes, checkTypes } from "./check-types.ts";
 import type { TypeRequest } from "./type-request.ts";
 

@@ -3,7 +3,7 @@
  * checkpoints do not cover them.
  */
 import type { TypeCheck, TypeMistake } from "../../report/type-check.ts";
-import { displayPath, slashed } from "../paths.ts";
+import { displayPath, slashed } from "../../system/paths.ts";
 import { NotChecked } from "./compiler.ts";
 import { type CompilerOutput, type Diagnostic, quotedIn } from "./diagnostics.ts";
 import { isLikelyMistake, UNRESOLVED_IMPORT } from "./likely-mistakes.ts";

@@ -6,8 +6,8 @@ import { existsSync, writeFileSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { orElse } from "../errors.ts";
-import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
+import { orElse } from "../../system/errors.ts";
+import { removeDirectory, temporaryDirectory } from "../../system/temporary-directory.ts";
 import { NotChecked, runCompiler } from "./compiler.ts";
 import { CANARY, type CompilerOutput, parseOutput } from "./diagnostics.ts";
 

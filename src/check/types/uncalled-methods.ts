@@ -9,8 +9,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, parse, relative } from "node:path";
 import { isFunction, type Node, nodesOf } from "../../spec/syntax-tree.ts";
-import { orElse } from "../errors.ts";
-import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
+import { orElse } from "../../system/errors.ts";
+import { removeDirectory, temporaryDirectory } from "../../system/temporary-directory.ts";
 import { NotChecked } from "./compiler.ts";
 import { type Diagnostic, quotedIn } from "./diagnostics.ts";
 import { type Aliases, compileProject } from "./project.ts";
@@ -65,7 +65,7 @@ function writeCopy(directory: string, { file, text }: Suspect): string {
 async function suspectOf(file: string): Promise<Suspect | null> {
   const source = usingFiles(() => readFileSync(file, "utf8"));
   if (!MAY_BE_UNCALLED.test(source)) return null;
-  const syntax = await import("../load/typescript-syntax.ts");
+  const syntax = await import("../../load/typescript-syntax.ts");
   // If the parser lacks some syntax of the file, the lint rule still makes its note.
   const nodes = orElse(() => nodesOf(syntax.parse(source)), []);
   const members = nodes.flatMap(negatedIsEmpty).filter((member) => !guardsCall(member, nodes, source));

@@ -1,9 +1,9 @@
 /** Loads the configuration of the base from its checkout, with all files that its checks need. */
 import { dirname, resolve } from "node:path";
-import { UserError } from "../../check/errors.ts";
-import { mapFiles } from "../../check/load/tla-files.ts";
-import { isSamePath, slashed } from "../../check/paths.ts";
 import type { Checkout } from "../../io/revision/checkout.ts";
+import { mapFiles } from "../../options/tla-files.ts";
+import { UserError } from "../../system/errors.ts";
+import { isSamePath, slashed } from "../../system/paths.ts";
 import { groups } from "../../util/maps.ts";
 import { type LoadedConfig, readConfig } from "../load-config.ts";
 import type { CiCheck } from "../recorded-check.ts";

@@ -1,4 +1,6 @@
 /** Formats the report on a change for the log, the summary and GitHub's annotations. */
+
+import type { Change } from "../../diff/outline/change.ts";
 import type { Annotation } from "../../report/formats/github.ts";
 import { escaped } from "../../report/formats/markdown.ts";
 import { rowsWithin, WHY_LEFT_OUT } from "../../report/formats/page-size.ts";
@@ -8,7 +10,6 @@ import type { SourceRoot } from "../../report/source-root.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { groups } from "../../util/maps.ts";
 import type { BranchCoverage } from "./branches.ts";
-import type { Change } from "./change.ts";
 
 export interface GateChange {
   readonly revision: string;

@@ -5,16 +5,16 @@
  */
 import { readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { orElse } from "../../check/errors.ts";
-import { bundleSpec } from "../../check/load/bundle-spec.ts";
-import { isTla } from "../../check/load/tla-files.ts";
-import { displayPath } from "../../check/paths.ts";
+import type { Difference } from "../../diff/outline/change.ts";
 import { isFile } from "../../io/revision/mirror.ts";
 import { mayReadData } from "../../io/revision/run-time-reads.ts";
+import { bundleSpec } from "../../load/bundle-spec.ts";
+import { isTla } from "../../options/tla-files.ts";
 import { decoded } from "../../report/decoded.ts";
 import { tokensOf } from "../../sanitizer/lint/syntax.ts";
+import { orElse } from "../../system/errors.ts";
+import { displayPath } from "../../system/paths.ts";
 import type { CiCheck } from "../recorded-check.ts";
-import type { Difference } from "./change.ts";
 import type { BaseConfig } from "./moves.ts";
 
 /** A spec may also name the programs of a driver. They are under test, so an edit of them weakens nothing. */

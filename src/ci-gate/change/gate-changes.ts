@@ -3,19 +3,19 @@
  * neither. A spec is not even loaded if all its checks are unchanged.
  */
 import { isAbsolute } from "node:path";
-import { errorData } from "../../check/error-data.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
-import { displayPath } from "../../check/paths.ts";
+import type { Change, Difference, Outline } from "../../diff/outline/change.ts";
+import { declarationChanges, selectionChanges, settingChanges } from "../../diff/outline/spec-changes.ts";
+import { SpecThread } from "../../load/spec-thread.ts";
 import type { Place } from "../../step/trace.ts";
+import { errorData } from "../../system/error-data.ts";
+import { displayPath } from "../../system/paths.ts";
 import { groups } from "../../util/maps.ts";
 import type { LoadedConfig } from "../load-config.ts";
 import type { CiCheck } from "../recorded-check.ts";
-import type { Change, Difference, Outline } from "./change.ts";
 import { dataChanges } from "./data-changes.ts";
 import type { BaseConfig } from "./moves.ts";
 import { optionChanges } from "./option-changes.ts";
 import { scenarioChanges } from "./scenario-changes.ts";
-import { declarationChanges, selectionChanges, settingChanges } from "./spec-changes.ts";
 
 /** A check in the base and in the working tree. At most one side is null. */
 interface CheckPair {

@@ -6,13 +6,13 @@
  */
 import { readFileSync } from "node:fs";
 import { basename, join, posix } from "node:path";
-import { orElse } from "../../check/errors.ts";
-import { isScript } from "../../check/load/spec-path.ts";
 import { namesIn } from "../../io/files.ts";
 import { gitOutput, pathInRepository } from "../../io/git.ts";
 import type { Checkout } from "../../io/revision/checkout.ts";
 import { deletedSince, formerPath } from "../../io/revision/former-path.ts";
 import { recordsOf } from "../../io/revision/repository.ts";
+import { isScript } from "../../load/spec-path.ts";
+import { orElse } from "../../system/errors.ts";
 
 const IMPORTS_DEFINE_CONFIG = /^import\s*\{[^}]*\bdefineConfig\b[^}]*\}\s*from\s*["']dscheck["']/m;
 

@@ -1,9 +1,10 @@
 /** Compares the fields of a check in two revisions. A change counts as weaker unless a rule here says that it is not. */
+
+import type { Difference } from "../../diff/outline/change.ts";
 import { changedPairs, changeOf } from "../../diff/paired.ts";
 import type { CheckConfig } from "../config.ts";
 import { CHECK_FIELDS, type CiCheck } from "../recorded-check.ts";
 import { secondsOf } from "../simulation.ts";
-import type { Difference } from "./change.ts";
 
 /** spec-changes.ts compares the effects of most of these, and `allowancesOf` lists the last three. */
 const COMPARED_ELSEWHERE: readonly string[] = [

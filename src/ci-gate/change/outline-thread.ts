@@ -1,11 +1,12 @@
 /** The thread program that declares the models of checks, to compare them with those of another revision. */
-import { loadSpec } from "../../check/load/load-spec.ts";
-import { checkOptions } from "../../check/options/options.ts";
-import { givenParameters } from "../../check/options/options-for-spec.ts";
+
+import type { Outline } from "../../diff/outline/change.ts";
+import { outlineOf } from "../../diff/outline/outline.ts";
+import { loadSpec } from "../../load/load-spec.ts";
+import { checkOptions } from "../../options/options.ts";
+import { givenParameters } from "../../options/options-for-spec.ts";
 import { mute } from "../../sanitizer/patches/spec-console.ts";
 import { type CiCheck, optionsOf } from "../recorded-check.ts";
-import type { Outline } from "./change.ts";
-import { outlineOf } from "./outline.ts";
 
 /** All checks must have the same spec and the same other files. */
 export async function outlinesOf(checks: readonly CiCheck[]): Promise<Outline[]> {

@@ -1,6 +1,7 @@
 /** The steps that `--base` adds to a run: the list of changes before the checks, and the branches that they missed. */
-import { wrongOption } from "../../check/errors.ts";
-import { isTla } from "../../check/load/tla-files.ts";
+
+import { isTla } from "../../options/tla-files.ts";
+import { wrongOption } from "../../system/errors.ts";
 import { groups } from "../../util/maps.ts";
 import type { Base } from "../base-revision.ts";
 import type { CiRow } from "../gate-text.ts";

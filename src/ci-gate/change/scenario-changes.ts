@@ -1,11 +1,11 @@
 /** Compares the scenarios of two revisions. Comments do not count, and neither does the new path of a moved spec. */
 import { readFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import type { Difference } from "../../diff/outline/change.ts";
 import { changedPairs, changeOf } from "../../diff/paired.ts";
 import { yamlValue } from "../../io/yaml.ts";
 import { decoded } from "../../report/decoded.ts";
 import type { LoadedConfig } from "../load-config.ts";
-import type { Difference } from "./change.ts";
 import type { BaseConfig, PathInBase } from "./moves.ts";
 
 export function scenarioChanges(base: BaseConfig, config: LoadedConfig): Difference[] {

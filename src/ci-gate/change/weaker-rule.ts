@@ -1,6 +1,7 @@
 /** Decides whether a weaker gate fails the run. */
-import { wrongOption } from "../../check/errors.ts";
+
 import type { Arguments } from "../../io/arguments.ts";
+import { wrongOption } from "../../system/errors.ts";
 import { labelsIn } from "./github-event.ts";
 
 export interface WeakerRule {

@@ -5,12 +5,12 @@
  * or is meant to show that something is impossible.
  */
 
-import { orElse, wrongOption } from "../../check/errors.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { levelOf, type WarningKind, warningsOf } from "../../report/warnings.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { orElse, wrongOption } from "../../system/errors.ts";
 import type { Allowances } from "../config.ts";
 import type { CiCheck } from "../recorded-check.ts";
 

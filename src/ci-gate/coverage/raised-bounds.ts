@@ -1,13 +1,14 @@
 /** Finds the bound to raise for an action that is never enabled, or a vacuous property, by short searches. */
-import { errorData } from "../../check/error-data.ts";
-import { EXIT, writeInternalError } from "../../check/errors.ts";
-import { allowingReduce } from "../../check/options/implied-reduce.ts";
-import { checkOptions } from "../../check/options/options.ts";
+
 import { checkApart } from "../../check/run/runner.ts";
 import type { Resources } from "../../io/raw-options.ts";
+import { allowingReduce } from "../../options/implied-reduce.ts";
+import { checkOptions } from "../../options/options.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { listed } from "../../report/layout.ts";
 import type { Warning } from "../../report/warnings.ts";
+import { errorData } from "../../system/error-data.ts";
+import { EXIT, writeInternalError } from "../../system/errors.ts";
 import { type CiCheck, optionsOf } from "../recorded-check.ts";
 import { closes } from "./gaps.ts";
 

@@ -1,13 +1,13 @@
 /** Says what to do after a check has failed: how to test a repair, and how to keep the counterexample. */
 import { existsSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-import { errorOf } from "../../check/exit-code.ts";
-import { displayPath, slashed } from "../../check/paths.ts";
-import { shellCommand, shellWord } from "../../check/system/shell.ts";
 import { claimOf } from "../../report/claim.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { Violation } from "../../step/trace.ts";
+import { errorOf } from "../../system/exit-code.ts";
+import { displayPath, slashed } from "../../system/paths.ts";
+import { shellCommand, shellWord } from "../../system/shell.ts";
 import { type CiRow, isUnfinished, type NextStep } from "../gate-text.ts";
 import type { LoadedConfig } from "../load-config.ts";
 import { expectsNoFinding } from "../uncovered.ts";

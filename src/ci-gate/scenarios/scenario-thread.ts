@@ -4,7 +4,7 @@
  * A scenario that claims `holds` or `reached` must meet its claim. One that claims a failure is the counterexample of a
  * repaired bug: nothing may fail along it. The spec may refuse one of its steps, because most repairs do just that.
  */
-import { wrongOption } from "../../check/errors.ts";
+
 import { type FileRequest, runReplay } from "../../check/replay/run-replay.ts";
 import { muted } from "../../check/replay/scenario-model.ts";
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
@@ -14,6 +14,7 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import { plural } from "../../report/layout.ts";
 import { type Claim, runScenario, ScenarioError } from "../../step/scenario.ts";
 import type { Stepper } from "../../step/stepper.ts";
+import { wrongOption } from "../../system/errors.ts";
 import { isStale } from "./stale-step.ts";
 
 export interface Replayed {

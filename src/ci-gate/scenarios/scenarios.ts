@@ -1,8 +1,9 @@
 /** Runs the scenarios of a configuration. A replay takes about a second, so its result is never cached. */
-import { errorData } from "../../check/error-data.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
-import { displayPath } from "../../check/paths.ts";
-import { shellCommand } from "../../check/system/shell.ts";
+
+import { SpecThread } from "../../load/spec-thread.ts";
+import { errorData } from "../../system/error-data.ts";
+import { displayPath } from "../../system/paths.ts";
+import { shellCommand } from "../../system/shell.ts";
 import type { CiRow } from "../gate-text.ts";
 import type { CiScenario } from "../load-config.ts";
 import { inputOfError, notRun } from "../rows.ts";

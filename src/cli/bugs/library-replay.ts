@@ -1,9 +1,10 @@
 /** The thread program of `reproduce --real` for a bug without a model: replays its scenario on one version of the library. */
-import { EXIT, UserError } from "../../check/errors.ts";
+
 import { runReplay } from "../../check/replay/run-replay.ts";
+import type { DriveResult } from "../../drive/drive.ts";
+import { requestIn } from "../../io/traces/replay-file.ts";
 import type { ReplayReport } from "../../report/formats/replay-json.ts";
-import type { DriveResult } from "../drive/drive.ts";
-import { requestIn } from "../replay/replay-file.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
 
 /** The lines about a step that show the delivered message, and how the node changes. */
 const ON_NODE = /^(received |server\[)/;

@@ -1,17 +1,17 @@
 /** `dscheck reproduce --real`: builds a bug's driver for each version of the library, and drives the counterexample. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { EXIT, wrongOption } from "../../check/errors.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
-import { interrupted, interruptible } from "../../check/system/interrupt.ts";
-import { temporaryDirectory } from "../../check/system/temporary-directory.ts";
+import type { DriveResult } from "../../drive/drive.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { resources } from "../../io/raw-options.ts";
 import { documentText, paint, print, printOn, width } from "../../io/terminal.ts";
+import { SpecThread } from "../../load/spec-thread.ts";
 import { scriptFile } from "../../report/formats/script.ts";
 import { hang, listed } from "../../report/layout.ts";
-import type { DriveResult } from "../drive/drive.ts";
-import { driveInThread, drivenText } from "../drive/drive-command.ts";
+import { EXIT, wrongOption } from "../../system/errors.ts";
+import { interrupted, interruptible } from "../../system/interrupt.ts";
+import { temporaryDirectory } from "../../system/temporary-directory.ts";
+import { driveInThread, drivenText } from "../drive-command.ts";
 import { runRecorded } from "../suite/suite.ts";
 import { bugStory } from "./bug-text.ts";
 import { buildDriver, buildRecipe, type DriverRecipe, inDrivers, recipeOf } from "./driver-build.ts";

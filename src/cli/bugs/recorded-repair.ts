@@ -1,14 +1,14 @@
 /** Pairs the recorded repair of a bug with a failing run, for `dscheck reproduce --max-nodes`. */
 import { isDeepStrictEqual } from "node:util";
-import { wrongOption } from "../../check/errors.ts";
-import type { RawOptions } from "../../check/options/options.ts";
-import { inSpecs } from "../../check/packaged.ts";
-import { displayPath } from "../../check/paths.ts";
 import { withValues } from "../../check/shortcuts/switch-off.ts";
 import { decisiveOptions } from "../../ci-gate/recorded-check.ts";
-import type { Side, VersionSource, VersionThread } from "../diff/diff-version.ts";
+import type { Side, VersionSource, VersionThread } from "../../diff/diff-version.ts";
+import type { Subject } from "../../diff/repair/subject.ts";
+import type { RawOptions } from "../../options/options.ts";
+import { wrongOption } from "../../system/errors.ts";
+import { inSpecs } from "../../system/packaged.ts";
+import { displayPath } from "../../system/paths.ts";
 import type { Versions } from "../diff/repair/repair-command.ts";
-import type { Subject } from "../diff/repair/subject.ts";
 import { type BugRun, mainRuns } from "./registry.ts";
 
 /** Returns the failing exhaustive run that differs from a repair in a switch, and in the fewest parameters. */

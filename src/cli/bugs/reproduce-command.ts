@@ -4,8 +4,6 @@
  * always has all checks, because programs find them by position.
  */
 
-import { EXIT, wrongOption } from "../../check/errors.ts";
-import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { resources } from "../../io/raw-options.ts";
 import { reportTargets, writeReports } from "../../io/report-files.ts";
@@ -13,6 +11,8 @@ import { documentText, paint, print, printOn, width } from "../../io/terminal.ts
 import { textOfRun } from "../../report/formats/kinds.ts";
 import { plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
+import { EXIT, wrongOption } from "../../system/errors.ts";
+import { interrupted, interruptible } from "../../system/interrupt.ts";
 import { expectEffect } from "../check/check-command.ts";
 import { checksRepair, repairCommand } from "../diff/repair/repair-command.ts";
 import { commandOf, differencesOf, runRecorded } from "../suite/suite.ts";

@@ -1,17 +1,17 @@
 /** `--dump-graph FILE`: writes the state graph before the check starts. Gives up at --max-seconds or an interrupt. */
 import { lstatSync } from "node:fs";
 import { setTimeout as timeout } from "node:timers/promises";
-import { refuseInMode } from "../../check/combinations/refuse.ts";
-import { UserError } from "../../check/errors.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
 import { switchOff } from "../../check/shortcuts/switch-off.ts";
-import { interrupted } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { attempt } from "../../io/files.ts";
 import { commandFeatures, commandOptions } from "../../io/raw-options.ts";
 import { checkOutput } from "../../io/report-files.ts";
+import { SpecThread } from "../../load/spec-thread.ts";
+import { refuseInMode } from "../../options/combinations/refuse.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { removeFile } from "../../search/system/files.ts";
+import { UserError } from "../../system/errors.ts";
+import { interrupted } from "../../system/interrupt.ts";
 
 /** Writes the graph anew if the check has switched shortcuts off. That graph may be too large, which must not hide the verdict. */
 export async function updateGraph(given: Arguments, file: string, { shortcuts }: RunInfo): Promise<void> {
@@ -36,8 +36,8 @@ export async function dumpGraph(
   // If this run writes no graph, the graph of an earlier run could be mistaken for it.
   if (lstatSync(file, { throwIfNoEntry: false })?.isFile())
     attempt(`cannot write the graph ${file}`, () => removeFile(file));
-  const thread = new SpecThread<typeof import("./graph-file.ts")>(
-    new URL("./graph-file.js", import.meta.url),
+  const thread = new SpecThread<typeof import("../../graph/graph-file.ts")>(
+    new URL("../../graph/graph-file.js", import.meta.url),
   );
   const { secondsMax } = options.search;
   const timeUp =

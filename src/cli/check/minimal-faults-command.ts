@@ -1,19 +1,6 @@
 /** `dscheck <spec> --faults ... --minimal-faults`: runs and prints the analysis of minimal-faults.ts. */
 
-import { refuseInMode } from "../../check/combinations/refuse.ts";
-import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
-import { specPath } from "../../check/load/spec-path.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
-import { isTla } from "../../check/load/tla-files.ts";
 import { withNotePolicy } from "../../check/notes/note-policy.ts";
-import { commandFor } from "../../check/options/check-words.ts";
-import {
-  type CheckedOptions,
-  checkOptions,
-  type RawOptions,
-  withSelection,
-} from "../../check/options/options.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { typeError, withTypes } from "../../check/types/beside-search.ts";
 import { checkTypes } from "../../check/types/check-types.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
@@ -21,6 +8,22 @@ import type { Arguments } from "../../io/arguments.ts";
 import { commandFeatures, rawOptions } from "../../io/raw-options.ts";
 import { reportTargets } from "../../io/report-files.ts";
 import { documentText, paint, print, width } from "../../io/terminal.ts";
+import { specPath } from "../../load/spec-path.ts";
+import { SpecThread } from "../../load/spec-thread.ts";
+import type { ModelProperties } from "../../minimal-faults/declared-thread.ts";
+import { FaultSearches, optionsWith, wordsOf } from "../../minimal-faults/fault-searches.ts";
+import {
+  type Budgets,
+  combinationsOf,
+  DEADLOCK,
+  type DeclaredProperty,
+  type MinimalFaults,
+  minimalFaults,
+} from "../../minimal-faults/minimal-faults.ts";
+import { commandFor } from "../../options/check-words.ts";
+import { refuseInMode } from "../../options/combinations/refuse.ts";
+import { type CheckedOptions, checkOptions, type RawOptions, withSelection } from "../../options/options.ts";
+import { isTla } from "../../options/tla-files.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { type Note, type NotePolicy, noteFailure, noteFields } from "../../report/notes.ts";
@@ -30,17 +33,9 @@ import type { TypeCheck } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isAny } from "../../spec/faults/amounts.ts";
 import { isNameList, namesIn } from "../../spec/selection.ts";
-import type { ModelProperties } from "./declared-thread.ts";
+import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
 import { failedRun, reportingFailure } from "./failed-reports.ts";
-import { FaultSearches, optionsWith, wordsOf } from "./fault-searches.ts";
-import {
-  type Budgets,
-  combinationsOf,
-  DEADLOCK,
-  type DeclaredProperty,
-  type MinimalFaults,
-  minimalFaults,
-} from "./minimal-faults.ts";
 import { writeAnalysis } from "./minimal-faults-reports.ts";
 import { type MinimalFaultsReport, minimalFaultsText } from "./minimal-faults-text.ts";
 import { LOADING_MS } from "./property-lists.ts";
@@ -170,8 +165,8 @@ async function declaredProperties(
   raw: RawOptions,
   limits: Budgets,
 ): Promise<(budgets: Budgets) => readonly DeclaredProperty[]> {
-  const thread = new SpecThread<typeof import("./declared-thread.ts")>(
-    new URL("./declared-thread.js", import.meta.url),
+  const thread = new SpecThread<typeof import("../../minimal-faults/declared-thread.ts")>(
+    new URL("../../minimal-faults/declared-thread.js", import.meta.url),
   );
   const declaredWith = (budgets: Budgets): Promise<ModelProperties> =>
     thread.call("propertiesOf", path, optionsWith(budgets, raw)).catch((error) => {

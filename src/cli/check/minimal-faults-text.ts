@@ -1,5 +1,6 @@
 /** The text of `--minimal-faults`: for each property, the smallest combinations of faults that violate it. */
 
+import type { Breaking, Budgets, MinimalFaults } from "../../minimal-faults/minimal-faults.ts";
 import { assumedInWords } from "../../report/assumptions.ts";
 import { columns, hang, plural } from "../../report/layout.ts";
 import type { NoteFields, NotePolicy } from "../../report/notes.ts";
@@ -8,7 +9,6 @@ import type { TextOptions } from "../../report/text/trace-text.ts";
 import { typesLines } from "../../report/text/types-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import { ANY, type FaultAmount } from "../../spec/faults/amounts.ts";
-import type { Breaking, Budgets, MinimalFaults } from "./minimal-faults.ts";
 
 export interface MinimalFaultsReport extends NoteFields, Omit<MinimalFaults, "breaking" | "declared"> {
   readonly limits: Budgets;

@@ -1,7 +1,8 @@
 /** Turns `--property A,B` and `--skip-property A,B` into repeated options. Only the spec knows whether "A,B" is one name. */
-import { UserError } from "../../check/errors.ts";
+
 import type { Arguments } from "../../io/arguments.ts";
 import { commandOptions } from "../../io/raw-options.ts";
+import { UserError } from "../../system/errors.ts";
 import { commaList } from "../../util/comma-list.ts";
 
 /** With `--max-seconds`, the spec has at least this long to load. */
@@ -28,10 +29,10 @@ export async function withSingleProperties(given: Arguments): Promise<Arguments>
 /** Returns no names if the spec or an option is wrong. The command then meets the same error, and writes its reports. */
 async function propertyNames(given: Arguments): Promise<readonly string[]> {
   // Every command loads this module, but few get here.
-  const { specPath } = await import("../../check/load/spec-path.ts");
-  const { SpecThread } = await import("../../check/load/spec-thread.ts");
-  const thread = new SpecThread<typeof import("./declared-thread.ts")>(
-    new URL("./declared-thread.js", import.meta.url),
+  const { specPath } = await import("../../load/spec-path.ts");
+  const { SpecThread } = await import("../../load/spec-thread.ts");
+  const thread = new SpecThread<typeof import("../../minimal-faults/declared-thread.ts")>(
+    new URL("../../minimal-faults/declared-thread.js", import.meta.url),
   );
   let timer: NodeJS.Timeout | undefined;
   try {

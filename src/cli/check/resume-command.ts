@@ -3,12 +3,13 @@
  * checkpoint. So do the limit on memory and the interval of checkpoints, unless the command line has them. The other
  * limits and the number of workers come only from the command line.
  */
-import { checkpointIn } from "../../check/checkpoints/checkpoints.ts";
-import { restoredFiles } from "../../check/load/tla-files.ts";
-import { optionWords } from "../../check/options/option-table.ts";
-import { displayPath } from "../../check/paths.ts";
+
 import { type Arguments, parseArguments } from "../../io/arguments.ts";
 import { commandOptions } from "../../io/raw-options.ts";
+import { optionWords } from "../../options/option-table.ts";
+import { restoredFiles } from "../../options/tla-files.ts";
+import { checkpointIn } from "../../stored/checkpoints/checkpoints.ts";
+import { displayPath } from "../../system/paths.ts";
 import { checkCommand } from "./check-command.ts";
 import { reportingFailure } from "./failed-reports.ts";
 

@@ -1,11 +1,6 @@
 /** `dscheck ci`: runs the checks of a configuration as a gate for changes. */
 
 import { setTimeout as timeout } from "node:timers/promises";
-import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
-import { checkOptions } from "../../check/options/options.ts";
-import { displayPath, realPath } from "../../check/paths.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { type Base, baseOfEnvironment, readBase } from "../../ci-gate/base-revision.ts";
 import { cacheDirectory } from "../../ci-gate/cache-directory.ts";
 import {
@@ -38,12 +33,17 @@ import type { Arguments } from "../../io/arguments.ts";
 import { repositoryRoot } from "../../io/git.ts";
 import { givenWords, rawOptions, resources } from "../../io/raw-options.ts";
 import { documentText, paint, print, printOn, warn, width } from "../../io/terminal.ts";
+import { SpecThread } from "../../load/spec-thread.ts";
+import { checkOptions } from "../../options/options.ts";
 import { annotation } from "../../report/formats/github.ts";
 import { hang, plural } from "../../report/layout.ts";
 import type { ProgressLine } from "../../report/progress/progress.ts";
 import type { SourceRoot } from "../../report/source-root.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
+import { displayPath, realPath } from "../../system/paths.ts";
 import { cached } from "../../util/maps.ts";
 
 export async function ciCommand(given: Arguments, json: boolean): Promise<number> {

@@ -1,18 +1,12 @@
 /** `dscheck conform`: checks logs of a real system against a spec, several logs in parallel. */
 
 import { resolve } from "node:path";
-import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
-import { bundle, bundleData } from "../../check/load/bundle.ts";
-import { specPath } from "../../check/load/spec-path.ts";
-import { type OnNote, SpecThread } from "../../check/load/spec-thread.ts";
-import { statOf, statOfInput } from "../../check/load/stat.ts";
-import { refuseTla } from "../../check/load/tla-files.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
-import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
-import { displayPath } from "../../check/paths.ts";
-import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import { shellCommand } from "../../check/system/shell.ts";
+import { reportConditions } from "../../conform/logs/conditions.ts";
+import type { JudgedLog } from "../../conform/logs/conform-thread.ts";
+import { STANDARD_INPUT } from "../../conform/logs/json-lines.ts";
+import type { Setup, SubjectInfo } from "../../conform/logs/subject.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { commandOptions, givenWords } from "../../io/raw-options.ts";
 import {
@@ -25,14 +19,20 @@ import {
   writeTexts,
 } from "../../io/report-files.ts";
 import { jsonText, paint, print, warn, width } from "../../io/terminal.ts";
+import { bundle, bundleData } from "../../load/bundle.ts";
+import { specPath } from "../../load/spec-path.ts";
+import { type OnNote, SpecThread } from "../../load/spec-thread.ts";
+import { LIMITED_REPORTS } from "../../options/option-table.ts";
+import { refuseTla } from "../../options/tla-files.ts";
 import { notesText } from "../../report/text/notes-text.ts";
-import { reportConditions } from "./conditions.ts";
+import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
+import { interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
+import { displayPath } from "../../system/paths.ts";
+import { shellCommand } from "../../system/shell.ts";
+import { statOf, statOfInput } from "../../system/stat.ts";
 import { FORMATS, type FormatInput } from "./conform-formats.ts";
 import { conformReport } from "./conform-report.ts";
 import { conformText } from "./conform-text.ts";
-import type { JudgedLog } from "./conform-thread.ts";
-import { STANDARD_INPUT } from "./json-lines.ts";
-import type { Setup, SubjectInfo } from "./subject.ts";
 import { expandWildcards } from "./wildcards.ts";
 
 /** Extra time that a thread gets after --max-seconds to explain where its search stopped. */
@@ -147,9 +147,12 @@ async function judgeAll(
   const threads = Array.from(
     { length: Math.min(workers, logs.length) },
     () =>
-      new SpecThread<typeof import("./conform-thread.ts")>(new URL("./conform-thread.js", import.meta.url), {
-        onNote,
-      }),
+      new SpecThread<typeof import("../../conform/logs/conform-thread.ts")>(
+        new URL("../../conform/logs/conform-thread.js", import.meta.url),
+        {
+          onNote,
+        },
+      ),
   );
   const judged: JudgedLog[] = [];
   const waiting = logs.entries();

@@ -1,5 +1,6 @@
 /** The formats of `dscheck conform --report`. Findings are located at lines of the logs, and notes in the spec. */
 
+import { stepLabel } from "../../conform/logs/prefix-trace.ts";
 import type { LogPlace, LogResult } from "../../conform/result.ts";
 import { jsonText } from "../../io/terminal.ts";
 import { annotationLine } from "../../report/formats/github.ts";
@@ -14,7 +15,6 @@ import type { ShownTrace } from "../../viewer/source.ts";
 import type { ConformReport } from "./conform-report.ts";
 import { summaryOf } from "./conform-text.ts";
 import { type Finding, findingsOf, sentencesOf } from "./findings.ts";
-import { stepLabel } from "./prefix-trace.ts";
 
 export interface FormatInput {
   readonly report: ConformReport & NoteFields;

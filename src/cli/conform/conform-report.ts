@@ -1,7 +1,8 @@
 /** The JSON document of `dscheck conform`, with the results of all logs. */
+
+import type { SubjectInfo } from "../../conform/logs/subject.ts";
 import type { LogResult } from "../../conform/result.ts";
 import { SCHEMA_VERSION } from "../../report/formats/json.ts";
-import type { SubjectInfo } from "./subject.ts";
 
 export type ConformReport = ReturnType<typeof conformReport>;
 

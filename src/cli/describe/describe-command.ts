@@ -1,11 +1,11 @@
 /** `dscheck describe`: prints the declarations of a spec. */
 
-import { EXIT } from "../../check/errors.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
-import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { commandOptions } from "../../io/raw-options.ts";
 import { jsonText, paint, print, width } from "../../io/terminal.ts";
+import { SpecThread } from "../../load/spec-thread.ts";
+import { EXIT } from "../../system/errors.ts";
+import { interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
 import { describeText } from "./describe-text.ts";
 
 export async function describeCommand(given: Arguments, json: boolean): Promise<number> {

@@ -1,17 +1,17 @@
 /** The thread program of `dscheck describe`: loads a spec and returns its declarations as data. */
 
-import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
-import { sourcePlace } from "../../check/load/source-map.ts";
-import type { CheckedOptions } from "../../check/options/options.ts";
-import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { byName, declaredBy } from "../../check/prepare/model-info.ts";
-import { packageVersion } from "../../check/version.ts";
+import { type LoadedFile, loadSpec } from "../../load/load-spec.ts";
+import { sourcePlace } from "../../load/source-map.ts";
+import type { CheckedOptions } from "../../options/options.ts";
+import { givenParameters } from "../../options/options-for-spec.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";
 import type { Guesses } from "../../spec/front-end/guesses.ts";
 import type { Binding } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { packageVersion } from "../../system/version.ts";
 import { caveatsOf, packagedInputs, rulesOf } from "./packaged-protocols.ts";
 import type { VariantRule } from "./variant-rules.ts";
 

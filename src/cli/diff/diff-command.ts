@@ -1,14 +1,7 @@
 /** `dscheck diff`: compares the verdicts and behaviours of two versions of a spec. */
 
 import { setImmediate } from "node:timers/promises";
-import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
-import { specPath } from "../../check/load/spec-path.ts";
-import { refuseTla } from "../../check/load/tla-files.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
-import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
-import { displayPath } from "../../check/paths.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import {
   type DiffInput,
   type DiffReport,
@@ -17,6 +10,8 @@ import {
 } from "../../diff/behaviour-diff.ts";
 import { sizeOf, type TransitionSystem, withCommonLabels } from "../../diff/behaviours.ts";
 import { codeChanges } from "../../diff/declared-texts.ts";
+import { checkVersions } from "../../diff/diff-checks.ts";
+import { type VersionSource, type VersionThread, versionThread } from "../../diff/diff-version.ts";
 import { type Inclusion, inclusionInParts } from "../../diff/inclusion.ts";
 import type { Observation } from "../../diff/observation.ts";
 import type { Arguments } from "../../io/arguments.ts";
@@ -24,13 +19,18 @@ import { notePolicyIn, resources } from "../../io/raw-options.ts";
 import { expectKinds, reportTargets, writeTexts } from "../../io/report-files.ts";
 import { specAtRevision } from "../../io/revision/old-spec.ts";
 import { jsonText, paint, print, width } from "../../io/terminal.ts";
+import { specPath } from "../../load/spec-path.ts";
+import { LIMITED_REPORTS } from "../../options/option-table.ts";
+import { refuseTla } from "../../options/tla-files.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import { SHORTCUTS_OFF } from "../../spec/shortcuts/switch.ts";
+import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
+import { displayPath } from "../../system/paths.ts";
+import { removeDirectory, temporaryDirectory } from "../../system/temporary-directory.ts";
 import { behaviourDiffMarkdown, behaviourDiffText } from "./behaviour-diff-text.ts";
-import { checkVersions } from "./diff-checks.ts";
 import { type DeclaringSide, givenTexts, parameterChanges, sidesParameters } from "./diff-parameters.ts";
-import { type VersionSource, type VersionThread, versionThread } from "./diff-version.ts";
 import { checkObservation, checkSeen, parseObservation } from "./observe-option.ts";
 import { expectOneSpec, reductionsCommand } from "./reductions/reductions-command.ts";
 import { checksRepair, repairCommand } from "./repair/repair-command.ts";

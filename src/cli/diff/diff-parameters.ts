@@ -5,16 +5,16 @@
  * bounds. The report lists the defaults that differ.
  */
 
-import { wrongOption } from "../../check/errors.ts";
-import type { GivenParameter } from "../../check/options/option-table.ts";
 import type { ParameterChange } from "../../diff/behaviour-diff.ts";
+import type { CheckedVersion, Side } from "../../diff/diff-version.ts";
+import type { GivenParameters } from "../../diff/diff-worker.ts";
 import { changedPairs } from "../../diff/paired.ts";
 import type { Arguments } from "../../io/arguments.ts";
+import type { GivenParameter } from "../../options/option-table.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import type { Parameter } from "../../spec/parameters.ts";
+import { wrongOption } from "../../system/errors.ts";
 import { commaList } from "../../util/comma-list.ts";
-import type { CheckedVersion, Side } from "./diff-version.ts";
-import type { GivenParameters } from "./diff-worker.ts";
 
 export interface DeclaringSide {
   readonly side: Side;

@@ -8,12 +8,13 @@
  *   sent[:TYPE,...], received[:TYPE,...]
  *   ends                             how a behaviour ends: in a final state, in a deadlock, or at a bound
  */
-import { wrongOption } from "../../check/errors.ts";
+
 import { isComplete } from "../../diff/behaviours.ts";
+import type { ExploredVersion } from "../../diff/diff-worker.ts";
 import type { Observation } from "../../diff/observation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import type { ExploredVersion } from "./diff-worker.ts";
+import { wrongOption } from "../../system/errors.ts";
 
 const ITEMS = ["actions", "action:", "variable:", "messages", "sent", "received", "ends"];
 

@@ -1,10 +1,10 @@
 /** The thread program of `dscheck explore`. It runs the spec's functions and serves the page until the thread ends. */
 
-import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
-import type { CheckedOptions } from "../../check/options/options.ts";
 import { linkText } from "../../explore/api.ts";
 import { type LiveModel, serve } from "../../explore/server.ts";
+import type { CheckedOptions } from "../../options/options.ts";
 import { viewerPage } from "../../report/formats/html.ts";
+import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { linkedPath, loadLiveModel } from "./explore-model.ts";
 

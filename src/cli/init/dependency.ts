@@ -6,13 +6,13 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { EXIT, oneLine, orElse, UserError } from "../../check/errors.ts";
-import { pathInside } from "../../check/paths.ts";
-import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { attempt } from "../../io/files.ts";
 import { repositoryRoot } from "../../io/git.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
 import { copyTree } from "../../search/system/files.ts";
+import { EXIT, oneLine, orElse, UserError } from "../../system/errors.ts";
+import { pathInside } from "../../system/paths.ts";
+import { removeDirectory, temporaryDirectory } from "../../system/temporary-directory.ts";
 import { runProgram } from "../run-program.ts";
 
 export interface Dependency {

@@ -1,7 +1,8 @@
 /** Says what a project's configuration lacks. It does not run the file, because its imports may not be installed yet. */
-import { orElse } from "../../check/errors.ts";
-import { parse } from "../../check/load/typescript-syntax.ts";
+
+import { parse } from "../../load/typescript-syntax.ts";
 import { type Node, partsOf } from "../../sanitizer/lint/syntax.ts";
+import { orElse } from "../../system/errors.ts";
 
 const LACKS_STRICT =
   'has no "strict" beside "checks", so a check passes even if a note reports a likely mistake; add "strict: true"';

@@ -4,14 +4,14 @@
  */
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, posix, relative, resolve } from "node:path";
-import { EXIT, wrongOption } from "../../check/errors.ts";
-import { realPath, slashed } from "../../check/paths.ts";
-import { shellWord } from "../../check/system/shell.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { attempt } from "../../io/files.ts";
 import { git } from "../../io/git.ts";
 import { print, width } from "../../io/terminal.ts";
 import { columns } from "../../report/layout.ts";
+import { EXIT, wrongOption } from "../../system/errors.ts";
+import { realPath, slashed } from "../../system/paths.ts";
+import { shellWord } from "../../system/shell.ts";
 import { type Dependency, ownDependency, textsIn } from "./dependency.ts";
 import { type InitFile, initFiles, type Project } from "./init-files.ts";
 import { locationOf } from "./location.ts";

@@ -1,5 +1,5 @@
 /** The commands and settings of npm, pnpm and Yarn. */
-import { shellWord } from "../../check/system/shell.ts";
+import { shellWord } from "../../system/shell.ts";
 
 export interface PackageManager {
   readonly name: string;

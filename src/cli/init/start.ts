@@ -2,12 +2,12 @@
 
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
-import { wrongOption } from "../../check/errors.ts";
-import { optionWords, parameterWords } from "../../check/options/option-table.ts";
-import { SPECS } from "../../check/packaged.ts";
 import type { CheckConfig } from "../../ci-gate/config.ts";
+import { optionWords, parameterWords } from "../../options/option-table.ts";
 import { literal } from "../../report/formats/literals.ts";
 import type { Itf } from "../../step/trace.ts";
+import { wrongOption } from "../../system/errors.ts";
+import { SPECS } from "../../system/packaged.ts";
 import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";
 import { PAPER_PROTOCOLS } from "./paper-protocols.ts";
 import { PROTOCOLS, type Protocol, withLearning } from "./protocols.ts";

@@ -1,6 +1,7 @@
 /** The commands of `dscheck repl`, their parser and their help. Any other input line is a step or an expression. */
-import { EXIT, UserError } from "../../check/errors.ts";
+
 import { columns } from "../../report/layout.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
 
 interface CommandHelp {
   readonly short?: string;

@@ -5,11 +5,11 @@
  */
 
 import { createInterface, type Interface } from "node:readline";
-import { EXIT, UserError } from "../../check/errors.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { commandOptions } from "../../io/raw-options.ts";
 import { paint, printOn } from "../../io/terminal.ts";
 import { logLine } from "../../report/printable.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
 import type { Beginning } from "./repl-thread.ts";
 import { PROMPT, runScript } from "./script.ts";
 import { beginSession } from "./session.ts";

@@ -4,21 +4,21 @@
  */
 
 import { extname } from "node:path";
-import { wrongOption } from "../../check/errors.ts";
-import type { CheckedOptions } from "../../check/options/options.ts";
 import { checkNames, checkParameters, filesOf, stepError, takeSteps } from "../../check/replay/run-replay.ts";
 import { modelForScenario } from "../../check/replay/scenario-model.ts";
-import { withModelOf } from "../../check/upgrade/former-model.ts";
 import { toItf } from "../../engine/itf.ts";
 import type { Path, StateAnswer } from "../../explore/api.ts";
 import type { Found, Question } from "../../explore/session.ts";
+import { requestIn } from "../../io/traces/replay-file.ts";
+import type { CheckedOptions } from "../../options/options.ts";
 import { asSpecCall } from "../../search/spec-calls.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import { Stepper } from "../../step/stepper.ts";
 import type { Itf } from "../../step/trace.ts";
+import { withModelOf } from "../../stored/upgrade/former-model.ts";
+import { wrongOption } from "../../system/errors.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { type LoadedModel, linkedPath, loadLiveModel } from "../explore/explore-model.ts";
-import { requestIn } from "../replay/replay-file.ts";
 import { wrongLine } from "./commands.ts";
 import { type Expressions, printable, tlaExpressions, typeScriptExpressions } from "./expressions.ts";
 import { namesOf } from "./names.ts";

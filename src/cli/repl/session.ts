@@ -3,18 +3,18 @@
  * thread (repl-thread.ts), so that Ctrl-C can abort a spec function or an expression without ending the session.
  */
 
-import { EXIT, UserError } from "../../check/errors.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
 import { printNote } from "../../check/notes/note-log.ts";
-import { shellWord } from "../../check/system/shell.ts";
 import { linkText, type Path, type StateAnswer } from "../../explore/api.ts";
 import { attempt } from "../../io/files.ts";
 import { specFrom } from "../../io/report-files.ts";
 import { paint, width } from "../../io/terminal.ts";
+import { SpecThread } from "../../load/spec-thread.ts";
 import { plural } from "../../report/layout.ts";
 import { writeWhole } from "../../search/system/whole-file.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { MODEL_OF } from "../../spec/variants/former-models.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
+import { shellWord } from "../../system/shell.ts";
 import { COMMAND_NAMES, type CommandName, commandIn, helpLines, wrongLine } from "./commands.ts";
 import { replText } from "./repl-text.ts";
 import type { Beginning, Opened } from "./repl-thread.ts";

@@ -1,16 +1,16 @@
 /** `dscheck replay`: replays a scenario or a recorded trace step by step against the current spec. */
 
-import { EXIT } from "../../check/errors.ts";
-import { SpecThread } from "../../check/load/spec-thread.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
-import { LIMITED_REPORTS } from "../../check/options/option-table.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { notePolicyIn } from "../../io/raw-options.ts";
 import { expectKinds, reportTargets, writeReports } from "../../io/report-files.ts";
 import { jsonText, paint, print, width } from "../../io/terminal.ts";
+import { SpecThread } from "../../load/spec-thread.ts";
+import { LIMITED_REPORTS } from "../../options/option-table.ts";
 import { notesText } from "../../report/text/notes-text.ts";
+import { EXIT } from "../../system/errors.ts";
+import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
 import { replayText } from "./replay-text.ts";
 
 export async function replayCommand(given: Arguments, json: boolean): Promise<number> {
@@ -20,8 +20,8 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   const log = new NoteLog(notePolicy);
   interruptible();
   if (given.flags.has("inspect")) interrupted.addEventListener("abort", endBySignal);
-  const thread = new SpecThread<typeof import("./replay-file.ts")>(
-    new URL("./replay-file.js", import.meta.url),
+  const thread = new SpecThread<typeof import("../../io/traces/replay-file.ts")>(
+    new URL("../../io/traces/replay-file.js", import.meta.url),
     { onNote: log.add },
   );
   const replayed = await thread.callOnce("replayFile", given);

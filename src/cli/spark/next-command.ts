@@ -2,9 +2,9 @@
 
 import { outlookOf } from "../../check/advice/outlook.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
-import { shellCommand } from "../../check/system/shell.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { givenWords } from "../../io/raw-options.ts";
+import { shellCommand } from "../../system/shell.ts";
 
 /** A setting with such a name may be a credential, which must not reach a log. */
 const SECRET = /^[^=]*(secret|password|token|key)/i;

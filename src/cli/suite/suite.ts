@@ -4,21 +4,21 @@
  * same spec and options share one run, but each is compared with its own recorded result.
  */
 
-import { errorData } from "../../check/error-data.ts";
-import { traceLengthOf } from "../../check/exit-code.ts";
-import { loadDefaultExport } from "../../check/load/load-spec.ts";
-import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
-import { inSpecs } from "../../check/packaged.ts";
-import { displayPath } from "../../check/paths.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { checkApart } from "../../check/run/runner.ts";
-import { shellCommand } from "../../check/system/shell.ts";
-import { packageVersion } from "../../check/version.ts";
 import type { RecordedCheck } from "../../ci-gate/config.ts";
 import { differencesFrom, optionsOf, wordsOf } from "../../ci-gate/recorded-check.ts";
 import type { Resources } from "../../io/raw-options.ts";
+import { loadDefaultExport } from "../../load/load-spec.ts";
+import { type CheckedOptions, checkOptions } from "../../options/options.ts";
 import { errorReport } from "../../report/formats/failed-run.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
+import { errorData } from "../../system/error-data.ts";
+import { traceLengthOf } from "../../system/exit-code.ts";
+import { inSpecs } from "../../system/packaged.ts";
+import { displayPath } from "../../system/paths.ts";
+import { shellCommand } from "../../system/shell.ts";
+import { packageVersion } from "../../system/version.ts";
 import { addTo } from "../../util/maps.ts";
 
 export type SuiteRow = ReturnType<typeof rowOf>;

@@ -1,9 +1,9 @@
 /** Translates TLC's command line, including JVM options, to the arguments of `dscheck check`. */
 import { readdirSync } from "node:fs";
 import { delimiter, dirname, isAbsolute, join, resolve } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
-import { reading, statOf } from "../../check/load/stat.ts";
 import { OPTIONS, takesValue } from "../../io/arguments.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
+import { reading, statOf } from "../../system/stat.ts";
 
 /** A parsed TLC command line. */
 export interface TlcRun {

@@ -3,20 +3,16 @@
 import { randomInt } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { dirname, parse, resolve } from "node:path";
-import type { Features } from "../../check/combinations/features.ts";
-import { refuseInMode } from "../../check/combinations/refuse.ts";
-import { errorData } from "../../check/error-data.ts";
-import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
-import { isSameFile, statOf } from "../../check/load/stat.ts";
-import { isTla } from "../../check/load/tla-files.ts";
-import type { CheckedOptions } from "../../check/options/options.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
-import { shellCommand } from "../../check/system/shell.ts";
 import { type Arguments, parseArguments, wantsJson } from "../../io/arguments.ts";
 import { attempt } from "../../io/files.ts";
 import { commandFeatures, formatOf } from "../../io/raw-options.ts";
 import { writeReport } from "../../io/report-files.ts";
 import { print } from "../../io/terminal.ts";
+import type { Features } from "../../options/combinations/features.ts";
+import { refuseInMode } from "../../options/combinations/refuse.ts";
+import type { CheckedOptions } from "../../options/options.ts";
+import { isTla } from "../../options/tla-files.ts";
 import { firstPlan, type Plan } from "../../plan/plan.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
 import type { Task } from "../../search/methods/search-kind.ts";
@@ -24,6 +20,10 @@ import type { SearchOptions } from "../../search/options.ts";
 import { NO_MESSAGE_FIELDS } from "../../spec/front-end/guesses.ts";
 import { SEED } from "../../spec/model/front-end.ts";
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
+import { errorData } from "../../system/error-data.ts";
+import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
+import { shellCommand } from "../../system/shell.ts";
+import { isSameFile, statOf } from "../../system/stat.ts";
 import { checkAndReport, type RunningLog } from "../check/check-command.ts";
 import { withSingleProperties } from "../check/property-lists.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
@@ -70,7 +70,7 @@ function styleOf(line: readonly string[]): OutputStyle {
 
 /** Returns the absolute paths of the spec's modules. After a syntax error, only those that were read before it. */
 async function modulesOf({ spec, values }: Arguments): Promise<string[]> {
-  const { filesOfTla } = await import("../../check/load/tla-bundle.ts");
+  const { filesOfTla } = await import("../../load/tla-bundle.ts");
   const [config] = values.get("config") ?? [];
   const { files } = filesOfTla(resolve(spec!), {
     ...(config && { config }),

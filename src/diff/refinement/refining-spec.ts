@@ -1,6 +1,6 @@
 /**
  * The spec that `--refines` checks: the concrete spec, with properties that compare it with the abstract spec in place
- * of its own. The bundle's generated entry calls `refiningSpec` (check/load/refinement-entry.ts). The ordinary search
+ * of its own. The bundle's generated entry calls `refiningSpec` (load/refinement-entry.ts). The ordinary search
  * does the rest, so the map is memoized and audited like any property, and may switch `m.ignore` off like one.
  */
 import { REFINES } from "../../report/run-info.ts";

@@ -1,6 +1,6 @@
 /**
  * Memory for the caches of the loop. They are read at random, but each is too small to get a huge page of its own
- * (check/system/huge-pages.ts). So the caches of a thread share a larger buffer.
+ * (system/huge-pages.ts). So the caches of a thread share a larger buffer.
  */
 
 import { specScope } from "../../util/spec-scope.ts";

@@ -10,11 +10,11 @@
  */
 import { existsSync, readFileSync, readlinkSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, resolve } from "node:path";
-import { orElse, wrongOption } from "../../check/errors.ts";
-import { bundledFiles } from "../../check/load/bundle-spec.ts";
-import type { TlaFiles } from "../../check/load/tla-files.ts";
-import { isPackaged } from "../../check/packaged.ts";
-import { displayPath, pathInside, realPath, slashed } from "../../check/paths.ts";
+import { bundledFiles } from "../../load/bundle-spec.ts";
+import type { TlaFiles } from "../../options/tla-files.ts";
+import { orElse, wrongOption } from "../../system/errors.ts";
+import { isPackaged } from "../../system/packaged.ts";
+import { displayPath, pathInside, realPath, slashed } from "../../system/paths.ts";
 import { pathInRepository } from "../git.ts";
 import { formerPath } from "./former-path.ts";
 import { isManifest, LocalPackages } from "./local-packages.ts";

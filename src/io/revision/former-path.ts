@@ -1,6 +1,6 @@
 /** Finds where a file of the working tree was in a commit. Paths are relative to `top`, the root of the working tree. */
 import { join, posix } from "node:path";
-import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
+import { removeDirectory, temporaryDirectory } from "../../system/temporary-directory.ts";
 import { git, gitOutput } from "../git.ts";
 import { type Entry, entriesOfIndex, entriesOfTree, entryAt, recordsOf, SUBMODULE } from "./repository.ts";
 

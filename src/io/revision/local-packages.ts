@@ -4,9 +4,9 @@
  */
 import { mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
-import { orElse } from "../../check/errors.ts";
-import { realPath, slashed } from "../../check/paths.ts";
 import { isFields } from "../../step/pattern.ts";
+import { orElse } from "../../system/errors.ts";
+import { realPath, slashed } from "../../system/paths.ts";
 import { isFile, type Mirror, makeLink } from "./mirror.ts";
 import { ancestorsOf, entryAt, type WorkingTree } from "./repository.ts";
 import type { TrackedFiles } from "./tracked-files.ts";

@@ -8,9 +8,9 @@
  */
 import { copyFileSync, mkdirSync, readdirSync, readlinkSync, statSync, symlinkSync } from "node:fs";
 import { basename, dirname, join, parse, resolve } from "node:path";
-import { orElse } from "../../check/errors.ts";
-import { pathInside, realPath } from "../../check/paths.ts";
 import { removeTree } from "../../search/system/files.ts";
+import { orElse } from "../../system/errors.ts";
+import { pathInside, realPath } from "../../system/paths.ts";
 import { ancestorsOf, entryAt } from "./repository.ts";
 
 /** An import is resolved with these entries of every folder above it. */

@@ -1,7 +1,7 @@
 /** Gets the version that a spec had in a revision. */
 import { dirname } from "node:path";
-import { UserError, wrongOption } from "../../check/errors.ts";
-import { displayPath, realPath } from "../../check/paths.ts";
+import { UserError, wrongOption } from "../../system/errors.ts";
+import { displayPath, realPath } from "../../system/paths.ts";
 import { commitNamed, pathInRepository, repositoryRoot, shallowHint, whyNoGit } from "../git.ts";
 import { Checkout } from "./checkout.ts";
 

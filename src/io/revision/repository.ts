@@ -1,7 +1,7 @@
 /** Lists what a repository holds: the files of a commit, and the state of the working tree. Paths are absolute. */
 import { existsSync, lstatSync, type Stats } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { orElse } from "../../check/errors.ts";
+import { orElse } from "../../system/errors.ts";
 import { gitOutput } from "../git.ts";
 
 export const SYMLINK = "120000";

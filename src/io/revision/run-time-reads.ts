@@ -1,7 +1,7 @@
 /** Guesses whether a spec or a configuration reads files while it runs. No bundle lists such files. */
 import { readFileSync } from "node:fs";
-import { bundleSpec } from "../../check/load/bundle-spec.ts";
-import { isTla, type TlaFiles } from "../../check/load/tla-files.ts";
+import { bundleSpec } from "../../load/bundle-spec.ts";
+import { isTla, type TlaFiles } from "../../options/tla-files.ts";
 import { decoded } from "../../report/decoded.ts";
 import { tokensOf } from "../../sanitizer/lint/syntax.ts";
 

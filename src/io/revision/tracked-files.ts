@@ -8,9 +8,9 @@
  */
 import { constants, copyFileSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { EXIT, orElse, UserError } from "../../check/errors.ts";
-import { displayPath, pathInside } from "../../check/paths.ts";
-import { shellWord } from "../../check/system/shell.ts";
+import { EXIT, orElse, UserError } from "../../system/errors.ts";
+import { displayPath, pathInside } from "../../system/paths.ts";
+import { shellWord } from "../../system/shell.ts";
 import { groups } from "../../util/maps.ts";
 import { FULL_HISTORY, git, gitOutput } from "../git.ts";
 import { isFile, type Mirror } from "./mirror.ts";

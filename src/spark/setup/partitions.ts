@@ -3,8 +3,8 @@
  * stored states stay in their partitions. So the default must fit the whole cluster, not only its first executors.
  */
 
-import { wrongOption } from "../../check/errors.ts";
 import { plural } from "../../report/layout.ts";
+import { wrongOption } from "../../system/errors.ts";
 import { DEMANDED_TASKS_MAX, type Executors } from "./executors.ts";
 import { configuredTasks, isDynamic } from "./settings.ts";
 

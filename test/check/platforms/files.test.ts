@@ -3,8 +3,8 @@ import { existsSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { slashed } from "../../../src/check/paths.ts";
 import { copyTree, removeFile, removeTree } from "../../../src/search/system/files.ts";
+import { slashed } from "../../../src/system/paths.ts";
 import { Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();

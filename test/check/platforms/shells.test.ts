@@ -1,6 +1,6 @@
 /** Quoting for the shells of Windows. */
 import { expect, test } from "vitest";
-import { quotedFor, shellOf } from "../../../src/check/system/shell.ts";
+import { quotedFor, shellOf } from "../../../src/system/shell.ts";
 
 const SYSTEM = String.raw`C:\Program Files\WindowsPowerShell\Modules;C:\WINDOWS\system32\WindowsPowerShell\v1.0\Modules`;
 const SHELLS = ["cmd", "pwsh", "powershell"] as const;

@@ -1,7 +1,7 @@
 /** `dscheck ci --base`: the list of changes, a weaker gate, and the changed code that no check ran. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import type { Change } from "../../../src/ci-gate/change/change.ts";
+import type { Change } from "../../../src/diff/outline/change.ts";
 import type { Ran } from "../binary.ts";
 import type { Repository } from "../ci-repository.ts";
 import { configOf, LARGE, OVERFLOWING, QUEUE, queueRepository, SMALL, unwrapped } from "./queue.ts";

@@ -3,8 +3,8 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, symlin
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { bundleSpec } from "../../../src/check/load/bundle-spec.ts";
 import { specAtRevision } from "../../../src/io/revision/old-spec.ts";
+import { bundleSpec } from "../../../src/load/bundle-spec.ts";
 import { readPrinted } from "../../../src/sanitizer/printed.ts";
 import { IS_WINDOWS, NO_GIT } from "../../support/platform.ts";
 import { Scratch } from "../binary.ts";

@@ -2,7 +2,7 @@
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { EXIT } from "../../../src/check/errors.ts";
+import { EXIT } from "../../../src/system/errors.ts";
 import { dscheck, Scratch, specText } from "../binary.ts";
 
 const scratch = new Scratch();

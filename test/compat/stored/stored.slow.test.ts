@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { FROZEN_VERSIONS, frozen } from "../../../scripts/frozen/releases.js";
-import { packageVersion } from "../../../src/check/version.ts";
+import { packageVersion } from "../../../src/system/version.ts";
 import { ENGINE, FORMATS } from "../../../src/formats.ts";
 import { dscheck, type Ran, ROOT, Scratch } from "../../cli/binary.ts";
 import { ofOtherBuild } from "../../support/other-build.ts";

@@ -1,6 +1,6 @@
 /** Runs the searches of `dscheck diff --reductions` in this thread. */
 
-import { Trials } from "../../../src/cli/diff/reductions/trials.ts";
+import { Trials } from "../../../src/diff/reductions/comparisons.ts";
 import type { Trial } from "../../../src/diff/reductions/reductions-report.ts";
 import { planFor } from "../../../src/plan/plan.ts";
 import { searchHere } from "../../../src/search/search-here.ts";

@@ -1,15 +1,15 @@
 /** The thread program of ignore.ts. It searches the first levels of a model as if the spec had called `m.ignore`. */
 
 import { STOP } from "../../../engine/stop.ts";
+import { type BundleFile, openBundle } from "../../../load/bundle.ts";
+import { openSpec } from "../../../load/load-spec.ts";
 import { mute } from "../../../sanitizer/patches/spec-console.ts";
 import { type Chosen, searchHere } from "../../../search/search-here.ts";
 import type { SourceLocation } from "../../../spec/call-site.ts";
 import type { ActionDefinition } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { ParameterValue } from "../../../spec/parameters.ts";
-import { orElse } from "../../errors.ts";
-import { type BundleFile, openBundle } from "../../load/bundle.ts";
-import { openSpec } from "../../load/load-spec.ts";
+import { orElse } from "../../../system/errors.ts";
 
 export interface IgnoreTrial {
   readonly file: string;

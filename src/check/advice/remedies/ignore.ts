@@ -2,12 +2,13 @@
  * The remedy `m.ignore`. Learning its test may repeat the search and save no state, so a trial on the first levels decides. It
  * cannot foresee a drop that only a later level shows to be wrong.
  */
+
+import { bundleData } from "../../../load/bundle.ts";
+import { sourcePlace } from "../../../load/source-map.ts";
+import { adviceFrom, SpecThread } from "../../../load/spec-thread.ts";
 import { planFor } from "../../../plan/plan.ts";
 import { listed } from "../../../report/layout.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
-import { bundleData } from "../../load/bundle.ts";
-import { sourcePlace } from "../../load/source-map.ts";
-import { adviceFrom, SpecThread } from "../../load/spec-thread.ts";
 import type { Trials } from "../trial.ts";
 import type { IgnoreTrial, IgnoreTried } from "./ignore-thread.ts";
 import { refusalsInWords } from "./refusals.ts";

@@ -2,9 +2,10 @@
  * The last remedy: lower bounds with which the search ends. It starts from the smallest model, and raises each parameter in turn
  * for as long as a trial still ends.
  */
+
+import { leavingOut } from "../../../options/check-words.ts";
 import { listed, plural } from "../../../report/layout.ts";
 import type { Advice, RunInfo } from "../../../report/run-info.ts";
-import { leavingOut } from "../../options/check-words.ts";
 import { type Proposal, sizeOfTrial, type Trials, type Tried, withChanges } from "../trial.ts";
 import { lowerable } from "./parameters.ts";
 import type { Lowerable } from "./parameters-thread.ts";

@@ -3,10 +3,10 @@
  * not happen in a worker of the search.
  */
 
+import { type BundleFile, openBundle } from "../../../load/bundle.ts";
+import { openSpec } from "../../../load/load-spec.ts";
 import { mute } from "../../../sanitizer/patches/spec-console.ts";
 import { type Variant, Variants } from "../../../walks/variants.ts";
-import { type BundleFile, openBundle } from "../../load/bundle.ts";
-import { openSpec } from "../../load/load-spec.ts";
 import { type BoundedModel, parameterOfRoundsIn } from "../search-by-rounds.ts";
 
 export interface ParametersRequest extends BoundedModel {

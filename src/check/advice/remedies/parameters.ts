@@ -1,7 +1,8 @@
 /** Asks parameters-thread.ts about the model of a check. */
+
+import { bundleData } from "../../../load/bundle.ts";
+import { adviceFrom, SpecThread } from "../../../load/spec-thread.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
-import { bundleData } from "../../load/bundle.ts";
-import { adviceFrom, SpecThread } from "../../load/spec-thread.ts";
 import type { Trials } from "../trial.ts";
 import type { Lowerable, ParametersRequest } from "./parameters-thread.ts";
 

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { listed } from "../../../report/layout.ts";
 import type { SourceLocation } from "../../../spec/call-site.ts";
-import { orElse } from "../../errors.ts";
+import { orElse } from "../../../system/errors.ts";
 import type { Handler } from "./ignore-thread.ts";
 
 interface Line {

@@ -2,10 +2,11 @@
  * Finds the remedies for a search that is too large, while it runs or after it has stopped. Each remedy has passed a short
  * trial. Those that keep the bounds come first, in the order of their gain. Lower bounds are tried only if there is none.
  */
+
+import { bundleData } from "../../../load/bundle.ts";
 import type { Advice, RunInfo } from "../../../report/run-info.ts";
 import type { SearchHooks } from "../../../search/options.ts";
 import type { Progress, SearchResult } from "../../../search/result.ts";
-import { bundleData } from "../../load/bundle.ts";
 import { bugFinderCommand } from "../bug-finder.ts";
 import { isLarge, isTooLarge } from "../speed.ts";
 import { type TrialSpec, type Trials, withTrials } from "../trial.ts";

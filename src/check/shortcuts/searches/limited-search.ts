@@ -9,8 +9,8 @@ import type { Spec } from "../../../spec/define-spec.ts";
 import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Violation } from "../../../step/trace.ts";
+import { isRetiredLemma } from "../../../stored/upgrade/retired-lemma.ts";
 import type { ParameterValues } from "../../../walks/batch.ts";
-import { isRetiredLemma } from "../../upgrade/retired-lemma.ts";
 import { makeRoomForSearch, SEARCH_BYTES_MAX } from "./test-memory.ts";
 
 /** The settings and the results of the check whose shortcuts are tested. */

@@ -1,9 +1,7 @@
 /** `dscheck diff SPEC --reductions`: tests on a small model whether the reductions of `m.reduces` lose a behaviour. */
-import { EXIT, UserError, wrongOption } from "../../../check/errors.ts";
+
 import { withNotes } from "../../../check/notes/note-policy.ts";
-import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
-import { checkOptions } from "../../../check/options/options.ts";
-import { interruptible, stopHandlingInterrupts } from "../../../check/system/interrupt.ts";
+import { type VersionSource, type VersionThread, versionThread } from "../../../diff/diff-version.ts";
 import {
   differs,
   type ReductionsInput,
@@ -14,9 +12,12 @@ import type { Arguments } from "../../../io/arguments.ts";
 import { notePolicyIn, resources } from "../../../io/raw-options.ts";
 import { expectKinds, reportTargets, writeTexts } from "../../../io/report-files.ts";
 import { jsonText, paint, print, width } from "../../../io/terminal.ts";
+import { LIMITED_REPORTS } from "../../../options/option-table.ts";
+import { checkOptions } from "../../../options/options.ts";
 import { paintFor } from "../../../report/text/style.ts";
+import { EXIT, UserError, wrongOption } from "../../../system/errors.ts";
+import { interruptible, stopHandlingInterrupts } from "../../../system/interrupt.ts";
 import { givenTexts, parametersOfOne } from "../diff-parameters.ts";
-import { type VersionSource, type VersionThread, versionThread } from "../diff-version.ts";
 import { reductionsText } from "./reductions-text.ts";
 
 /** Refuses the arguments that only a comparison of two versions can use. */

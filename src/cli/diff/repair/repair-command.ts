@@ -1,22 +1,22 @@
 /** `--max-nodes` of `diff` and `reproduce`: shows that a repair holds in models in which its bug fails. */
 import { isDeepStrictEqual } from "node:util";
-import { EXIT, wrongOption } from "../../../check/errors.ts";
 import { withNotes } from "../../../check/notes/note-policy.ts";
-import { LIMITED_REPORTS } from "../../../check/options/option-table.ts";
-import { checkOptions, type RawOptions } from "../../../check/options/options.ts";
-import { interruptible, stopHandlingInterrupts } from "../../../check/system/interrupt.ts";
-import { packageVersion } from "../../../check/version.ts";
+import { type VersionSource, type VersionThread, versionThread } from "../../../diff/diff-version.ts";
+import { Growth, type RowListener } from "../../../diff/repair/growth.ts";
 import { type RepairReport, type RepairTable, repairOutcome } from "../../../diff/repair/repair-report.ts";
+import type { Pair } from "../../../diff/repair/subject.ts";
 import type { Arguments } from "../../../io/arguments.ts";
 import { notePolicyIn, rawOptions } from "../../../io/raw-options.ts";
 import { expectKinds, reportTargets, writeTexts } from "../../../io/report-files.ts";
 import { jsonText, paint, print, width } from "../../../io/terminal.ts";
+import { LIMITED_REPORTS } from "../../../options/option-table.ts";
+import { checkOptions, type RawOptions } from "../../../options/options.ts";
 import { paintFor } from "../../../report/text/style.ts";
 import { wholeNumber } from "../../../spec/numbers.ts";
-import { type VersionSource, type VersionThread, versionThread } from "../diff-version.ts";
-import { Growth, type RowListener } from "./growth.ts";
+import { EXIT, wrongOption } from "../../../system/errors.ts";
+import { interruptible, stopHandlingInterrupts } from "../../../system/interrupt.ts";
+import { packageVersion } from "../../../system/version.ts";
 import { bugText, repairText, restOfRow, verdictText } from "./repair-text.ts";
-import type { Pair } from "./subject.ts";
 
 /** The limit of each search, unless the user gives one. */
 const SECONDS_MAX = 120;

@@ -1,4 +1,6 @@
 /** Formats the result of `--max-nodes`: a row for each model, and the verdict. */
+
+import type { BugRow } from "../../../diff/repair/growth.ts";
 import {
   isCounted,
   type RepairCheck,
@@ -13,7 +15,6 @@ import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
 import { groups } from "../../../util/maps.ts";
 import { VERDICTS } from "../behaviour-diff-text.ts";
-import type { BugRow } from "./growth.ts";
 
 interface Style {
   readonly paint: Paint;

@@ -1,9 +1,10 @@
 /** Decides which of TLC's messages are due at each stage of a run. Each method returns text for standard output. */
-import type { ErrorData } from "../../../check/error-data.ts";
-import { EXIT } from "../../../check/errors.ts";
+
 import type { FinishedRun } from "../../../check/run/in-this-process.ts";
-import { packageVersion } from "../../../check/version.ts";
 import type { Progress } from "../../../search/result.ts";
+import type { ErrorData } from "../../../system/error-data.ts";
+import { EXIT } from "../../../system/errors.ts";
+import { packageVersion } from "../../../system/version.ts";
 import type { RunningLog } from "../../check/check-command.ts";
 import { closingMessages } from "./closing.ts";
 import { refusalMessages } from "./errors.ts";

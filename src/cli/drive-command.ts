@@ -1,0 +1,59 @@
+/** `dscheck drive`: takes the steps of a counterexample on a real library. */
+
+import { NoteLog, printNote } from "../check/notes/note-log.ts";
+import { withNotes } from "../check/notes/note-policy.ts";
+import type { DriveRequest, DriveResult } from "../drive/drive.ts";
+import type { Arguments } from "../io/arguments.ts";
+import { notePolicyIn } from "../io/raw-options.ts";
+import { documentText, paint, print, width } from "../io/terminal.ts";
+import { type OnNote, SpecThread } from "../load/spec-thread.ts";
+import { columns, hang } from "../report/layout.ts";
+import { printable } from "../report/printable.ts";
+import { notesText } from "../report/text/notes-text.ts";
+import { EXIT, wrongOption } from "../system/errors.ts";
+import { interruptible } from "../system/interrupt.ts";
+
+const EXIT_CODES = { reproduced: EXIT.invariant, "not reproduced": EXIT.ok, "cannot follow": EXIT.mismatch };
+
+export async function driveCommand(given: Arguments, json: boolean): Promise<number> {
+  const [driver, map, violation] = ["driver", "map", "violation"].map(
+    (name) => given.values.get(name)?.[0] ?? null,
+  );
+  if (driver === null || map === null)
+    throw wrongOption("drive needs a driver and a map: dscheck drive TRACE --driver COMMAND --map FILE");
+  const notePolicy = notePolicyIn(given);
+  const log = new NoteLog(notePolicy);
+  interruptible();
+  const request = { trace: given.spec!, violation, map, driver, directory: process.cwd() };
+  const driven = await driveInThread(request, log.add);
+  const report = withNotes({ ...driven, exitCode: EXIT_CODES[driven.answer] }, log.notes, notePolicy);
+  const notes = notesText(report, notePolicy, { paint: paint(), width: width() });
+  await print(json ? documentText(report) : drivenText(driven, true) + notes);
+  return report.exitCode;
+}
+
+/** The driver processes end with the thread. */
+export function driveInThread(request: DriveRequest, onNote: OnNote = printNote): Promise<DriveResult> {
+  const thread = new SpecThread<typeof import("../drive/drive.ts")>(
+    new URL("../drive/drive.js", import.meta.url),
+    {
+      onNote,
+    },
+  );
+  return thread.callOnce("drive", request);
+}
+
+export function drivenText(
+  { library, property, answer, reason, stepCount, steps }: DriveResult,
+  hasSteps: boolean,
+): string {
+  const rows = steps.map(({ step, text, commands }) => [`${step}`, text, commands.join("; ")].map(printable));
+  const at = answer === "not reproduced" ? "" : ` at step ${steps.length} of ${stepCount}`;
+  const colour = paint()[answer === "reproduced" ? "bad" : answer === "cannot follow" ? "unsure" : "good"];
+  const lines = [
+    paint().strong(printable(`${library}, with a counterexample of ${property}`)),
+    ...(hasSteps ? columns(rows, "  ", width()) : []),
+    ...hang("Verdict   ", printable(`${answer.toUpperCase()}${at}: ${reason}.`), width()).map(colour),
+  ];
+  return `${lines.join("\n")}\n`;
+}

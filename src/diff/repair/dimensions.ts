@@ -1,0 +1,47 @@
+/** Finds the parameters by which a model can grow. Runs in the thread of a version. */
+
+import type { Spec } from "../../spec/define-spec.ts";
+import { type Variant, Variants } from "../../walks/variants.ts";
+
+/** A parameter of budgets or bounds. */
+export interface Budget {
+  readonly name: string;
+  readonly value: number;
+  /** The names of the limits that it sets. */
+  readonly limits: readonly string[];
+}
+
+/** The parameter `nodes`, or else the first one that sets a number of ids. */
+export interface Size {
+  readonly name: string;
+  readonly value: number;
+  /** Set if the spec has no such parameter. The value is then the size of its largest set of ids. */
+  readonly isFixed?: true;
+}
+
+export interface Dimensions {
+  /** Null if the spec has no ids either. */
+  readonly size: Size | null;
+  /** Faults come first, because a larger cluster tolerates more of them. */
+  readonly budgets: readonly Budget[];
+}
+
+/** `asked` has the parameters that the user gave. The bug probably depends on them, so they precede others of their kind. */
+export function dimensionsOf(spec: Spec, given: Variant, asked: readonly string[]): Dimensions {
+  const variants = new Variants(spec, given, null, { choice: "cluster" });
+  const { sizing, limiting, faults } = variants;
+  const withValue = (name: string) => ({ name, value: Number(given.parameters[name]) });
+  const rank = (name: string): number => (faults.includes(name) ? 0 : 2) + (asked.includes(name) ? 0 : 1);
+  return {
+    size: sizing.length === 0 ? fixedSize(given) : withValue(sizing[0]),
+    budgets: limiting
+      .filter((name) => !sizing.includes(name))
+      .sort((a, b) => rank(a) - rank(b))
+      .map((name) => ({ ...withValue(name), limits: variants.limitsChangedBy(name) })),
+  };
+}
+
+function fixedSize({ model: { idSets } }: Variant): Size | null {
+  if (idSets.length === 0) return null;
+  return { name: "nodes", value: Math.max(...idSets.map(({ size }) => size)), isFixed: true };
+}

@@ -1,0 +1,157 @@
+/**
+ * Decides whether the pass of a repair says anything about its bug.
+ *
+ * The rule: a repair must not be a weaker check. It is weaker if the gate would mark the same edit as WEAKER, or if only a
+ * budget, a bound or a constraint blocks the bug's trace. The parameters that differ are the repair itself, so they count
+ * only through the limits that they set.
+ */
+
+import { withValues } from "../../check/shortcuts/switch-off.ts";
+import { checkOptions } from "../../options/options.ts";
+import { isTemporal } from "../../report/lasso.ts";
+import { listed } from "../../report/layout.ts";
+import { isOfProperty } from "../../step/trace.ts";
+import type { Declaration, Difference, Outline } from "../outline/change.ts";
+import { declarationChanges, settingChanges } from "../outline/spec-changes.ts";
+import type { BothChecked, Changes, Pair, Subject } from "./subject.ts";
+
+/** A row names at most this many weakening edits. */
+const NAMED_MAX = 5;
+
+export interface Doubts {
+  /** Why the pass is no evidence, or null. */
+  readonly doubt: string | null;
+  /** The actions of the bug's trace that the repair never enables. A wrong guard does that, but so may a correct one. */
+  readonly disabledActions: readonly string[];
+  /** The properties, constraints and final states whose code reads a parameter in which the versions differ. */
+  readonly switchedChecks: readonly string[];
+}
+
+/** The bug has failed in the model of `changes`, and the repair has passed. */
+export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChecked): Promise<Doubts> {
+  const { bug, repair } = checks;
+  const [before, after] = [await outlineOf(pair.bug, changes), await outlineOf(pair.repair, changes)];
+  const weaker = (await weakeningOf(pair, before, after)).filter((one) =>
+    isAsked(one, pair.bug, before, checks),
+  );
+  const taken = new Set(bug.failure!.trace.flatMap(({ actionName }) => actionName ?? []));
+  return {
+    doubt:
+      weaker.length > 0
+        ? `the repair may be a weaker check: ${listed(firstFew(weaker.map(inWords)))}`
+        : (otherModel(checks) ?? (await cutTrace(pair.repair, changes, checks))),
+    disabledActions: [...taken].filter((name) => repair.result.coverage.actions[name]?.enabled === 0),
+    switchedChecks: switchedChecks(before, after),
+  };
+}
+
+function outlineOf({ thread, parameters, options }: Subject, changes: Changes): Promise<Outline> {
+  const { properties } = checkOptions(options, "command").search;
+  return thread.call("outline", withValues(parameters, changes), properties);
+}
+
+/**
+ * A function is a helper only in a model that runs no declaration in it, so equal code may have other helpers in the repair.
+ * This omits the helpers whose code the other version has too.
+ */
+function withEditedHelpers(outline: Outline, ownCode: string, otherCode: string): Declaration[] {
+  const isEdited = (text: string): boolean => ownCode !== otherCode && !otherCode.includes(text);
+  return outline.declarations.map((one) => ({
+    ...one,
+    helpers: Object.fromEntries(Object.entries(one.helpers).filter(([, text]) => isEdited(text))),
+  }));
+}
+
+async function weakeningOf({ bug, repair }: Pair, before: Outline, after: Outline): Promise<Difference[]> {
+  const [oldCode, newCode] = [await bug.thread.call("program"), await repair.thread.call("program")];
+  const declared = declarationChanges(
+    withEditedHelpers(before, oldCode, newCode),
+    withEditedHelpers(after, newCode, oldCode),
+  );
+  // A limit of "any" shows only as a parameter, because the model then has no bound.
+  const wasAny = (name: string): boolean => before.parameters.get(name)?.value === Number.POSITIVE_INFINITY;
+  const onlyLimits = (outline: Outline): Outline => ({
+    ...outline,
+    parameters: new Map([...outline.parameters].filter(([name]) => wasAny(name))),
+  });
+  return [...declared, ...settingChanges(onlyLimits(before), onlyLimits(after))].filter(
+    ({ isWeaker }) => isWeaker,
+  );
+}
+
+/** The verdict names the assumptions, and the checks that the user has left out. So their edits need no doubt. */
+function isAsked(
+  { kind, name }: Difference,
+  { options }: Subject,
+  { selected }: Outline,
+  { bug }: BothChecked,
+): boolean {
+  if (kind === "assumption") return false;
+  if (kind === "property") return selected.includes(name);
+  if (kind === "final state") return options.deadlock !== false;
+  if (kind !== "fairness") return true;
+  return bug.run.declared.properties.some((one) => isTemporal(one.kind) && selected.includes(one.name));
+}
+
+function firstFew(texts: readonly string[]): readonly string[] {
+  const rest = texts.length - NAMED_MAX;
+  return rest > 1 ? [...texts.slice(0, NAMED_MAX), `${rest} more`] : texts;
+}
+
+function inWords({ change, kind, name, detail }: Difference): string {
+  return `${change} ${kind} ${name}${detail === "" ? "" : ` (${detail})`}`;
+}
+
+/** Returns how the searches show that the row has two models, or that the repair's pass does not cover the bug's failure. */
+function otherModel({ bug, repair }: BothChecked): string | null {
+  const resized = bug.run.declared.idSets.find(({ name, members }) =>
+    repair.run.declared.idSets.some((one) => one.name === name && one.members.length !== members.length),
+  );
+  if (resized !== undefined) return `the set ${resized.name} has another size`;
+  const added = repair.result.bounds.find(
+    ({ name, hit, limit }) => hit && limit !== 0 && !bug.result.bounds.some((one) => one.name === name),
+  );
+  if (added !== undefined) return `only the repair has the bound ${added.name}`;
+  const failure = bug.failure!;
+  const { kind, property } = failure;
+  if (kind === "deadlock") return repair.run.deadlockChecked ? null : "deadlocks are not checked";
+  if (kind === "property-error" && repair.summary.isReduced)
+    return `--reduce may miss an error in ${property}`;
+  if (!isOfProperty(failure, property)) return null;
+  const verdict = repair.result.properties.find(({ name }) => name === property)?.verdict;
+  if (verdict === "holds" || verdict === "reached") return null;
+  return `${property} is ${verdict === "vacuous" ? "vacuous" : "not checked"}`;
+}
+
+async function cutTrace(
+  { thread, parameters }: Subject,
+  changes: Changes,
+  { bug }: BothChecked,
+): Promise<string | null> {
+  const actions = bug.run.declared.actions.map(({ name }) => name);
+  const cut = await thread.call("cutStep", withValues(parameters, changes), bug.failure!, actions);
+  return cut && `only a budget or bound blocks step ${cut.number} of the bug's trace, ${cut.text}`;
+}
+
+/** Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named. */
+function switchedChecks(before: Outline, after: Outline): string[] {
+  const differing = [...after.parameters]
+    .filter(([name, { value }]) => before.parameters.get(name)?.value !== value)
+    .map(([name]) => name);
+  const checks = after.declarations.filter(({ kind, name }) =>
+    kind === "property" ? after.selected.includes(name) : ["constraint", "final state"].includes(kind),
+  );
+  const reading = checks.filter((check) => wordsOf(check).some((word) => differing.includes(word)));
+  return [...new Set(reading.map(({ name }) => name))];
+}
+
+/**
+ * Returns the names in a declaration, and the fields that the helpers among them read. Helpers are found by name, so their
+ * variables and their own helpers would include much unrelated code.
+ */
+function wordsOf({ text, helpers }: Declaration): string[] {
+  const words = text.replace(/"(?:[^"\\]|\\.)*"/g, "").match(/[\w$]+/g) ?? [];
+  return words.flatMap((word) =>
+    Object.hasOwn(helpers, word) ? (helpers[word].match(/(?<=\.)[\w$]+/g) ?? []) : word,
+  );
+}

@@ -1,0 +1,154 @@
+/**
+ * Chooses the searches for the two versions in one model. Any real trace shows a bug, so its check may use walks.
+ *
+ * The rule for a repair: it passes only if a plain check in this model would not fail. So the ordinary search runs first.
+ * If that stops, a search for safety alone stands in, but only if its model contains this one. Walks then spend a fixed
+ * amount of work on deadlocks and temporal properties. They can refute a repair, but never confirm it.
+ */
+
+import { withValues } from "../../check/shortcuts/switch-off.ts";
+import { checkOptions } from "../../options/options.ts";
+import { judgementOf } from "../../report/conclusion.ts";
+import { ANY } from "../../spec/faults/amounts.ts";
+import type { Violation } from "../../step/trace.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
+import type { RepairSearch } from "./repair-report.ts";
+import {
+  type Changes,
+  type CheckedSubject,
+  fitOf,
+  type Subject,
+  searchSubject,
+  walkSubject,
+  withoutReduce,
+} from "./subject.ts";
+
+/** The limit of the ordinary search for a repair whose model is known to be large. It takes a few seconds. */
+const ORDINARY_STATES = 200_000;
+
+/** The budget of the walks that follow a stopped search of a repair, or for a shared failure. */
+export const WALK_STATES = 30_000;
+
+/** Whether `--reduce` finds failures of this kind. */
+export function isOfSafety({ kind }: Violation): boolean {
+  return kind === "invariant" || kind === "step" || kind === "assertion";
+}
+
+/** Whether a check has ended without a failure, and before it had seen all states. */
+export function hasStopped({ failure, result: { stopped, simulation } }: CheckedSubject): boolean {
+  return failure === null && (stopped === null ? simulation !== undefined : stopped.by !== "bounds");
+}
+
+/** `earlier` is the check of a smaller model in which the bug has failed. */
+export async function checkBug(
+  bug: Subject,
+  changes: Changes,
+  earlier: CheckedSubject | undefined,
+): Promise<CheckedSubject> {
+  const repeated = earlier && (await repeatTrace(bug, changes, earlier));
+  if (repeated) return repeated;
+  if (bug.simulates) return walkSubject(bug, changes);
+  const fit = await fitOf(bug, changes);
+  const reduces = fit === "reduced" && earlier !== undefined && allowsReduce(earlier);
+  let searched: CheckedSubject;
+  try {
+    searched = await searchSubject(bug, changes, reduces);
+  } catch (error) {
+    // A bug often breaks a condition of the rounds, such as that a stale message has no effect.
+    if (fit !== "unlimited" || !isRefusal(error)) throw error;
+    const walked = await walkSubject(bug, changes);
+    if (walked.failure === null) throw error;
+    return after("any-rounds", walked);
+  }
+  return hasStopped(searched) ? after(searched.summary.search, await walkSubject(bug, changes)) : searched;
+}
+
+/** `bug` has failed in the same model. */
+export async function checkRepair(
+  repair: Subject,
+  changes: Changes,
+  bug: CheckedSubject,
+): Promise<CheckedSubject> {
+  const searched = await searchRepair(repair, changes, bug);
+  if (searched.summary.search !== "any-rounds" || !judgementOf(searched.result).isPass) return searched;
+  // That search assumes that late rounds behave like early ones, and the bug may be that they do not.
+  return (await repeatTrace(repair, changes, bug)) ?? searched;
+}
+
+async function searchRepair(repair: Subject, changes: Changes, bug: CheckedSubject): Promise<CheckedSubject> {
+  const fit = await fitOf(repair, changes);
+  const { reduce, maxStates = ORDINARY_STATES } = repair.options;
+  const mayReduce = reduce || (fit !== "ordinary" && allowsReduce(bug));
+  // If the user gives any number of rounds, the plain check covers only safety itself.
+  if (fit === "unlimited" || !mayReduce) return searchSubject(repair, changes, false);
+  const plain = withoutReduce(repair);
+  const isLarge = reduce || fit === "reduced" || bug.summary.search === "walks";
+  const limit = isLarge ? { maxStates: Math.min(Number(maxStates), ORDINARY_STATES) } : {};
+  const ordinary = await searchSubject({ ...plain, options: { ...plain.options, ...limit } }, changes, false);
+  if (!hasStopped(ordinary)) return ordinary;
+  const walked = await walkSubject(plain, changes, { maxStates: WALK_STATES });
+  if (walked.failure !== null) return after("ordinary", walked);
+  const ofAnyRounds = reachAllGoals(ordinary, walked) ? await passForAnyRounds(repair, changes) : null;
+  return after("ordinary", ofAnyRounds ?? (await searchSubject(repair, changes, true)));
+}
+
+/** A larger model may reach a goal that this one misses, so only a search of this model is evidence for a goal. */
+function reachAllGoals(ordinary: CheckedSubject, walked: CheckedSubject): boolean {
+  const all = [...ordinary.result.properties, ...walked.result.properties];
+  return all
+    .filter(({ kind, verdict }) => kind === "reachable" && verdict !== "not-checked")
+    .every((goal) => all.some(({ name, verdict }) => name === goal.name && verdict === "reached"));
+}
+
+/** Some specs, such as the paper's Raft, end only without their bound. A pass covers the bound, but a failure may lie beyond it. */
+async function passForAnyRounds(repair: Subject, changes: Changes): Promise<CheckedSubject | null> {
+  const given = withValues(repair.parameters, changes);
+  const { properties } = checkOptions(repair.options, "command").search;
+  const name = await repair.thread.call("parameterOfRounds", given, properties);
+  if (name === null) return null;
+  try {
+    const searched = await searchSubject(
+      { ...repair, parameters: withValues(given, { [name]: ANY }) },
+      {},
+      true,
+    );
+    return judgementOf(searched.result).isPass ? searched : null;
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
+    return null;
+  }
+}
+
+function isRefusal(error: unknown): boolean {
+  return error instanceof UserError && error.code === EXIT.rule;
+}
+
+function allowsReduce({ failure, result }: CheckedSubject): boolean {
+  return isOfSafety(failure!) && !result.isAllToAll;
+}
+
+function after(earlierSearch: RepairSearch, checked: CheckedSubject): CheckedSubject {
+  return { ...checked, summary: { ...checked.summary, earlierSearch } };
+}
+
+/** Returns null unless the steps of the earlier trace lead to a failure in this model too. */
+async function repeatTrace(
+  subject: Subject,
+  changes: Changes,
+  earlier: CheckedSubject,
+): Promise<CheckedSubject | null> {
+  const { simulation, isAllToAll } = earlier.result;
+  const parameters = withValues(subject.parameters, changes);
+  const repeat = await subject.thread.call(
+    "repeatKey",
+    parameters,
+    earlier.failure!,
+    simulation?.keepsIgnored === true,
+  );
+  if (repeat === null) return null;
+  // If the key shows nothing, the simulation continues as usual. The limit ends it at once.
+  const checked = await walkSubject(subject, changes, { repeat, maxStates: 1 });
+  // A simulation also tries a key on the models of earlier releases, in which the repair is not checked.
+  if (checked.failure === null || checked.run.modelOf !== earlier.run.modelOf) return null;
+  return { ...checked, result: { ...checked.result, ...(isAllToAll && { isAllToAll }) } };
+}

@@ -1,0 +1,140 @@
+/** Checks one of the two versions, the bug or the repair, in one model. */
+
+import type { CommandHooks } from "../../check/run/check.ts";
+import { withValues } from "../../check/shortcuts/switch-off.ts";
+import { allowingReduce } from "../../options/implied-reduce.ts";
+import { optionWords, parameterWords } from "../../options/option-table.ts";
+import { checkOptions, type RawOptions } from "../../options/options.ts";
+import { assumptionsOf } from "../../report/assumptions.ts";
+import { judgementOf } from "../../report/conclusion.ts";
+import { progressLine } from "../../report/progress/progress.ts";
+import type { SearchResult } from "../../search/result.ts";
+import type { Violation } from "../../step/trace.ts";
+import { shellCommand } from "../../system/shell.ts";
+import type { CheckedVersion, VersionThread } from "../diff-version.ts";
+import type { GivenParameters } from "../diff-worker.ts";
+import type { RepairCheck, RepairSearch } from "./repair-report.ts";
+
+export interface Subject {
+  /** The spec is already loaded. */
+  readonly thread: VersionThread;
+  readonly parameters: GivenParameters;
+  /** The options of an exhaustive search. */
+  readonly options: RawOptions;
+  /** Whether walks replace that search. Only the bug has this field. */
+  readonly simulates?: boolean;
+}
+
+export interface Pair {
+  readonly bug: Subject;
+  readonly repair: Subject;
+}
+
+/** Values that replace the given parameters in both versions. */
+export type Changes = Readonly<Record<string, number>>;
+
+export interface CheckedSubject extends CheckedVersion {
+  readonly parameters: GivenParameters;
+  /** The first violation. A stall is none, because it is no proof, and may need steps beyond the bounds. */
+  readonly failure: Violation | null;
+  readonly summary: RepairCheck & { readonly search: RepairSearch };
+}
+
+/** The checks of both versions in one model, in which the bug fails. */
+export interface BothChecked {
+  readonly bug: CheckedSubject;
+  readonly repair: CheckedSubject;
+}
+
+/** The report shows no trace, so a check need not compare one with a repair. */
+export const HOOKS: CommandHooks = { adjust: (all) => allowingReduce({ ...all, holding: null }) };
+
+export function fitOf({ thread, parameters, options }: Subject, changes: Changes) {
+  return thread.call(
+    "fit",
+    withValues(parameters, changes),
+    checkOptions(options, "command").search.properties,
+  );
+}
+
+export async function bothAccept({ bug, repair }: Pair, changes: Changes): Promise<boolean> {
+  return (await fitOf(bug, changes)) !== "refused" && (await fitOf(repair, changes)) !== "refused";
+}
+
+/** Returns the subject with the options of a plain check, which also covers deadlocks and temporal properties. */
+export function withoutReduce(subject: Subject): Subject {
+  const { reduce, ...options } = subject.options;
+  return { ...subject, options };
+}
+
+/** Runs an exhaustive search. `reduces` adds `--reduce` to the options. */
+export function searchSubject(subject: Subject, changes: Changes, reduces: boolean): Promise<CheckedSubject> {
+  // The reduced search has one worker, checks no deadlock, and replaces --skip-idle.
+  const { workers, deadlock, skipIdle, ...common } = subject.options;
+  const options = reduces ? { ...common, reduce: true } : subject.options;
+  return check({ ...subject, parameters: withValues(subject.parameters, changes), options });
+}
+
+/** Simulates the same model. `added` has further options of the simulation. */
+export async function walkSubject(
+  subject: Subject,
+  changes: Changes,
+  added: RawOptions = {},
+): Promise<CheckedSubject> {
+  const { thread } = subject;
+  const { reduce, skipIdle, ...common } = subject.options;
+  const given = withValues(subject.parameters, changes);
+  const skipsDeadlocks = reduce || skipIdle || (await fitOf(subject, changes)) === "unlimited";
+  return check({
+    thread,
+    parameters: withValues(given, await thread.call("valuesOfSearch", given)),
+    options: { ...common, ...(skipsDeadlocks ? { deadlock: false } : {}), simulate: true, ...added },
+  });
+}
+
+async function check(subject: Subject): Promise<CheckedSubject> {
+  const { thread, parameters, options } = subject;
+  const progress = progressLine(process.stderr, { name: commandOf(subject) });
+  const all = { ...options, continue: false, onProgress: progress.show };
+  return summarized(subject, await thread.check(parameters, all, HOOKS).finally(progress.clear));
+}
+
+export function summarized(subject: Subject, checked: CheckedVersion): CheckedSubject {
+  const { thread, parameters, options } = subject;
+  const { run, result } = checked;
+  const [first = null] = result.violations;
+  const failure = first?.kind === "no-progress" ? null : first;
+  const repeat = failure === null ? undefined : result.simulation?.repeat;
+  const unreached = unreachedIn(result);
+  const summary = {
+    verdict: judgementOf(result).verdict,
+    failure: failure && { name: failure.property, steps: failure.trace.length - 1 },
+    ...(unreached.length > 0 && { unreached }),
+    search: searchOf(checked, options),
+    isReduced: result.reduce?.applied === true,
+    ...(result.waitingForFaults && { waitingForFaults: result.waitingForFaults }),
+    assumed: assumptionsOf(run, result),
+    command: thread.source.root === null ? commandOf({ ...subject, options: { ...options, repeat } }) : null,
+  };
+  return { ...checked, parameters, failure, summary };
+}
+
+/** Returns the goals that a full search has not reached. */
+export function unreachedIn({ verdict, properties }: SearchResult): string[] {
+  return verdict === "unreached"
+    ? properties.flatMap((one) => (one.verdict === "unreached" ? one.name : []))
+    : [];
+}
+
+function commandOf({ thread, parameters, options }: Subject): string {
+  const words = optionWords(options, ({ decides }) => decides === "search");
+  return shellCommand([thread.source.name, ...parameterWords(parameters), ...words]);
+}
+
+/** A simulation starts with an ordinary search, which decides a small model alone. */
+function searchOf({ run, result }: CheckedVersion, { repeat }: RawOptions): RepairSearch {
+  if (repeat !== undefined) return "trace";
+  if (result.simulation !== undefined) return "walks";
+  if (result.reduce?.applied !== true) return "ordinary";
+  return run.unlimitedRounds === undefined ? "reduced" : "any-rounds";
+}

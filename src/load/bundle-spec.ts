@@ -1,0 +1,30 @@
+/** Chooses the bundler for a spec's language. The TLA+ front end is loaded only for a TLA+ spec. */
+
+import { isTla, type TlaFiles } from "../options/tla-files.ts";
+import type { Rule } from "../sanitizer/lint/rule.ts";
+import { wrongOption } from "../system/errors.ts";
+import { displayPath } from "../system/paths.ts";
+import { type Bundle, bundle } from "./bundle.ts";
+import { type BundledFiles, compiledFiles } from "./compile.ts";
+import { refinementEntry } from "./refinement-entry.ts";
+
+/** `rules` are further lint rules for a TypeScript spec. */
+export async function bundleSpec(
+  path: string,
+  files: TlaFiles,
+  rules: readonly Rule[] = [],
+): Promise<Bundle> {
+  const entry = refinementEntry(path, files);
+  if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
+  const option = (["config", "library", "messageFields"] as const).find((name) => name in files);
+  if (option === undefined) return bundle(path, new Map(), rules, entry);
+  throw wrongOption(
+    `--${option === "messageFields" ? "message-fields" : option} has no effect: ${displayPath(path)} is not a TLA+ spec`,
+  );
+}
+
+/** Returns the files that the bundle of a TypeScript or TLA+ spec depends on. */
+export async function bundledFiles(path: string, files: TlaFiles = {}): Promise<BundledFiles> {
+  if (isTla(path)) return (await import("./tla-bundle.ts")).filesOfTla(path, files);
+  return compiledFiles(path, refinementEntry(path, files));
+}

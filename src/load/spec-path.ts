@@ -1,0 +1,56 @@
+/** Resolves the paths of a spec and its imports. */
+import { extname, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { isTla } from "../options/tla-files.ts";
+import { EXIT, UserError } from "../system/errors.ts";
+import { displayPath } from "../system/paths.ts";
+import { shellWord } from "../system/shell.ts";
+import { statOfInput } from "../system/stat.ts";
+import { pathAfterUpgrade } from "../system/versioned-paths.ts";
+
+const EXTENSIONS = [".ts", ".mts", ".js", ".mjs"];
+
+/** Whether a path has an extension of TypeScript or JavaScript. */
+export function isScript(path: string): boolean {
+  return EXTENSIONS.includes(extname(path).toLowerCase());
+}
+
+/** Returns the absolute path for a path or `file:` URL. Throws a UserError unless it names a spec file. */
+export function specPath(spec: string | URL): string {
+  const path = pathAfterUpgrade(absolutePath(String(spec)));
+  const shown = displayPath(path);
+  const stat = statOfInput(path);
+  if (stat === undefined) throw new UserError(EXIT.spec, `${shown}: there is no such file`);
+  if (stat.isDirectory()) throw new UserError(EXIT.spec, `${shown}: is a directory; expected a spec file`);
+  if ([".cfg", ".launch"].includes(extname(path)))
+    throw new UserError(
+      EXIT.spec,
+      `${shown}: is a configuration file, not a spec; run dscheck MODULE.tla --config ${shellWord(shown)}`,
+    );
+  if (!isScript(path) && !isTla(path))
+    throw new UserError(
+      EXIT.spec,
+      `${shown}: a spec must be a TypeScript, JavaScript or TLA+ file (${EXTENSIONS.join(", ")}, .tla)`,
+    );
+  return path;
+}
+
+function absolutePath(given: string): string {
+  if (given.startsWith("file:")) {
+    try {
+      return fileURLToPath(given);
+    } catch {
+      throw new UserError(EXIT.spec, `${given}: not a valid file URL`);
+    }
+  }
+  if (/^[a-z][a-z0-9+.-]+:\/\//i.test(given))
+    throw new UserError(EXIT.spec, `${given}: a spec must be a file path or a file: URL`);
+  return resolve(given);
+}
+
+/** Returns the files that an import of `path` may resolve to. An import may omit the extension, or say .js for .ts. */
+export function importCandidates(path: string): string[] {
+  const extension = extname(path);
+  if (extension === ".js" || extension === ".mjs") return [path, path.replace(/js$/, "ts")];
+  return EXTENSIONS.includes(extension) ? [path] : [path, ...EXTENSIONS.map((added) => path + added)];
+}

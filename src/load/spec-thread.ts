@@ -1,0 +1,159 @@
+/**
+ * Calls a module's functions in a separate thread, because they evaluate spec code. The command can then exit even if a
+ * spec function never returns, and an error that the spec throws asynchronously ends only that thread.
+ */
+
+import { CallReader, callMemory } from "../search/spec-calls.ts";
+import { type Job, startJob } from "../search/threads/pool.ts";
+import type { Note } from "../spec/notes.ts";
+import { type ErrorData, errorData, thrownFrom } from "../system/error-data.ts";
+import { EXIT, UserError, writeInternalError } from "../system/errors.ts";
+import { interrupted } from "../system/interrupt.ts";
+import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
+
+export type OnNote = (note: Note) => void;
+
+export interface SpecThreadData {
+  readonly module: string;
+  /** The thread's directory for temporary files. The parent removes it, as the thread may be terminated at any time. */
+  readonly scratch: string;
+  readonly calls: SharedArrayBuffer;
+  readonly sendsNotes: boolean;
+}
+
+/** Instead of a call, null ends the job. */
+export interface ThreadCall {
+  readonly name: string;
+  readonly given: readonly unknown[];
+}
+
+export type ThreadAnswer = { readonly answer: unknown } | { readonly failed: ErrorData };
+
+/** `stray`: an error that a timer or a promise of the spec threw while no call was waiting. */
+export type FromThread = ThreadAnswer | { readonly stray: ErrorData } | { readonly note: Note };
+
+type Given<Exported> = Exported extends (...given: infer List) => unknown ? List : never;
+type Answer<Exported> = Exported extends (...given: never) => infer Result ? Awaited<Result> : never;
+
+/** Every POLL_MS, the parent checks which spec function is running. A call counts as stuck after STUCK_MS. */
+const POLL_MS = 250;
+const STUCK_MS = 1000;
+
+/**
+ * A thread that runs the functions of a module, in the order of the calls. `Module` is the module's type, such as
+ * `typeof import("./describe.ts")`. If the command is interruptible, an interrupt rejects the pending calls.
+ */
+export class SpecThread<Module> {
+  /** Rejects when the thread fails, exits by itself or is interrupted, even if no call is pending. */
+  readonly failure: Promise<never>;
+  #fail: (error: unknown) => void = () => {};
+  #hasFailed = false;
+  readonly #scratch = temporaryDirectory("dscheck");
+  readonly #job: Job;
+  readonly #waiting: ((answer: ThreadAnswer) => void)[] = [];
+  readonly #timer: NodeJS.Timeout;
+  readonly #reader: CallReader;
+
+  /** `module` is the URL of the compiled module in dist. `onNote` gets the notes of a call before its answer arrives. */
+  constructor(module: URL, { onNote }: { readonly onNote?: OnNote } = {}) {
+    this.failure = new Promise((_, reject) => {
+      this.#fail = reject;
+    });
+    const calls = callMemory(1);
+    const sendsNotes = onNote !== undefined;
+    const data: SpecThreadData = { module: module.href, scratch: this.#scratch, calls, sendsNotes };
+    this.#job = startJob<FromThread>(
+      { program: new URL("./spec-thread-program.js", import.meta.url), data },
+      {
+        onMessage: (message) => {
+          if ("stray" in message) this.#fail(thrownFrom(message.stray));
+          else if ("note" in message) onNote?.(message.note);
+          else this.#waiting.shift()?.(message);
+        },
+        onError: (error) => this.#fail(error),
+        onUnreadable: (error) => this.#fail(error),
+        onExit: (code) =>
+          this.#fail(new UserError(EXIT.system, `the spec's thread exited unexpectedly with code ${code}`)),
+      },
+    );
+    // This handler also prevents an unhandled rejection if the thread fails while no call awaits `failure`.
+    this.failure.catch(() => {
+      this.#hasFailed = true;
+    });
+    this.#reader = new CallReader(calls);
+    this.#timer = setInterval(() => this.#reader.look(performance.now()), POLL_MS).unref();
+    interrupted.addEventListener("abort", this.interrupt);
+  }
+
+  get hasFailed(): boolean {
+    return this.#hasFailed;
+  }
+
+  /** Calls a function of the module with cloneable arguments. Rejects with the error that the function throws. */
+  async call<Name extends keyof Module & string>(
+    name: Name,
+    ...given: Given<Module[Name]>
+  ): Promise<Answer<Module[Name]>> {
+    const answered = new Promise<ThreadAnswer>((resolve) => this.#waiting.push(resolve));
+    this.#job.post({ name, given } satisfies ThreadCall);
+    const answer = await Promise.race([answered, this.failure]);
+    if ("failed" in answer) throw thrownFrom(answer.failed);
+    return answer.answer as Answer<Module[Name]>;
+  }
+
+  /** Like `call`, but ends the thread afterwards. */
+  async callOnce<Name extends keyof Module & string>(
+    name: Name,
+    ...given: Given<Module[Name]>
+  ): Promise<Answer<Module[Name]>> {
+    try {
+      return await this.call(name, ...given);
+    } finally {
+      await this.end();
+    }
+  }
+
+  /** Gives the thread back to the pool, or terminates it if it is busy. Rejects all pending and later calls. */
+  async end(): Promise<void> {
+    clearInterval(this.#timer);
+    interrupted.removeEventListener("abort", this.interrupt);
+    if (this.#hasFailed || this.#waiting.length > 0) await this.#job.terminate();
+    else {
+      this.#job.post(null);
+      await this.#job.release();
+    }
+    this.#fail(new UserError(EXIT.system, "the spec's thread has ended"));
+    removeDirectory(this.#scratch);
+  }
+
+  /** Rejects all pending calls as interrupted. The caller must then end the thread. */
+  readonly interrupt = (): void => {
+    const unended = this.#reader.unended(performance.now(), STUCK_MS);
+    const why = unended === null ? "" : `; ${unended} had not returned`;
+    this.#fail(new UserError(EXIT.interrupted, `interrupted${why}`));
+  };
+}
+
+/** This limit ends a spec that is slow or never returns for other parameters. */
+const ADVICE_SECONDS_MAX = 10;
+
+/** Calls a thread that only adds advice, so its failure must not fail the check. Returns null then. */
+export async function adviceFrom<Advice>(
+  thread: { readonly interrupt: () => void },
+  call: () => Promise<Advice>,
+  signal?: AbortSignal,
+  secondsMax = ADVICE_SECONDS_MAX,
+): Promise<Advice | null> {
+  const timer = setTimeout(thread.interrupt, secondsMax * 1000);
+  signal?.addEventListener("abort", thread.interrupt);
+  try {
+    return await call();
+  } catch (error) {
+    const { code, stack } = errorData(error);
+    if (code === EXIT.internal) writeInternalError(stack!);
+    return null;
+  } finally {
+    clearTimeout(timer);
+    signal?.removeEventListener("abort", thread.interrupt);
+  }
+}

@@ -1,0 +1,35 @@
+/** Builds the command that simulates the model of a check. */
+import type { RunInfo } from "../report/run-info.ts";
+import { shellCommand } from "../system/shell.ts";
+import { wordsFor } from "./check-words.ts";
+import { accepts } from "./combinations/refuse.ts";
+import { FEATURE_ROWS, optionWords } from "./option-table.ts";
+import type { CheckedOptions } from "./options.ts";
+
+export function simulateCommand(
+  { file }: RunInfo,
+  options: CheckedOptions,
+  vary?: CheckedOptions["given"]["vary"],
+): string {
+  const words = wordsFor({ ...options, given: simulationOptions(options) }, true);
+  return shellCommand([file, ...words, ...strictnessWords(options), "--simulate", ...optionWords({ vary })]);
+}
+
+/** Returns the options of a check that also apply to a simulation of its model. */
+export function simulationOptions({ given, search }: CheckedOptions): CheckedOptions["given"] {
+  // A simulation has its own limits.
+  const { maxDepth, maxStates, maxSeconds, ...unlimited } = given;
+  const refused = FEATURE_ROWS.filter(([name]) => !accepts("simulate", name)).map(([name]) => [
+    name,
+    undefined,
+  ]);
+  // A refused option, such as --skip-idle, may also have turned the deadlock check off.
+  return { ...unlimited, ...Object.fromEntries(refused), deadlock: search.deadlock };
+}
+
+/** Returns the options that decide whether type errors and notes fail the check. A checkpoint stores them itself. */
+export function strictnessWords({ types, notePolicy }: CheckedOptions): string[] {
+  const { isStrict = false, allowed = [] } = notePolicy ?? {};
+  const changesOutcome = types === "error" || (isStrict && types !== null);
+  return optionWords({ types: changesOutcome ? types : undefined, strict: isStrict, allowNotes: allowed });
+}

@@ -1,0 +1,59 @@
+/** Inspects the files that users name. */
+import { closeSync, openSync, type Stats, statSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { getSystemErrorMap } from "node:util";
+import { orElse, type UserError, wrongOption } from "./errors.ts";
+import { displayPath } from "./paths.ts";
+
+/** Like `statSync`, but returns undefined for a missing path. Throws a UserError if the path is inaccessible. */
+export function statOf(path: string): Stats | undefined {
+  try {
+    return statSync(path, { throwIfNoEntry: false });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOTDIR") return undefined;
+    throw inaccessible(path, error);
+  }
+}
+
+/** Like `statOf`, for a path that dscheck must read. Also throws if it leads through a file, or lacks the permission. */
+export function statOfInput(path: string): Stats | undefined {
+  return reading(path, () => {
+    const stat = statSync(path, { throwIfNoEntry: false });
+    // `accessSync` would ignore the access lists of Windows.
+    if (stat?.isFile()) closeSync(openSync(path, "r"));
+    return stat;
+  });
+}
+
+/** Returns the result of `read`, and converts any error of the system into a UserError. */
+export function reading<T>(path: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    throw inaccessible(path, error);
+  }
+}
+
+function inaccessible(path: string, error: unknown): UserError {
+  const { code, errno = 0 } = error as NodeJS.ErrnoException;
+  const why = getSystemErrorMap().get(errno)?.join(": ") ?? code;
+  return wrongOption(`${displayPath(path)}: cannot be accessed (${why})`);
+}
+
+/** Whether the output file `path` is the same file as the input `given`, which is a path or a `file:` URL. */
+export function isSameFile(given: string, path: string): boolean {
+  const written = identityOf(path);
+  return written !== null && written === identityOf(pathOf(given));
+}
+
+function identityOf(path: string): string | null {
+  if (statOf(path) === undefined) return null;
+  // Use bigints: Windows has 64-bit file ids, and two different ids may round to the same double.
+  const { dev, ino } = statSync(path, { bigint: true });
+  return `${dev} ${ino}`;
+}
+
+function pathOf(given: string): string {
+  // An invalid URL is reported by the code that reads the file.
+  return given.startsWith("file:") ? orElse(() => fileURLToPath(given), given) : given;
+}
