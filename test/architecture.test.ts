@@ -86,7 +86,10 @@ const MAIN_THREAD = ["system", "options", "load", "stored", "simulate", "check"]
 /** A layer of `MAIN_THREAD`, and the layers on which it builds. */
 function upTo(layer: string): string[] {
   const own = MAIN_THREAD.slice(0, MAIN_THREAD.indexOf(layer) + 1);
-  return [...[...own, "report", "reduce", "walks"].map((name) => `src/${name}/`), ...SEARCH_AND_BELOW];
+  return [
+    ...[...own, "report", "reduce", "walks", "bounds"].map((name) => `src/${name}/`),
+    ...SEARCH_AND_BELOW,
+  ];
 }
 
 const CHECK_AND_BELOW = upTo("check");
@@ -127,9 +130,10 @@ const MAY_IMPORT = {
     "immutable",
   ],
   search: [...SEARCH_AND_BELOW, "worker-threads-pool"],
-  walks: ["src/walks/", ...SEARCH_AND_BELOW],
+  bounds: ["src/bounds/", ...SEARCH_AND_BELOW],
+  walks: ["src/walks/", "src/bounds/", ...SEARCH_AND_BELOW],
   // A reduced search confirms and shrinks its traces with the code of the walks.
-  reduce: ["src/reduce/", "src/walks/", ...SEARCH_AND_BELOW],
+  reduce: ["src/reduce/", "src/walks/", "src/bounds/", ...SEARCH_AND_BELOW],
   report: [
     FORMATS,
     "src/report/",
@@ -451,6 +455,19 @@ test("functions of a spec are called in one place", () => {
   const makes = /\bnew (?:State|ObservedSource)\(|\b(?:kind|variable)\.(?:initial|apply)\(|\btakeSpecError\(/;
   const callers = sources.filter((file) => !file.startsWith("src/spec/") && makes.test(read(file)));
   expect(callers).toEqual(["src/engine/evaluation/call-frame.ts", "src/engine/evaluation/evaluate-spec.ts"]);
+});
+
+test("advice declares no model and starts no search, except through check/trials", () => {
+  const advising = [
+    "src/check/advice/",
+    "src/check/remedies/",
+    "src/ci-gate/smaller",
+    "src/ci-gate/coverage/",
+  ];
+  const files = sources.filter((file) => advising.some((start) => file.startsWith(start)));
+  const tries = /\binstantiate\(|\bnew SpecThread\b|\b(?:reachVerdict|runAttempts|searchHere|checkApart)\(/;
+  expect(files.length).toBeGreaterThan(20);
+  expect(files.filter((file) => tries.test(read(file)))).toEqual([]);
 });
 
 test("a message or a comment names a page of the manual by its whole path", () => {

@@ -56,7 +56,7 @@ class GateRun {
   constructor(checks: readonly LookedUp[], options: CiOptions) {
     this.#checks = checks;
     this.#options = options;
-    this.#adviser = new BoundAdviser(options.resources, options.signal);
+    this.#adviser = new BoundAdviser(options);
   }
 
   async replay(scenario: CiScenario): Promise<void> {
@@ -77,7 +77,11 @@ class GateRun {
     await this.#closeGaps(found);
     const advisedAt = performance.now();
     const judged = rowWithNotes(rowWithTypes(await this.#judged(found, check), types), check);
-    const row = await comparedWithBase(await rowWithSmallerSettings(judged, check, signal), base, signal);
+    const row = await comparedWithBase(
+      await rowWithSmallerSettings(judged, check, this.#options),
+      base,
+      signal,
+    );
     // The advice and the comparison must not use the time of later checks, which could fail for lack of it.
     this.#startedAt += performance.now() - advisedAt;
     this.#finish(row);

@@ -1,18 +1,16 @@
 /** Suggests settings that make an exhaustive check smaller, after it has run out of time or memory. */
 
-import { SpecThread } from "../load/spec-thread.ts";
+import { allowsTrials, Remedies } from "../check/remedies/remedies.ts";
+import type { Change } from "../check/trials/change.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { isTemporal } from "../report/lasso.ts";
-import { errorData } from "../system/error-data.ts";
-import { EXIT, writeInternalError } from "../system/errors.ts";
+import { listed } from "../report/layout.ts";
 import { boundedCheck } from "./fallback/bounded-check.ts";
 import type { CiRow } from "./gate-text.ts";
 import type { CiCheck } from "./recorded-check.ts";
+import { type TrialSetting, withTrials } from "./trials.ts";
 
 const RESOURCE_LIMITS: readonly string[] = ["seconds", "memory", "capacity", "disk"];
-
-/** This limit ends a spec that is slow or never returns for other parameters. */
-const SECONDS_MAX = 20;
 
 /** Whether an exhaustive check has failed without a finding, because its model is too large for its limits. */
 export function isOutgrown({ good, simulate, expect, input }: CiRow): boolean {
@@ -25,58 +23,59 @@ export function isOutgrown({ good, simulate, expect, input }: CiRow): boolean {
 export async function rowWithSmallerSettings(
   row: CiRow,
   check: CiCheck,
-  signal: AbortSignal,
+  setting: TrialSetting,
 ): Promise<CiRow> {
-  if (!isOutgrown(row) || signal.aborted) return row;
-  const settings =
-    row.fellBack === undefined
-      ? [...(await parameterSettings(check, signal)), ...optionSettings(check, row.input!)]
-      : await parameterSettings(boundedCheck(check), signal, "fallback");
+  if (!isOutgrown(row) || setting.signal.aborted) return row;
   const advice =
-    settings.length === 0
-      ? "dscheck found no parameter to lower; bound the model, or set simulate: true to explore only a part of it"
-      : `to make this check smaller, set ${settings.join(", or ")}`;
-  return { ...row, differences: [...row.differences, advice] };
+    row.fellBack === undefined
+      ? [...(await remediesInWords(check, row.input!, setting)), ...withoutTemporal(check, row.input!)]
+      : await remediesInWords(boundedCheck(check), row.input!, setting, "fallback");
+  const otherwise = "bound the model, or set simulate: true to explore only a part of it";
+  return { ...row, differences: [...row.differences, ...(advice.length === 0 ? [otherwise] : advice)] };
 }
 
-/**
- * Returns settings such as "parameters.requests to 1". `commonField` takes both parameters and faults.
- * This only adds advice, so a failure of the thread must not end the run.
- */
-export async function parameterSettings(
+/** Returns a line for a violation, or for each remedy that a trial supports. `commonField` takes both parameters and faults. */
+export async function remediesInWords(
   check: CiCheck,
-  signal: AbortSignal,
+  { run, result }: ReportInput,
+  setting: TrialSetting,
   commonField?: "fallback",
 ): Promise<string[]> {
-  const thread = new SpecThread<typeof import("./smaller-thread.ts")>(
-    new URL("./smaller-thread.js", import.meta.url),
+  const found = await withTrials({ check, run }, setting, async (trials) =>
+    allowsTrials(trials.check) ? new Remedies(trials).after(result) : null,
   );
-  const timer = setTimeout(thread.interrupt, SECONDS_MAX * 1000);
-  signal.addEventListener("abort", thread.interrupt);
-  try {
-    const lowered = await thread.callOnce("lowerValues", check);
-    return lowered.map(({ name, value }) => {
-      const field = commonField ?? (Object.hasOwn(check.faults ?? {}, name) ? "faults" : "parameters");
-      return `${field}.${name} to ${value}`;
-    });
-  } catch (error) {
-    const { code, stack } = errorData(error);
-    if (code === EXIT.internal) writeInternalError(stack!);
-    return [];
-  } finally {
-    clearTimeout(timer);
-    signal.removeEventListener("abort", thread.interrupt);
-  }
+  if (found === null) return [];
+  if (found.violation !== null) return [`${found.violation.reason} ${found.violation.commands[0]}`];
+  return found.suggestions.map(({ reason, evidence, change }) => {
+    if (change === null) return `${reason} ${evidence}`;
+    return `to make this check smaller, set ${listed(settingsOf(change, check, commonField))}. ${evidence}`;
+  });
 }
 
-function optionSettings(check: CiCheck, { run, result }: ReportInput): string[] {
+/** Returns settings such as "parameters.requests to 1". */
+function settingsOf(
+  { values = {}, mode, skip = [] }: Change,
+  check: CiCheck,
+  commonField?: "fallback",
+): string[] {
+  const fieldOf = (name: string): string =>
+    commonField ?? (Object.hasOwn(check.faults ?? {}, name) ? "faults" : "parameters");
+  return [
+    ...Object.entries(values).map(([name, value]) => `${fieldOf(name)}.${name} to ${JSON.stringify(value)}`),
+    ...(mode === "reduce" && !check.reduce
+      ? ["reduce: true (which checks no deadlock and no temporal property)"]
+      : []),
+    ...(skip.length === 0 ? [] : [`skipProperties to include ${listed(skip)}`]),
+  ];
+}
+
+/** Deciding temporal properties needs all states and steps in memory, so this advice needs no trial. */
+function withoutTemporal(check: CiCheck, { result }: ReportInput): string[] {
   if (check.reduce || result.reduce !== undefined || !check.expect.startsWith("holds")) return [];
-  const settings: string[] = [];
   const temporal = result.properties.filter(({ kind, role }) => isTemporal(kind) && role === undefined);
   const hasBothClasses = temporal.length > 0 && temporal.length < result.properties.length;
-  if (hasBothClasses && check.properties === undefined && check.only === undefined)
-    settings.push('only: "safety" (and leave the temporal properties to a smaller check)');
-  if (run.suitsReduce && !check.skipIdle)
-    settings.push("reduce: true (which checks no deadlock and no temporal property)");
-  return settings;
+  if (!hasBothClasses || check.properties !== undefined || check.only !== undefined) return [];
+  return [
+    'to make this check smaller, set only: "safety" (and leave the temporal properties to a smaller check)',
+  ];
 }

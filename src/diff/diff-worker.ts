@@ -5,6 +5,7 @@
  * With `--max-nodes`, they are `dimensions`, and then the functions from `fit` on, which take their own parameters.
  */
 
+import { canStart, declaredWith, type SizedModel } from "../bounds/declare.ts";
 import type { Values } from "../check/compare/repair.ts";
 import { type Counterexample, type FailingModel, sameFailureWith } from "../check/compare/same-failure.ts";
 import { dismissSpecError } from "../engine/evaluation/evaluate-spec.ts";
@@ -27,7 +28,6 @@ import type { TraceStep, Violation } from "../step/trace.ts";
 import { traceStep } from "../step/trace-step.ts";
 import { orElse } from "../system/errors.ts";
 import { specScope } from "../util/spec-scope.ts";
-import { canStart, type Variant } from "../walks/variants.ts";
 import { behavioursOf, ENDED, replay, type TransitionSystem } from "./behaviours.ts";
 import { declaredTexts, type SpecCode } from "./declared-texts.ts";
 import { modelObserver, type Observation } from "./observation.ts";
@@ -35,7 +35,7 @@ import type { Outline } from "./outline/change.ts";
 import type { TrialSettings, Trials } from "./reductions/comparisons.ts";
 import type { Reductions, Trial } from "./reductions/reductions-report.ts";
 import type { CutStep } from "./repair/cut-trace.ts";
-import { type Dimensions, dimensionsOf } from "./repair/dimensions.ts";
+import { type Growable, growableOf } from "./repair/growable.ts";
 
 export type GivenParameters = CheckedOptions["parameters"];
 
@@ -123,8 +123,8 @@ export function trial(off: readonly string[]): Trial {
   return version.trials!.without(off);
 }
 
-export function dimensions(asked: readonly string[]): Dimensions {
-  return dimensionsOf(version.loaded!.spec, { parameters: version.values!, model: version.model! }, asked);
+export function growable(asked: readonly string[]): Growable {
+  return growableOf(version.loaded!.spec, { parameters: version.values!, model: version.model! }, asked);
 }
 
 /**
@@ -135,11 +135,11 @@ export function fit(
   given: GivenParameters,
   properties: PropertySelection,
 ): "refused" | "ordinary" | "reducible" | "reduced" | "unlimited" {
-  const variant = variantOf(given);
-  if (variant === null || !canStart(variant)) return "refused";
-  if (unlimitedRoundsOf(variant.model) !== null) return "unlimited";
-  if (suitsReduce(variant.model, { properties })) return "reduced";
-  return whyNotReduced(variant.model, { properties }) === null ? "reducible" : "ordinary";
+  const sized = sizedModelOf(given);
+  if (sized === null || !canStart(sized)) return "refused";
+  if (unlimitedRoundsOf(sized.model) !== null) return "unlimited";
+  if (suitsReduce(sized.model, { properties })) return "reduced";
+  return whyNotReduced(sized.model, { properties }) === null ? "reducible" : "ordinary";
 }
 
 /**
@@ -150,9 +150,9 @@ export async function parameterOfRounds(
   given: GivenParameters,
   properties: PropertySelection,
 ): Promise<string | null> {
-  const { model, parameters } = variantOf(given)!;
+  const { model, parameters } = sizedModelOf(given)!;
   if (model.roundsDefinition !== null) return null;
-  const { parameterOfRoundsIn } = await import("../check/advice/search-by-rounds.ts");
+  const { parameterOfRoundsIn } = await import("../check/trials/questions/rounds.ts");
   const { codeOf } = await import("../load/spec-code.ts");
   // A repair must pass the very properties of the bug, so packaged code gets no exception.
   const code = { ...codeOf(version.loaded!.bundle), isTrusted: () => false };
@@ -163,7 +163,7 @@ export async function parameterOfRounds(
 
 export async function outline(given: GivenParameters, properties: PropertySelection): Promise<Outline> {
   const { outlineOf } = await import("./outline/outline.ts");
-  return outlineOf(version.loaded!, variantOf(given)!.parameters, properties);
+  return outlineOf(version.loaded!, sizedModelOf(given)!.parameters, properties);
 }
 
 export async function program(): Promise<string> {
@@ -178,7 +178,7 @@ export async function cutStep(
   oldActions: readonly string[],
 ): Promise<CutStep | null> {
   const { cutStepOf } = await import("./repair/cut-trace.ts");
-  return cutStepOf(variantOf(given)!.model, failure, oldActions);
+  return cutStepOf(sizedModelOf(given)!.model, failure, oldActions);
 }
 
 /** Returns the values that a search gives to the parameters which have another default in a simulation. */
@@ -200,7 +200,7 @@ export async function repeatKey(
 ): Promise<string | null> {
   const { guideAlong } = await import("./repair/trace-guide.ts");
   // Without a key a search follows, which reports any error of the spec.
-  const key = orElse(() => guideAlong(variantOf(given)!.model, failure, hadIgnored), null);
+  const key = orElse(() => guideAlong(sizedModelOf(given)!.model, failure, hadIgnored), null);
   return key && keysText([key]);
 }
 
@@ -210,15 +210,13 @@ export function sameFailure(switches: Values, model: FailingModel, failure: Coun
 
 /** Whether the spec accepts these parameters, and then has these properties. */
 export function declares(given: GivenParameters, properties: readonly string[]): boolean {
-  const names = variantOf(given)?.model.properties.map(({ name }) => name);
+  const names = sizedModelOf(given)?.model.properties.map(({ name }) => name);
   return names !== undefined && properties.every((name) => names.includes(name));
 }
 
-function variantOf(given: GivenParameters): Variant | null {
-  const { spec, resolve, instantiate } = version.loaded!;
-  // A spec may refuse a value with any error.
-  return orElse(() => {
-    const parameters = resolve(givenParameters(spec, { parameters: given, caller: "command" }));
-    return { parameters, model: instantiate(parameters) };
-  }, null);
+function sizedModelOf(given: GivenParameters): SizedModel | null {
+  const loaded = version.loaded!;
+  // An option may name a parameter that only the other version has.
+  const values = orElse(() => givenParameters(loaded.spec, { parameters: given, caller: "command" }), null);
+  return values && declaredWith(loaded, values);
 }

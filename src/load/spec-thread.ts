@@ -6,8 +6,8 @@
 import { CallReader, callMemory } from "../search/spec-calls.ts";
 import { type Job, startJob } from "../search/threads/pool.ts";
 import type { Note } from "../spec/notes.ts";
-import { type ErrorData, errorData, thrownFrom } from "../system/error-data.ts";
-import { EXIT, UserError, writeInternalError } from "../system/errors.ts";
+import { type ErrorData, thrownFrom } from "../system/error-data.ts";
+import { EXIT, UserError } from "../system/errors.ts";
 import { interrupted } from "../system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 
@@ -113,6 +113,22 @@ export class SpecThread<Module> {
     }
   }
 
+  /** Like `callOnce`, but the call is interrupted at the time limit or at the signal. */
+  async callInTime<Name extends keyof Module & string>(
+    { secondsMax, signal }: { readonly secondsMax: number; readonly signal?: AbortSignal | undefined },
+    name: Name,
+    ...given: Given<Module[Name]>
+  ): Promise<Answer<Module[Name]>> {
+    const timer = setTimeout(this.interrupt, secondsMax * 1000);
+    signal?.addEventListener("abort", this.interrupt);
+    try {
+      return await this.callOnce(name, ...given);
+    } finally {
+      clearTimeout(timer);
+      signal?.removeEventListener("abort", this.interrupt);
+    }
+  }
+
   /** Gives the thread back to the pool, or terminates it if it is busy. Rejects all pending and later calls. */
   async end(): Promise<void> {
     clearInterval(this.#timer);
@@ -132,28 +148,4 @@ export class SpecThread<Module> {
     const why = unended === null ? "" : `; ${unended} had not returned`;
     this.#fail(new UserError(EXIT.interrupted, `interrupted${why}`));
   };
-}
-
-/** This limit ends a spec that is slow or never returns for other parameters. */
-const ADVICE_SECONDS_MAX = 10;
-
-/** Calls a thread that only adds advice, so its failure must not fail the check. Returns null then. */
-export async function adviceFrom<Advice>(
-  thread: { readonly interrupt: () => void },
-  call: () => Promise<Advice>,
-  signal?: AbortSignal,
-  secondsMax = ADVICE_SECONDS_MAX,
-): Promise<Advice | null> {
-  const timer = setTimeout(thread.interrupt, secondsMax * 1000);
-  signal?.addEventListener("abort", thread.interrupt);
-  try {
-    return await call();
-  } catch (error) {
-    const { code, stack } = errorData(error);
-    if (code === EXIT.internal) writeInternalError(stack!);
-    return null;
-  } finally {
-    clearTimeout(timer);
-    signal?.removeEventListener("abort", thread.interrupt);
-  }
 }

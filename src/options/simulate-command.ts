@@ -1,9 +1,10 @@
 /** Builds the command that simulates the model of a check. */
+
 import type { RunInfo } from "../report/run-info.ts";
 import { shellCommand } from "../system/shell.ts";
+import { fitting } from "./changes.ts";
 import { wordsFor } from "./check-words.ts";
-import { accepts } from "./combinations/refuse.ts";
-import { FEATURE_ROWS, optionWords } from "./option-table.ts";
+import { optionWords } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
 
 export function simulateCommand(
@@ -19,12 +20,8 @@ export function simulateCommand(
 export function simulationOptions({ given, search }: CheckedOptions): CheckedOptions["given"] {
   // A simulation has its own limits.
   const { maxDepth, maxStates, maxSeconds, ...unlimited } = given;
-  const refused = FEATURE_ROWS.filter(([name]) => !accepts("simulate", name)).map(([name]) => [
-    name,
-    undefined,
-  ]);
   // A refused option, such as --skip-idle, may also have turned the deadlock check off.
-  return { ...unlimited, ...Object.fromEntries(refused), deadlock: search.deadlock };
+  return { ...fitting("simulate", unlimited), deadlock: search.deadlock };
 }
 
 /** Returns the options that decide whether type errors and notes fail the check. A checkpoint stores them itself. */

@@ -93,8 +93,8 @@ export interface NeighbourToSearch {
 
 /** A next step for the user. src/check/advice finds them all. */
 export interface Advice {
-  /** Set if a command may replace, move or drop this advice. */
-  readonly topic?: "outlook" | "diagram" | "repair";
+  /** Set if a command or the report may replace, move or drop this advice. */
+  readonly topic?: "outlook" | "diagram" | "repair" | "violation";
   readonly reason: string;
   /** Alternatives, the best first. Empty if no command can work. */
   readonly commands: readonly string[];

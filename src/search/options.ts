@@ -90,6 +90,8 @@ export interface SearchHooks {
   /** Called once the spec is loaded, with the data that `prepare` returned for the caller. */
   readonly onLoaded?: (told: unknown) => void;
   readonly onProgress?: (progress: Progress) => void;
+  /** Called when an attempt has been given up, before the next one reports its progress. */
+  readonly onNextAttempt?: (because: string) => void;
   /** Called once in a long search whose levels still grow. */
   readonly onCensus?: (census: Census) => void;
   /** Called with each report of a batch of walks. The search does not read it; see walks/batch.ts. */

@@ -355,12 +355,26 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   /** Set while `--vary` searches a neighbour: the changed parameters, as in `requests=2`. */
   readonly neighbour?: string;
   readonly found?: FoundFailure;
-  /** Set in a large search if the user can switch on a shortcut of the spec: how to do that. */
+  /** Set in a large search: how to make it smaller. */
   readonly advice?: string;
+  /** Set if a simulation beside a large search has found a violation: its name, and the command for its trace. */
+  readonly simulated?: string;
+  /** The attempts that the search has given up before this one, if they have reported any progress. */
+  readonly earlier?: readonly EarlierAttempt[];
   /** Set in a long search whose levels still grow: what makes the model large. */
   readonly size?: string;
   /** Names the variables that keep growing in a long search, or says why a reduced search is slow; may be empty. */
   readonly growing: string;
+}
+
+export interface EarlierAttempt {
+  /** The states or sets that it has stored, or the cases that it has solved. */
+  readonly count: number;
+  readonly unit: "state" | "set" | "case";
+  /** The time of the search at its end. */
+  readonly seconds: number;
+  /** Why it was given up. */
+  readonly because: string;
 }
 
 /** The properties that prevent `m.rounds`, or the learning of an `m.ignore`. A check can leave out all of them. */

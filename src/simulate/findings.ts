@@ -1,11 +1,12 @@
 /** The failures that a simulation has found, and the keys that repeat them. */
 
-import type { GivenParameter } from "../options/option-table.ts";
+import type { ParameterValues } from "../bounds/declare.ts";
+import { withValues } from "../options/changes.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { withSelection } from "../options/options.ts";
 import { type Key, keysText } from "../options/repeat-keys.ts";
 import type { Violation } from "../step/trace.ts";
-import { type Candidate, type Holding, holdingWith, type ParameterValues } from "../walks/batch.ts";
+import { type Candidate, type Holding, holdingWith } from "../walks/batch.ts";
 import type { CausedFailure } from "../walks/causes/traced.ts";
 import { failureName } from "../walks/failure-names.ts";
 import type { CauseBook, TracedFailure } from "./cause-book.ts";
@@ -163,12 +164,6 @@ export class Findings {
 }
 
 export function withParameters(options: CheckedOptions, values: ParameterValues): CheckedOptions {
-  const parameters = new Map<string, GivenParameter>(options.parameters.map((one) => [one.name, one]));
-  for (const [name, value] of Object.entries(values))
-    parameters.set(name, {
-      name,
-      value,
-      by: parameters.get(name)?.by ?? (name === "nodes" ? "nodes" : "set"),
-    });
-  return { ...options, varies: false, hasOtherParameters: true, parameters: [...parameters.values()] };
+  const parameters = withValues(options.parameters, values);
+  return { ...options, varies: false, hasOtherParameters: true, parameters };
 }

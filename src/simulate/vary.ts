@@ -1,3 +1,4 @@
+import { canStart, type SizedModel } from "../bounds/declare.ts";
 import { labelOf } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { dropsFaults } from "../options/options.ts";
@@ -8,26 +9,26 @@ import { isTemporal } from "../spec/model/definitions.ts";
 import { isTargeted, selectedAmong } from "../spec/selection.ts";
 import { wrongOption } from "../system/errors.ts";
 import { withoutFaults, withSingleFaults } from "../walks/fewer-faults.ts";
-import { canStart, type Variant, Variants } from "../walks/variants.ts";
+import { isTolerable, VariedModels } from "../walks/varied-models.ts";
 
 /** Returns the neighbours of the given parameters. Throws a UserError if `--vary` would change no parameter, or not a named one. */
-export function neighboursOf(spec: Spec, given: Variant, options: CheckedOptions): NeighbourToSearch[] {
+export function neighboursOf(spec: Spec, given: SizedModel, options: CheckedOptions): NeighbourToSearch[] {
   const { search, caller, varied } = options;
   const label = labelOf("vary", caller);
-  // No variant of a spec can start if the spec itself cannot. The search then reports the real error.
+  // No model of a spec can start if the spec itself cannot. The search then reports the real error.
   if (!canStart(given)) return [];
   for (const name of varied ?? []) expectVariable(name, spec, given, label);
-  const variants = new Variants(spec, given, search.properties, { choice: varied ?? "cluster" });
-  const raised = raisedNeighbours(variants, options);
+  const space = new VariedModels(spec, given, search.properties, { choice: varied ?? "cluster" });
+  const raised = raisedNeighbours(space, options);
   // A neighbour already shows an effect, and `expectEffect` declares dozens of models.
-  if (raised.length === 0 || varied !== undefined) expectEffect(spec, variants, varied ?? [], label);
-  return [...raised, ...(dropsFaults(options) ? neighboursWithFewerFaults(variants, options) : [])];
+  if (raised.length === 0 || varied !== undefined) expectEffect(spec, space, varied ?? [], label);
+  return [...raised, ...(dropsFaults(options) ? neighboursWithFewerFaults(space, options) : [])];
 }
 
-function expectEffect(spec: Spec, variants: Variants, named: readonly string[], label: string): void {
-  const { given } = variants;
-  const walked = variants.generous();
-  if (walked.every((variant) => variant === given)) expectSecondDeclaration(spec, given, label);
+function expectEffect(spec: Spec, space: VariedModels, named: readonly string[], label: string): void {
+  const { given } = space;
+  const walked = space.generous();
+  if (walked.every((sized) => sized === given)) expectSecondDeclaration(spec, given, label);
   const unchanged = named.find((name) =>
     walked.every((one) => one.parameters[name] === given.parameters[name]),
   );
@@ -35,14 +36,14 @@ function expectEffect(spec: Spec, variants: Variants, named: readonly string[], 
     throw wrongOption(
       `${label}: ${spec.name} accepts no larger value for ${unchanged} than ${given.parameters[unchanged]}; raise its max, or remove the name`,
     );
-  if (walked.every((variant) => variant === given))
+  if (walked.every((sized) => sized === given))
     throw wrongOption(
       `${label} has no effect: ${spec.name} has no parameter of a size or a budget that can change; remove the option`,
     );
 }
 
-/** A spec that cannot be declared twice has no variant at all, whatever its parameters allow. */
-function expectSecondDeclaration(spec: Spec, { parameters }: Variant, label: string): void {
+/** A spec that cannot be declared twice has no model at all, whatever its parameters allow. */
+function expectSecondDeclaration(spec: Spec, { parameters }: SizedModel, label: string): void {
   try {
     spec.instantiate(parameters);
   } catch (error) {
@@ -54,16 +55,16 @@ function expectSecondDeclaration(spec: Spec, { parameters }: Variant, label: str
 }
 
 /** These neighbours raise all other budgets and bounds by one, because a step that a budget blocks also hides a deadlock. */
-function neighboursWithFewerFaults(variants: Variants, { search }: CheckedOptions): NeighbourToSearch[] {
-  const { given, limiting, faults, sizing } = variants;
+function neighboursWithFewerFaults(space: VariedModels, { search }: CheckedOptions): NeighbourToSearch[] {
+  const { given, limiting, faults, sizing } = space;
   const budgets = limiting.filter((name) => !faults.includes(name) && !sizing.includes(name));
-  const raised = budgets.reduce((variant, name) => {
-    const larger = variants.with(variant, name, Number(given.parameters[name]) + 1);
-    return larger !== null && variants.isTolerable(larger) ? larger : variant;
+  const raised = budgets.reduce((sized, name) => {
+    const larger = space.with(sized, name, Number(given.parameters[name]) + 1);
+    return larger !== null && isTolerable(larger, space) ? larger : sized;
   }, given);
-  const faultless = withoutFaults(variants, raised);
+  const faultless = withoutFaults(space, raised);
   if (faultless === null) return [];
-  return [faultless, ...withSingleFaults(variants, raised)].map(({ parameters, model }) => {
+  return [faultless, ...withSingleFaults(space, raised)].map(({ parameters, model }) => {
     const changed = [...faults, ...budgets].filter((name) => parameters[name] !== given.parameters[name]);
     const [[parameter, value], ...others] = changed.map(
       (name) => [name, Number(parameters[name] ?? 0)] as const,
@@ -76,18 +77,18 @@ function neighboursWithFewerFaults(variants: Variants, { search }: CheckedOption
   });
 }
 
-function raisedNeighbours(variants: Variants, { search }: CheckedOptions): NeighbourToSearch[] {
-  return [...variants.neighbours()].flatMap(([parameter, variant]) => {
-    const neighbour = { parameter, value: Number(variant.parameters[parameter]) };
-    const asked = selectedAmong(variant.model.properties, search.properties);
+function raisedNeighbours(space: VariedModels, { search }: CheckedOptions): NeighbourToSearch[] {
+  return [...space.neighbours()].flatMap(([parameter, sized]) => {
+    const neighbour = { parameter, value: Number(sized.parameters[parameter]) };
+    const asked = selectedAmong(sized.model.properties, search.properties);
     const others = asked.filter(({ kind }) => !isTemporal(kind)).map(({ name }) => name);
-    if (others.length === asked.length || variants.isTolerable(variant)) return [neighbour];
+    if (others.length === asked.length || isTolerable(sized, space)) return [neighbour];
     // Without a selection, the search still checks assertions and deadlocks.
     return others.length > 0 || !isTargeted(search.properties) ? [{ ...neighbour, properties: others }] : [];
   });
 }
 
-function expectVariable(name: string, spec: Spec, { parameters }: Variant, label: string): void {
+function expectVariable(name: string, spec: Spec, { parameters }: SizedModel, label: string): void {
   const names = Object.keys(parameters);
   if (!names.includes(name))
     throw wrongOption(`${label}: ${spec.name} has no parameter ${name}${didYouMean(name, names)}`);

@@ -1,12 +1,13 @@
 /** The plain data that the main thread and the workers exchange for one batch of walks. */
+
+import type { ParameterValues } from "../bounds/declare.ts";
+import type { VariedChoice } from "../bounds/space.ts";
 import type { FinderMethod, FixedSizes } from "../search/methods/simulation-result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { CausedFailure, KnownCauses } from "./causes/traced.ts";
 import type { Dependencies, VariedFailure } from "./dependencies/dependencies.ts";
 import type { FinderOrder, TrackReport } from "./finder/order.ts";
 import type { Answers } from "./progress/answers.ts";
-
-export type ParameterValues = Readonly<Record<string, ParameterValue>>;
 
 /** A property that an exhaustive search has found to hold with these parameters. */
 export interface Holding {
@@ -41,7 +42,7 @@ export interface WalkBatch {
   readonly shrinkSecondsMax: number | null;
   /** Whether the batch ends when walks seldom find a new value, which is a sign of a small model. */
   readonly endsIfStale: boolean;
-  /** Whether the walks vary the spec's parameters; see variants.ts. */
+  /** Whether the walks vary the spec's parameters; see varied-models.ts. */
   readonly varies: boolean;
   readonly choice?: VariedChoice;
   /** Whether some of the varied walks have fewer faults; see fewer-faults.ts. */
@@ -73,12 +74,6 @@ export interface WalkBatch {
   /** An Int32 for each worker: 1 + the number of its running walk, or 0. It is new in each batch. */
   readonly walking: SharedArrayBuffer;
 }
-
-/**
- * The parameters that walks vary: those of a list, or all budgets and bounds and some sizes. With "nodes", the only size
- * is the parameter `nodes`. With "cluster", a spec without that parameter varies all sizes, because any may be its cluster's.
- */
-export type VariedChoice = "nodes" | "cluster" | readonly string[];
 
 /** The workers count a batch's states in 32 bits. */
 export const BATCH_STATES_MAX = 2 ** 30;

@@ -1,10 +1,12 @@
 /**
- * The variants of `--vary` that have no faults, or only one kind. A state is no deadlock while a fault is possible or
+ * The models of `--vary` that have no faults, or only one kind. A state is no deadlock while a fault is possible or
  * only its budget blocks it. So a fault that is always possible, such as a restart, hides every deadlock.
  */
+
+import type { SizedModel } from "../bounds/declare.ts";
 import { kindOf } from "../spec/faults/kinds.ts";
 import { dispensable } from "./dependencies/dependencies.ts";
-import type { Variant, Variants } from "./variants.ts";
+import type { VariedModels } from "./varied-models.ts";
 
 /**
  * A correct protocol continues after one of these faults without the help of another, except a retry
@@ -13,36 +15,36 @@ import type { Variant, Variants } from "./variants.ts";
  */
 const TRANSIENT_KINDS: readonly string[] = ["loss", "duplication", "restart", "amnesia", "pause"];
 
-/** Returns null if the variant has no fault, or if the spec needs one of its faults. */
-export function withoutFaults(variants: Variants, variant: Variant): Variant | null {
-  return switchedOff(variants, variant, variants.faults);
+/** Returns null if the model has no fault, or if the spec needs one of its faults. */
+export function withoutFaults(space: VariedModels, sized: SizedModel): SizedModel | null {
+  return switchedOff(space, sized, space.faults);
 }
 
-/** Returns a variant for each transient fault, in which the other faults are off. */
-export function withSingleFaults(variants: Variants, variant: Variant): Variant[] {
-  const faultless = withoutFaults(variants, variant);
+/** Returns a model for each transient fault, in which the other faults are off. */
+export function withSingleFaults(space: VariedModels, sized: SizedModel): SizedModel[] {
+  const faultless = withoutFaults(space, sized);
   if (faultless === null) return [];
-  return variants.faults.flatMap((kept) => {
-    const others = variants.faults.filter((name) => name !== kept);
-    const single = switchedOff(variants, variant, others);
+  return space.faults.flatMap((kept) => {
+    const others = space.faults.filter((name) => name !== kept);
+    const single = switchedOff(space, sized, others);
     if (single === null) return [];
     // `single` may also have a retry, whose kind must not count.
-    const hasRetries = variants.dependencies.retries.length > 0;
-    const without = (hasRetries ? variants.with(single, kept, 0) : null) ?? faultless;
+    const hasRetries = space.dependencies.retries.length > 0;
+    const without = (hasRetries ? space.with(single, kept, 0) : null) ?? faultless;
     return kindsOfFault(kept, single, without).every((kind) => TRANSIENT_KINDS.includes(kind))
       ? [single]
       : [];
   });
 }
 
-function switchedOff(variants: Variants, variant: Variant, faults: readonly string[]): Variant | null {
-  const names = dispensable(faults, variants.dependencies.retries);
+function switchedOff(space: VariedModels, sized: SizedModel, faults: readonly string[]): SizedModel | null {
+  const names = dispensable(faults, space.dependencies.retries);
   if (names.length === 0) return null;
-  return variants.withValues(variant, Object.fromEntries(names.map((name) => [name, 0])));
+  return space.withValues(sized, Object.fromEntries(names.map((name) => [name, 0])));
 }
 
 /** Judges a fault by the actions that its parameter adds. If the spec always declares them, the name decides. */
-export function kindsOfFault(parameter: string, on: Variant, off: Variant): string[] {
+export function kindsOfFault(parameter: string, on: SizedModel, off: SizedModel): string[] {
   const common = new Set(off.model.actions.map(({ name }) => name));
   const kinds = on.model.actions
     .filter(({ name }) => !common.has(name))

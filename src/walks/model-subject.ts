@@ -1,4 +1,6 @@
-/** One worker's walks on an ordinary model, and on its variants if the batch varies the parameters. */
+/** One worker's walks on an ordinary model, and on its models if the batch varies the parameters. */
+
+import type { SizedModel } from "../bounds/declare.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory } from "../engine/store/memory.ts";
 import type { SearchOptions } from "../search/options.ts";
@@ -21,7 +23,7 @@ import { depthOfWalks, type Shrinking, type Subject, type WalkerSetup } from "./
 import type { Path } from "./system.ts";
 import { TurnSchedule } from "./turns/turn-schedule.ts";
 import { hasRivals, mayHaveTurns } from "./turns/turn-walks.ts";
-import { type Variant, Variants } from "./variants.ts";
+import { VariedModels } from "./varied-models.ts";
 import type { Schedule } from "./walk.ts";
 
 /**
@@ -46,20 +48,20 @@ export class ModelSubject implements Subject<Ids> {
   readonly staleStepsMax = Number.POSITIVE_INFINITY;
   readonly #setup: WalkerSetup;
   readonly #batch: WalkBatch;
-  readonly #variants: Variants | null;
-  /** The variants for the progress test; null if there is no such test, or nothing is varied. */
-  readonly #liveVariants: Variants | null;
-  /** The variants of the walks with the progress test, those of the other walks, and all of them. */
-  readonly #tested: readonly Variant[];
-  readonly #untested: readonly Variant[];
-  readonly #walked: readonly Variant[];
-  /** Further variants, which have no faults or only one kind. */
-  readonly #withFewerFaults: readonly Variant[];
-  /** For each walked variant that drops messages: a second instance, which keeps them. */
-  readonly #keeping = new Map<Variant, Variant>();
-  readonly #systems = new Map<Variant, ModelSystem>();
-  /** The variant of the last walk, and whether that walk kept all messages. */
-  #last: { readonly variant: Variant; readonly keepsIgnored: boolean };
+  readonly #space: VariedModels | null;
+  /** The models for the progress test; null if there is no such test, or nothing is varied. */
+  readonly #liveSpace: VariedModels | null;
+  /** The models of the walks with the progress test, those of the other walks, and all of them. */
+  readonly #tested: readonly SizedModel[];
+  readonly #untested: readonly SizedModel[];
+  readonly #walked: readonly SizedModel[];
+  /** Further models, which have no faults or only one kind. */
+  readonly #withFewerFaults: readonly SizedModel[];
+  /** For each walked model that drops messages: a second instance, which keeps them. */
+  readonly #keeping = new Map<SizedModel, SizedModel>();
+  readonly #systems = new Map<SizedModel, ModelSystem>();
+  /** The model of the last walk, and whether that walk kept all messages. */
+  #last: { readonly sized: SizedModel; readonly keepsIgnored: boolean };
   readonly #progress: ProgressSampling;
   /** The finding of the last walk's progress test. */
   #finding: ProgressFinding | null = null;
@@ -70,49 +72,49 @@ export class ModelSubject implements Subject<Ids> {
     const { spec, given, options } = setup;
     this.#setup = setup;
     this.#batch = batch;
-    this.#last = { variant: given, keepsIgnored: false };
+    this.#last = { sized: given, keepsIgnored: false };
     const isStopped = (): boolean => setup.memory.control[CONTROL.interrupt] !== STOP.none;
     this.#progress = new ProgressSampling(given.model, options, batch, isStopped);
     const { choice, dependencies } = batch;
-    this.#variants = batch.varies
-      ? new Variants(spec, given, options.properties, { choice, dependencies })
+    this.#space = batch.varies
+      ? new VariedModels(spec, given, options.properties, { choice, dependencies })
       : null;
     // Generous budgets may outlast a walk, which then misses a bug that needs a spent budget.
-    this.#untested = [...new Set([given, ...(this.#variants?.generous() ?? [])])];
-    const testsVariants = batch.varies && testedProperties(given.model, options).length > 0;
-    this.#liveVariants = testsVariants
-      ? new Variants(spec, given, options.properties, { choice, dependencies, isForLiveness: true })
+    this.#untested = [...new Set([given, ...(this.#space?.generous() ?? [])])];
+    const variesLiveness = batch.varies && testedProperties(given.model, options).length > 0;
+    this.#liveSpace = variesLiveness
+      ? new VariedModels(spec, given, options.properties, { choice, dependencies, isForLiveness: true })
       : null;
-    const tolerable = this.#liveVariants?.generous().map((one) => sameIn(this.#untested, one) ?? one);
+    const tolerable = this.#liveSpace?.generous().map((one) => sameIn(this.#untested, one) ?? one);
     this.#tested = tolerable === undefined ? this.#untested : [...new Set([given, ...tolerable])];
     const isOnlyTested = tolerable !== undefined && this.#progress.isExclusive;
     this.#walked = isOnlyTested ? this.#tested : [...new Set([...this.#untested, ...this.#tested])];
     this.#withFewerFaults =
-      this.#variants !== null && batch.dropsFaults
-        ? withFewerFaults(this.#variants, isOnlyTested ? this.#tested : this.#untested)
+      this.#space !== null && batch.dropsFaults
+        ? withFewerFaults(this.#space, isOnlyTested ? this.#tested : this.#untested)
         : [];
     this.varied = variedValues([...this.#walked, ...this.#withFewerFaults]);
     const models = this.#walked.map(({ model }) => model);
-    this.fixed = this.#variants?.sizes.fixedIn(models, Object.keys(this.varied));
-    this.givenSizes = this.#variants?.givenSizes;
-    for (const variant of setup.keepsIgnored ? [] : this.#walked)
-      if (variant.model.ignores.length > 0)
-        this.#keeping.set(variant, { ...variant, model: spec.instantiate(variant.parameters) });
+    this.fixed = this.#space?.sizes.fixedIn(models, Object.keys(this.varied));
+    this.givenSizes = this.#space?.givenSizes;
+    for (const sized of setup.keepsIgnored ? [] : this.#walked)
+      if (sized.model.ignores.length > 0)
+        this.#keeping.set(sized, { ...sized, model: spec.instantiate(sized.parameters) });
   }
 
   nextSystem(random: Random, walk: number): ModelSystem {
-    const variant = this.#drawVariant(random, walk);
-    const keeping = (walk + 1) % KEEPING_PERIOD === 0 ? this.#keeping.get(variant) : undefined;
+    const sized = this.#drawModel(random, walk);
+    const keeping = (walk + 1) % KEEPING_PERIOD === 0 ? this.#keeping.get(sized) : undefined;
     const keepsIgnored = keeping !== undefined || this.#setup.keepsIgnored;
-    this.#last = { variant, keepsIgnored };
-    return this.#systemOf(keeping ?? variant, keepsIgnored);
+    this.#last = { sized, keepsIgnored };
+    return this.#systemOf(keeping ?? sized, keepsIgnored);
   }
 
-  /** Turns prefer the first variants, which have few nodes. Further nodes would only respond. */
-  #drawVariant(random: Random, walk: number): Variant {
-    const variants = this.#variantsFor(walk);
-    if (!this.#hasTurns(walk)) return random.pick(variants);
-    return variants[Math.min(random.below(variants.length), random.below(variants.length))];
+  /** Turns prefer the first models, which have few nodes. Further nodes would only respond. */
+  #drawModel(random: Random, walk: number): SizedModel {
+    const models = this.#modelsFor(walk);
+    if (!this.#hasTurns(walk)) return random.pick(models);
+    return models[Math.min(random.below(models.length), random.below(models.length))];
   }
 
   /** Turns postpone all faults. So they serve only the broad walks of `--vary`, and a test of progress without faults. */
@@ -124,7 +126,7 @@ export class ModelSubject implements Subject<Ids> {
     return this.#suitsTurns;
   }
 
-  #systemOf(walked: Variant, keepsIgnored: boolean): ModelSystem {
+  #systemOf(walked: SizedModel, keepsIgnored: boolean): ModelSystem {
     const old = this.#systems.get(walked) ?? null;
     if (old !== null && old.engine.parts.fill - old.fillAtStart < FILL_BETWEEN_WALKS) return old;
     const system = this.#newSystem(walked, keepsIgnored, old);
@@ -132,7 +134,7 @@ export class ModelSubject implements Subject<Ids> {
     return system;
   }
 
-  #variantsFor(walk: number): readonly Variant[] {
+  #modelsFor(walk: number): readonly SizedModel[] {
     if (walk % FEWER_FAULTS.period === FEWER_FAULTS.phase && this.#withFewerFaults.length > 0)
       return this.#withFewerFaults;
     return this.#progress.isTested(walk) ? this.#tested : this.#untested;
@@ -144,28 +146,28 @@ export class ModelSubject implements Subject<Ids> {
 
   testProgress(path: Path<Ids>, walk: number): SampledTest | null {
     this.#finding = null;
-    // Progress may need a fault that this variant lacks, such as a retry after a loss.
-    if (this.#variantsFor(walk) === this.#withFewerFaults) return null;
+    // Progress may need a fault that this model lacks, such as a retry after a loss.
+    if (this.#modelsFor(walk) === this.#withFewerFaults) return null;
     const tested = this.#progress.test(
       this.#systems.get(this.#lastWalked)!,
       path,
       walk,
-      this.#last.variant.parameters,
+      this.#last.sized.parameters,
     );
     this.#finding = tested?.finding ?? null;
     return tested;
   }
 
-  get #lastWalked(): Variant {
-    const { variant, keepsIgnored } = this.#last;
-    return (keepsIgnored ? this.#keeping.get(variant) : undefined) ?? variant;
+  get #lastWalked(): SizedModel {
+    const { sized, keepsIgnored } = this.#last;
+    return (keepsIgnored ? this.#keeping.get(sized) : undefined) ?? sized;
   }
 
   /** Like `shrink`, but a smaller path counts only when the full progress test confirms it. */
   #shrinkProgress(start: number, finding: ProgressFinding, shrinking: Shrinking): void {
     const { random, onRoute } = shrinking;
-    const variant = this.#lastWalked;
-    const system = this.#systems.get(variant)!;
+    const sized = this.#lastWalked;
+    const system = this.#systems.get(sized)!;
     const isOver = (): boolean => shrinking.mustStop() || system.engine.parts.fill > FILL_WHILE_SHRINKING;
     const reproduction = new Reproduction(finding, this.#batch.known, isOver);
     const report = (found: Reproduced): void =>
@@ -175,37 +177,38 @@ export class ModelSubject implements Subject<Ids> {
       if (path !== null) report({ ...found, path });
       return path !== null;
     };
-    let best: Reproduced = { variant, system: reproduction.watch(system), path: pathOf(start, finding) };
+    let best: Reproduced = { sized, system: reproduction.watch(system), path: pathOf(start, finding) };
     report(best);
     const shrunk = {
       ...best,
       path: new Shrinker(system, random, () => isOver() || reproduction.isSpent).shrunk(best.path),
     };
     if (isReported(shrunk)) best = shrunk;
-    if (this.#liveVariants === null || this.#batch.refuted.includes(finding.failure)) return;
-    const systemOf = (other: Variant): ModelSystem => reproduction.watch(this.#newSystem(other, true, null));
+    if (this.#liveSpace === null || this.#batch.refuted.includes(finding.failure)) return;
+    const systemOf = (other: SizedModel): ModelSystem =>
+      reproduction.watch(this.#newSystem(other, true, null));
     const depthMax = depthOfWalks(this.#setup.options);
     isReported(
-      withSmallestParameters(best, this.#liveVariants, { systemOf, random, depthMax, mustStop: isOver }),
+      withSmallestParameters(best, this.#liveSpace, { systemOf, random, depthMax, mustStop: isOver }),
     );
   }
 
   shrink(path: Path<Ids>, shrinking: Shrinking): void {
     if (this.#finding !== null) return this.#shrinkProgress(path.start, this.#finding, shrinking);
-    const { variant: walked, keepsIgnored } = this.#last;
-    const variant = this.#lastWalked;
+    const { sized: walked, keepsIgnored } = this.#last;
+    const sized = this.#lastWalked;
     const setting = {
       setup: this.#setup,
-      variants: this.#variants,
-      newSystem: (other: Variant, keeps: boolean) => this.#newSystem(other, keeps, null),
+      space: this.#space,
+      newSystem: (other: SizedModel, keeps: boolean) => this.#newSystem(other, keeps, null),
       keepsIgnored,
-      dropping: variant === walked ? undefined : walked,
+      dropping: sized === walked ? undefined : walked,
     };
-    shrinkToRoutes({ variant, system: this.#systems.get(variant)!, path }, setting, shrinking);
+    shrinkToRoutes({ sized, system: this.#systems.get(sized)!, path }, setting, shrinking);
   }
 
   /** Reuses the memory of `old`, if that is given. */
-  #newSystem({ model }: Variant, keepsIgnored: boolean, old: ModelSystem | null): ModelSystem {
+  #newSystem({ model }: SizedModel, keepsIgnored: boolean, old: ModelSystem | null): ModelSystem {
     const { options } = this.#setup;
     keepMessages(model, keepsIgnored);
     if (old !== null) wipeMemory(old.engine.memory);
@@ -216,12 +219,12 @@ export class ModelSubject implements Subject<Ids> {
 }
 
 /**
- * `walked` has the given variant, and then the generous ones, starting with the given sizes. Only these sizes get the
- * single faults, because each further variant starts with empty caches.
+ * `walked` has the given model, and then the generous ones, starting with the given sizes. Only these sizes get the
+ * single faults, because each further model starts with empty caches.
  */
-function withFewerFaults(variants: Variants, walked: readonly Variant[]): Variant[] {
-  const faultless = walked.flatMap((variant) => withoutFaults(variants, variant) ?? []);
-  return [...faultless, ...withSingleFaults(variants, walked.at(1) ?? walked[0])];
+function withFewerFaults(space: VariedModels, walked: readonly SizedModel[]): SizedModel[] {
+  const faultless = walked.flatMap((sized) => withoutFaults(space, sized) ?? []);
+  return [...faultless, ...withSingleFaults(space, walked.at(1) ?? walked[0])];
 }
 
 function hasFaults({ variables, unlimitedBudgets }: Model): boolean {
@@ -230,17 +233,17 @@ function hasFaults({ variables, unlimitedBudgets }: Model): boolean {
   );
 }
 
-/** Returns the variant of a list that has the same parameters, so that both share one engine. */
-function sameIn(variants: readonly Variant[], { parameters }: Variant): Variant | undefined {
+/** Returns the model of a list that has the same parameters, so that both share one engine. */
+function sameIn(models: readonly SizedModel[], { parameters }: SizedModel): SizedModel | undefined {
   const names = Object.keys(parameters);
-  return variants.find((other) => names.every((name) => other.parameters[name] === parameters[name]));
+  return models.find((other) => names.every((name) => other.parameters[name] === parameters[name]));
 }
 
-/** Returns the parameters that differ between the variants, with their values. */
-function variedValues(variants: readonly Variant[]): WalkScope["varied"] {
+/** Returns the parameters that differ between the models, with their values. */
+function variedValues(models: readonly SizedModel[]): WalkScope["varied"] {
   // A standard fault that is off has no entry.
-  const all = Object.keys(variants[0].parameters).map(
-    (name) => [name, [...new Set(variants.map(({ parameters }) => parameters[name] ?? 0))]] as const,
+  const all = Object.keys(models[0].parameters).map(
+    (name) => [name, [...new Set(models.map(({ parameters }) => parameters[name] ?? 0))]] as const,
   );
   return Object.fromEntries(all.filter(([, values]) => values.length > 1));
 }

@@ -1,4 +1,6 @@
 /** Turns the failing path of a walk, or of the search with few delays, into the route that a guided search confirms. */
+
+import type { SizedModel } from "../bounds/declare.ts";
 import type { Route } from "./batch.ts";
 import { guideOf } from "./guide.ts";
 import {
@@ -10,7 +12,7 @@ import {
 import type { ModelSystem } from "./model-system.ts";
 import { Shrinker } from "./shrink.ts";
 import { depthOfWalks, type Shrinking, type WalkerSetup } from "./subject.ts";
-import type { Variant, Variants } from "./variants.ts";
+import type { VariedModels } from "./varied-models.ts";
 
 /** The shrinker ends when the parts fill this share of their table. */
 export const FILL_WHILE_SHRINKING = 0.6;
@@ -18,17 +20,17 @@ export const FILL_WHILE_SHRINKING = 0.6;
 export interface RouteSetting {
   readonly setup: WalkerSetup;
   /** Null if the parameters are not varied. */
-  readonly variants: Variants | null;
-  readonly newSystem: (variant: Variant, keepsIgnored: boolean) => ModelSystem;
+  readonly space: VariedModels | null;
+  readonly newSystem: (sized: SizedModel, keepsIgnored: boolean) => ModelSystem;
   /** Whether the path keeps the messages that a written `m.ignore` test drops. */
   readonly keepsIgnored: boolean;
-  /** If only this path keeps them: the same variant with `m.ignore`. */
-  readonly dropping?: Variant | undefined;
+  /** If only this path keeps them: the same model with `m.ignore`. */
+  readonly dropping?: SizedModel | undefined;
 }
 
 /** Reports the route of a path, then that of the shrunk path, and then that with the smallest parameters. */
 export function shrinkToRoutes(found: Reproduced, setting: RouteSetting, shrinking: Shrinking): void {
-  const { setup, variants, dropping } = setting;
+  const { setup, space, dropping } = setting;
   const { random, onRoute } = shrinking;
   let { keepsIgnored } = setting;
   const mustStop = (): boolean =>
@@ -45,12 +47,16 @@ export function shrinkToRoutes(found: Reproduced, setting: RouteSetting, shrinki
   const withIgnore = dropping && reproducedIn(dropping, best, lowering(false));
   if (withIgnore) [best, keepsIgnored] = [withIgnore, false];
   onRoute(routeOf(best, setup.given, keepsIgnored));
-  if (variants === null) return;
-  onRoute(routeOf(withSmallestParameters(best, variants, lowering(keepsIgnored)), setup.given, keepsIgnored));
+  if (space === null) return;
+  onRoute(routeOf(withSmallestParameters(best, space, lowering(keepsIgnored)), setup.given, keepsIgnored));
 }
 
-export function routeOf({ variant, system, path }: Reproduced, given: Variant, keepsIgnored: boolean): Route {
-  const changed = Object.entries(variant.parameters).filter(
+export function routeOf(
+  { sized, system, path }: Reproduced,
+  given: SizedModel,
+  keepsIgnored: boolean,
+): Route {
+  const changed = Object.entries(sized.parameters).filter(
     ([name, value]) => given.parameters[name] !== value,
   );
   return { guide: guideOf(system, path), keepsIgnored, parameters: Object.fromEntries(changed) };

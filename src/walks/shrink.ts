@@ -2,7 +2,7 @@
  * Shrinks a failing path: fewer steps, then fewer faults, then fewer nodes that act. The result need not be shortest.
  *
  * Deleting steps (Zeller, Hildebrandt, TSE 2002) soon reaches a path from which no step can be deleted, but which still
- * takes a detour. So the shrinker also changes the path at random, and deletes steps from each variant that still fails.
+ * takes a detour. So the shrinker also changes the path at random, and deletes steps from each path that still fails.
  * Its limits count steps and not time, so every run gives the same result.
  */
 import { Follower, type PlannedSteps, planOf } from "./plan.ts";
@@ -15,10 +15,10 @@ import { walk } from "./walk.ts";
 const PATIENCE_PER_STEP = 1500;
 const WORK_MAX = 400_000;
 
-/** A variant may be this much longer than the best path, and still be the base of further variants. */
+/** A path may be this much longer than the best path, and still be the base of further paths. */
 const SLACK_STEPS = 2;
 
-/** A variant that no longer fails is continued by a walk of this many steps. */
+/** A path that no longer fails is continued by a walk of this many steps. */
 const COMPLETION_STEPS = 12;
 
 export class Shrinker<State> {
@@ -40,9 +40,9 @@ export class Shrinker<State> {
     let base = best;
     let improvedAt = follower.work;
     while (follower.work++ - improvedAt < PATIENCE_PER_STEP * best.steps.length && !this.#mustStop()) {
-      const variant = this.changed(base);
-      if (variant.failure !== path.failure) continue;
-      const smaller = this.#withoutBlocks(variant, 1);
+      const sized = this.changed(base);
+      if (sized.failure !== path.failure) continue;
+      const smaller = this.#withoutBlocks(sized, 1);
       if (smaller.steps.length <= best.steps.length + SLACK_STEPS) base = smaller;
       if (compareSizes(smaller, best) >= 0) continue;
       best = smaller;
@@ -53,7 +53,7 @@ export class Shrinker<State> {
 
   /** Returns a path that differs from this one at random. It need not fail. */
   changed(path: Path<State>): Path<State> {
-    return this.#completed(this.#variantOf(path));
+    return this.#completed(this.#sizedModelOf(path));
   }
 
   /** Tries to delete all steps of each kind, and all steps of each node. */
@@ -89,7 +89,7 @@ export class Shrinker<State> {
   }
 
   /** Keeps a prefix of the path, and changes the rest in one to three ways. */
-  #variantOf(path: Path<State>): Path<State> {
+  #sizedModelOf(path: Path<State>): Path<State> {
     const random = this.#random;
     const keptCount = random.chance(0.3) ? 0 : random.below(path.steps.length);
     let plan = planOf(path.steps.slice(keptCount + 1));

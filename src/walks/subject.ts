@@ -1,4 +1,6 @@
 /** The interface between a worker's loop of walks and the kind of model that it walks on. */
+
+import type { SizedModel } from "../bounds/declare.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
 import type { SearchOptions } from "../search/options.ts";
 import type { Spec } from "../spec/define-spec.ts";
@@ -7,12 +9,11 @@ import type { CausedFailure } from "./causes/traced.ts";
 import type { SampledTest } from "./progress/sampling.ts";
 import type { Random } from "./random.ts";
 import type { Path, WalkedSystem } from "./system.ts";
-import type { Variant } from "./variants.ts";
 import type { Schedule } from "./walk.ts";
 
 export interface WalkerSetup {
   readonly spec: Spec;
-  readonly given: Variant;
+  readonly given: SizedModel;
   /** The memory that all workers share. Walks use only its control words and counters. */
   readonly memory: SharedMemory;
   readonly worker: number;

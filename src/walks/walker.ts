@@ -96,7 +96,7 @@ class Walker<State> {
   }
 
   #walk(system: WalkedSystem<State>, random: Random, number: number): Path<State> {
-    // The constraints of a variant may exclude all its initial states.
+    // The constraints of a model may exclude all its initial states.
     if (system.starts.length === 0) return { start: 0, steps: [], failure: null };
     const start = random.below(system.starts.length);
     const empty = { start, steps: [], failure: system.startFailures[start] };

@@ -1,7 +1,7 @@
 /** The advice for a search that is too large. test/nightly/follow-advice.test.ts tests it on running searches. */
 import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { ranked } from "../../src/check/advice/remedies/remedy.ts";
+import { ranked } from "../../src/check/remedies/remedy.ts";
 import { dscheck, Scratch, specText } from "../cli/binary.ts";
 
 const scratch = new Scratch();
@@ -14,11 +14,11 @@ function nextAt(states: number, file: string, ...options: string[]): string {
 }
 
 test("the remedy that has saved the most comes first", () => {
-  const remedy = (factor: number) => ({ reason: `By ${factor}.`, evidence: "Tried.", factor, commands: [] });
+  const remedy = (factor: number) => ({ reason: `By ${factor}.`, evidence: "Tried.", factor, change: null });
   expect(ranked([remedy(2), remedy(30), remedy(4)]).map(({ reason }) => reason)).toEqual([
-    "By 30. Tried.",
-    "By 4. Tried.",
-    "By 2. Tried.",
+    "By 30.",
+    "By 4.",
+    "By 2.",
   ]);
 });
 

@@ -4,7 +4,7 @@ import { defineSpec, type Spec } from "../../src/spec/define-spec.ts";
 import { integer } from "../../src/spec/parameters.ts";
 import { Descent } from "../../src/walks/lowering/descent.ts";
 import { Probes } from "../../src/walks/lowering/probes.ts";
-import { Variants } from "../../src/walks/variants.ts";
+import { VariedModels } from "../../src/walks/varied-models.ts";
 import { DEFAULTS, explore } from "../support/engine.ts";
 
 /** A lock opens after 12 right digits and three coins. With `least=7`, the first digit needs seven coins. */
@@ -40,16 +40,16 @@ test("a trace that spends seven coins shrinks to the three that the failure need
   const [violation] = explore(spec.instantiate({ coins: 7, least: 7 }), { deadlock: false }).violations;
   expect(violation!.trace).toHaveLength(1 + 7 + 12);
   const parameters = { coins: 7, least: 0 };
-  const variants = new Variants(spec, { parameters, model: spec.instantiate(parameters) }, null);
+  const space = new VariedModels(spec, { parameters, model: spec.instantiate(parameters) }, null);
   const options = { ...DEFAULTS, depthMax: 200 };
-  const probes = new Probes({ spec, variants, violation: violation!, options, seed: 1, walkSteps: 0 });
-  expect(probes.search(variants.with(variants.given, "coins", 3)!)).toBe("too large");
-  const descent = new Descent(variants.given, variants, probes, (variant) => variant);
+  const probes = new Probes({ spec, space, violation: violation!, options, seed: 1, walkSteps: 0 });
+  expect(probes.search(space.with(space.given, "coins", 3)!)).toBe("too large");
+  const descent = new Descent(space.given, space, probes, (sized) => sized);
   Array.from(descent.steps());
   expect(descent.best.parameters.coins).toBe(3);
   // Once the allowance is spent, a descent keeps what it has.
-  while (!probes.allowance.isSpent) probes.search(variants.with(variants.given, "coins", 3)!);
-  const late = new Descent(variants.given, variants, probes, (variant) => variant);
+  while (!probes.allowance.isSpent) probes.search(space.with(space.given, "coins", 3)!);
+  const late = new Descent(space.given, space, probes, (sized) => sized);
   Array.from(late.steps());
   expect([late.best.parameters.coins, late.isOutOfProbes]).toEqual([7, true]);
 });

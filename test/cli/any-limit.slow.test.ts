@@ -10,7 +10,7 @@ const built: typeof import("../../src/load/spec-thread.ts") & typeof import("../
   ...require("../../dist/load/spec-thread.js"),
   ...require("../../dist/load/bundle.js"),
 };
-const ADVICE = new URL("../../dist/check/advice/remedies/parameters-thread.js", import.meta.url);
+const ADVICE = new URL("../../dist/check/trials/thread.js", import.meta.url);
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -113,14 +113,14 @@ test.each([
   ["changes a step", spec(AT_LIMIT), 5, null],
 ])("the parameter that the advice lifts, if it %s", async (_, text, maxTerm, lifted) => {
   const bundled = await built.bundle(scratch.write("advised.ts", text));
-  const thread = new built.SpecThread<typeof import("../../src/check/advice/remedies/parameters-thread.ts")>(
-    ADVICE,
-  );
+  const thread = new built.SpecThread<typeof import("../../src/check/trials/thread.ts")>(ADVICE);
   const request = {
     file: "advised.ts",
     bundle: built.bundleData(bundled),
     parameters: { maxTerm },
     properties: null,
   };
-  expect(await thread.callOnce("parameterOfRounds", request).finally(bundled.dispose)).toBe(lifted);
+  expect(await thread.callOnce("answer", "parameterOfRounds", request, null).finally(bundled.dispose)).toBe(
+    lifted,
+  );
 });

@@ -1,10 +1,10 @@
 /** The values that `--vary` gives to the sizes of a spec without a parameter `nodes`. */
 import { expect, test } from "vitest";
+import { Sizes } from "../../src/bounds/sizes.ts";
+import type { VariedChoice } from "../../src/bounds/space.ts";
 import { defineSpec, flag, integer } from "../../src/index.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
-import type { VariedChoice } from "../../src/walks/batch.ts";
-import { Sizes } from "../../src/walks/sizes.ts";
-import { Variants } from "../../src/walks/variants.ts";
+import { VariedModels } from "../../src/walks/varied-models.ts";
 
 const count = (value: number) => integer({ default: value, min: 1, meaning: "a count" });
 
@@ -18,29 +18,34 @@ const spec = defineSpec({
   },
 });
 
-function variantsOf(choice: VariedChoice): Variants {
+function spaceOf(choice: VariedChoice): VariedModels {
   const parameters = spec.resolve({});
-  return new Variants(spec as unknown as Spec, { parameters, model: spec.instantiate(parameters) }, null, {
-    choice,
-  });
+  return new VariedModels(
+    spec as unknown as Spec,
+    { parameters, model: spec.instantiate(parameters) },
+    null,
+    {
+      choice,
+    },
+  );
 }
 
-const valuesOf = (variants: Variants, ...names: string[]) =>
-  variants.generous().map(({ parameters }) => names.map((name) => parameters[name]).join("x"));
+const valuesOf = (space: VariedModels, ...names: string[]) =>
+  space.generous().map(({ parameters }) => names.map((name) => parameters[name]).join("x"));
 
 test("a parameter that sets both a size and a budget still gets its generous value and its neighbour", () => {
-  const variants = variantsOf("cluster");
-  expect(valuesOf(variants, "requests")).toContain("8");
-  expect([...variants.neighbours().keys()]).toEqual(["requests"]);
+  const space = spaceOf("cluster");
+  expect(valuesOf(space, "requests")).toContain("8");
+  expect([...space.neighbours().keys()]).toEqual(["requests"]);
 });
 
 test("two sizes are large together only if the user names them", () => {
-  expect(valuesOf(variantsOf("cluster"), "servers", "requests")).not.toContain("7x7");
-  expect(valuesOf(variantsOf(["servers", "requests"]), "servers", "requests")).toContain("7x7");
+  expect(valuesOf(spaceOf("cluster"), "servers", "requests")).not.toContain("7x7");
+  expect(valuesOf(spaceOf(["servers", "requests"]), "servers", "requests")).toContain("7x7");
 });
 
 test("a named parameter above the usual numbers of nodes gets larger values", () => {
-  expect(valuesOf(variantsOf(["maxLog"]), "maxLog")).toEqual(["8", "3", "4", "5", "7", "9", "16"]);
+  expect(valuesOf(spaceOf(["maxLog"]), "maxLog")).toEqual(["8", "3", "4", "5", "7", "9", "16"]);
 });
 
 test("the fixed sizes omit the bound of a module that is off, but no size that another size pins", () => {

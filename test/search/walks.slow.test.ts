@@ -10,7 +10,7 @@ import { ModelSystem } from "../../src/walks/model-system.ts";
 import { Random } from "../../src/walks/random.ts";
 import { MixedSchedule } from "../../src/walks/schedule.ts";
 import { Shrinker } from "../../src/walks/shrink.ts";
-import { Variants } from "../../src/walks/variants.ts";
+import { VariedModels } from "../../src/walks/varied-models.ts";
 import { walk } from "../../src/walks/walk.ts";
 import { declareTable } from "../fixtures/random-spec.ts";
 import { explore, modelOf, reusedMemory } from "../support/engine.ts";
@@ -99,7 +99,7 @@ test("a sampled search builds its trace although a skipped state has a shortcut 
   expect(new Set(lengths.flat())).toEqual(new Set([3, 6]));
 });
 
-test("variants keep to ranges and assumptions, and change neither a fault at 0 nor another parameter", () => {
+test("varied models keep to ranges and assumptions, and change neither a fault at 0 nor another parameter", () => {
   const spec = defineSpec({
     name: "varied",
     parameters: {
@@ -116,8 +116,8 @@ test("variants keep to ranges and assumptions, and change neither a fault at 0 n
     },
   });
   const parameters = spec.resolve({});
-  const variants = new Variants(spec as never, { parameters, model: spec.instantiate(parameters) }, null);
-  expect(variants.generous().map((variant) => variant.parameters)).toEqual(
+  const space = new VariedModels(spec as never, { parameters, model: spec.instantiate(parameters) }, null);
+  expect(space.generous().map((sized) => sized.parameters)).toEqual(
     [3, 5].map((nodes) => ({ nodes, writes: 6, size: 2, drops: 2, stalls: 0 })),
   );
 });

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import checks from "../../specs/manifest.ts";
 import { SWITCHES } from "../../specs/raft/modules/index.ts";
+import type { ParameterValues } from "../../src/bounds/declare.ts";
+import { limitsOf } from "../../src/bounds/sizes.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import type { ParameterValues } from "../../src/walks/batch.ts";
-import { limitsOf } from "../../src/walks/sizes.ts";
 
 const ROOT = join(import.meta.dirname, "../..");
 const PAPERS = ["paxos", "raft", "raft-thesis", "vr", "zab"].map((name) => `examples/paper/${name}.ts`);

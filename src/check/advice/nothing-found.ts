@@ -4,40 +4,38 @@
  * all. The second step gives the same simulation more time.
  */
 
-import { adviceFrom, SpecThread } from "../../load/spec-thread.ts";
 import { commandFor } from "../../options/check-words.ts";
 import type { GivenParameter } from "../../options/option-table.ts";
 import { listed } from "../../report/layout.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
-import type { Pass } from "./beyond.ts";
-import type { Widened } from "./beyond-thread.ts";
+import type { SearchResult } from "../../search/result.ts";
+import type { Widened, WideningRequest } from "../trials/questions/wider.ts";
+import type { AdvisedCheck, Trials } from "../trials/trials.ts";
+import { answerOr } from "../trials/tried.ts";
 
 const LIMIT_FACTOR = 10;
 
 /** The faults that a spec need not declare, and that most protocols must tolerate. A spec may refuse them. */
 const STANDARD_FAULTS = ["restart", "duplication"];
 
-export async function afterNothingFound(pass: Pass, signal?: AbortSignal): Promise<Advice[]> {
+export async function afterNothingFound(trials: Trials, result: SearchResult): Promise<Advice[]> {
   // `dscheck tlc` has other options.
-  if (pass.options.command !== undefined) return [];
-  return [...(await wider(pass, signal)), longer(pass)];
+  if (trials.check.options.command !== undefined) return [];
+  return [...(await wider(trials, result)), longer(trials.check)];
 }
 
 /** A TLA+ spec declares neither faults nor budgets, and a real library has its own advice. */
-async function wider(pass: Pass, signal?: AbortSignal): Promise<Advice[]> {
-  const { run, options } = pass;
-  if (run.declared.notation !== undefined || run.implementation !== undefined || signal?.aborted) return [];
-  const found = await widenedInThread(pass, signal);
-  const gaps = found === null ? [] : gapsOf(pass, found);
+async function wider(trials: Trials, result: SearchResult): Promise<Advice[]> {
+  const { run, options } = trials.check;
+  if (run.declared.notation !== undefined || run.implementation !== undefined) return [];
+  const found = answerOr(await trials.ask("widened", wideningOf(trials.check, result)), null);
+  const gaps = found === null ? [] : gapsOf(trials.check, found);
   if (gaps.length === 0) return [];
   const command = commandFor(run.file, { ...options, ...found }, true);
   return [{ reason: `A bug may need ${listed(gaps)}. To try that:`, commands: [command] }];
 }
 
-function widenedInThread(
-  { run, result, options, bundle }: Pass,
-  signal?: AbortSignal,
-): Promise<Widened | null> {
+function wideningOf({ run, options }: AdvisedCheck, result: SearchResult): WideningRequest {
   const { repeat, ...given } = options.given;
   // A user who names the parameters to vary may have a reason to leave the others alone, such as a constant quorum.
   const fixed =
@@ -46,18 +44,14 @@ function widenedInThread(
     ...faultsOffIn(run).map((name) => ({ name, value: 1, by: "faults" as const })),
     ...fixed.map(([name, value]) => ({ name, value: value + 1, by: "set" as const })),
   ];
-  const request = { file: run.file, bundle, base: { given, parameters: options.parameters }, changes };
-  const thread = new SpecThread<typeof import("./beyond-thread.ts")>(
-    new URL("./beyond-thread.js", import.meta.url),
-  );
-  return adviceFrom(thread, () => thread.callOnce("widened", request), signal);
+  return { base: { given, parameters: options.parameters }, changes };
 }
 
 function faultsOffIn({ faultsOff = [], parameters }: RunInfo): string[] {
   return [...faultsOff, ...STANDARD_FAULTS.filter((name) => !Object.hasOwn(parameters, name))];
 }
 
-function gapsOf({ run, options }: Pass, { changed, given }: Widened): string[] {
+function gapsOf({ run, options }: AdvisedCheck, { changed, given }: Widened): string[] {
   const faults = changed.filter((name) => faultsOffIn(run).includes(name));
   const fixed = changed.filter((name) => !faults.includes(name));
   return [
@@ -67,7 +61,7 @@ function gapsOf({ run, options }: Pass, { changed, given }: Widened): string[] {
   ];
 }
 
-function longer({ run, options }: Pass): Advice {
+function longer({ run, options }: AdvisedCheck): Advice {
   const { secondsMax, statesMax } = options.search;
   const { repeat, ...kept } = options.given;
   const given = {

@@ -2,8 +2,9 @@
  * After a simulation's counterexample, advises a check of the repair. A trial decides between the ordinary search and `diff
  * --max-nodes`, which chooses among the searches.
  */
+
 import { extname } from "node:path";
-import { commandFor, decisive } from "../../options/check-words.ts";
+import { commandFor } from "../../options/check-words.ts";
 import { optionWords, parameterWords } from "../../options/option-table.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
@@ -12,7 +13,9 @@ import type { Needed } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { exhaustiveOptions } from "../../simulate/spent/spent.ts";
 import { shellCommand } from "../../system/shell.ts";
-import { type Proposal, TRIAL_SIZE, type TrialSpec, type Trials, withTrials } from "./trial.ts";
+import { TRIAL_SIZE } from "../remedies/smaller-model.ts";
+import { type AdvisedCheck, Trials } from "../trials/trials.ts";
+import { hasSearched } from "../trials/tried.ts";
 
 const LOWERING_ENDS = {
   interrupt: "an interrupt",
@@ -26,7 +29,7 @@ const LOWERING_ENDS = {
 const STATES_MAX = 3 * TRIAL_SIZE.states;
 const SECONDS_MAX = 20;
 
-export interface RepairRequest extends Omit<TrialSpec, "options"> {
+export interface RepairRequest extends Pick<AdvisedCheck, "path" | "bundling"> {
   /** The user's options, and those that repeat the failure. */
   readonly asked: CheckedOptions;
   readonly repeating: CheckedOptions;
@@ -41,7 +44,6 @@ export async function checkOfRepair(
   request: RepairRequest,
 ): Promise<Advice[]> {
   const { isTried, signal } = request;
-  const spec = { ...request, options: request.repeating };
   const needed = result.simulation?.exhaustive;
   if (!needed?.command) return [];
   const start = needsInWords(needed, result.simulation!.spent!);
@@ -56,18 +58,17 @@ export async function checkOfRepair(
   if (!isTried || signal?.aborted) return searching(needed.command);
 
   const restored = restoredBudgets(run, result, needed, request);
-  const { given, parameters } = exhaustiveOptions(run, spec.options, {
+  const options = exhaustiveOptions(run, request.repeating, {
     ...needed,
     parameters: { ...needed.parameters, ...restored },
   });
-  const proposal = { given, parameters };
   const note =
     Object.keys(restored).length === 0 ? "" : ", with no budget at 0, so that every action can occur";
-  const search = commandFor(run.file, { ...spec.options, ...proposal }, false);
-  if (await withTrials(spec, SECONDS_MAX, signal, (trials) => ends(run, proposal, trials)))
+  const search = commandFor(run.file, options, false);
+  if (await new Trials({ ...request, run, options }, signal).within(SECONDS_MAX, ends))
     return searching(search, note);
   const tooLarge = `${start}. The search of that model did not end in a short trial`;
-  const diff = diffCommand(run, proposal);
+  const diff = diffCommand(run, options);
   const reason =
     diff === null
       ? `${tooLarge}. If it does not end at all, only a simulation can test a repair at that size.`
@@ -118,14 +119,17 @@ function restoredBudgets(
 }
 
 /** The repair has no violation at which its search could stop, so the trial continues after the failure. */
-async function ends(run: RunInfo, proposal: Proposal, trials: Trials): Promise<boolean> {
-  const whole = { ...proposal, given: { ...decisive(proposal.given), continue: true, audit: false } };
-  const tried = await trials.run(whole, run.unlimitedRounds ? TRIAL_SIZE.setsOfAnyRounds : STATES_MAX);
-  return tried !== null && (tried.result.stopped?.by ?? "bounds") === "bounds";
+async function ends(trials: Trials): Promise<boolean> {
+  const statesMax = trials.check.run.unlimitedRounds ? TRIAL_SIZE.setsOfAnyRounds : STATES_MAX;
+  const tried = await trials.run({ options: { continue: true, audit: false } }, { statesMax });
+  return hasSearched(tried) && (tried.result.stopped?.by ?? "bounds") === "bounds";
 }
 
 /** Returns null for a spec without ids, because `--max-nodes` needs a size. */
-function diffCommand({ file, declared, ...run }: RunInfo, { given, parameters }: Proposal): string | null {
+function diffCommand(
+  { file, declared, ...run }: RunInfo,
+  { given, parameters }: CheckedOptions,
+): string | null {
   if (declared.idSets.length === 0) return null;
   const extension = extname(file);
   const copy = `${file.slice(0, file.length - extension.length)}-repaired${extension}`;

@@ -3,32 +3,23 @@
  * the reduction at its first obstacle, so it cannot know whether an action is one too. A trial of the command shows that.
  */
 
-import { decisive, leavingOut, wordsFor } from "../../options/check-words.ts";
-import { type CheckedOptions, checkOptions } from "../../options/options.ts";
+import { leavingOut, wordsFor } from "../../options/check-words.ts";
 import type { Objection, Reason } from "../../plan/objection.ts";
 import { listed } from "../../report/layout.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import { resultOfAttempt } from "../../search/attempt/outcome.ts";
-import type { UnloadedSpec } from "../../search/options.ts";
 import type { Obstacles, SearchResult } from "../../search/result.ts";
-import { NeverLoaded, RefusedSpec, searchInThreads } from "../../search/search.ts";
+import { searchInThreads } from "../../search/search.ts";
 import { shellCommand } from "../../system/shell.ts";
-import { runAttempts, SPLIT_FROM } from "../attempts/run-attempts.ts";
+import type { SearchOnce } from "../attempts/run-attempts.ts";
+import type { Trials } from "../trials/trials.ts";
+import { hasSearched } from "../trials/tried.ts";
 
 /** The limit of a trial: sets for rounds, and states for learning. Either takes a few seconds with Raft. */
 const TRIAL_SIZE = { rounds: 1000, learning: 50_000 };
 
 /** A trial may take this share of `--max-seconds` in addition. */
 const TRIAL_TIME_SHARE = 0.1;
-
-export interface Obstructed {
-  readonly run: RunInfo;
-  readonly result: SearchResult;
-  readonly options: CheckedOptions;
-  /** Returns the spec as a trial with these options loads it. */
-  readonly specFor: (options: CheckedOptions) => UnloadedSpec;
-  readonly signal: AbortSignal | undefined;
-}
 
 type Fields = Pick<RunInfo, "obstacles"> & { readonly furtherObstacle?: string };
 
@@ -48,8 +39,8 @@ export function obstacleAdvice({ obstacles, furtherObstacle }: Fields, result: S
 }
 
 /** Returns no field after a violation or a simulation, where the size of the model is of no concern. */
-export async function withoutObstacles(check: Obstructed): Promise<Fields> {
-  const { run, result, options } = check;
+export async function withoutObstacles(trials: Trials, result: SearchResult): Promise<Fields> {
+  const { run, options } = trials.check;
   const { obstacles, violations, stopped } = result;
   if (obstacles === undefined || violations.length > 0 || options.seed !== null) return {};
   const fewer = leavingOut(obstacles.properties, options.search.properties);
@@ -60,41 +51,29 @@ export async function withoutObstacles(check: Obstructed): Promise<Fields> {
     options.caller === "command" && stopped?.by !== "interrupt" && run.implementation === undefined;
   if (!mayTry) return { obstacles: advice };
 
-  const tried = await tryAdvice(check, trialOptions(advised, obstacles)).catch((error) => {
-    // The command would be refused too, for example if it leaves no property of `--only`.
-    if (error instanceof RefusedSpec || error instanceof NeverLoaded) return null;
-    throw error;
-  });
-  if (tried === null) return {};
-  const { trial, furtherObstacle } = tried;
+  const { tried, furtherObstacle } = await tryAdvice(trials, result, obstacles);
   if (furtherObstacle !== undefined) return { furtherObstacle };
-  if (trial.failure !== null) return {};
-  return { obstacles: { ...advice, ...(trial.stopped === null && { isConfirmed: true }) } };
-}
-
-function trialOptions(advised: CheckedOptions, { reduction }: Obstacles): CheckedOptions {
-  const { secondsMax, memoryBytesMax } = advised.search;
-  const search = {
-    ...checkOptions(decisive(advised.given), advised.caller).search,
-    statesMax: TRIAL_SIZE[reduction],
-    secondsMax: secondsMax === null ? null : secondsMax * TRIAL_TIME_SHARE,
-    memoryBytesMax,
-    workers: 1,
-  };
-  return { ...advised, search };
+  // The command would be refused too, for example if it leaves no property of `--only`.
+  if (tried.outcome === "refused") return {};
+  const isConfirmed = hasSearched(tried) && tried.result.stopped === null;
+  return { obstacles: { ...advice, ...(isConfirmed && { isConfirmed }) } };
 }
 
 /** The trial ends as soon as it loses the reduction. */
-async function tryAdvice({ result, specFor, signal }: Obstructed, options: CheckedOptions) {
-  const search = { ...options.search, splitFrom: SPLIT_FROM };
-  const hooks = signal ? { signal } : {};
+async function tryAdvice(trials: Trials, result: SearchResult, { properties, reduction }: Obstacles) {
   let furtherObstacle: string | undefined;
-  const { result: trial } = await runAttempts(specFor(options), search, hooks, async (spec, now) => {
-    const outcome = await searchInThreads(spec, now, hooks);
+  const searchOnce: SearchOnce = async (spec, options, hooks) => {
+    const outcome = await searchInThreads(spec, options, hooks);
     if ("objection" in outcome) furtherObstacle ??= obstacleIn(outcome.objection, result);
     return furtherObstacle === undefined ? outcome : { ...resultOfAttempt(outcome), failure: null };
-  });
-  return { trial, furtherObstacle };
+  };
+  const { secondsMax } = trials.check.options.search;
+  const limits = {
+    statesMax: TRIAL_SIZE[reduction],
+    secondsMax: secondsMax && secondsMax * TRIAL_TIME_SHARE,
+  };
+  const tried = await trials.run({ skip: properties }, { ...limits, searchOnce, keepsShortcuts: true });
+  return { tried, furtherObstacle };
 }
 
 /** After these objections, the plan gives up the rounds or the sets. */

@@ -1,5 +1,6 @@
 /** Words the refusal of a check for any number of rounds. */
 
+import { withValues } from "../../options/changes.ts";
 import { wordsFor } from "../../options/check-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { simulateCommand } from "../../options/simulate-command.ts";
@@ -26,10 +27,7 @@ export function withBoundedCheck(
   const { budget, parameters: names, roundsMax } = run.unlimitedRounds;
   const { because, property, bounded, suspicion } = objection;
   const value = Math.min(roundsMax, Math.max(BOUNDED_ROUNDS, bounded?.rounds ?? 0));
-  const parameters = [
-    ...options.parameters.filter(({ name }) => !names.includes(name)),
-    ...names.map((name) => ({ name, value, by: "set" as const })),
-  ];
+  const parameters = withValues(options.parameters, Object.fromEntries(names.map((name) => [name, value])));
   // Without `m.rounds`, an exhaustive search of so many rounds seldom ends. A simulation does, and covers a small model whole.
   const command =
     bounded?.hasRounds === false

@@ -3,6 +3,7 @@
  * step, or none, may stand for an action that this version lacks. Each path is a real one, so a failure is certain. But the
  * test is no search, and it follows no loop: it can miss a failure.
  */
+import { declaredWith } from "../../bounds/declare.ts";
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import type { LoadedFile } from "../../load/load-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -10,7 +11,6 @@ import type { Path } from "../../step/evaluate.ts";
 import { findingsAt } from "../../step/scenario.ts";
 import { Stepper } from "../../step/stepper.ts";
 import type { TraceStep, Violation } from "../../step/trace.ts";
-import { orElse } from "../../system/errors.ts";
 import { firstByKey } from "../../util/maps.ts";
 import { expansionsOf } from "./first-difference.ts";
 import type { Values } from "./repair.ts";
@@ -31,14 +31,13 @@ export interface FailingModel {
  */
 export function sameFailureWith(
   switches: Values,
-  { spec, resolve, instantiate }: LoadedFile,
+  loaded: LoadedFile,
   { parameters, shortcutsOff }: FailingModel,
   failure: Counterexample,
 ): Values | null {
   if (failure.kind === "temporal" || failure.kind === "no-progress") return null;
-  // A spec may refuse a value with any error.
   const declared = (changes: Values) =>
-    orElse(() => instantiate(resolve({ ...parameters, ...changes }), shortcutsOff), null);
+    declaredWith(loaded, { ...parameters, ...changes }, shortcutsOff)?.model ?? null;
   const fails = (model: Model | null) =>
     model !== null && supposing(() => failsAlong(model, failure)) === true;
   const model = declared(switches);
@@ -48,7 +47,7 @@ export function sameFailureWith(
   if (ownSteps > 0 && failure.kind === "deadlock") return null;
   if (fails(model)) return switches;
   if (ownSteps === 0) return null;
-  const raised = Object.entries(spec.parameters).flatMap(([name, one]): Values[] =>
+  const raised = Object.entries(loaded.spec.parameters).flatMap(([name, one]): Values[] =>
     one.type === "integer" && !one.fault && parameters[name] === 0
       ? [{ ...switches, [name]: Math.min(ownSteps, one.max) }]
       : [],

@@ -1,5 +1,6 @@
 /** Runs in the first worker of a check: loads the spec, and validates the options against it. */
 
+import type { SizedModel } from "../../bounds/declare.ts";
 import { type BundleFile, openBundle } from "../../load/bundle.ts";
 import { allowWrites } from "../../load/data-files.ts";
 import { type LoadedFile, openSpec } from "../../load/load-spec.ts";
@@ -14,7 +15,6 @@ import type { Model } from "../../spec/model/model.ts";
 import { undeclaredAny, unlimitedIntegers } from "../../spec/unlimited/parameters.ts";
 import { asInRelease } from "../../spec/variants/former-models.ts";
 import { errorData } from "../../system/error-data.ts";
-import type { Variant } from "../../walks/variants.ts";
 import { runInfo } from "./model-info.ts";
 
 export interface CheckRequest {
@@ -33,7 +33,7 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     const loaded = await openSpec(file, bundled);
     const withUses = await checkOnlyLimits(loaded, bundle, options);
     await checkUnlimited(loaded, options);
-    const { parameters, model } = variantFor(loaded, options);
+    const { parameters, model } = modelFor(loaded, options);
     if (needsReduce(model, options)) return { refused: UNLIMITED_ROUNDS };
     const listsNeighbours = options.varies && !options.hasNeighbours;
     const neighbours = listsNeighbours ? neighboursOf(loaded.spec, { parameters, model }, options) : null;
@@ -70,7 +70,7 @@ async function checkUnlimited(loaded: LoadedFile, options: CheckedOptions): Prom
 }
 
 /** Declares the model that the options ask for. Throws if the spec refuses them. */
-export function variantFor(loaded: LoadedFile, options: CheckedOptions): Variant {
+export function modelFor(loaded: LoadedFile, options: CheckedOptions): SizedModel {
   const asked = loaded.resolve(givenParameters(loaded.spec, options));
   const current = loaded.instantiate(asked);
   const parameters = asInRelease(asked, current.formerModels, options.begunIn);

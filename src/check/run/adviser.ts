@@ -1,27 +1,31 @@
 /** Makes the list of advice for one check. Advice never changes the conclusion. */
 
-import { type Bundle, bundleData } from "../../load/bundle.ts";
+import type { Bundle } from "../../load/bundle.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { conclusionOf, judgementOf } from "../../report/conclusion.ts";
 import type { Advice, NextCommands, RunInfo } from "../../report/run-info.ts";
 import { oneOfEachGroup } from "../../report/shortcuts.ts";
 import type { SearchHooks } from "../../search/options.ts";
+import type { SearchResult } from "../../search/result.ts";
 import { isMet } from "../../system/exit-code.ts";
-import { displayPath } from "../../system/paths.ts";
 import { withAdvice, withPlacesInProgress } from "../advice/advising.ts";
 import { diagramAdvice } from "../advice/after-failure.ts";
+import { beyondOf } from "../advice/beyond.ts";
 import { bugFinderCommand } from "../advice/bug-finder.ts";
 import { NeedsAdvice } from "../advice/needs-advice.ts";
 import { nextCommands } from "../advice/next-commands.ts";
-import { isShrinking, outlookOf } from "../advice/outlook.ts";
-import { RemedyAdvice } from "../advice/remedies/remedy-advice.ts";
+import { afterNothingFound } from "../advice/nothing-found.ts";
+import { outlookOf } from "../advice/outlook.ts";
+import { RemedyAdvice } from "../advice/remedy-advice.ts";
 import { checkOfRepair } from "../advice/repair-check.ts";
 import { withSizeInProgress } from "../advice/size.ts";
 import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "../advice/speed.ts";
 import { strongestCheck } from "../advice/strongest.ts";
-import { type Obstructed, obstacleAdvice, withoutObstacles } from "../advice/without-obstacles.ts";
+import { obstacleAdvice, withoutObstacles } from "../advice/without-obstacles.ts";
+import { type AdvisedCheck, Trials } from "../trials/trials.ts";
 
-interface Checked extends Obstructed {
+interface Checked extends Pick<AdvisedCheck, "run" | "options"> {
+  readonly result: SearchResult;
   /** The options of the command that repeats the result. */
   readonly repeating: CheckedOptions;
 }
@@ -32,9 +36,9 @@ export function adviserFor(
   asked: CheckedOptions,
   signal?: AbortSignal,
 ) {
-  const spec = { path, file: displayPath(path), bundling, options: asked };
+  const spec = { path, bundling, options: asked };
   const remedies = new RemedyAdvice(spec, signal);
-  const needs = new NeedsAdvice(bundling, signal);
+  const needs = new NeedsAdvice(spec, signal);
   return { advising, advised, end: () => Promise.all([remedies.end(), needs.end()]) };
 
   /** Adds advice to the progress of an exhaustive search. */
@@ -47,13 +51,13 @@ export function adviserFor(
 
   async function advised(check: Checked): Promise<RunInfo> {
     const { run, result, options } = check;
-    const next = await commandsAfter(check);
-    const tried = await withoutObstacles(check);
+    const trials = new Trials({ ...spec, run, options }, signal);
+    const next = await commandsAfter(trials, result);
+    const tried = await withoutObstacles(trials, result);
     const { verdict, kind } = conclusionOf(run, result);
     const looksFurther = verdict === "holds-within" && options.printsText === true;
     const outlook = next === null ? [] : [outlookOf(next, result)];
-    const isNearlyDone = next !== null && isShrinking(result);
-    const measured = isNearlyDone ? [] : await remedies.after(run, result);
+    const measured = await remedies.after(run, result);
     const [best, others] = verdict === "stopped" ? [measured.slice(0, 1), measured.slice(1)] : [[], measured];
     // The default report prints only the first entries.
     const advice = [
@@ -62,9 +66,11 @@ export function adviserFor(
       ...diagramAdvice(run, result, options),
       ...best,
       ...outlook,
-      ...(looksFurther && kind !== "counted" ? await beyond(check) : []),
+      ...(looksFurther && kind !== "counted" ? await beyondOf(trials, result) : []),
       ...(await needs.ofGoals(run, result, options)),
-      ...(kind === "nothing-found" && options.printsText === true ? await afterSimulation(check) : []),
+      ...(kind === "nothing-found" && options.printsText === true
+        ? await afterNothingFound(trials, result)
+        : []),
       ...others,
       ...obstacleAdvice(tried, result),
       ...(looksFurther ? strongestCheck(path, run, options) : []),
@@ -76,11 +82,12 @@ export function adviserFor(
     return { ...run, ...(next && { next }), ...(obstacles && { obstacles }), advice };
   }
 
-  async function commandsAfter({ run, result, options }: Obstructed): Promise<NextCommands | null> {
+  async function commandsAfter(trials: Trials, result: SearchResult): Promise<NextCommands | null> {
+    const { run, options } = trials.check;
     const bundled = await bundling;
     const next = nextCommands(run, result, options, bundled.readers.length > 0);
     if (next?.simulate == null) return next;
-    return { ...next, simulate: await bugFinderCommand(run, options, bundleData(bundled), signal) };
+    return { ...next, simulate: await bugFinderCommand(trials) };
   }
 
   /** A check that expects the violation is no request to repair it, and a search on a library is too slow for a trial. */
@@ -91,20 +98,8 @@ export function adviserFor(
     return checkOfRepair(run, result, { ...spec, asked, repeating, isTried, signal });
   }
 
-  async function beyond(check: Obstructed): Promise<Advice[]> {
-    return (await import("../advice/beyond.ts")).beyondOf(
-      { ...check, bundle: bundleData(await bundling) },
-      signal,
-    );
-  }
-
-  async function afterSimulation(check: Obstructed): Promise<Advice[]> {
-    const { afterNothingFound } = await import("../advice/nothing-found.ts");
-    return afterNothingFound({ ...check, bundle: bundleData(await bundling) }, signal);
-  }
-
   /** It has no command, because other parameters would check another protocol. */
-  async function shortcutsThatAreOff({ run, result, options }: Obstructed): Promise<Advice[]> {
+  async function shortcutsThatAreOff({ run, result, options }: Checked): Promise<Advice[]> {
     if (!namesShortcuts(run, result)) return [];
     const causes = options.printsText ? await needs.ofShortcuts(run) : null;
     return shortcutAdvice(run, causes).map((reason) => ({ reason, commands: [] }));
@@ -112,7 +107,7 @@ export function adviserFor(
 }
 
 /** The failures that a shortcut has hidden in a small model, and that this check has not found. */
-function hiddenFailures({ run, result }: Obstructed): Advice[] {
+function hiddenFailures({ run, result }: Checked): Advice[] {
   return oneOfEachGroup(run.shortcuts?.switchedOff)
     .filter(({ readBy }) => readBy === undefined && result.violations.length === 0)
     .map((one) => ({

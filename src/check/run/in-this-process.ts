@@ -16,10 +16,10 @@ import type { SearchResult } from "../../search/result.ts";
 import { withoutPass } from "../../simulate/outcome.ts";
 import { errorOf, expectedExitCode, isMet } from "../../system/exit-code.ts";
 import { displayPath } from "../../system/paths.ts";
+import { withEarlierAttempts } from "../attempts/earlier-attempts.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
-import { unloadedSpec } from "../prepare/unloaded-spec.ts";
 import { adviserFor } from "./adviser.ts";
 import { describeRun, explainResult } from "./explain.ts";
 import { secondsSince, type TimedRun, withWholeTime } from "./whole-time.ts";
@@ -55,20 +55,20 @@ export async function checkHere(
   const recorder = asked.recordsBranches && new (await import("./branch-recorder.ts")).BranchRecorder();
   const bundling = bundleSpec(path, asked.files, recorder ? [recorder.rule] : []);
   const spec = { file: displayPath(path), bundling, options: asked };
-  const progress = new FailureProgress(hooks);
+  // The searches of a simulation have their own progress.
+  const watched = asked.seed === null ? withEarlierAttempts(hooks, bundling) : hooks;
+  const progress = new FailureProgress(watched);
   const adviser = adviserFor(path, bundling, asked, hooks.signal);
   try {
     const { advising } = adviser;
-    const last = await reachVerdict(spec, { path, hooks, progress, searchOnce, advising });
+    const last = await reachVerdict(spec, { path, hooks: watched, progress, searchOnce, advising });
     const { options, found } = last;
     // The time of a resumed search includes that of the earlier commands.
     const earlierSeconds = Math.max(0, found.seconds - secondsSince(began));
     const bundled = await bundling;
     const described = describeRun(spec.file, last, bundled);
     const result = await explainResult(described, last, bundled, progress);
-    const specFor = (trial: CheckedOptions) => unloadedSpec({ ...spec, options: trial });
-    const checked = { run: described, result, options, repeating: last.repeating };
-    const run = await adviser.advised({ ...checked, specFor, signal: hooks.signal });
+    const run = await adviser.advised({ run: described, result, options, repeating: last.repeating });
     const finished = {
       ...concluded(run, options.neverPasses ? withoutPass(result) : result, options),
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,

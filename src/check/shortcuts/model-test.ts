@@ -1,4 +1,7 @@
 /** The searches of one model without some of its shortcuts: each alone, all together, and in pairs. */
+
+import type { ParameterValues } from "../../bounds/declare.ts";
+import { canStart, type SizedModel } from "../../bounds/declare.ts";
 import { listed } from "../../report/layout.ts";
 import {
   type JointShortcutTest,
@@ -11,8 +14,6 @@ import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { withShortcutsOff } from "../../spec/shortcuts/switch.ts";
 import { describeThrown, oneLine, orElse } from "../../system/errors.ts";
-import type { ParameterValues } from "../../walks/batch.ts";
-import { canStart, type Variant } from "../../walks/variants.ts";
 import {
   type Claim,
   type Contradiction,
@@ -83,7 +84,7 @@ export interface TestResult {
 export class ModelTest {
   readonly result: TestResult = { tests: [], jointTests: [], untested: [], hidden: [] };
   readonly #spec: Spec;
-  readonly #variant: Variant;
+  readonly #sized: SizedModel;
   readonly #claim: Claim;
   readonly #shared: SharedSearches | null;
   /** The parameters that differ from those of the check. */
@@ -99,15 +100,15 @@ export class ModelTest {
 
   constructor(
     spec: Spec,
-    variant: Variant,
+    sized: SizedModel,
     { claim, parameters, states }: TestRequest,
     shared: SharedSearches | null,
   ) {
     this.#shared = shared;
     this.#spec = spec;
-    this.#variant = variant;
+    this.#sized = sized;
     this.#claim = claim;
-    const changes = Object.entries(variant.parameters).filter(([name, value]) => parameters[name] !== value);
+    const changes = Object.entries(sized.parameters).filter(([name, value]) => parameters[name] !== value);
     this.#changes = Object.fromEntries(changes);
     if (changes.length > 0 || states === null) return;
     // The check has searched this very model.
@@ -124,7 +125,7 @@ export class ModelTest {
   }
 
   testEach(names: readonly string[]): void {
-    const on = names.filter((name) => this.#variant.model.shortcutsOn.has(name));
+    const on = names.filter((name) => this.#sized.model.shortcutsOn.has(name));
     if (on.length > 1) {
       const each = on.map((name) => ({ off: [name], effort: THOROUGH }));
       // The search of `testAll` is the longest, so another thread should begin it now.
@@ -139,7 +140,7 @@ export class ModelTest {
     const isNeeded = (name: string): boolean =>
       untested.some(({ shortcut }) => shortcut === name) && !tests.some(({ shortcut }) => shortcut === name);
     const all = this.#withNested(
-      names.filter((name) => this.#variant.model.shortcutsOn.has(name) && !isNeeded(name)),
+      names.filter((name) => this.#sized.model.shortcutsOn.has(name) && !isNeeded(name)),
     );
     if (all.length < 2) return;
     const searched = this.#attempt(all, this.#firstLevels?.isComplete ? LONG : MEDIUM);
@@ -176,16 +177,16 @@ export class ModelTest {
   /** Adds the shortcuts that the spec uses only once others are off, as in `m.reduces(a) || m.reduces(b)`. */
   #withNested(off: readonly string[]): readonly string[] {
     const on = orElse(() => [...this.#without(off).model.shortcutsOn.keys()], []);
-    const nested = on.filter((name) => !this.#variant.model.shortcutsOn.has(name));
+    const nested = on.filter((name) => !this.#sized.model.shortcutsOn.has(name));
     return nested.length === 0 ? off : this.#withNested([...off, ...nested]);
   }
 
   #parametersWithout(off: readonly string[]): ParameterValues {
-    const given = this.#variant.parameters;
+    const given = this.#sized.parameters;
     return off.length === 0 ? given : withShortcutsOff(given, off);
   }
 
-  #without(off: readonly string[]): Variant {
+  #without(off: readonly string[]): SizedModel {
     const parameters = this.#parametersWithout(off);
     return { parameters, model: this.#spec.instantiate(parameters) };
   }

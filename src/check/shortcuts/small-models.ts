@@ -1,13 +1,12 @@
 /** Chooses the parameters with which the shortcuts of a large check are tested. No value exceeds that of the check. */
 
+import type { ParameterValues } from "../../bounds/declare.ts";
+import { type SizedModel, startableWith } from "../../bounds/declare.ts";
+import { Sizes } from "../../bounds/sizes.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { asLimit } from "../../spec/faults/amounts.ts";
 import type { IntegerParameter } from "../../spec/parameters.ts";
-import { orElse } from "../../system/errors.ts";
 import { firstByKey } from "../../util/maps.ts";
-import type { ParameterValues } from "../../walks/batch.ts";
-import { Sizes } from "../../walks/sizes.ts";
-import { canStart, type Variant } from "../../walks/variants.ts";
 
 /** With two nodes, half of the known mistakes that Raft's shortcuts hide have no effect. */
 const NODES = 3;
@@ -23,7 +22,7 @@ type Ceiling = (name: string, declared: IntegerParameter, value: number) => numb
  * Returns up to two models. The first has at most the spec's defaults, so that its search can be complete. The second has
  * a small cluster too, but keeps the budgets and faults of the check, because a mistake may need them.
  */
-export function smallModels(spec: Spec, given: Variant): Variant[] {
+export function smallModels(spec: Spec, given: SizedModel): SizedModel[] {
   const sizes = new Sizes(spec, given.parameters, given.model);
   const ofCluster: Ceiling = (name, declared, value) => {
     if (name === "nodes") return NODES;
@@ -37,7 +36,7 @@ export function smallModels(spec: Spec, given: Variant): Variant[] {
   return firstByKey(models, ({ parameters }) => JSON.stringify(parameters));
 }
 
-function lowered(spec: Spec, given: Variant, ceilingOf: Ceiling): Variant {
+function lowered(spec: Spec, given: SizedModel, ceilingOf: Ceiling): SizedModel {
   const changes = Object.entries(given.parameters).flatMap(([name, amount]) => {
     const declared = spec.parameterNamed(name);
     if (declared?.type !== "integer") return [];
@@ -49,15 +48,10 @@ function lowered(spec: Spec, given: Variant, ceilingOf: Ceiling): Variant {
   // Some values are accepted only together, such as a cluster and its quorum. Others are refused in any case.
   return (
     changed(spec, given, Object.fromEntries(changes)) ??
-    changes.reduce((variant, [name, value]) => changed(spec, variant, { [name]: value }) ?? variant, given)
+    changes.reduce((sized, [name, value]) => changed(spec, sized, { [name]: value }) ?? sized, given)
   );
 }
 
-/** Returns null if the spec refuses the values, which it may do with any error. */
-function changed(spec: Spec, old: Variant, values: ParameterValues): Variant | null {
-  return orElse(() => {
-    const parameters = spec.resolve({ ...old.parameters, ...values });
-    const variant = { parameters, model: spec.instantiate(parameters) };
-    return canStart(variant) ? variant : null;
-  }, null);
+function changed(spec: Spec, old: SizedModel, values: ParameterValues): SizedModel | null {
+  return startableWith(spec, { ...old.parameters, ...values });
 }

@@ -1,5 +1,6 @@
 /** The options of a check that is repeated without a shortcut. */
 
+import { withValues } from "../../options/changes.ts";
 import { wordsFor } from "../../options/check-words.ts";
 import type { GivenParameter } from "../../options/option-table.ts";
 import type { CheckedOptions } from "../../options/options.ts";
@@ -8,16 +9,7 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { HiddenRead } from "../../spec/shortcuts/hidden-fields.ts";
 import { SHORTCUTS_OFF, withShortcutsOff } from "../../spec/shortcuts/switch.ts";
 import { shellCommand } from "../../system/shell.ts";
-import type { ParameterValues } from "../../walks/batch.ts";
 import type { Hidden } from "./model-test.ts";
-
-export function withValues(given: readonly GivenParameter[], values: ParameterValues): GivenParameter[] {
-  const added = Object.keys(values).filter((name) => !given.some((one) => one.name === name));
-  return [
-    ...given.map((one) => ({ ...one, value: values[one.name] ?? one.value })),
-    ...added.map((name) => ({ name, value: values[name], by: "set" as const })),
-  ];
-}
 
 export function withoutShortcut(
   given: readonly GivenParameter[],

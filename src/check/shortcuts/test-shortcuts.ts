@@ -3,10 +3,11 @@
  * may need a larger model, or a rare trace. It runs in the thread that has loaded the spec.
  */
 
+import type { SizedModel } from "../../bounds/declare.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { firstByKey } from "../../util/maps.ts";
-import { type Variant, Variants } from "../../walks/variants.ts";
+import { VariedModels } from "../../walks/varied-models.ts";
 import { ModelTest, SMALL_STATES, type TestRequest, type TestResult } from "./model-test.ts";
 import type { SharedSearches } from "./searches/shared-searches.ts";
 import { smallModels } from "./small-models.ts";
@@ -22,14 +23,14 @@ export function testShortcuts(
   const { parameters, states } = request;
   const given = { parameters, model: spec.instantiate(parameters) };
   const names = namesToTest(given.model, request.isAudited);
-  const variants = states !== null && states <= SMALL_STATES ? [given] : smallModels(spec, given);
-  const models = variants.map((variant) => new ModelTest(spec, variant, request, shared));
+  const small = states !== null && states <= SMALL_STATES ? [given] : smallModels(spec, given);
+  const models = small.map((sized) => new ModelTest(spec, sized, request, shared));
   for (const model of models) {
     model.testEach(names);
     if (model.hasFailure) return model.result;
   }
   const results = models.map(({ result }) => result);
-  const open = variants.includes(given) ? [] : namesForFullSize(spec, given, names, results);
+  const open = small.includes(given) ? [] : namesForFullSize(spec, given, names, results);
   if (open.length > 0) {
     const fullSize = new ModelTest(spec, given, request, shared);
     fullSize.testEach(open);
@@ -71,13 +72,13 @@ function merged(results: readonly TestResult[]): TestResult {
 /** Returns the shortcuts for which the small models are too little evidence. */
 function namesForFullSize(
   spec: Spec,
-  given: Variant,
+  given: SizedModel,
   names: readonly string[],
   results: readonly TestResult[],
 ): readonly string[] {
   const states = results.flatMap(({ tests }) => tests).reduce((sum, test) => sum + test.states, 0);
   // With three nodes, a fixed quorum of three hides many mistakes.
-  if (states < CHEAP_STATES || new Variants(spec, given, null, { choice: "cluster" }).mayBreakQuorum())
+  if (states < CHEAP_STATES || new VariedModels(spec, given, null, { choice: "cluster" }).mayBreakQuorum())
     return names;
   // A smaller model may lack a shortcut, or fail in any case.
   return names.filter((name) => !results.at(-1)!.tests.some(({ shortcut }) => shortcut === name));

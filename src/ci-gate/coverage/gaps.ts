@@ -12,7 +12,7 @@ import { expectsNoFinding } from "../uncovered.ts";
 type Gap = Pick<Warning, "kind" | "name">;
 
 /** Whether a result shows that the action is enabled somewhere, or that the property applies. */
-export function closes({ result, run }: ReportInput, { kind, name }: Gap): boolean {
+export function closes({ result, run }: Pick<ReportInput, "run" | "result">, { kind, name }: Gap): boolean {
   if (result.failure !== null) return false;
   // With any number of rounds, an added behaviour may take an action that the spec never enables. A premise has a real trace.
   const isExact = run.unlimitedRounds === undefined || (result.reduce?.rounds?.added ?? []).length === 0;

@@ -1,28 +1,22 @@
 /** Finds the bound to raise for an action that is never enabled, or a vacuous property, by short searches. */
 
-import { checkApart } from "../../check/run/runner.ts";
-import type { Resources } from "../../io/raw-options.ts";
-import { allowingReduce } from "../../options/implied-reduce.ts";
-import { checkOptions } from "../../options/options.ts";
+import { hasSearched } from "../../check/trials/tried.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { listed } from "../../report/layout.ts";
 import type { Warning } from "../../report/warnings.ts";
-import { errorData } from "../../system/error-data.ts";
-import { EXIT, writeInternalError } from "../../system/errors.ts";
-import { type CiCheck, optionsOf } from "../recorded-check.ts";
+import type { CiCheck } from "../recorded-check.ts";
+import { type TrialSetting, withTrials } from "../trials.ts";
 import { closes } from "./gaps.ts";
 
 /** The time for one search, and for all searches of a run. */
 const SECONDS_MAX = { each: 10, all: 40 } as const;
 
 export class BoundAdviser {
-  readonly #resources: Resources;
-  readonly #signal: AbortSignal;
+  readonly #setting: TrialSetting;
   #secondsLeft: number = SECONDS_MAX.all;
 
-  constructor(resources: Resources, signal: AbortSignal) {
-    this.#resources = resources;
-    this.#signal = signal;
+  constructor(setting: TrialSetting) {
+    this.#setting = setting;
   }
 
   /** Returns the advice for each gap. `input` is the result that has these gaps. */
@@ -34,31 +28,17 @@ export class BoundAdviser {
     const advice = new Map<Warning, string>();
     for (const [name, value] of raisedValues(input)) {
       const open = gaps.filter((gap) => !advice.has(gap));
-      if (open.length === 0) break;
+      if (open.length === 0 || this.#secondsLeft <= 0) break;
       const field = Object.hasOwn(check.faults ?? {}, name) ? "faults" : "parameters";
-      const found = await this.#search({ ...check, [field]: { ...check[field], [name]: value } });
-      for (const gap of open.filter((one) => found !== null && closes(found, one)))
+      const started = performance.now();
+      const tried = await withTrials({ check, run: input.run }, this.#setting, (trials) =>
+        trials.run({ values: { [name]: value } }, { secondsMax: SECONDS_MAX.each }),
+      );
+      this.#secondsLeft -= (performance.now() - started) / 1000;
+      for (const gap of open.filter((one) => tried !== null && hasSearched(tried) && closes(tried, one)))
         advice.set(gap, `no other check covers it. To cover it, raise ${field}.${name} to ${value}`);
     }
     return new Map(gaps.map((gap) => [gap, advice.get(gap) ?? untestedAdvice(gap, input)]));
-  }
-
-  /** Returns null if no time is left, or if the spec refuses the parameters. */
-  async #search(check: CiCheck): Promise<ReportInput | null> {
-    if (this.#secondsLeft <= 0 || this.#signal.aborted) return null;
-    const started = performance.now();
-    try {
-      const given = { ...optionsOf(check), ...this.#resources, maxSeconds: SECONDS_MAX.each };
-      return await checkApart(check.path, allowingReduce(checkOptions(given, "program")), {
-        signal: this.#signal,
-      });
-    } catch (error) {
-      const { code, stack } = errorData(error);
-      if (code === EXIT.internal) writeInternalError(stack!);
-      return null;
-    } finally {
-      this.#secondsLeft -= (performance.now() - started) / 1000;
-    }
   }
 }
 

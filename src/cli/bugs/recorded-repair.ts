@@ -1,9 +1,9 @@
 /** Pairs the recorded repair of a bug with a failing run, for `dscheck reproduce --max-nodes`. */
 import { isDeepStrictEqual } from "node:util";
-import { withValues } from "../../check/shortcuts/switch-off.ts";
 import { decisiveOptions } from "../../ci-gate/recorded-check.ts";
 import type { Side, VersionSource, VersionThread } from "../../diff/diff-version.ts";
 import type { Subject } from "../../diff/repair/subject.ts";
+import { withValues } from "../../options/changes.ts";
 import type { RawOptions } from "../../options/options.ts";
 import { wrongOption } from "../../system/errors.ts";
 import { inSpecs } from "../../system/packaged.ts";

@@ -1,4 +1,6 @@
 /** Describes the model of one check without a search, so that two versions can be compared. Runs in the spec's thread. */
+
+import { limitsOf } from "../../bounds/sizes.ts";
 import type { LoadedFile } from "../../load/load-spec.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
@@ -6,7 +8,6 @@ import { SEED } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { type PropertySelection, selectedAmong } from "../../spec/selection.ts";
-import { limitsOf } from "../../walks/sizes.ts";
 import type { Outline, Setting } from "./change.ts";
 import { declarationsOf } from "./declarations.ts";
 

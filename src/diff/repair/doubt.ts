@@ -6,7 +6,7 @@
  * only through the limits that they set.
  */
 
-import { withValues } from "../../check/shortcuts/switch-off.ts";
+import { withValues } from "../../options/changes.ts";
 import { checkOptions } from "../../options/options.ts";
 import { isTemporal } from "../../report/lasso.ts";
 import { listed } from "../../report/layout.ts";

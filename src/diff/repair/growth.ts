@@ -9,8 +9,8 @@ import type { Note } from "../../report/notes.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { EXIT, UserError } from "../../system/errors.ts";
-import type { Budget, Size } from "./dimensions.ts";
 import { doubtsAbout } from "./doubt.ts";
+import type { Budget, Size } from "./growable.ts";
 import { type RepairRow, type RepairTable, refutesRepair } from "./repair-report.ts";
 import { checkBug, checkRepair, hasStopped, isOfSafety } from "./searches.ts";
 import {

@@ -6,7 +6,7 @@
  * amount of work on deadlocks and temporal properties. They can refute a repair, but never confirm it.
  */
 
-import { withValues } from "../../check/shortcuts/switch-off.ts";
+import { withValues } from "../../options/changes.ts";
 import { checkOptions } from "../../options/options.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { ANY } from "../../spec/faults/amounts.ts";

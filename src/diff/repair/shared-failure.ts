@@ -6,7 +6,7 @@
  * evidence for the repair either, because it may hide the bug, or be the bug after all.
  */
 import { type Values, versionName } from "../../check/compare/repair.ts";
-import { withValues } from "../../check/shortcuts/switch-off.ts";
+import { withValues } from "../../options/changes.ts";
 import { withSelection } from "../../options/options.ts";
 import { isOfAction, isOfProperty, type Violation } from "../../step/trace.ts";
 import { isPackaged } from "../../system/packaged.ts";

@@ -1,7 +1,7 @@
 /** Checks one of the two versions, the bug or the repair, in one model. */
 
 import type { CommandHooks } from "../../check/run/check.ts";
-import { withValues } from "../../check/shortcuts/switch-off.ts";
+import { withValues } from "../../options/changes.ts";
 import { allowingReduce } from "../../options/implied-reduce.ts";
 import { optionWords, parameterWords } from "../../options/option-table.ts";
 import { checkOptions, type RawOptions } from "../../options/options.ts";

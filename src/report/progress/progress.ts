@@ -9,6 +9,7 @@ import { bytes, capital, clock, hang, short } from "../layout.ts";
 import { gapsInWords } from "../text/simulation-text.ts";
 import { type StatesLeft, statesLeft } from "./estimate.ts";
 import { repeatText, stageText } from "./found-text.ts";
+import { earlierInWords, restartText } from "./restart-text.ts";
 
 const INTERVAL_MS = 200;
 const COLUMNS_MAX = 80;
@@ -49,20 +50,27 @@ export function progressLine(
   if (stream === null) return { show() {}, clear() {} };
   const options = { estimate, name, now };
   const lines = stream.isTTY === true ? movingLines(stream, options) : plainLines(stream, options);
-  return withFailures(stream, withAdvice(stream, lines), name);
+  return withFailures(stream, withLastingLines(stream, lines), name);
 }
 
-/** Prints the size and the advice of a large search once, in lasting lines. */
-function withAdvice(stream: ProgressStream, lines: ProgressLine): ProgressLine {
+/** Prints each restart, the size, the advice and the finding of a large search once, in lasting lines. */
+function withLastingLines(stream: ProgressStream, lines: ProgressLine): ProgressLine {
   const printed = new Set<string>();
+  const print = (key: string, label: string, text: string | undefined): void => {
+    if (text === undefined || printed.has(key)) return;
+    printed.add(key);
+    lines.clear();
+    stream.write(`${labelledLines(label, text).join("\n")}\n`);
+  };
   return {
     show(progress) {
-      for (const [label, text] of Object.entries({ Size: progress.size, Next: progress.advice })) {
-        if (text === undefined || progress.found !== undefined || printed.has(label)) continue;
-        printed.add(label);
-        lines.clear();
-        stream.write(`${labelledLines(label, text).join("\n")}\n`);
-      }
+      const { earlier = [], size, advice, simulated, found, seconds } = progress;
+      // A short search logs nothing without a terminal.
+      if (stream.isTTY === true || seconds >= PLAIN_SECONDS)
+        for (const [index, attempt] of earlier.entries()) print(`${index}`, "Restart", restartText(attempt));
+      if (found === undefined)
+        for (const [label, text] of Object.entries({ Found: simulated, Size: size, Next: advice }))
+          print(label, label, text);
       lines.show(progress);
     },
     clear: () => lines.clear(),
@@ -124,6 +132,7 @@ function movingLines(
       const columns = Math.min(stream.columns || COLUMNS_MAX, COLUMNS_MAX);
       const lines = [...(name === null ? [] : [name]), progressText(progress, speed.generated)];
       const left = estimate ? leftText(progress, speed.expanded) : null;
+      lines.push(...earlierInWords(progress));
       if (progress.found?.stage === "continuing") lines.push(stageText(progress.found));
       if (progress.walks !== undefined) lines.push(...gapsOf(progress));
       else if (left !== null) lines.push(left);
@@ -164,6 +173,7 @@ function plainLines(stream: ProgressStream, { estimate, name }: Required<Progres
       due = (Math.floor(progress.seconds / PLAIN_SECONDS) + 1) * PLAIN_SECONDS;
       const left = estimate ? leftText(progress, speed.expanded) : null;
       stream.write(`${start}${progressText(progress, speed.generated)}${left === null ? "" : `  ${left}`}\n`);
+      for (const text of earlierInWords(progress)) stream.write(`${start}${text}\n`);
       if (gapsOf(progress).length > 0) stream.write(`${start}${gapsOf(progress).join("; ")}\n`);
       const { growing } = progress;
       if (left === null && growing !== "" && growing !== lastGrowing) stream.write(`${capital(growing)}\n`);

@@ -2,6 +2,7 @@
 import { hang } from "../layout.ts";
 
 export const LABELS = [
+  "Found",
   "Checked",
   "Bounds",
   "Faults",

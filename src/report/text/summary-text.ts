@@ -5,6 +5,7 @@ import { conclusionOf } from "../conclusion.ts";
 import { setsInWords } from "../counts.ts";
 import { bytes, duration, grouped, listed, plural } from "../layout.ts";
 import { noteFailure, noteFields, notesOf } from "../notes.ts";
+import type { Advice } from "../run-info.ts";
 import { type Expected, type RunInfo, usersCommand } from "../run-info.ts";
 import { typeFailure } from "../type-check.ts";
 import { warningsOf, warningText } from "../warnings.ts";
@@ -62,7 +63,11 @@ export function summaryLines(
     assumed.length > 0 && kind !== "stopped" && `${assuming} on the assumptions above.`,
     isPass && failsAnyway && "The command still fails; see above.",
   ].filter(Boolean);
+  const found = (run.advice ?? []).filter(({ topic }) => topic === "violation");
+  const next = (run.advice ?? []).filter((one) => !found.includes(one));
+  const nextMax = compact ? ADVICE_MAX[verdict === "stopped" ? "stopped" : "usual"] : Infinity;
   return [
+    ...row("Found", adviceInWords(found)).map(paint.bad),
     ...row("Checked", [
       ...(compact ? checkedInWords(run, result) : []),
       ...coverageInWords(run, result, compact),
@@ -79,10 +84,7 @@ export function summaryLines(
     ...row(result.reduce?.sets === undefined ? "States" : "Sets", countsInWords(result, compact)),
     ...row("Size", sizeOfRun(run, result)),
     ...row("Time", [timeInWords(result, compact)]),
-    ...row(
-      "Next",
-      adviceInWords(run, compact ? ADVICE_MAX[verdict === "stopped" ? "stopped" : "usual"] : Infinity),
-    ),
+    ...row("Next", adviceInWords(next.slice(0, nextMax))),
     ...row("Command", !isPass || expected?.met === false ? [{ code: usersCommand(run) }] : []),
     ...row("Debug", run.debugCommand === undefined ? [] : [{ code: run.debugCommand }]),
     ...warningsOf(run, result).flatMap((one) => row("Warning", [warningText(one)]).map(paint.unsure)),
@@ -114,10 +116,11 @@ function effortInWords({ effort, states, reduce, simulation }: SearchResult): st
   return counts.length === 0 ? [] : [`the search began again; its furthest attempt stored ${listed(counts)}`];
 }
 
-function adviceInWords({ advice = [] }: RunInfo, countMax: number): Paragraph[] {
-  return advice
-    .slice(0, countMax)
-    .flatMap(({ reason, commands }) => [reason, ...commands.map((command) => ({ code: `  ${command}` }))]);
+function adviceInWords(advice: readonly Advice[]): Paragraph[] {
+  return advice.flatMap(({ reason, commands }) => [
+    reason,
+    ...commands.map((command) => ({ code: `  ${command}` })),
+  ]);
 }
 
 function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Paragraph[] {

@@ -1,5 +1,6 @@
 /** The thread program that finds low parameters for a counterexample, with the methods of walks/lowering. */
 
+import type { ParameterValues, SizedModel } from "../../bounds/declare.ts";
 import { type BundleFile, openBundle } from "../../load/bundle.ts";
 import { openSpec } from "../../load/load-spec.ts";
 import type { CheckedOptions } from "../../options/options.ts";
@@ -10,12 +11,11 @@ import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Violation } from "../../step/trace.ts";
 import { specScope } from "../../util/spec-scope.ts";
-import type { ParameterValues } from "../../walks/batch.ts";
 import { lowestFor, type Traces } from "../../walks/lowering/along-trace.ts";
 import { Descent } from "../../walks/lowering/descent.ts";
 import { neighboursBelow } from "../../walks/lowering/neighbours.ts";
 import { Probes } from "../../walks/lowering/probes.ts";
-import { type Variant, Variants } from "../../walks/variants.ts";
+import { VariedModels } from "../../walks/varied-models.ts";
 import { spentIn } from "../outcome.ts";
 
 export interface NeededRequest extends Traces {
@@ -47,28 +47,28 @@ export async function neededParameters(request: NeededRequest): Promise<Needed> 
   const { spec } = loaded;
   const given = { parameters, model: loaded.instantiate(parameters) };
   const hasLasso = violations.some(({ kind }) => kind === "temporal");
-  const variants = new Variants(spec, given, options.properties, { isForLiveness: hasLasso });
+  const space = new VariedModels(spec, given, options.properties, { isForLiveness: hasLasso });
   const [violation, ...others] = violations;
   // A search on a library is slow, and one probe cannot stand for several failures.
   const canProbe = given.model.driverHooks === null && others.length === 0;
-  const probes = canProbe ? new Probes({ spec, variants, violation, options, seed, walkSteps }) : null;
+  const probes = canProbe ? new Probes({ spec, space, violation, options, seed, walkSteps }) : null;
   // A lasso is not replayed, so only a search shows whether a lower parameter has changed more than a budget.
   const isLasso = violation.kind === "temporal";
-  const lowest = lowestFor(variants, given, request);
+  const lowest = lowestFor(space, given, request);
   const ofTrace = isLasso && lowest !== given && probes?.search(lowest) === "absent" ? given : lowest;
-  const settable = variants.limiting.flatMap((name) => variants.limitsChangedBy(name));
+  const settable = space.limiting.flatMap((name) => space.limitsChangedBy(name));
   const fixedBudgets = Object.keys(spent).filter((name) => !settable.includes(name));
-  const needed = (best: Variant): Needed => ({ ...valuesOf(variants, best, ofTrace), fixedBudgets });
-  const lowestForOther = (variant: Variant, other: Violation): Variant =>
+  const needed = (best: SizedModel): Needed => ({ ...valuesOf(space, best, ofTrace), fixedBudgets });
+  const lowestForOther = (sized: SizedModel, other: Violation): SizedModel =>
     isLasso
-      ? variant
-      : lowestFor(variants, variant, {
-          spent: spentBy(variant.model, other),
+      ? sized
+      : lowestFor(space, sized, {
+          spent: spentBy(sized.model, other),
           violations: [other],
           ignoreOff,
         });
   if (probes !== null) {
-    const descent = new Descent(ofTrace, variants, probes, lowestForOther);
+    const descent = new Descent(ofTrace, space, probes, lowestForOther);
     // A search that cannot find the failure at all says nothing about a lower value.
     const isConclusive = !request.keepsIgnored && violation.kind !== "no-progress";
     const soFar = (): Needed =>
@@ -81,11 +81,11 @@ export async function neededParameters(request: NeededRequest): Promise<Needed> 
 function neighboursFor(
   spec: Spec,
   { origin, options, violations }: NeededRequest,
-  failing: Variant,
-): Variant[] {
+  failing: SizedModel,
+): SizedModel[] {
   if (origin === null) return [];
   const parameters = spec.resolve(givenParameters(spec, origin));
-  const variants = new Variants(
+  const space = new VariedModels(
     spec,
     { parameters, model: spec.instantiate(parameters) },
     options.properties,
@@ -94,7 +94,7 @@ function neighboursFor(
       isForLiveness: violations[0].kind === "temporal",
     },
   );
-  return neighboursBelow(failing, variants, origin.cleared);
+  return neighboursBelow(failing, space, origin.cleared);
 }
 
 /** Looks once for a trace with lower parameters. Returns the lowest so far; null if there is nothing left to try. */
@@ -105,7 +105,7 @@ export function lowerParameters(): Needed | null {
 
 function* afterEachStep(
   descent: Descent,
-  neighbours: () => Variant[],
+  neighbours: () => SizedModel[],
   soFar: () => Needed,
 ): Generator<Needed> {
   for (const _ of descent.steps(neighbours())) yield soFar();
@@ -117,11 +117,15 @@ function withNecessary(needed: Needed, descent: Descent): Needed {
   return necessary.length === 0 ? needed : { ...needed, necessary };
 }
 
-function valuesOf({ limiting }: Variants, lowest: Variant, ofTrace: Variant): Omit<Needed, "fixedBudgets"> {
+function valuesOf(
+  { limiting }: VariedModels,
+  lowest: SizedModel,
+  ofTrace: SizedModel,
+): Omit<Needed, "fixedBudgets"> {
   const differs = (name: string): boolean => lowest.parameters[name] !== ofTrace.parameters[name];
   const others = Object.keys(lowest.parameters).filter((name) => differs(name) && !limiting.includes(name));
   const names = [...others, ...limiting];
-  const picked = ({ parameters }: Variant, chosen: readonly string[]): ParameterValues =>
+  const picked = ({ parameters }: SizedModel, chosen: readonly string[]): ParameterValues =>
     Object.fromEntries(chosen.map((name) => [name, parameters[name]]));
   return {
     parameters: picked(lowest, names),

@@ -1,7 +1,7 @@
 /**
  * `--vary` changes parameters one by one, but a correct spec may need two of them to change together: a cluster and its
  * quorum, or a loss and its retry. A failure that such a dependency explains is only a warning. The simulation then
- * continues with variants that respect the dependency, so it can still find a real failure of the same property.
+ * continues with models that respect the dependency, so it can still find a real failure of the same property.
  *
  * This file has the plain data, which all threads use. explain.ts finds the dependencies.
  */
@@ -41,7 +41,7 @@ export interface VariedFailure {
   readonly parameters: Values;
 }
 
-/** Returns the members of a quorum's cluster in the variant with the parameters `varied`. */
+/** Returns the members of a quorum's cluster in the model with the parameters `varied`. */
 export function membersIn({ size, members, rate }: Quorum, given: Values, varied: Values): number {
   return members + rate * (Number(varied[size]) - Number(given[size]));
 }

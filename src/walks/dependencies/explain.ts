@@ -1,7 +1,7 @@
 /** Looks for a dependency that explains a failure of `--vary`. A worker does this instead of a batch of walks. */
 import type { WalkBatch } from "../batch.ts";
 import type { WalkerSetup } from "../subject.ts";
-import { Variants } from "../variants.ts";
+import { VariedModels } from "../varied-models.ts";
 import type { Dependencies, VariedFailure } from "./dependencies.ts";
 import { fixedQuorums } from "./fixed-quorums.ts";
 import { missingRetries } from "./missing-retries.ts";
@@ -11,12 +11,12 @@ export function explain(setup: WalkerSetup, batch: WalkBatch, failure: VariedFai
   const { spec, given, options, keepsIgnored } = setup;
   const { choice, dependencies, seed } = batch;
   const { violation, parameters } = failure;
-  const variants = new Variants(spec, given, options.properties, { choice, dependencies });
+  const space = new VariedModels(spec, given, options.properties, { choice, dependencies });
   const failing = { parameters, model: spec.instantiate(parameters) };
-  const retries = missingRetries(variants, failing, violation, keepsIgnored);
+  const retries = missingRetries(space, failing, violation, keepsIgnored);
   if (retries.length > 0) return { quorums: [], retries };
   // A user who names a size asks whether the spec is correct with other values of it.
   if (Array.isArray(choice)) return null;
-  const quorums = fixedQuorums(failing, { spec, variants, violation, options, seed });
+  const quorums = fixedQuorums(failing, { spec, space, violation, options, seed });
   return quorums.length > 0 ? { quorums, retries: [] } : null;
 }

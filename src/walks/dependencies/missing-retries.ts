@@ -4,12 +4,13 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { is } from "immutable";
+import type { SizedModel } from "../../bounds/declare.ts";
 import { type Parts, Stepper, type Successor } from "../../step/stepper.ts";
 import type { Violation } from "../../step/trace.ts";
 import { kindsOfFault } from "../fewer-faults.ts";
 import { endOfTrace } from "../lowering/along-trace.ts";
 import { keepMessages } from "../model-system.ts";
-import type { Variant, Variants } from "../variants.ts";
+import type { VariedModels } from "../varied-models.ts";
 import type { Retry } from "./dependencies.ts";
 
 /** A protocol that continues only after such a fault is really stuck. A spec's own fault may have only its name. */
@@ -21,29 +22,29 @@ const STATES_MAX = 2000;
 
 /** Returns the faults whose return ends the deadlock. */
 export function missingRetries(
-  variants: Variants,
-  failing: Variant,
+  space: VariedModels,
+  failing: SizedModel,
   violation: Violation,
   keepsIgnored: boolean,
 ): Retry[] {
   if (violation.kind !== "deadlock" || !hasFault(violation, failing)) return [];
-  const { faults, given, dependencies } = variants;
+  const { faults, given, dependencies } = space;
   // A standard fault that is off has no entry.
   const after = faults.filter((name) => (failing.parameters[name] ?? 0) !== 0);
-  const restored = (names: readonly string[]): Variant | null =>
-    variants.withValues(failing, Object.fromEntries(names.map((name) => [name, given.parameters[name]])));
+  const restored = (names: readonly string[]): SizedModel | null =>
+    space.withValues(failing, Object.fromEntries(names.map((name) => [name, given.parameters[name]])));
   const candidates = faults.filter((parameter) => {
     const isKnown = dependencies.retries.some((known) => isDeepStrictEqual(known, { parameter, after }));
     if (isKnown || after.includes(parameter)) return false;
-    const variant = restored([parameter]);
-    if (variant === null) return false;
-    return [parameter, ...kindsOfFault(parameter, variant, failing)].every((kind) => !HARMFUL.test(kind));
+    const sized = restored([parameter]);
+    if (sized === null) return false;
+    return [parameter, ...kindsOfFault(parameter, sized, failing)].every((kind) => !HARMFUL.test(kind));
   });
   const endsDeadlock = (names: readonly string[]): boolean => {
-    const variant = restored(names);
-    if (variant === null) return false;
-    keepMessages(variant.model, keepsIgnored);
-    const stepper = new Stepper(variant.model);
+    const sized = restored(names);
+    if (sized === null) return false;
+    keepMessages(sized.model, keepsIgnored);
+    const stepper = new Stepper(sized.model);
     const stuck = endOfTrace(stepper, violation).states.filter((parts) => isEndOf(violation, stepper, parts));
     return stuck.some((parts) => recovers(stepper, parts));
   };
@@ -52,7 +53,7 @@ export function missingRetries(
 }
 
 /** An action may spend a fault's budget without being declared as a fault. */
-function hasFault({ trace }: Violation, { model }: Variant): boolean {
+function hasFault({ trace }: Violation, { model }: SizedModel): boolean {
   const isSpent = (name: string): boolean =>
     !isDeepStrictEqual(trace[0].state[name], trace.at(-1)!.state[name]);
   return (

@@ -1,10 +1,11 @@
 /** A search with few delays, as a track of the bug finder. */
+
+import type { SizedModel } from "../../bounds/declare.ts";
 import type { UndelayedCoverage } from "../../search/methods/simulation-result.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type DelayRules, DelaySearch } from "../delays/delay-search.ts";
 import type { Reproduced } from "../lowering/along-path.ts";
 import type { ModelSystem } from "../model-system.ts";
-import type { Variant } from "../variants.ts";
 import type { TrackReport } from "./order.ts";
 import type { Track } from "./track.ts";
 
@@ -17,15 +18,20 @@ export interface DelayLimits {
 }
 
 export class DelayTrack implements Track {
-  readonly #variant: Variant;
+  readonly #sized: SizedModel;
   readonly #system: ModelSystem;
   readonly #search: DelaySearch;
   readonly #bytesMax: number;
   #expandedCount = 0;
 
   /** Other tracks may use the same system. They then share its memoized evaluations. */
-  constructor(variant: Variant, system: ModelSystem, rules: DelayRules, { depthMax, bytesMax }: DelayLimits) {
-    this.#variant = variant;
+  constructor(
+    sized: SizedModel,
+    system: ModelSystem,
+    rules: DelayRules,
+    { depthMax, bytesMax }: DelayLimits,
+  ) {
+    this.#sized = sized;
     this.#system = system;
     this.#search = new DelaySearch(system, rules, depthMax);
     this.#bytesMax = bytesMax;
@@ -46,12 +52,12 @@ export class DelayTrack implements Track {
   advance(): Reproduced | null {
     this.#expandedCount++;
     const path = this.#search.advance();
-    return path && { variant: this.#variant, system: this.#system, path };
+    return path && { sized: this.#sized, system: this.#system, path };
   }
 
   report(): Omit<TrackReport, "track"> {
     const { stepping, stateCount } = this.#search;
-    const taken = this.#variant.model.actions.filter(({ ordinal }) => stepping.takenCounts[ordinal] > 0);
+    const taken = this.#sized.model.actions.filter(({ ordinal }) => stepping.takenCounts[ordinal] > 0);
     const undelayed = this.#undelayed();
     return {
       method: "delays",
@@ -66,7 +72,7 @@ export class DelayTrack implements Track {
 
   #undelayed(): UndelayedCoverage | null {
     const { eventsCovered, coveredCounts, hasEnded } = this.#search;
-    const { model, parameters } = this.#variant;
+    const { model, parameters } = this.#sized;
     if (eventsCovered < 1) return null;
     const events = model.actions.filter(({ ordinal }) => coveredCounts.has(ordinal));
     return {

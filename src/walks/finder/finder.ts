@@ -22,7 +22,7 @@ import { Tracks } from "./tracks.ts";
 /** The size of a slice of a track with the weight 1. */
 const SLICE = { work: 500, ms: 15 } as const;
 
-/** With a time limit, the tracks of the first variant get this many slices before the others begin. Most bugs show there. */
+/** With a time limit, the tracks of the first model get this many slices before the others begin. Most bugs show there. */
 const HEAD_START = 5;
 
 /** A worker may start late, or never if memory is scarce. After this time, the others take its tracks. */
@@ -87,7 +87,7 @@ export class Finder {
 
   #notBegun(index: number): Owned {
     const { shares } = this.#tracks;
-    const waits = this.#order.workMax === null && shares[index].variant !== shares[0].variant;
+    const waits = this.#order.workMax === null && shares[index].sized !== shares[0].sized;
     const sliceCount = waits ? HEAD_START : 0;
     return { index, track: null, sliceCount, ms: sliceCount * shares[index].weight * SLICE.ms };
   }
@@ -138,8 +138,8 @@ export class Finder {
     const endAt = performance.now() + 1000 * (this.#batch.shrinkSecondsMax ?? Number.POSITIVE_INFINITY);
     const setting = {
       setup,
-      variants: this.#tracks.variants,
-      newSystem: (variant: Reproduced["variant"]) => this.#tracks.newSystem(variant, null),
+      space: this.#tracks.space,
+      newSystem: (sized: Reproduced["sized"]) => this.#tracks.newSystem(sized, null),
       keepsIgnored: setup.keepsIgnored,
     };
     shrinkToRoutes(found, setting, {

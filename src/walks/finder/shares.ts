@@ -1,9 +1,10 @@
 /** Divides the work of the bug finder among its tracks. `bench/find.js --paper` measures the result. */
+
+import type { SizedModel } from "../../bounds/declare.ts";
 import type { DelayRules } from "../delays/delay-search.ts";
-import type { Variant } from "../variants.ts";
 
 export interface Share {
-  readonly variant: Variant;
+  readonly sized: SizedModel;
   /** Null for paced walks. */
   readonly rules: DelayRules | null;
   /** The part of the work, relative to the other tracks. */
@@ -48,23 +49,23 @@ const SMALL_SIZE = 3;
 const FIVE_SIZE = 5;
 
 /** The number of members of the largest set of ids. */
-function clusterSizeOf({ model }: Variant): number {
+function clusterSizeOf({ model }: SizedModel): number {
   return Math.max(0, ...model.idSets.map(({ size }) => size));
 }
 
 /**
- * `variants` begins with the given size. The tracks of one variant follow each other in the result, so that one worker gets
+ * `models` begins with the given size. The tracks of one model follow each other in the result, so that one worker gets
  * them, and they share their evaluations.
  */
-export function sharesOf(variants: readonly Variant[]): Share[] {
-  const ofSize = (size: number): Variant | undefined => variants.find((one) => clusterSizeOf(one) === size);
-  const small = ofSize(SMALL_SIZE) ?? variants[0];
-  const others = variants.filter((variant) => variant !== small);
-  return [small, ...others].flatMap((variant) => {
-    const isLarge = variant === ofSize(FIVE_SIZE) || variant === variants[0];
-    const rest = clusterSizeOf(variant) > FIVE_SIZE ? LARGER : OTHER;
-    const rows = variant === small ? SMALL_CLUSTER_TRACKS : isLarge ? FIVE : rest;
-    return rows.map(([rules, weight]) => ({ variant, rules, weight }));
+export function sharesOf(models: readonly SizedModel[]): Share[] {
+  const ofSize = (size: number): SizedModel | undefined => models.find((one) => clusterSizeOf(one) === size);
+  const small = ofSize(SMALL_SIZE) ?? models[0];
+  const others = models.filter((sized) => sized !== small);
+  return [small, ...others].flatMap((sized) => {
+    const isLarge = sized === ofSize(FIVE_SIZE) || sized === models[0];
+    const rest = clusterSizeOf(sized) > FIVE_SIZE ? LARGER : OTHER;
+    const rows = sized === small ? SMALL_CLUSTER_TRACKS : isLarge ? FIVE : rest;
+    return rows.map(([rules, weight]) => ({ sized, rules, weight }));
   });
 }
 
@@ -77,9 +78,9 @@ export function spread(shares: readonly Share[], workers: number): Share[] {
   });
 }
 
-/** Adds the exact search of the first variant. It comes last, because the index of a track selects its walks. */
+/** Adds the exact search of the first model. It comes last, because the index of a track selects its walks. */
 export function withExactSearch(shares: readonly Share[]): Share[] {
-  return [...shares, { ...EXACT, variant: shares[0].variant }];
+  return [...shares, { ...EXACT, sized: shares[0].sized }];
 }
 
 /** Returns the weight among which a limit on work is divided. The exact search gets its work in addition. */

@@ -1,4 +1,4 @@
-/** A track is one way to look for a failure, on one variant of the model. Its course depends on no other track. */
+/** A track is one way to look for a failure, on one model of the model. Its course depends on no other track. */
 import type { Reproduced } from "../lowering/along-path.ts";
 import type { TrackReport } from "./order.ts";
 

@@ -1,4 +1,6 @@
 /** Creates the tracks of one worker, and the engines that they need. */
+
+import type { SizedModel } from "../../bounds/declare.ts";
 import { wipeMemory } from "../../search/worker.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { cached } from "../../util/maps.ts";
@@ -7,7 +9,7 @@ import { engineMemory } from "../model-subject.ts";
 import { keepMessages, ModelSystem } from "../model-system.ts";
 import { Random } from "../random.ts";
 import { depthOfWalks, type WalkerSetup } from "../subject.ts";
-import { type Variant, Variants } from "../variants.ts";
+import { VariedModels } from "../varied-models.ts";
 import { DelayTrack } from "./delay-track.ts";
 import { type FinderOrder, TRACKS_MAX } from "./order.ts";
 import { type Share, sharesOf, spread, withExactSearch } from "./shares.ts";
@@ -20,17 +22,17 @@ const PLANNED_WORKERS = 4;
 /** The stored states of all searches may use this share of `--max-memory`. */
 const STATES_SHARE = 0.25;
 
-/** The searches of one variant share an engine, and few variants have searches. */
+/** The searches of one model share an engine, and few models have searches. */
 const SEARCH_ENGINES = 3;
 
 export class Tracks {
   readonly shares: readonly Share[];
   /** Null if the parameters are not varied. */
-  readonly variants: Variants | null;
+  readonly space: VariedModels | null;
   readonly #setup: WalkerSetup;
   readonly #batch: WalkBatch;
   readonly #order: FinderOrder;
-  readonly #searchSystems = new Map<Variant, ModelSystem>();
+  readonly #searchSystems = new Map<SizedModel, ModelSystem>();
 
   constructor(setup: WalkerSetup, batch: WalkBatch, order: FinderOrder) {
     const { spec, given, options } = setup;
@@ -38,29 +40,29 @@ export class Tracks {
     this.#setup = setup;
     this.#batch = batch;
     this.#order = order;
-    this.variants = varies ? new Variants(spec, given, options.properties, { choice, dependencies }) : null;
-    const shares = sharesOf(this.variants?.generous() ?? [given]);
+    this.space = varies ? new VariedModels(spec, given, options.properties, { choice, dependencies }) : null;
+    const shares = sharesOf(this.space?.generous() ?? [given]);
     const finding = spread(shares, order.workMax === null ? options.workers : PLANNED_WORKERS);
     this.shares = withExactSearch(finding.slice(0, TRACKS_MAX - 1));
   }
 
   create(index: number, mustStop: () => boolean): Track {
     const { options } = this.#setup;
-    const { variant, rules } = this.shares[index];
+    const { sized, rules } = this.shares[index];
     const depthMax = depthOfWalks(options);
     if (rules === null) {
       const seed = new Random(this.#batch.seed, this.#order.round * TRACKS_MAX + index).salt();
-      const newSystem = (old: ModelSystem | null): ModelSystem => this.newSystem(variant, old);
-      return new WalkTrack(variant, { seed, depthMax, newSystem, mustStop });
+      const newSystem = (old: ModelSystem | null): ModelSystem => this.newSystem(sized, old);
+      return new WalkTrack(sized, { seed, depthMax, newSystem, mustStop });
     }
     const searchCount = this.shares.filter((share) => share.rules !== null).length;
     const bytesMax = (STATES_SHARE * options.memoryBytesMax) / searchCount;
-    const system = cached(this.#searchSystems, variant, () => this.#newSearchSystem(variant));
-    return new DelayTrack(variant, system, rules, { depthMax, bytesMax });
+    const system = cached(this.#searchSystems, sized, () => this.#newSearchSystem(sized));
+    return new DelayTrack(sized, system, rules, { depthMax, bytesMax });
   }
 
   /** Returns a system for walks. Reuses the memory of `old`, if that is given. */
-  newSystem({ model }: Variant, old: ModelSystem | null): ModelSystem {
+  newSystem({ model }: SizedModel, old: ModelSystem | null): ModelSystem {
     const { options, keepsIgnored } = this.#setup;
     keepMessages(model, keepsIgnored);
     if (old !== null) wipeMemory(old.engine.memory);
@@ -68,7 +70,7 @@ export class Tracks {
     return new ModelSystem(model, memory, { ...options, known: this.#batch.known, isOnlyWalked: true });
   }
 
-  #newSearchSystem({ model }: Variant): ModelSystem {
+  #newSearchSystem({ model }: SizedModel): ModelSystem {
     const { options, keepsIgnored } = this.#setup;
     keepMessages(model, keepsIgnored);
     // The size must not depend on the workers, because a full engine ends its searches.

@@ -1,10 +1,11 @@
-/** Paced walks on one variant, as a track of the bug finder. */
+/** Paced walks on one model, as a track of the bug finder. */
+
+import type { SizedModel } from "../../bounds/declare.ts";
 import type { Reproduced } from "../lowering/along-path.ts";
 import { FILL_BETWEEN_WALKS } from "../model-subject.ts";
 import type { ModelSystem } from "../model-system.ts";
 import { takePacedWalk } from "../paced/paced-walk.ts";
 import { Random } from "../random.ts";
-import type { Variant } from "../variants.ts";
 import type { TrackReport } from "./order.ts";
 import type { Track } from "./track.ts";
 
@@ -20,7 +21,7 @@ export interface WalkSetting {
 }
 
 export class WalkTrack implements Track {
-  readonly #variant: Variant;
+  readonly #sized: SizedModel;
   readonly #setting: WalkSetting;
   readonly #taken = new Set<string>();
   readonly #reached = new Set<string>();
@@ -28,8 +29,8 @@ export class WalkTrack implements Track {
   #walkCount = 0;
   #stepCount = 0;
 
-  constructor(variant: Variant, setting: WalkSetting) {
-    this.#variant = variant;
+  constructor(sized: SizedModel, setting: WalkSetting) {
+    this.#sized = sized;
     this.#setting = setting;
     this.#system = setting.newSystem(null);
   }
@@ -38,7 +39,7 @@ export class WalkTrack implements Track {
     return WORK_PER_STEP * (this.#stepCount + this.#walkCount);
   }
 
-  /** The constraints of a variant may exclude all its initial states. */
+  /** The constraints of a model may exclude all its initial states. */
   get hasEnded(): boolean {
     return this.#system.starts.length === 0;
   }
@@ -52,7 +53,7 @@ export class WalkTrack implements Track {
     this.#stepCount += path.steps.length;
     for (const { offer } of path.steps) this.#taken.add(offer.move.words[0]);
     for (const goal of system.reached) this.#reached.add(goal);
-    return path.failure === null ? null : { variant: this.#variant, system, path };
+    return path.failure === null ? null : { sized: this.#sized, system, path };
   }
 
   report(): Omit<TrackReport, "track"> {

@@ -1,5 +1,6 @@
 /** Lowers the parameters of a failure that `--vary` has found, as far as the failure can be reproduced. */
 
+import type { SizedModel } from "../../bounds/declare.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
@@ -8,7 +9,7 @@ import type { Random } from "../random.ts";
 import { MixedSchedule } from "../schedule.ts";
 import { Shrinker } from "../shrink.ts";
 import type { Path } from "../system.ts";
-import type { Variant, Variants } from "../variants.ts";
+import type { VariedModels } from "../varied-models.ts";
 import { walk } from "../walk.ts";
 import { lowestLimits } from "./lowest-limits.ts";
 
@@ -19,13 +20,13 @@ const RENAMINGS_MAX = 300;
 const WALK_STEPS_MAX = 20_000;
 
 export interface Reproduced {
-  readonly variant: Variant;
+  readonly sized: SizedModel;
   readonly system: ModelSystem;
   readonly path: Path<Ids>;
 }
 
 export interface Lowering {
-  readonly systemOf: (variant: Variant) => ModelSystem;
+  readonly systemOf: (sized: SizedModel) => ModelSystem;
   readonly random: Random;
   readonly depthMax: number;
   readonly mustStop: () => boolean;
@@ -33,49 +34,46 @@ export interface Lowering {
 
 export function withSmallestParameters(
   found: Reproduced,
-  variants: Variants,
+  space: VariedModels,
   lowering: Lowering,
 ): Reproduced {
   const { random, mustStop } = lowering;
-  let best = variants.sizing.reduce(
-    (smaller, name) => withFewestNodes(smaller, name, variants, lowering),
-    found,
-  );
+  let best = space.sizing.reduce((smaller, name) => withFewestNodes(smaller, name, space, lowering), found);
   if (best !== found) best = { ...best, path: new Shrinker(best.system, random, mustStop).shrunk(best.path) };
-  return withLowestLimits(best, variants, lowering);
+  return withLowestLimits(best, space, lowering);
 }
 
 /** Lowers the parameters of budgets and bounds as far as the path allows. */
-export function withLowestLimits(found: Reproduced, variants: Variants, lowering: Lowering): Reproduced {
-  return lowestLimits(found, variants, (variant, best) => reproducedIn(variant, best, lowering));
+export function withLowestLimits(found: Reproduced, space: VariedModels, lowering: Lowering): Reproduced {
+  return lowestLimits(found, space, (sized, best) => reproducedIn(sized, best, lowering));
 }
 
 /** Tries every count, because a bug may need an even or an odd number of nodes. */
 function withFewestNodes(
   found: Reproduced,
   name: string,
-  variants: Variants,
+  space: VariedModels,
   lowering: Lowering,
 ): Reproduced {
-  for (let count = variants.lowest(name); count < Number(found.variant.parameters[name]); count++) {
-    const variant = variants.with(found.variant, name, count);
+  for (let count = space.lowest(name); count < Number(found.sized.parameters[name]); count++) {
+    const sized = space.with(found.sized, name, count);
     // Other quorums often need other steps.
     const smaller =
-      reproducedIn(variant, found, lowering) ??
-      foundByWalks(variant, found.path.failure!, WALK_STEPS_MAX, lowering);
+      reproducedIn(sized, found, lowering) ??
+      foundByWalks(sized, found.path.failure!, WALK_STEPS_MAX, lowering);
     if (smaller !== null) return smaller;
   }
   return found;
 }
 
-/** Returns null if a walk cannot start in the variant, for example because a property fails during `m.startAfter`. */
+/** Returns null if a walk cannot start in the model, for example because a property fails during `m.startAfter`. */
 export function startableSystem(
-  variant: Variant | null,
+  sized: SizedModel | null,
   { systemOf, mustStop }: Lowering,
 ): ModelSystem | null {
-  if (variant === null || mustStop()) return null;
+  if (sized === null || mustStop()) return null;
   try {
-    const system = systemOf(variant);
+    const system = systemOf(sized);
     return system.starts.length === 0 ? null : system;
   } catch (error) {
     if (error instanceof SpecError) return null;
@@ -83,15 +81,15 @@ export function startableSystem(
   }
 }
 
-/** Follows the failing path in another variant. Returns null if it does not fail there in the same way. */
+/** Follows the failing path in another model. Returns null if it does not fail there in the same way. */
 export function reproducedIn(
-  variant: Variant | null,
+  sized: SizedModel | null,
   found: Reproduced,
   lowering: Lowering,
 ): Reproduced | null {
   const { random, mustStop } = lowering;
-  const system = startableSystem(variant, lowering);
-  if (variant === null || system === null) return null;
+  const system = startableSystem(sized, lowering);
+  if (sized === null || system === null) return null;
   const follower = new Follower(system, random);
   const { nodes } = found.system;
   const tries = system.nodes.length < nodes.length ? RENAMINGS_MAX : 1;
@@ -104,7 +102,7 @@ export function reproducedIn(
       new Map(nodes.map((name, at) => [name, names[at]])),
     );
     const path = empty.failure === null ? follower.follow(empty, 0, plan) : empty;
-    if (path.failure === found.path.failure) return { variant, system, path };
+    if (path.failure === found.path.failure) return { sized, system, path };
     const [one, other] = [random.below(names.length), random.below(names.length)];
     [names[one], names[other]] = [names[other], names[one]];
   }
@@ -113,18 +111,18 @@ export function reproducedIn(
 
 /** Takes new walks until one ends in this failure. Returns null after `stepsMax` steps. */
 export function foundByWalks(
-  variant: Variant | null,
+  sized: SizedModel | null,
   failure: string,
   stepsMax: number,
   lowering: Lowering,
 ): Reproduced | null {
   const { random, depthMax, mustStop } = lowering;
-  const system = startableSystem(variant, lowering);
-  if (variant === null || system === null) return null;
+  const system = startableSystem(sized, lowering);
+  if (sized === null || system === null) return null;
   for (let stepCount = 0; stepCount < stepsMax && !mustStop(); ) {
     const empty = { start: random.below(system.starts.length), steps: [], failure: null };
     const path = walk(system, new MixedSchedule(random), empty, depthMax);
-    if (path.failure === failure) return { variant, system, path };
+    if (path.failure === failure) return { sized, system, path };
     stepCount += path.steps.length + 1;
   }
   return null;

@@ -1,5 +1,7 @@
 /** Lowers parameters as far as confirmed traces allow. A parameter may also change what the spec does, so a replay tests each value. */
 import { isDeepStrictEqual } from "node:util";
+import type { SizedModel } from "../../bounds/declare.ts";
+import { limitsOf } from "../../bounds/sizes.ts";
 import { messagesFor } from "../../engine/evaluation/instances.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
@@ -7,8 +9,7 @@ import { argumentsOf } from "../../step/step-text.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
 import type { TraceStep, Violation } from "../../step/trace.ts";
 import { firstByKey } from "../../util/maps.ts";
-import { limitsOf } from "../sizes.ts";
-import type { Variant, Variants } from "../variants.ts";
+import type { VariedModels } from "../varied-models.ts";
 import { lowestLimits } from "./lowest-limits.ts";
 
 /** The text of a step may fit several outcomes. A replay follows at most this many states at once. */
@@ -20,12 +21,12 @@ export interface Traces {
   readonly ignoreOff: readonly IgnoreOff[];
 }
 
-/** Lowers the parameters of budgets and bounds, from those of a variant in which the traces occur. */
+/** Lowers the parameters of budgets and bounds, from those of a model in which the traces occur. */
 export function lowestFor(
-  variants: Variants,
-  from: Variant,
+  space: VariedModels,
+  from: SizedModel,
   { spent, violations, ignoreOff }: Traces,
-): Variant {
+): SizedModel {
   const replays = (model: Model): boolean =>
     violations.every((one) => failsAlong(new Stepper(model.switchIgnoreOff(ignoreOff)), one));
   // A replay on a library is slow. Without a replay, nothing says how far a bound may fall.
@@ -34,14 +35,14 @@ export function lowestFor(
   const startCount = Math.max(...violations.map(({ trace }) => trace[0]?.choice?.of ?? 1));
   const hasAllStarts = (model: Model): boolean =>
     startCount === 1 || new Stepper(model).initialStates().length >= startCount;
-  const fits = ({ model }: Variant): boolean => {
+  const fits = ({ model }: SizedModel): boolean => {
     const limits = limitsOf(model);
     if (Object.entries(spent).some(([name, count]) => (limits.get(name) ?? 0) < count)) return false;
     return canReplay
       ? replays(model)
       : from.model.bounds.every(({ name, limit }) => limits.get(name) === limit) && hasAllStarts(model);
   };
-  return lowestLimits({ variant: from }, variants, (variant) => (fits(variant) ? { variant } : null)).variant;
+  return lowestLimits({ sized: from }, space, (sized) => (fits(sized) ? { sized } : null)).sized;
 }
 
 /** Takes steps with the texts of the trace. Returns the states to which they lead, and the last steps. */

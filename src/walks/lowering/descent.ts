@@ -3,8 +3,9 @@
  * budgets, so each step looks for the failure anew (probes.ts).
  */
 
+import type { SizedModel } from "../../bounds/declare.ts";
 import type { Violation } from "../../step/trace.ts";
-import type { Variant, Variants } from "../variants.ts";
+import type { VariedModels } from "../varied-models.ts";
 import type { Probes } from "./probes.ts";
 
 /** The descent ends after this many searches, and after this many series of walks. */
@@ -12,40 +13,40 @@ const SEARCHES_MAX = 24;
 const WALKS_MAX = 16;
 
 export class Descent {
-  /** The lowest variant that is known to fail. */
-  best: Variant;
-  readonly #variants: Variants;
+  /** The lowest model that is known to fail. */
+  best: SizedModel;
+  readonly #space: VariedModels;
   readonly #probes: Probes;
-  readonly #lowestFor: (variant: Variant, violation: Violation) => Variant;
-  /** The variants that a complete search has cleared. Lower budgets only remove behaviours, so they need no search. */
-  readonly #cleared: Variant[] = [];
-  /** The variants whose search has reached its limit. A search with higher budgets would probably do so too. */
-  readonly #tooLarge: Variant[] = [];
+  readonly #lowestFor: (sized: SizedModel, violation: Violation) => SizedModel;
+  /** The models that a complete search has cleared. Lower budgets only remove behaviours, so they need no search. */
+  readonly #cleared: SizedModel[] = [];
+  /** The models whose search has reached its limit. A search with higher budgets would probably do so too. */
+  readonly #tooLarge: SizedModel[] = [];
   /** Whether a probe was omitted because of the limits on their number and their work. */
   isOutOfProbes = false;
   #searchCount = 0;
   #walksCount = 0;
 
-  /** `lowestFor` lowers the budgets and bounds of a variant as far as a trace allows. */
+  /** `lowestFor` lowers the budgets and bounds of a model as far as a trace allows. */
   constructor(
-    from: Variant,
-    variants: Variants,
+    from: SizedModel,
+    space: VariedModels,
     probes: Probes,
-    lowestFor: (variant: Variant, violation: Violation) => Variant,
+    lowestFor: (sized: SizedModel, violation: Violation) => SizedModel,
   ) {
     this.best = from;
-    this.#variants = variants;
+    this.#space = space;
     this.#probes = probes;
     this.#lowestFor = lowestFor;
   }
 
   /** Yields after each probe, so that the caller can report `best`, or give up. See neighbours.ts for `neighbours`. */
-  *steps(neighbours: readonly Variant[] = []): Generator<void> {
+  *steps(neighbours: readonly SizedModel[] = []): Generator<void> {
     yield* this.#searchNeighbours(neighbours);
     yield* this.#lowerNodes();
     yield* this.#capAllLimits();
     // The largest budget comes first, because it is the most likely to be larger than necessary.
-    const names = this.#variants.limiting.toSorted((a, b) => this.#valueOf(b) - this.#valueOf(a));
+    const names = this.#space.limiting.toSorted((a, b) => this.#valueOf(b) - this.#valueOf(a));
     for (const name of names) yield* this.#lowerLimit(name);
   }
 
@@ -55,7 +56,7 @@ export class Descent {
     return this.#valueOf(name) > 0 && this.#cleared.some((cleared) => this.#isWithin(lower, cleared));
   }
 
-  *#searchNeighbours(neighbours: readonly Variant[]): Generator<void> {
+  *#searchNeighbours(neighbours: readonly SizedModel[]): Generator<void> {
     for (const neighbour of neighbours) {
       const answer = this.#search(neighbour);
       yield;
@@ -65,20 +66,20 @@ export class Descent {
 
   /** Tries every count, because a bug may need an even or an odd one. Other quorums may need the larger budgets. */
   *#lowerNodes(): Generator<void> {
-    const variants = this.#variants;
-    if (!variants.hasNodes) return;
-    for (let count = variants.nodesForRepair; count < this.#valueOf("nodes"); count++) {
-      this.#probe(variants.with(variants.given, "nodes", count));
+    const space = this.#space;
+    if (!space.hasNodes) return;
+    for (let count = space.nodesForRepair; count < this.#valueOf("nodes"); count++) {
+      this.#probe(space.with(space.given, "nodes", count));
       yield;
     }
   }
 
   /** Caps all budgets at 1, 2, 4 and so on, while searches are complete. Small models cost little. */
   *#capAllLimits(): Generator<void> {
-    const { limiting } = this.#variants;
+    const { limiting } = this.#space;
     for (let cap = 1; limiting.some((name) => this.#valueOf(name) > cap + 1); cap *= 2) {
       const capped = limiting.reduce(
-        (variant, name) => (this.#valueOf(name) > cap && this.#variants.with(variant, name, cap)) || variant,
+        (sized, name) => (this.#valueOf(name) > cap && this.#space.with(sized, name, cap)) || sized,
         this.best,
       );
       const answer = capped === this.best ? "absent" : this.#search(capped);
@@ -95,33 +96,31 @@ export class Descent {
   }
 
   /** The spec may refuse some values, for example all odd ones. */
-  #nextLower(name: string): Variant | null {
+  #nextLower(name: string): SizedModel | null {
     const value = this.#valueOf(name);
     const lowerBy = (count: number) =>
-      value < count ? null : this.#variants.with(this.best, name, value - count);
+      value < count ? null : this.#space.with(this.best, name, value - count);
     return lowerBy(1) ?? lowerBy(2);
   }
 
-  /** Returns whether the failure is found in a variant, and then updates `best`. */
-  #probe(variant: Variant | null): boolean {
-    if (variant === null) return false;
-    const answer = this.#search(variant);
+  /** Returns whether the failure is found in a model, and then updates `best`. */
+  #probe(sized: SizedModel | null): boolean {
+    if (sized === null) return false;
+    const answer = this.#search(sized);
     if (answer !== "unknown") return answer === "found";
-    const found = this.#mayProbe(this.#walksCount++, WALKS_MAX) ? this.#probes.walk(variant) : null;
+    const found = this.#mayProbe(this.#walksCount++, WALKS_MAX) ? this.#probes.walk(sized) : null;
     this.best = found ?? this.best;
     return found !== null;
   }
 
-  #search(variant: Variant): "found" | "absent" | "unknown" {
-    if (this.#cleared.some((cleared) => this.#isWithin(variant, cleared))) return "absent";
-    if (this.#tooLarge.some((large) => this.#isWithin(large, variant))) return "unknown";
-    const answer = this.#mayProbe(this.#searchCount++, SEARCHES_MAX)
-      ? this.#probes.search(variant)
-      : "unknown";
-    if (answer === "absent") this.#cleared.push(variant);
-    if (answer === "too large") this.#tooLarge.push(variant);
+  #search(sized: SizedModel): "found" | "absent" | "unknown" {
+    if (this.#cleared.some((cleared) => this.#isWithin(sized, cleared))) return "absent";
+    if (this.#tooLarge.some((large) => this.#isWithin(large, sized))) return "unknown";
+    const answer = this.#mayProbe(this.#searchCount++, SEARCHES_MAX) ? this.#probes.search(sized) : "unknown";
+    if (answer === "absent") this.#cleared.push(sized);
+    if (answer === "too large") this.#tooLarge.push(sized);
     if (typeof answer === "string") return answer === "absent" ? answer : "unknown";
-    this.best = this.#lowestFor(variant, answer);
+    this.best = this.#lowestFor(sized, answer);
     return "found";
   }
 
@@ -131,9 +130,9 @@ export class Descent {
     return isAllowed;
   }
 
-  #isWithin({ parameters }: Pick<Variant, "parameters">, { parameters: others }: Variant): boolean {
+  #isWithin({ parameters }: Pick<SizedModel, "parameters">, { parameters: others }: SizedModel): boolean {
     return Object.keys({ ...parameters, ...others }).every((name) =>
-      this.#variants.limiting.includes(name)
+      this.#space.limiting.includes(name)
         ? parameters[name] <= others[name]
         : parameters[name] === others[name],
     );

@@ -3,23 +3,24 @@
  * along-path.ts tests that with the path of a walk, and along-trace.ts with a confirmed trace. descent.ts looks for other
  * traces that need less.
  */
-import type { Variant, Variants } from "../variants.ts";
+import type { SizedModel } from "../../bounds/declare.ts";
+import type { VariedModels } from "../varied-models.ts";
 
 /**
- * Lowers one parameter after another by bisection. `failureIn` returns the failure in a lower variant, or null. It also
+ * Lowers one parameter after another by bisection. `failureIn` returns the failure in a lower model, or null. It also
  * gets the lowest failure so far.
  */
-export function lowestLimits<Failure extends { readonly variant: Variant }>(
+export function lowestLimits<Failure extends { readonly sized: SizedModel }>(
   found: Failure,
-  variants: Variants,
-  failureIn: (variant: Variant, best: Failure) => Failure | null,
+  space: VariedModels,
+  failureIn: (sized: SizedModel, best: Failure) => Failure | null,
 ): Failure {
   let best = found;
-  for (const name of variants.limiting)
-    for (let low = variants.lowest(name); low < Number(best.variant.parameters[name]); ) {
-      const middle = Math.floor((low + Number(best.variant.parameters[name])) / 2);
-      const variant = variants.with(best.variant, name, middle);
-      const lower = variant && failureIn(variant, best);
+  for (const name of space.limiting)
+    for (let low = space.lowest(name); low < Number(best.sized.parameters[name]); ) {
+      const middle = Math.floor((low + Number(best.sized.parameters[name])) / 2);
+      const sized = space.with(best.sized, name, middle);
+      const lower = sized && failureIn(sized, best);
       if (lower === null) low = middle + 1;
       else best = lower;
     }

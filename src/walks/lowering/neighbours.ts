@@ -1,14 +1,19 @@
 /**
  * Chooses the neighbours of the user's parameters in which to look for a failure of `--vary`. A walk often fails in a
- * large variant although one more election would do, and no single parameter of its trace can be lowered.
+ * large model although one more election would do, and no single parameter of its trace can be lowered.
  */
-import type { Variant, Variants } from "../variants.ts";
+import type { SizedModel } from "../../bounds/declare.ts";
+import type { VariedModels } from "../varied-models.ts";
 
 /**
  * Returns the neighbours that are smaller than `failing`. `origin` has the user's parameters, and `cleared` names the
  * parameters whose neighbour is known to hold. The parameter that the failure exceeds most comes first.
  */
-export function neighboursBelow(failing: Variant, origin: Variants, cleared: readonly string[]): Variant[] {
+export function neighboursBelow(
+  failing: SizedModel,
+  origin: VariedModels,
+  cleared: readonly string[],
+): SizedModel[] {
   const excessOf = (name: string): number =>
     Number(failing.parameters[name]) - Number(origin.given.parameters[name]);
   const hasMoreNodes = origin.sizing.some((name) => excessOf(name) > 0);
@@ -24,10 +29,14 @@ export function neighboursBelow(failing: Variant, origin: Variants, cleared: rea
 }
 
 /** Lowers the parameters of a neighbour to those of `failing`. Returns null if the spec refuses a value. */
-function cappedAt({ parameters }: Variant, neighbour: Variant, origin: Variants): Variant | null {
+function cappedAt(
+  { parameters }: SizedModel,
+  neighbour: SizedModel,
+  origin: VariedModels,
+): SizedModel | null {
   return [...origin.sizing, ...origin.limiting]
     .filter((name) => parameters[name] < neighbour.parameters[name])
-    .reduce<Variant | null>(
+    .reduce<SizedModel | null>(
       (lower, name) => lower && origin.with(lower, name, Number(parameters[name])),
       neighbour,
     );

@@ -1,9 +1,10 @@
 /**
- * Looks for a known failure in a variant with lower parameters: by a short exhaustive search, by changing a known
+ * Looks for a known failure in a model with lower parameters: by a short exhaustive search, by changing a known
  * path, or by new walks. All run in the calling thread, without an audit, because they only choose the bounds of a printed command. Their limits count states
  * and steps, so every run gives the same result.
  */
 
+import type { SizedModel } from "../../bounds/declare.ts";
 import { CapacityError } from "../../engine/parts/capacity-error.ts";
 import { STOP } from "../../engine/stop.ts";
 import { planFor } from "../../plan/plan.ts";
@@ -17,7 +18,7 @@ import { keepMessages, ModelSystem } from "../model-system.ts";
 import { Random } from "../random.ts";
 import { Shrinker } from "../shrink.ts";
 import { depthOfWalks } from "../subject.ts";
-import type { Variant, Variants } from "../variants.ts";
+import type { VariedModels } from "../varied-models.ts";
 import { Allowance, COST } from "./allowance.ts";
 import {
   foundByWalks,
@@ -28,7 +29,7 @@ import {
 } from "./along-path.ts";
 import { pathOf, similarPath } from "./similar-paths.ts";
 
-/** The limits of one search, of the walks on one variant, and of the work that shrinks a failing walk. */
+/** The limits of one search, of the walks on one model, and of the work that shrinks a failing walk. */
 const STATES_MAX = 200_000;
 const STEPS_MAX = 30_000;
 const SHRINK_WORK_MAX = 50_000;
@@ -38,7 +39,7 @@ const FILL_MAX = 0.6;
 
 export interface ProbeSetup {
   readonly spec: Spec;
-  readonly variants: Variants;
+  readonly space: VariedModels;
   /** The failure to look for. */
   readonly violation: Violation;
   /** The options of the simulation. */
@@ -48,7 +49,7 @@ export interface ProbeSetup {
   readonly walkSteps?: number;
 }
 
-/** "absent": the search was complete, and the variant does not fail in this way. */
+/** "absent": the search was complete, and the model does not fail in this way. */
 export type SearchAnswer = Violation | "absent" | "too large" | "unknown";
 
 export class Probes {
@@ -57,14 +58,14 @@ export class Probes {
   readonly #options: SearchOptions;
   readonly #random: Random;
   /** The most recent way to the failure. */
-  #known: Reproduced | { readonly variant: Variant; readonly violation: Violation };
+  #known: Reproduced | { readonly sized: SizedModel; readonly violation: Violation };
 
   constructor(setup: ProbeSetup) {
-    const { options, violation, variants, seed } = setup;
-    const isDeclared = variants.given.model.properties.some(({ name }) => name === violation.property);
+    const { options, violation, space, seed } = setup;
+    const isDeclared = space.given.model.properties.some(({ name }) => name === violation.property);
     this.#setup = setup;
     this.allowance = new Allowance(setup.walkSteps ?? Number.POSITIVE_INFINITY);
-    this.#known = { variant: variants.given, violation };
+    this.#known = { sized: space.given, violation };
     this.#random = new Random(seed, 0);
     this.#options = {
       plan: planFor("levels", { symmetry: options.plan.symmetry }),
@@ -82,15 +83,15 @@ export class Probes {
     };
   }
 
-  search(variant: Variant): SearchAnswer {
-    const answer = unlessSpecFails(() => this.#searched(variant)) ?? "unknown";
-    if (typeof answer !== "string") this.#known = { variant, violation: answer };
+  search(sized: SizedModel): SearchAnswer {
+    const answer = unlessSpecFails(() => this.#searched(sized)) ?? "unknown";
+    if (typeof answer !== "string") this.#known = { sized, violation: answer };
     return answer;
   }
 
-  /** Returns the lowest variant that allows a failing walk on `variant`; null if no walk fails. */
-  walk(variant: Variant): Variant | null {
-    const { variants, violation } = this.#setup;
+  /** Returns the lowest model that allows a failing walk on `sized`; null if no walk fails. */
+  walk(sized: SizedModel): SizedModel | null {
+    const { space, violation } = this.#setup;
     if (violation.kind === "temporal") return null;
     const systems = "system" in this.#known ? [this.#known.system] : [];
     const lowering: Lowering = {
@@ -113,33 +114,33 @@ export class Probes {
     const failure = violation.failureName ?? violation.property;
     return unlessSpecFails(() => {
       const found =
-        metered(COST.pathStep, (limited) => this.#similarIn(variant, limited)) ??
-        metered(COST.walkStep, (limited) => foundByWalks(variant, failure, STEPS_MAX, limited));
+        metered(COST.pathStep, (limited) => this.#similarIn(sized, limited)) ??
+        metered(COST.walkStep, (limited) => foundByWalks(sized, failure, STEPS_MAX, limited));
       if (found === null) return null;
       const shrinker = new Shrinker(found.system, this.#random, lowering.mustStop, SHRINK_WORK_MAX);
-      this.#known = withLowestLimits({ ...found, path: shrinker.shrunk(found.path) }, variants, lowering);
-      return this.#known.variant;
+      this.#known = withLowestLimits({ ...found, path: shrinker.shrunk(found.path) }, space, lowering);
+      return this.#known.sized;
     });
   }
 
-  #similarIn(variant: Variant, lowering: Lowering): Reproduced | null {
+  #similarIn(sized: SizedModel, lowering: Lowering): Reproduced | null {
     const known = this.#knownPath(lowering);
-    const system = known && startableSystem(variant, lowering);
+    const system = known && startableSystem(sized, lowering);
     const path = system && similarPath(known, system, lowering);
-    return path && { variant, system, path };
+    return path && { sized, system, path };
   }
 
   #knownPath(lowering: Lowering): Reproduced | null {
     if ("path" in this.#known) return this.#known;
-    const { variant, violation } = this.#known;
-    const system = startableSystem(variant, lowering);
+    const { sized, violation } = this.#known;
+    const system = startableSystem(sized, lowering);
     const path = system && pathOf(system, violation);
     if (system === null || path === null) return null;
-    this.#known = { variant, system, path };
+    this.#known = { sized, system, path };
     return this.#known;
   }
 
-  #searched({ parameters }: Variant): SearchAnswer {
+  #searched({ parameters }: SizedModel): SearchAnswer {
     const attempt = (): AttemptSetup => {
       const model = this.#setup.spec.instantiate(parameters);
       return { model, memory: engineMemory(model, this.#options, 1) };
@@ -156,7 +157,7 @@ export class Probes {
     return violation.kind === kind && violation.property === property ? violation : "unknown";
   }
 
-  #systemOf({ parameters }: Variant): ModelSystem {
+  #systemOf({ parameters }: SizedModel): ModelSystem {
     const model = this.#setup.spec.instantiate(parameters);
     keepMessages(model, false);
     return new ModelSystem(model, engineMemory(model, this.#options, 1), { ...this.#options, known: [] });

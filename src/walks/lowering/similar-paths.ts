@@ -1,5 +1,5 @@
 /**
- * Looks for a failure in a lower variant by changing a known path to it. That needs far fewer steps than new walks if the
+ * Looks for a failure in a lower model by changing a known path to it. That needs far fewer steps than new walks if the
  * bug is rare, because most of the path stays.
  */
 import { isDeepStrictEqual } from "node:util";

@@ -3,10 +3,11 @@
  * and takes no random number from it.
  */
 
+import type { ParameterValues } from "../../bounds/declare.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { isByName, selectedAmong } from "../../spec/selection.ts";
-import { type CutTest, holdingWith, type ParameterValues, type WalkBatch } from "../batch.ts";
+import { type CutTest, holdingWith, type WalkBatch } from "../batch.ts";
 import { stallName } from "../failure-names.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";

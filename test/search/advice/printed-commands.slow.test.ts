@@ -1,7 +1,7 @@
 /** The advice for the packaged specs has the effect that it promises. */
 import { describe, expect, test } from "vitest";
 import raftModules from "../../../specs/raft-modules.ts";
-import { needsOfGoals, needsOfShortcuts } from "../../../src/check/advice/needs.ts";
+import { needsOfGoals, needsOfShortcuts } from "../../../src/check/trials/questions/needs.ts";
 import type { CheckReport } from "../../../src/index.ts";
 import { defineSpec, type Spec } from "../../../src/spec/define-spec.ts";
 import { faultBudget, flag, integer } from "../../../src/spec/parameters.ts";
@@ -52,9 +52,9 @@ describe("the advice on shortcuts", () => {
 
   test("names all causes of one shortcut", () => {
     const given = raftModules.resolve({ nodes: 2, unreduced: "steps", "shortcuts-off": "steps" });
-    expect(needsOfShortcuts(raftModules as unknown as Spec, given, ["steps"])).toEqual([
-      { names: ["steps"], changes: { unreduced: "nothing", "shortcuts-off": "" } },
-    ]);
+    expect(
+      needsOfShortcuts({ loaded: { spec: raftModules as unknown as Spec }, parameters: given }, ["steps"]),
+    ).toEqual([{ names: ["steps"], changes: { unreduced: "nothing", "shortcuts-off": "" } }]);
   });
 });
 
@@ -87,8 +87,12 @@ describe("a simulation that finds nothing", () => {
         m.reachable("Never", () => false, { expected: false });
       },
     });
-    expect(needsOfGoals(spec as unknown as Spec, spec.resolve({}), ["Stale", "Twice", "Never"])).toEqual([
-      { names: ["Stale"], changes: { lazy: true, cuts: 1, writes: 2 } },
-    ]);
+    expect(
+      needsOfGoals({ loaded: { spec: spec as unknown as Spec }, parameters: spec.resolve({}) }, [
+        "Stale",
+        "Twice",
+        "Never",
+      ]),
+    ).toEqual([{ names: ["Stale"], changes: { lazy: true, cuts: 1, writes: 2 } }]);
   });
 });

@@ -1,5 +1,6 @@
 /** The searches that test a shortcut. Only states limit them, so their results do not depend on the machine. */
 
+import type { ParameterValues } from "../../../bounds/declare.ts";
 import { STOP } from "../../../engine/stop.ts";
 import { planFor } from "../../../plan/plan.ts";
 import { FOR_MESSAGES } from "../../../search/attempt/in-thread.ts";
@@ -10,7 +11,6 @@ import { isTemporal } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { Violation } from "../../../step/trace.ts";
 import { isRetiredLemma } from "../../../stored/upgrade/retired-lemma.ts";
-import type { ParameterValues } from "../../../walks/batch.ts";
 import { makeRoomForSearch, SEARCH_BYTES_MAX } from "./test-memory.ts";
 
 /** The settings and the results of the check whose shortcuts are tested. */

@@ -95,7 +95,7 @@ function searchOptionsIn(given: Arguments): RawOptions {
 }
 
 async function grow(pair: Pair, sizeMax: number, listener: RowListener) {
-  const { size, budgets } = await commonDimensions(pair);
+  const { size, budgets } = await growableInBoth(pair);
   if (size.value > sizeMax)
     throw wrongOption(
       `--max-nodes ${sizeMax} is below the first model, which has ${size.name}=${size.value}; raise it`,
@@ -105,7 +105,7 @@ async function grow(pair: Pair, sizeMax: number, listener: RowListener) {
 }
 
 /** Returns the size, and the budgets that have one value in both versions. A parameter that differs is part of the repair. */
-async function commonDimensions({ bug, repair }: Pair) {
+async function growableInBoth({ bug, repair }: Pair) {
   const { values } = await bug.thread.call("declare", bug.parameters);
   const { values: repaired } = await repair.thread.call("declare", repair.parameters);
   const { name: file, path } = bug.thread.source;
@@ -114,7 +114,7 @@ async function commonDimensions({ bug, repair }: Pair) {
       `--max-nodes needs a repair of ${file}; give a second file, or a parameter as in --set new:fixed=true`,
     );
   const asked = bug.parameters.map(({ name }) => name);
-  const { size, budgets } = await bug.thread.call("dimensions", asked);
+  const { size, budgets } = await bug.thread.call("growable", asked);
   if (size === null)
     throw wrongOption(
       `--max-nodes has no effect: ${file} has no parameter for its number of nodes; remove the option`,

@@ -4,7 +4,7 @@ import type { FixedSizes } from "../search/methods/simulation-result.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import { isAny } from "../spec/faults/amounts.ts";
 import type { Model } from "../spec/model/model.ts";
-import type { ParameterValues } from "./batch.ts";
+import { declaredWith, type ParameterValues } from "./declare.ts";
 
 /** A spec may refuse the next values, for example all but those of the form 3f + 1. */
 const PROBED_CHANGES = [1, -1, 2, -2, 3, -3];
@@ -72,12 +72,9 @@ export class Sizes {
   /** Returns the model with the nearest other value of a parameter; null if the spec accepts none. */
   #probed(name: string): { readonly model: Model; readonly change: number } | null {
     for (const change of PROBED_CHANGES) {
-      const parameters = { ...this.#parameters, [name]: Number(this.#parameters[name]) + change };
-      try {
-        return { model: this.#spec.instantiate(this.#spec.resolve(parameters)), change };
-      } catch {
-        // A spec may refuse a value with any error.
-      }
+      const value = Number(this.#parameters[name]) + change;
+      const sized = declaredWith(this.#spec, { ...this.#parameters, [name]: value });
+      if (sized !== null) return { model: sized.model, change };
     }
     return null;
   }

@@ -1,20 +1,14 @@
-/** The thread program of ignore.ts. It searches the first levels of a model as if the spec had called `m.ignore`. */
+/** Searches the first levels of a model as if the spec had called `m.ignore`. */
 
 import { STOP } from "../../../engine/stop.ts";
-import { type BundleFile, openBundle } from "../../../load/bundle.ts";
-import { openSpec } from "../../../load/load-spec.ts";
-import { mute } from "../../../sanitizer/patches/spec-console.ts";
 import { type Chosen, searchHere } from "../../../search/search-here.ts";
 import type { SourceLocation } from "../../../spec/call-site.ts";
 import type { ActionDefinition } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
-import type { ParameterValue } from "../../../spec/parameters.ts";
 import { orElse } from "../../../system/errors.ts";
+import type { AskedModel } from "./question.ts";
 
 export interface IgnoreTrial {
-  readonly file: string;
-  readonly bundle: BundleFile;
-  readonly parameters: Readonly<Record<string, ParameterValue>>;
   /** The networks that get an `m.ignore`. */
   readonly networks: readonly string[];
   readonly search: Chosen;
@@ -33,11 +27,9 @@ export interface IgnoreTried {
   readonly refusing: readonly Handler[];
 }
 
-export async function tryIgnore(trial: IgnoreTrial): Promise<IgnoreTried> {
-  mute(true);
-  const loaded = await openSpec(trial.file, openBundle(trial.bundle));
+export function tryIgnore({ loaded, parameters }: AskedModel, trial: IgnoreTrial): IgnoreTried {
   const declare = (): Model => {
-    const model = loaded.instantiate(loaded.resolve(trial.parameters));
+    const model = loaded.instantiate(loaded.resolve(parameters));
     for (const variable of model.variables)
       if (trial.networks.includes(variable.name)) model.learnedNetworks.add(variable);
     return model;

@@ -1,7 +1,8 @@
 /** Finds the parameters by which a model can grow. Runs in the thread of a version. */
 
+import type { SizedModel } from "../../bounds/declare.ts";
+import { ModelSpace } from "../../bounds/space.ts";
 import type { Spec } from "../../spec/define-spec.ts";
-import { type Variant, Variants } from "../../walks/variants.ts";
 
 /** A parameter of budgets or bounds. */
 export interface Budget {
@@ -19,7 +20,7 @@ export interface Size {
   readonly isFixed?: true;
 }
 
-export interface Dimensions {
+export interface Growable {
   /** Null if the spec has no ids either. */
   readonly size: Size | null;
   /** Faults come first, because a larger cluster tolerates more of them. */
@@ -27,9 +28,9 @@ export interface Dimensions {
 }
 
 /** `asked` has the parameters that the user gave. The bug probably depends on them, so they precede others of their kind. */
-export function dimensionsOf(spec: Spec, given: Variant, asked: readonly string[]): Dimensions {
-  const variants = new Variants(spec, given, null, { choice: "cluster" });
-  const { sizing, limiting, faults } = variants;
+export function growableOf(spec: Spec, given: SizedModel, asked: readonly string[]): Growable {
+  const space = new ModelSpace(spec, given, null);
+  const { sizing, limiting, faults } = space;
   const withValue = (name: string) => ({ name, value: Number(given.parameters[name]) });
   const rank = (name: string): number => (faults.includes(name) ? 0 : 2) + (asked.includes(name) ? 0 : 1);
   return {
@@ -37,11 +38,11 @@ export function dimensionsOf(spec: Spec, given: Variant, asked: readonly string[
     budgets: limiting
       .filter((name) => !sizing.includes(name))
       .sort((a, b) => rank(a) - rank(b))
-      .map((name) => ({ ...withValue(name), limits: variants.limitsChangedBy(name) })),
+      .map((name) => ({ ...withValue(name), limits: space.limitsChangedBy(name) })),
   };
 }
 
-function fixedSize({ model: { idSets } }: Variant): Size | null {
+function fixedSize({ model: { idSets } }: SizedModel): Size | null {
   if (idSets.length === 0) return null;
   return { name: "nodes", value: Math.max(...idSets.map(({ size }) => size)), isFixed: true };
 }

@@ -1,11 +1,11 @@
 /** Finds parameter values with which a spec declares a model of some kind. It declares models, but searches none. */
 
-import type { Spec } from "../../spec/define-spec.ts";
-import type { Model } from "../../spec/model/model.ts";
-import type { ParameterValue } from "../../spec/parameters.ts";
-import { orElse } from "../../system/errors.ts";
-import type { ParameterValues } from "../../walks/batch.ts";
-import { canStart } from "../../walks/variants.ts";
+import type { ParameterValues } from "../../../bounds/declare.ts";
+import { type SizedModel, startableWith } from "../../../bounds/declare.ts";
+import type { Spec } from "../../../spec/define-spec.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import type { ParameterValue } from "../../../spec/parameters.ts";
+import { cached } from "../../../util/maps.ts";
 
 export type Setting = readonly [name: string, value: ParameterValue];
 
@@ -14,7 +14,7 @@ type Test = (model: Model) => boolean;
 export class Settings {
   readonly #spec: Spec;
   readonly #given: ParameterValues;
-  readonly #models = new Map<string, Model | null>();
+  readonly #models = new Map<string, SizedModel | null>();
 
   constructor(spec: Spec, given: ParameterValues) {
     this.#spec = spec;
@@ -24,20 +24,9 @@ export class Settings {
   /** Whether the spec accepts the changes, and its model then passes the test. */
   passes(changes: readonly Setting[], test: Test): boolean {
     const key = JSON.stringify(changes);
-    // A spec may refuse a value with any error.
-    if (!this.#models.has(key))
-      this.#models.set(
-        key,
-        orElse(() => this.#declare(changes), null),
-      );
-    const model = this.#models.get(key) ?? null;
-    return model !== null && test(model);
-  }
-
-  #declare(changes: readonly Setting[]): Model | null {
-    const parameters = this.#spec.resolve({ ...this.#given, ...Object.fromEntries(changes) });
-    const model = this.#spec.instantiate(parameters);
-    return canStart({ parameters, model }) ? model : null;
+    const values = { ...this.#given, ...Object.fromEntries(changes) };
+    const sized = cached(this.#models, key, () => startableWith(this.#spec, values));
+    return sized !== null && test(sized.model);
   }
 
   /** Adds each change that the spec accepts. The second pass adds those that need a later one. */

@@ -1,21 +1,31 @@
 /** Finds the parameters that keep a shortcut off, or a goal out of reach. */
-import type { Need } from "../../report/run-info.ts";
-import type { Spec } from "../../spec/define-spec.ts";
-import { STANDARD_FAULT_NAMES } from "../../spec/faults/index.ts";
-import type { Model } from "../../spec/model/model.ts";
-import { SHORTCUTS_OFF } from "../../spec/shortcuts/switch.ts";
-import { MODEL_OF } from "../../spec/variants/former-models.ts";
-import { packageVersion } from "../../system/version.ts";
-import type { ParameterValues } from "../../walks/batch.ts";
-import { Variants } from "../../walks/variants.ts";
-import { selectsVersion } from "../compare/repair.ts";
+
+import type { ParameterValues } from "../../../bounds/declare.ts";
+import { ModelSpace } from "../../../bounds/space.ts";
+import type { Need } from "../../../report/run-info.ts";
+import type { Spec } from "../../../spec/define-spec.ts";
+import { STANDARD_FAULT_NAMES } from "../../../spec/faults/index.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import { SHORTCUTS_OFF } from "../../../spec/shortcuts/switch.ts";
+import { MODEL_OF } from "../../../spec/variants/former-models.ts";
+import { packageVersion } from "../../../system/version.ts";
+import { selectsVersion } from "../../compare/repair.ts";
 import { type Setting, Settings } from "./settings.ts";
+
+/** The part of an AskedModel that these questions need. */
+interface AskedParameters {
+  readonly loaded: { readonly spec: Spec };
+  readonly parameters: ParameterValues;
+}
 
 /** Budgets and the number of nodes rise by this much, so that only a switch or a kind of fault can be missing. */
 const RAISE = 2;
 
 /** Returns changes that switch shortcuts on. Omits a shortcut that is off even with all switches and faults off. */
-export function needsOfShortcuts(spec: Spec, given: ParameterValues, shortcuts: readonly string[]): Need[] {
+export function needsOfShortcuts(
+  { loaded: { spec }, parameters: given }: AskedParameters,
+  shortcuts: readonly string[],
+): Need[] {
   const settings = new Settings(spec, given);
   const undoing = Object.keys(given)
     .flatMap((name) => undoingOf(spec, name))
@@ -37,12 +47,16 @@ function undoingOf(spec: Spec, name: string): Setting[] {
 }
 
 /** Returns changes with which the spec expects to reach goals. Omits a goal that needs only higher budgets or more nodes. */
-export function needsOfGoals(spec: Spec, given: ParameterValues, goals: readonly string[]): Need[] {
+export function needsOfGoals(
+  { loaded: { spec }, parameters: given }: AskedParameters,
+  goals: readonly string[],
+): Need[] {
   const settings = new Settings(spec, given);
-  const { sizing, limiting } = new Variants(
+  const { sizing, limiting } = new ModelSpace(
     spec,
     { parameters: given, model: spec.instantiate(given) },
     null,
+    { choice: "nodes" },
   );
   const larger = settings.withAccepted(
     [],

@@ -1,0 +1,11 @@
+/** A question is a function that the thread of thread.ts calls. Its request and its answer must be cloneable. */
+import type { ParameterValues } from "../../../bounds/declare.ts";
+import type { LoadedFile } from "../../../load/load-spec.ts";
+import type { PropertySelection } from "../../../spec/selection.ts";
+
+/** The model of the check that needs advice. */
+export interface AskedModel {
+  readonly loaded: LoadedFile;
+  readonly parameters: ParameterValues;
+  readonly properties: PropertySelection;
+}

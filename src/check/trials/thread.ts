@@ -1,0 +1,38 @@
+/**
+ * The thread program that answers questions about a spec. They declare its model with other parameters, which must not happen
+ * in a worker of the search: the spec could keep them in a module variable.
+ */
+import { type BundleFile, openBundle } from "../../load/bundle.ts";
+import { openSpec } from "../../load/load-spec.ts";
+import { mute } from "../../sanitizer/patches/spec-console.ts";
+import type { AskedModel } from "./questions/question.ts";
+
+/** Most checks ask one question at most, so each is loaded on demand. */
+const QUESTIONS = {
+  profile: async () => (await import("./questions/profile.ts")).profileOf,
+  parameterOfRounds: async () => (await import("./questions/rounds.ts")).parameterOfRounds,
+  withIgnore: async () => (await import("./questions/ignore.ts")).tryIgnore,
+  firstWider: async () => (await import("./questions/wider.ts")).firstWider,
+  widened: async () => (await import("./questions/wider.ts")).widened,
+  needsOfGoals: async () => (await import("./questions/needs.ts")).needsOfGoals,
+  needsOfShortcuts: async () => (await import("./questions/needs.ts")).needsOfShortcuts,
+};
+
+export type Question = keyof typeof QUESTIONS;
+
+type FunctionOf<Name extends Question> = Awaited<ReturnType<(typeof QUESTIONS)[Name]>>;
+export type RequestOf<Name extends Question> =
+  Parameters<FunctionOf<Name>> extends [unknown, infer Request] ? Request : null;
+export type AnswerOf<Name extends Question> = ReturnType<FunctionOf<Name>>;
+
+export interface AskedSpec extends Omit<AskedModel, "loaded"> {
+  readonly file: string;
+  readonly bundle: BundleFile;
+}
+
+export async function answer(name: Question, { file, bundle, ...model }: AskedSpec, request: unknown) {
+  mute(true);
+  const loaded = await openSpec(file, openBundle(bundle));
+  const question = (await QUESTIONS[name]()) as (model: AskedModel, request: unknown) => unknown;
+  return question({ ...model, loaded }, request);
+}

@@ -1,0 +1,165 @@
+/** The models that `--vary` tries: several numbers of nodes, each with generous budgets. A limit of 0 stays 0. */
+import type { SizedModel } from "../bounds/declare.ts";
+import { limitsOf } from "../bounds/sizes.ts";
+import { ModelSpace, type VariedChoice } from "../bounds/space.ts";
+import type { Spec } from "../spec/define-spec.ts";
+import type { PropertySelection } from "../spec/selection.ts";
+import { firstByKey } from "../util/maps.ts";
+import { type Dependencies, NO_DEPENDENCIES, scaledQuorums } from "./dependencies/dependencies.ts";
+
+/** Walks try these numbers of nodes besides the given one, if the spec allows them. */
+const NODE_COUNTS = [3, 4, 5, 7];
+
+/** The factors for the parameter of a budget or bound, and for that of a fault. */
+const BUDGET_FACTOR = 4;
+const FAULT_FACTOR = 2;
+
+export interface VaryingOptions {
+  /** The default is "nodes". */
+  readonly choice?: VariedChoice | undefined;
+  /** If set, there are only the models that `isTolerable` accepts. */
+  readonly isForLiveness?: boolean;
+  readonly dependencies?: Dependencies | undefined;
+}
+
+export class VariedModels extends ModelSpace {
+  readonly dependencies: Dependencies;
+  /** Whether the user has named the parameters. */
+  readonly #areNamed: boolean;
+
+  constructor(spec: Spec, given: SizedModel, selected: PropertySelection, options: VaryingOptions = {}) {
+    const { choice = "nodes", isForLiveness = false, dependencies = NO_DEPENDENCIES } = options;
+    super(spec, given, selected, {
+      choice,
+      dependents: (changed) => scaledQuorums(dependencies.quorums, given.parameters, changed),
+      accepts: (sized, space) => !isForLiveness || isTolerable(sized, space),
+    });
+    this.dependencies = dependencies;
+    this.#areNamed = typeof choice !== "string";
+  }
+
+  /** Returns the models to walk on. Each size changes alone, and then all change together. */
+  generous(): SizedModel[] {
+    const rows = this.sizing.map((name) => this.#resized(name));
+    const all = [this.given, ...rows.flat(), ...this.#combined(rows)];
+    const budgets = this.limiting.filter((name) => !this.sizing.includes(name));
+    // A higher limit of `m.limit` can remove behaviours, as larger batches do. So only one model raises these.
+    const usual = budgets.filter((name) => !this.#setsOnlyDeclaredLimits(name));
+    const raised = all.map((first) => this.#allRaised(first, usual));
+    if (usual.length < budgets.length) raised.push(this.#allRaised(this.given, budgets));
+    if (budgets.length < this.limiting.length) raised.push(this.#allRaised(this.given, this.limiting));
+    return firstByKey(raised, ({ parameters }) => JSON.stringify(parameters));
+  }
+
+  #setsOnlyDeclaredLimits(name: string): boolean {
+    const { declaredLimits } = this.given.model;
+    if (declaredLimits.size === 0) return false;
+    return this.limitsChangedBy(name).every((limit) => declaredLimits.has(limit));
+  }
+
+  #allRaised(first: SizedModel, names: readonly string[]): SizedModel {
+    return names.reduce((sized, name) => this.#raised(sized, name), first);
+  }
+
+  /** Returns the models with other values of one size. */
+  #resized(name: string): SizedModel[] {
+    const value = Number(this.given.parameters[name]);
+    const accepted = (values: readonly number[]): SizedModel[] =>
+      values.flatMap((other) => (other === value ? [] : (this.with(this.given, name, other) ?? [])));
+    if (name === "nodes") return accepted(NODE_COUNTS);
+    // The usual counts do not suit a parameter such as the f of 3f + 1 nodes.
+    const [steep] = this.sizes.grownBy(name).filter(({ rate }) => rate > 1);
+    const isCount = steep === undefined || value >= NODE_COUNTS[0];
+    const values = isCount
+      ? NODE_COUNTS
+      : NODE_COUNTS.map((count) => value + (count - steep.size) / steep.rate);
+    const usual = accepted(values.filter((other) => Number.isInteger(other) && other > 0));
+    if (this.#areNamed && values.every((other) => other <= value))
+      return [...usual, ...accepted([value + 1, 2 * value])];
+    return usual.length > 0 ? usual : accepted([value + 1]);
+  }
+
+  /** `rows` has the models of each size. Combines the first values of all rows, then the second values, and so on. */
+  #combined(rows: readonly (readonly SizedModel[])[]): SizedModel[] {
+    if (rows.length < 2) return [];
+    // Sizes multiply: seven nodes that each start with one of seven values have 7^7 initial states.
+    const columns = this.#areNamed ? [...NODE_COUNTS.keys()] : [0];
+    return columns.map((column) =>
+      this.sizing.reduce((sized, name, row) => {
+        const { parameters } = rows[row].at(column) ?? rows[row].at(-1) ?? sized;
+        return this.with(sized, name, Number(parameters[name])) ?? sized;
+      }, this.given),
+    );
+  }
+
+  /** Returns the models in which one parameter of a budget or bound is raised by one, by that parameter. */
+  neighbours(): Map<string, SizedModel> {
+    const raised = this.limiting.flatMap((name) => {
+      const sized = this.with(this.given, name, Number(this.given.parameters[name]) + 1);
+      return sized === null ? [] : [[name, sized] as const];
+    });
+    return new Map(raised);
+  }
+
+  /** Returns the lowest value to try for a parameter. With one or two nodes, a failure often has another cause. */
+  lowest(name: string): number {
+    return this.sizing.includes(name) ? Math.min(Number(this.given.parameters[name]), NODE_COUNTS[0]) : 0;
+  }
+
+  /** The fewest nodes for checking a repair. Below its default, even a correct protocol may fail, as with Byzantine nodes. */
+  get nodesForRepair(): number {
+    return Math.max(NODE_COUNTS[0], Number(this.spec.parameters.nodes.default));
+  }
+
+  /** The parameters of the varied sizes, with their given values. */
+  get givenSizes(): Record<string, number> {
+    return Object.fromEntries(this.sizing.map((name) => [name, Number(this.given.parameters[name])]));
+  }
+
+  /** The integer parameters that are on, but set neither a varied size nor a varied limit. */
+  get unvaried(): string[] {
+    const varied = [...this.sizing, ...this.limiting];
+    return this.sizes.candidates.filter((name) => !varied.includes(name));
+  }
+
+  /** Whether a size is varied, while a parameter that could be the size of a quorum stays fixed. */
+  mayBreakQuorum(): boolean {
+    return this.sizing.length > 0 && this.unvaried.some((name) => this.sizes.mayBeQuorum(name));
+  }
+
+  /** Whether the spec accepts another number of nodes. Unlike `generous`, this stops at the first such model. */
+  hasOtherNodeCount(): boolean {
+    const counts = NODE_COUNTS.filter((count) => count !== this.given.parameters.nodes);
+    return this.hasNodes && counts.some((count) => this.with(this.given, "nodes", count) !== null);
+  }
+
+  #raised(sized: SizedModel, name: string): SizedModel {
+    const declared = this.spec.parameters[name];
+    // A standard fault from --faults is no declared parameter.
+    const { fault, max } =
+      declared?.type === "integer" ? declared : { fault: true, max: Number.POSITIVE_INFINITY };
+    const value = Number(sized.parameters[name]);
+    for (
+      let higher = Math.min(max, value * (fault ? FAULT_FACTOR : BUDGET_FACTOR));
+      higher > value;
+      higher--
+    ) {
+      const raised = this.with(sized, name, higher);
+      if (raised !== null) return raised;
+    }
+    return sized;
+  }
+}
+
+/**
+ * Whether temporal properties must hold in a model. A correct protocol is safe with any number of faults, but may
+ * stop if it has more faults than the user gave, or faults among fewer nodes.
+ */
+export function isTolerable({ parameters, model }: SizedModel, { given, sizing }: ModelSpace): boolean {
+  const limits = limitsOf(given.model);
+  const hasFewerNodes = sizing.some((name) => parameters[name] < given.parameters[name]);
+  if (hasFewerNodes && model.unlimitedBudgets.some(({ fault }) => fault)) return false;
+  return model.variables.every(
+    ({ fault, limit, name }) => !fault || limit <= (hasFewerNodes ? 0 : (limits.get(name) ?? 0)),
+  );
+}
