@@ -8,7 +8,7 @@ import { SLOW_FILE_FLAGS, V8_FLAGS } from "./test/support/v8-flags.mjs";
 // They need a browser, Spark, Go, Windows, further packages, or hours. Each has its own script in package.json.
 const OTHERS = [
   "test/browser/**",
-  "test/spark/**",
+  "test/spark/real/**",
   "test/systems/**",
   "test/windows/**",
   "test/tla/grammar/**",

@@ -13,7 +13,7 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # Together, the shards run every step of `.ci/run all` (test/run-script.test.ts).
+  # Together, the shards run every step of `.ci/run all` (test/project/run-script.test.ts).
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 45

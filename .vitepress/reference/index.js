@@ -9,10 +9,10 @@ import { REFERENCE_TITLES } from "./titles.js";
 import { configBlocks, exportBlocks, readExports } from "./types.js";
 
 const GENERATED =
-  "<!-- Generated from the code. To update it: npm run test:slow -- test/site-reference -u -->";
+  "<!-- Generated from the code. To update it: npm run test:slow -- test/docs/site-reference -u -->";
 
 /**
- * Returns the Markdown of each page in docs/reference, by its path. test/site-reference.slow.test.ts keeps these files current.
+ * Returns the Markdown of each page in docs/reference, by its path. test/docs/site-reference.slow.test.ts keeps these files current.
  * @returns {Map<string, string>}
  */
 export function shippedPages() {

@@ -2,7 +2,7 @@
  * The scope of everything that a thread knows about its current spec: notes, record types, caches, patches and memory.
  * A thread that has finished a job disposes of the scope, and can then take a job on another spec (search/threads).
  *
- * A module declares its changing state here, not in plain variables; test/architecture-state.test.ts enforces that.
+ * A module declares its changing state here, not in plain variables; test/project/architecture-state.test.ts enforces that.
  * Code whose effects cannot be undone calls `retireThread` instead.
  */
 

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from "vitest";
 import { shellWord } from "../../src/system/shell.ts";
 import { inNewProcess, type Ran, Scratch } from "./binary.ts";
 import { COUNTER } from "./counter-text.ts";
-import { WRITTEN } from "./written-project.ts";
+import { WRITTEN } from "./init/written-project.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());

@@ -2,8 +2,8 @@
 import { chmodSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { configOf } from "../ci-gate/queue.ts";
 import { dscheck, Scratch, specText } from "./binary.ts";
-import { configOf } from "./gate/queue.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());

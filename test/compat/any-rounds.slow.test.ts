@@ -1,7 +1,7 @@
 /** The walks before a refusal of `any` rounds still find the bugs that they found in 0.8.0, with traces of the same length. */
 import { afterAll, expect, test } from "vitest";
 import { Scratch } from "../cli/binary.ts";
-import { editedText, paperRaft } from "../search/reduce/relaxed/paper.ts";
+import { editedText, paperRaft } from "../reduce/rounds/relaxed/paper.ts";
 import { checked } from "../support/check.ts";
 
 const scratch = new Scratch();

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch, specText } from "../cli/binary.ts";
-import { LOCK_TEXT } from "../finder/lock.ts";
+import { LOCK_TEXT } from "../walks/finder/lock.ts";
 
 interface Difference {
   readonly subject: string;

@@ -4,8 +4,8 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { SampleWalk } from "../../src/reduce/rounds/infer/sample-walk.ts";
-import { searched } from "../search/reduce/reduced.ts";
-import { declaring, type Edit, paperRaft } from "../search/reduce/relaxed/paper.ts";
+import { searched } from "../reduce/reduced.ts";
+import { declaring, type Edit, paperRaft } from "../reduce/rounds/relaxed/paper.ts";
 import { checked } from "../support/check.ts";
 import { memoryFor } from "../support/engine.ts";
 

@@ -1,8 +1,8 @@
 /** An independent checker verifies every learned clause and every refutation behind two passes of the search by paths. */
 import { expect, test } from "vitest";
 import raft from "../../examples/paper/raft-thesis.ts";
-import { byPaths } from "../search/reduce/paths/by-paths.ts";
-import { withCheckedProofs } from "../search/reduce/paths/sat/proof-checker.ts";
+import { byPaths } from "../reduce/paths/by-paths.ts";
+import { withCheckedProofs } from "../reduce/paths/sat/proof-checker.ts";
 import { memoryFor } from "../support/engine.ts";
 
 const MEMORY_BYTES = 2 ** 30;

@@ -8,7 +8,7 @@
  */
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
-import { DocumentProject } from "../document-project.ts";
+import { DocumentProject } from "../docs/document-project.ts";
 import { rulesOf, type Variant, variantsOf } from "../support/raft-variants/generate.ts";
 import { compare, hidingShortcuts } from "../support/raft-variants/search.ts";
 import { SETTINGS } from "../support/raft-variants/settings.ts";

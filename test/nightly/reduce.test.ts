@@ -3,16 +3,16 @@
 
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
-import { expectInferredAgreement } from "../search/reduce/bounded/compare.ts";
-import { compareCombinations } from "../search/reduce/combinations/compare.ts";
-import { withOutages, withUnlimitedFaults } from "../search/reduce/combinations/unlimited.ts";
-import { withActions } from "../search/reduce/combinations/with-actions.ts";
-import { withRounds } from "../search/reduce/combinations/with-rounds.ts";
-import { withoutRounds } from "../search/reduce/combinations/without-rounds.ts";
-import { compareAll, compareRounds, seedsFrom } from "../search/reduce/compare.ts";
-import { randomProtocol } from "../search/reduce/random-protocol.ts";
-import { randomRounds } from "../search/reduce/random-rounds.ts";
-import { compareCount, compareViolation } from "../search/reduce/rows.ts";
+import { compareCombinations } from "../reduce/combinations/compare.ts";
+import { withOutages, withUnlimitedFaults } from "../reduce/combinations/unlimited.ts";
+import { withActions } from "../reduce/combinations/with-actions.ts";
+import { withRounds } from "../reduce/combinations/with-rounds.ts";
+import { withoutRounds } from "../reduce/combinations/without-rounds.ts";
+import { compareAll, compareRounds, seedsFrom } from "../reduce/compare.ts";
+import { randomProtocol } from "../reduce/random-protocol.ts";
+import { expectInferredAgreement } from "../reduce/rounds/bounded/compare.ts";
+import { randomRounds } from "../reduce/rounds/random-rounds.ts";
+import { compareCount, compareViolation } from "../reduce/rows.ts";
 import { MORE, TIMEOUT_MS } from "../support/random-runs.ts";
 import { modelOfText } from "../support/written/load.ts";
 import { writtenSpec } from "../support/written/written-spec.ts";

@@ -1,6 +1,6 @@
 /** The guarantees and assumptions that Zab and the plain specs declare. */
 import { expect, test } from "vitest";
-import { modelOfRow } from "../search/reduce/rows.ts";
+import { modelOfRow } from "../reduce/rows.ts";
 
 const PRIMARY_ORDER = ["LocalPrimaryOrder", "GlobalPrimaryOrder"];
 const PLAIN_ZAB = [

@@ -7,7 +7,7 @@ import manifest from "../../specs/manifest.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { slashed } from "../../src/system/paths.ts";
 import { ROOT } from "../cli/binary.ts";
-import { table } from "../spec-tables.ts";
+import { table } from "../docs/spec-tables.ts";
 
 const SPECS = join(ROOT, "specs");
 

@@ -7,7 +7,7 @@ import raftModules from "../../specs/raft-modules.ts";
 import zab from "../../specs/zab.ts";
 import { defineSpec, type Spec } from "../../src/spec/define-spec.ts";
 import { flag } from "../../src/spec/parameters.ts";
-import { searched } from "../search/reduce/reduced.ts";
+import { searched } from "../reduce/reduced.ts";
 import { explore, modelOf } from "../support/engine.ts";
 import { lossesOf, trialOf } from "../support/raft-variants/losses.ts";
 

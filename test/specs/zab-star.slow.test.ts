@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { zabStarChecks } from "../../specs/manifest/zab-star.ts";
 import star from "../../specs/plain/zab-star.ts";
 import { dscheck } from "../cli/binary.ts";
-import { compareViolation } from "../search/reduce/rows.ts";
+import { compareViolation } from "../reduce/rows.ts";
 import { sweepOf } from "../support/full.ts";
 import {
   type Edit,

@@ -10,7 +10,7 @@ import { expect } from "vitest";
 import { defineZab } from "../../specs/zab/define.ts";
 import { type Txn, zxidOf } from "../../specs/zab/server.ts";
 import type { ParameterValue } from "../../src/spec/parameters.ts";
-import { searched } from "../search/reduce/reduced.ts";
+import { searched } from "../reduce/reduced.ts";
 import { explore, memoryFor } from "./engine.ts";
 
 const MEMORY_BYTES = 2 ** 30;

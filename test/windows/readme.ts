@@ -1,4 +1,4 @@
-/** The README's samples. test/documents.slow.test.ts keeps them equal to the output on Linux. */
+/** The README's samples. test/docs/documents.slow.test.ts keeps them equal to the output on Linux. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";

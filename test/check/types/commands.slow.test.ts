@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CheckReport } from "../../../src/check.ts";
 import { startOf } from "../../../src/cli/init/start.ts";
+import { Repository } from "../../ci-gate/repository.ts";
 import { cleanEnvironment, dscheck, type Ran, ROOT, Scratch, specText } from "../../cli/binary.ts";
-import { Repository } from "../../cli/ci-repository.ts";
 import { MESSAGES, MISSPELT, TYPO_LINE, VIOLATED } from "./specs.ts";
 
 const scratch = new Scratch();

@@ -3,8 +3,8 @@
 import { afterAll, expect, test } from "vitest";
 import type { CheckReport } from "../../../src/index.ts";
 import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
-import { compareCombinations } from "../../search/reduce/combinations/compare.ts";
-import { withOutages, withUnlimitedFaults } from "../../search/reduce/combinations/unlimited.ts";
+import { compareCombinations } from "../../reduce/combinations/compare.ts";
+import { withOutages, withUnlimitedFaults } from "../../reduce/combinations/unlimited.ts";
 import { onMockSpark } from "../../support/mock-spark.ts";
 import { NO_SPARK } from "../../support/platform.ts";
 

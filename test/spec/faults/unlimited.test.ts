@@ -11,8 +11,8 @@ import {
 } from "../../../src/index.ts";
 import { computesWith } from "../../../src/spec/source-facts.ts";
 import { Stepper } from "../../../src/step/stepper.ts";
-import { lintText } from "../../sanitizer/lint-text.ts";
-import { agreed, ordinary } from "../../search/reduce/agreement.ts";
+import { agreed, ordinary } from "../../reduce/agreement.ts";
+import { lintText } from "../../sanitizer/lint/lint-text.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 import { notesMade } from "../../support/notes.ts";
 

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../../cli/binary.ts";
-import { type Edit, editedText } from "../../search/reduce/relaxed/paper.ts";
+import { type Edit, editedText } from "../../reduce/rounds/relaxed/paper.ts";
 import { checked } from "../../support/check.ts";
 
 const scratch = new Scratch();

@@ -3,7 +3,7 @@
 import { STOP } from "../../../src/engine/stop.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
 import { switchNameOf } from "../../../src/spec/shortcuts/switch.ts";
-import { searched as searchSets } from "../../search/reduce/reduced.ts";
+import { searched as searchSets } from "../../reduce/reduced.ts";
 import type { TestOptions } from "../engine.ts";
 import { explore, memoryFor } from "../engine.ts";
 import { checkEdited, type EditedFile, loadEdited } from "./edited-spec.ts";

@@ -1,0 +1,127 @@
+/** "any" covers the bounded models only if the parameter is only a limit. The check and the advice ask the same question. */
+import { createRequire } from "node:module";
+import { afterAll, expect, test } from "vitest";
+import { EXIT } from "../../../src/system/errors.ts";
+import { dscheck, Scratch } from "../../cli/binary.ts";
+
+// A bundle imports the built package, and is loaded in a thread.
+const require = createRequire(import.meta.url);
+const built: typeof import("../../../src/load/spec-thread.ts") &
+  typeof import("../../../src/load/bundle.ts") = {
+  ...require("../../../dist/load/spec-thread.js"),
+  ...require("../../../dist/load/bundle.js"),
+};
+const ADVICE = new URL("../../../dist/check/advice/remedies/parameters-thread.js", import.meta.url);
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+const spec = (declarations: string, options = ""): string => `import { defineSpec, integer } from "dscheck";
+import { Record } from "immutable";
+const Server = Record({ term: 0 }, "Server");
+export default defineSpec({
+  name: "terms",
+  parameters: { maxTerm: integer({ default: 5, max: 20, ${options} meaning: "the highest term" }) },
+  model(m, p) {
+    const nodes = m.scalarset("node", 2);
+    const server = m.perNode("server", nodes, Server());
+    const net = m.network("net", nodes, { kind: "set" });
+    const terms = m.bound("terms", p.maxTerm);
+    m.action("Stand", { i: nodes }, (s, { i }) => {
+      const term = s.get(server, i).term + 1;
+      if (!s.within(terms, term)) return;
+      return s.set(server, i, Server({ term })).send(net, nodes.others(i).map((to) => ({ type: "Ask", from: i, to, term })));
+    });
+    m.receive("OnAsk", net, "Ask", (s, { to, term }) => (term > s.get(server, to).term ? s.set(server, to, Server({ term })) : s));
+    m.invariant("Natural", { i: nodes }, (s, { i }) => s.get(server, i).term >= 0);
+    ${declarations}
+  },
+});`;
+
+const IN_RANGE = 'm.invariant("InRange", { i: nodes }, (s, { i }) => s.get(server, i).term < terms.limit);';
+const AT_LIMIT =
+  'm.action("Wrap", { i: nodes }, (s, { i }) => s.get(server, i).term === p.maxTerm && s.set(server, i, Server({ term: -1 })));';
+
+function run(text: string, words: string) {
+  scratch.write("terms.ts", text);
+  const ran = dscheck(["terms.ts", "--workers", "1", ...words.split(" ")], scratch.directory);
+  return { ...ran, text: (ran.stdout + ran.stderr).replaceAll(/\s+/g, " ") };
+}
+
+test.each(["", "allowsAny: true,"])("an invariant that reads its bound is not checked (%s)", (options) => {
+  const { code, text } = run(spec(IN_RANGE, options), "--set maxTerm=any");
+  expect(text).toMatch(
+    /Checked Natural holds .* HOLDS: every checked .* InRange was NOT CHECKED \(maxTerm=any\)/,
+  );
+  expect(text).toMatch(/terms\.ts:19: The spec uses maxTerm for more than a limit/);
+  expect(code).toBe(EXIT.ok);
+});
+
+test.each([
+  ["an invariant", 'm.invariant("Room", { i: nodes }, (s, { i }) => fits(s, i));'],
+  ["a step property", 'm.stepProperty("Room", { i: nodes }, (s, t, { i }) => fits(t, i));'],
+  [
+    "a late test",
+    'm.invariant("Room", { i: nodes }, (s, { i }) => s.get(server, i).term === 0 || fits(s, i));',
+  ],
+])("%s is not checked if it tests a bound that a helper returns", (_, property) => {
+  const text = spec(`const boundOf = () => terms;
+    const fits = (s, i) => s.within(boundOf(), s.get(server, i).term + 1);
+    ${property}`);
+  expect(run(text, "--set maxTerm=1").text).toMatch(/VIOLATED: .* Room/);
+  expect(run(text, "--set maxTerm=any").text).toMatch(/Checked Natural holds .* Room was NOT CHECKED/);
+});
+
+test("a spec that tests for Infinity keeps its verdict, with a note", () => {
+  const { text } = run(
+    spec('if (p.maxTerm === Infinity) m.invariant("Also", () => true);'),
+    "--set maxTerm=any",
+  );
+  expect(text).toMatch(/Natural and Also hold .* tests whether maxTerm is Infinity.* Verdict HOLDS/);
+});
+
+test("no property is checked if a step depends on the bound", () => {
+  expect(run(spec(AT_LIMIT), "--set maxTerm=1").code).toBe(EXIT.invariant);
+  const { text } = run(spec(AT_LIMIT), "--set maxTerm=any");
+  expect(text).toMatch(/Verdict COUNTED .* Natural was NOT CHECKED/);
+  expect(text).not.toContain("This covers any number");
+});
+
+test("a goal that reads the bound is not checked, and does not fail", () => {
+  const goal = 'm.reachable("Last", { i: nodes }, (s, { i }) => s.get(server, i).term === p.maxTerm);';
+  expect(JSON.parse(run(spec(goal), "--set maxTerm=any --format json").stdout)).toMatchObject({
+    exitCode: EXIT.ok,
+    conclusion: { kind: "holds", notChecked: { properties: ["Last"] } },
+  });
+});
+
+test("a property that reads the bound can still be violated", () => {
+  const early = IN_RANGE.replace("< terms.limit", "< terms.limit && s.get(server, i).term === 0");
+  expect(run(spec(early), "--set maxTerm=any").code).toBe(EXIT.invariant);
+});
+
+test("a property that counts up to the bound is refused", () => {
+  const loop = 'm.invariant("All", () => { for (let term = 0; term < terms.limit; term++); return true; });';
+  const { code, text } = run(spec(loop), "--set maxTerm=any");
+  expect([code, text]).toEqual([EXIT.option, expect.stringContaining("a property counts up to it")]);
+});
+
+test.each([
+  ["is only a limit", spec(""), 5, "maxTerm"],
+  ["includes untested rounds", spec(""), 12, null],
+  ["is read by an invariant", spec(IN_RANGE), 5, null],
+  ["is read despite allowsAny", spec(IN_RANGE, "allowsAny: true,"), 5, null],
+  ["changes a step", spec(AT_LIMIT), 5, null],
+])("the parameter that the advice lifts, if it %s", async (_, text, maxTerm, lifted) => {
+  const bundled = await built.bundle(scratch.write("advised.ts", text));
+  const thread = new built.SpecThread<
+    typeof import("../../../src/check/advice/remedies/parameters-thread.ts")
+  >(ADVICE);
+  const request = {
+    file: "advised.ts",
+    bundle: built.bundleData(bundled),
+    parameters: { maxTerm },
+    properties: null,
+  };
+  expect(await thread.callOnce("parameterOfRounds", request).finally(bundled.dispose)).toBe(lifted);
+});

@@ -1,0 +1,154 @@
+/** If a correct version of a spec is known, the cause begins with the first step that differs from that version. */
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import type { CheckReport } from "../../../src/report/formats/json.ts";
+import { dscheck, Scratch } from "../../cli/binary.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+function explained(...words: string[]) {
+  const { code, stdout } = dscheck([...words, "--workers", "1", "--format", "json"]);
+  const { differsAt, story } = (JSON.parse(stdout) as CheckReport).violations[0]!;
+  return { code, differsAt, story: story.join(" ") };
+}
+
+/** `saved` is the value that Save writes. Crash then restores it. */
+const storeText = (saved: string, more = ""): string => `import { choice, defineSpec } from "dscheck";
+export default defineSpec({ name: "store", parameters: { bug: choice(["none", "lost"], { default: "none", meaning: "" }) }, model(m, p) {
+  const [phase, memory, disk] = ["phase", "memory", "disk"].map((name) => m.cell(name, 0));
+  ${more}
+  m.action("Write", {}, (s) => s.get(phase) === 0 && s.set(phase, 1).set(memory, 7));
+  m.action("Save", {}, (s) => s.get(phase) === 1 && s.set(phase, 2).set(disk, ${saved}));
+  m.action("Crash", {}, (s) => s.get(phase) === 2 && s.set(phase, 3).set(memory, s.get(disk)));
+  m.final("Done", (s) => s.get(phase) === 3);
+  m.invariant("Kept", (s) => s.get(phase) === 0 || s.get(memory) === 7);
+} });
+`;
+
+const seeded = (more = "") =>
+  explained(scratch.write("store.ts", storeText('p.bug === "none" ? 7 : 0', more)), "--set", "bug=lost");
+
+const USUAL = {
+  code: 12,
+  differsAt: undefined,
+  story: expect.stringMatching(/^Kept read memory after step 3, Crash/),
+};
+
+test("a seeded bug is compared with bug=none", () => {
+  const { code, differsAt, story } = seeded();
+  expect([code, differsAt]).toEqual([12, 2]);
+  expect(story).toContain(
+    "Step 2, Save, is the first that differs from the spec with bug=none. That version sets disk to 7; this one keeps it at 0.",
+  );
+});
+
+test("a spec with the flag fixed is compared with fixed=true", () => {
+  const text = storeText("p.fixed ? 7 : 0")
+    .replace("choice,", "flag,")
+    .replace(/bug: choice.*?\}\)/, 'fixed: flag({ default: false, meaning: "" })');
+  const { code, differsAt, story } = explained(scratch.write("fixed.ts", text));
+  expect([code, differsAt]).toEqual([12, 2]);
+  expect(story).toContain("Step 2, Save, is the first that differs from the spec with fixed=true.");
+});
+
+test("the usual cause stays if the correct version cannot be declared", () => {
+  const found = seeded('if (p.bug === "none") throw new Error("no model");');
+  expect(found).toEqual(USUAL);
+  expect(found.story).not.toContain("comparison");
+});
+
+test("a correct version that never returns does not block the verdict", { tags: "costly" }, () => {
+  const found = seeded('while (p.bug === "none");');
+  expect(found).toEqual(USUAL);
+  expect(found.story).toContain("The comparison with the correct version failed: it took more than 10 s.");
+});
+
+test("a reduction that Raft's bug switches off is not taken for the difference", { tags: "costly" }, () => {
+  const { story } = explained("specs/raft.ts", "--set", "bug=log-not-persisted", "--set", "restart=1");
+  expect(story).toMatch(
+    /^Step 5, Restart\(n\d\), is the first .* keeps server\[n\d\]\.log at .* this one removes/,
+  );
+});
+
+test("a variant is compared with changed=false", { tags: "costly" }, () => {
+  expect(explained("specs/raft/reports/et-7331.ts").story).toContain(
+    "differs from the spec with changed=false.",
+  );
+});
+
+test("reproduce compares with the recorded repair", { tags: "costly" }, () => {
+  const { code, stdout } = dscheck(["reproduce", "lease", "--workers", "1"]);
+  expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
+    /Cause Step \d+, \S+ is the first that differs from the spec with /,
+  );
+  expect(code).toBe(0);
+});
+
+/** Commits the correct spec, and saves the wrong one over it. Returns a function that runs `ci` and reads its summary. */
+function changedProject(correct: string, wrong: string, check: object = {}) {
+  const project = new Scratch();
+  onTestFinished(() => project.remove());
+  const git = (...words: string[]) =>
+    execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@example.com", ...words], {
+      cwd: project.directory,
+    });
+  const checks = JSON.stringify([{ spec: "spec.ts", ...check }]);
+  project.write("spec.ts", correct);
+  project.write(
+    "dscheck.config.ts",
+    `import { defineConfig } from "dscheck"; export default defineConfig({ checks: ${checks} });`,
+  );
+  git("init", "--quiet");
+  git("add", ".");
+  git("commit", "--quiet", "--message", "correct");
+  project.write("spec.ts", wrong);
+  return (...words: string[]): string => {
+    expect(dscheck(["ci", "--workers", "1", ...words], project.directory).code).toBe(1);
+    return readFileSync(join(project.directory, "dscheck-report/summary.md"), "utf8");
+  };
+}
+
+test("ci --base compares with the base, and keeps the comparison out of the cache", () => {
+  const summary = changedProject(storeText("7"), storeText("0"));
+  expect(summary("--base", "HEAD")).toContain(
+    "Step 2, Save, is the first that differs from the spec in HEAD.",
+  );
+  expect(summary()).not.toContain("differs");
+});
+
+const RAFT = readFileSync(new URL("../../../specs/plain/raft.ts", import.meta.url), "utf8");
+
+test("ci --base compares a spec that learns which messages to ignore", { tags: "costly" }, () => {
+  const summary = changedProject(RAFT, RAFT.replace(" || !isUpToDate", ""), { parameters: { learn: true } });
+  expect(summary("--base", "HEAD")).toMatch(/Step 8, HandleRequestVote\(\S+\), is the first that differs/);
+});
+
+test("ci --base compares at the number of nodes that vary has chosen", { tags: "costly" }, () => {
+  const summary = changedProject(RAFT, RAFT.replaceAll("nodes.majority", "2"), {
+    parameters: { requests: 0 },
+    properties: ["ElectionSafety"],
+    simulate: true,
+    vary: ["nodes"],
+    maxStates: 20_000,
+  });
+  expect(summary("--base", "HEAD")).toMatch(/HandleRequestVoteResponse\(\S+\), is the first that differs/);
+});
+
+test("a variant is not blamed for a failure that the packaged spec has too", { tags: "costly" }, () => {
+  const { code, differsAt, story } = explained("test/fixtures/inherited-failure.ts");
+  expect([code, differsAt]).toEqual([12, undefined]);
+  expect(story).toMatch(/^This failure does not need .* changed=false, requests=1 has it too/);
+});
+
+test.each([
+  ["p.changed ? 1 : 0", undefined],
+  ["p.changed ? 1 : 7", 2],
+])("a changed step is blamed only if the failure needs it: %s", (saved, step) => {
+  const text = storeText(saved)
+    .replace("choice,", "flag,")
+    .replace(/bug: choice.*?\}\)/, 'changed: flag({ default: true, meaning: "" })');
+  expect(explained(scratch.write("changed.ts", text)).differsAt).toBe(step);
+});

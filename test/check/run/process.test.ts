@@ -1,0 +1,102 @@
+/** The process that searches: it has huge pages where there are any, hides that from the spec, and outlives nobody. */
+import { spawn } from "node:child_process";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { afterAll, describe, expect, test } from "vitest";
+import { CheckProcess } from "../../../src/check/run/process.ts";
+import { checkOptions } from "../../../src/options/options.ts";
+import { EXIT } from "../../../src/system/errors.ts";
+import { hideHugePages, withHugePages } from "../../../src/system/huge-pages.ts";
+import { BINARY, cleanEnvironment, inNewProcess, ROOT, Scratch, specText } from "../../cli/binary.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+const ENABLED = "/sys/kernel/mm/transparent_hugepage/enabled";
+const isAskedFor = existsSync(ENABLED) && readFileSync(ENABLED, "utf8").includes("[madvise]");
+
+test("a process that cannot start gives the cause, and needs no end", async () => {
+  const { execPath } = process;
+  process.execPath = join(scratch.directory, "no-node");
+  const child = new CheckProcess();
+  process.execPath = execPath;
+  await expect(child.check("spec.ts", checkOptions({}, "program"), {})).rejects.toMatchObject({
+    code: EXIT.system,
+    message: expect.stringMatching(/^the search could not be started: .*ENOENT/),
+  });
+  await child.end();
+});
+
+describe("huge pages", () => {
+  test.runIf(isAskedFor && withHugePages({}) !== null)("are added to the existing tunables", () => {
+    const name = "GLIBC_TUNABLES";
+    expect(withHugePages({ A: "1" })).toEqual({ A: "1", [name]: "glibc.malloc.hugetlb=1" });
+    expect(withHugePages({ [name]: "glibc.malloc.check=1" })).toEqual({
+      [name]: "glibc.malloc.check=1:glibc.malloc.hugetlb=1",
+    });
+  });
+
+  test("are not requested twice, or against the user's setting", () => {
+    for (const value of ["1", "0"])
+      expect(withHugePages({ GLIBC_TUNABLES: `glibc.malloc.hugetlb=${value}` })).toBeNull();
+  });
+
+  test.each([{}, { GLIBC_TUNABLES: "glibc.malloc.check=1", A: "1" }])(
+    "the environment %j is restored afterwards",
+    (given) => {
+      const environment = withHugePages(given) ?? { ...given };
+      hideHugePages(environment);
+      expect(environment).toEqual(given);
+    },
+  );
+
+  test.runIf(isAskedFor && withHugePages({}) !== null)(
+    "a search uses them, and its spec does not see the setting",
+    () => {
+      const text = specText({
+        before: `import { readFileSync } from "node:fs";
+        const asked = readFileSync("/proc/self/environ", "utf8").includes("glibc.malloc.hugetlb=1");
+        console.log(\`asked: \${asked}, seen: \${process.env.GLIBC_TUNABLES}\`);`,
+      });
+      const { stderr } = inNewProcess([scratch.write("pages.ts", text)]);
+      expect(stderr).toBe("asked: true, seen: undefined\n");
+    },
+  );
+});
+
+test("when the command is killed, the process that searches for it ends as well", async () => {
+  const text = specText({
+    before: 'console.log("process", process.pid, "searches");',
+    model: 'const n = m.cell("n", 0); m.action("Count", {}, (s) => s.set(n, s.get(n) + 1));',
+  });
+  scratch.write("tmp/.keep", "");
+  const TMPDIR = join(scratch.directory, "tmp");
+  const command = spawn(process.execPath, [BINARY, scratch.write("endless.ts", text)], {
+    cwd: ROOT,
+    env: { ...cleanEnvironment(), TMPDIR },
+    stdio: ["ignore", "ignore", "pipe"],
+  });
+  let printed = "";
+  for await (const chunk of command.stderr.setEncoding("utf8")) {
+    printed += chunk;
+    if (printed.includes("searches")) break;
+  }
+  const searching = Number(/process (\d+)/.exec(printed)![1]);
+  expect(isRunning(searching)).toBe(true);
+  command.kill("SIGKILL");
+  // The test's own time limit is that of the process.
+  while (isRunning(searching)) await delay(50);
+  // A process of its own also removes what the killed one could not.
+  if (searching !== command.pid) expect(readdirSync(TMPDIR)).toEqual([".keep"]);
+});
+
+function isRunning(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    // One that has ended, and that nobody has asked about, is still there by name.
+    return !/^State:\s+Z/m.test(existsSync("/proc") ? readFileSync(`/proc/${pid}/status`, "utf8") : "");
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,153 @@
+/** What looks like a warning in the values of a model, and what does not. */
+import { List } from "immutable";
+import { describe, expect, test } from "vitest";
+import { specWarningsIn, VALUES_MAX } from "../../../src/engine/evaluation/spec-warnings.ts";
+import { type Model, type ModelValue, type Network, type State, value } from "../../../src/index.ts";
+import { explore, modelOf } from "../../support/engine.ts";
+import { notesMade } from "../../support/notes.ts";
+
+type Node = ModelValue<"node">;
+
+/** The specWarnings among the values that a cell has, one after the other. */
+function slipsAmong(...values: readonly unknown[]): string[] {
+  const model = modelOf((m) => {
+    const cell = m.cell<unknown>("cell", null);
+    m.action("Fill", { at: values.keys() }, (s, { at }) => s.set(cell, values[at]));
+  });
+  return explore(model).specWarnings.map(({ message }) => message);
+}
+
+describe("fields of value objects at one place", () => {
+  test("that differ by a letter, or by the order of letters", () => {
+    const message = "cell: possible typo: some values have the field term, and others have the field trem";
+    expect(slipsAmong(value({ term: 1, vote: 1 }), value({ trem: 1, vote: 1 }))).toEqual([message]);
+    expect(slipsAmong(value({ index: 1 }), value({ indx: 1 }))).toEqual([
+      "cell: possible typo: some values have the field index, and others have the field indx",
+    ]);
+  });
+
+  test("that some lack", () => {
+    expect(slipsAmong(List([value({ term: 1, vote: 1 }), value({ term: 2 })]))).toEqual([
+      "cell[]: some values have the field vote and others do not; if this is intended, set the missing field to null",
+    ]);
+  });
+
+  test.each<[string, readonly unknown[]]>([
+    ["that are the same, in any order", [value({ a: 1, b: 2 }), value({ b: 1, a: 2 })]],
+    ["with another type", [value({ type: "Ask", term: 1 }), value({ type: "Tell", trem: 1 })]],
+    [
+      "that another field tells apart",
+      [value({ op: "read", at: 1 }), value({ op: "write", at: 1, data: 2 })],
+    ],
+    ["with names that are not alike", [value({ term: 1, vote: 1 }), value({ term: 1, log: 1 })]],
+    ["of two places", [value({ one: value({ term: 1 }), two: value({ trem: 1 }) })]],
+  ])("are no warning: %s", (_, values) => {
+    expect(slipsAmong(...values)).toEqual([]);
+  });
+});
+
+describe("messages", () => {
+  const specWarnings = (
+    declare: (m: Model, send: (name: string, message: object) => void) => void,
+  ): string[] => {
+    const model = modelOf((m) => {
+      const nodes = m.scalarset("node", 2);
+      const net = m.network<{ readonly to: Node; readonly type?: string }>("net", nodes, { kind: "set" });
+      declare(m, (name, message) =>
+        m.action(name, { to: nodes }, (s, { to }) => s.send(net, { ...message, to })),
+      );
+      for (const type of m.actions.length === 0 ? [] : ["Ask", "Stop"])
+        m.receive(`Handle${type}`, net, type as never, (s) => s);
+    });
+    return explore(model).specWarnings.map(({ kind, message }) => `${kind}: ${message}`);
+  };
+
+  test("that no action receives, and handlers that get no message", () => {
+    expect(specWarnings((_, send) => send("A", { type: "Aks" }))).toEqual([
+      "unsent: Action HandleAsk is never enabled: no message of type Ask is ever sent on net",
+      "unsent: Action HandleStop is never enabled: no message of type Stop is ever sent on net",
+      "unreceived: Messages of type Aks are sent on net, but no action receives them; did you mean Ask?",
+    ]);
+  });
+
+  test("without a type where every receiver names one", () => {
+    expect(
+      specWarnings((_, send) => {
+        send("A", { type: "Ask" });
+        send("B", { type: "Stop" });
+        send("C", {});
+      }),
+    ).toEqual([
+      "unreceived: A message without a type is sent on net, but no action receives it: every m.receive() on net requires a type",
+    ]);
+  });
+
+  test("on a network that no action receives from or looks into", () => {
+    const slipsWhen = (isRead: boolean) =>
+      explore(
+        modelOf((m) => {
+          const nodes = m.scalarset("node", 2);
+          const net = m.network<{ readonly to: Node; readonly type: "Ask" }>("net", nodes, {
+            kind: "sent-set",
+          });
+          m.action("Ask", { to: nodes }, (s, { to }) => s.sendOnce(net, { type: "Ask", to }));
+          m.action("Look", { to: nodes }, (s, { to }) => {
+            if (isRead) s.mailbox(net, to);
+            return undefined;
+          });
+          m.final("End", () => true);
+        }),
+      ).specWarnings.map(({ message }) => message);
+    expect(slipsWhen(false)).toEqual(["Messages are sent on net, but no action receives them"]);
+    expect(slipsWhen(true)).toEqual([]);
+  });
+});
+
+describe("a receiver that looks into its own mailbox", () => {
+  type Message = { readonly type: "Go" | "Stop"; readonly to: Node };
+  const notesOf = (kind: "bag" | "fifo", look: (s: State, net: Network<Message>, to: Node) => boolean) => {
+    const { specWarnings } = explore(
+      modelOf((m) => {
+        const nodes = m.scalarset("node", 2);
+        const seen = m.cell("seen", false);
+        const sent = m.budget("sent", 2);
+        const net = m.network<Message & { readonly from: Node }>("net", nodes, { kind });
+        m.action("Send", { from: nodes, to: nodes, type: ["Go", "Stop"] as const }, (s, { from, to, type }) =>
+          s.spend(sent).send(net, { type, from, to }),
+        );
+        m.receive("Take", net, "Go", (s, { to }) => s.set(seen, look(s, net as never, to)));
+        m.receive("Drop", net, "Stop", (s) => s);
+      }),
+    );
+    expect(specWarnings).toEqual([]);
+    return notesMade();
+  };
+  const note = "mailbox:Take";
+
+  test("for the type that it handles gets a note", () => {
+    expect(notesOf("bag", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([note]);
+    expect(notesOf("bag", (s, net, to) => s.mailbox(net, to).some((_, { type }) => type === "Go"))).toEqual([
+      note,
+    ]);
+    expect(notesOf("fifo", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([note]);
+  });
+
+  test("for something else gets none", () => {
+    expect(notesOf("bag", (s, net, to) => s.mailbox(net, to).some((_, { type }) => type === "Stop"))).toEqual(
+      [],
+    );
+    expect(notesOf("bag", (s, net, to) => s.mailbox(net, to).size > 9)).toEqual([]);
+    expect(notesOf("bag", () => true)).toEqual([]);
+  });
+});
+
+test("variables with many values are not inspected", () => {
+  const model = modelOf((m) => void m.cell("cell", 0));
+  const asked = (count: number) =>
+    specWarningsIn(
+      model,
+      () => (count > VALUES_MAX ? null : [value({ term: 1 }), value({ trem: 1 })]),
+      () => false,
+    );
+  expect([asked(VALUES_MAX), asked(VALUES_MAX + 1)].map((found) => found.length)).toEqual([1, 0]);
+});

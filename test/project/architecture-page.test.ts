@@ -1,0 +1,30 @@
+/** ARCHITECTURE.md and the list of folders follow the source. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { readText } from "../../.vitepress/links.js";
+import { ROOT } from "../cli/binary.ts";
+
+const foldersOf = (folder: string): string[] =>
+  readdirSync(join(ROOT, folder), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map(({ name }) => name);
+
+const matchesIn = (file: string, pattern: RegExp): string[] => readText(ROOT, file).match(pattern) ?? [];
+
+test("the picture of the layers has exactly the folders of src", () => {
+  const drawn = matchesIn("docs/images/layers.svg", /(?<="bold">)[a-z-]+(?=<)/g);
+  expect(drawn.sort()).toEqual(foldersOf("src").sort());
+});
+
+test("the list of folders has every folder of src and specs", () => {
+  const listed = matchesIn("docs/internals/source.md", /(?<= )[a-z-]+(?=\/)/g);
+  expect(["src", "specs"].flatMap(foldersOf).filter((name) => !listed.includes(name))).toEqual([]);
+});
+
+test("the table of plans explains exactly the objections that nextPlan distinguishes", () => {
+  const distinguished = matchesIn("src/plan/next-plan.ts", /(?<=reason [!=]== ")[a-z-]+/g);
+  const [table] = matchesIn("ARCHITECTURE.md", /^\| objection \|.*?\n\n/gms);
+  const firstColumn = table.match(/^\|.*?\|/gm)!.join();
+  expect(new Set(firstColumn.match(/(?<=`)[a-z-]+(?=`)/g))).toEqual(new Set(distinguished));
+});

@@ -1,0 +1,51 @@
+/** The search by paths in this thread, with one worker and without the search of sets before it. */
+
+import { objectionIn } from "../../../src/plan/objection-error.ts";
+import { PathsProgram } from "../../../src/reduce/paths/program.ts";
+import { FOR_MESSAGES, followPlanHere } from "../../../src/search/attempt/in-thread.ts";
+import { caseBoard } from "../../../src/search/methods/case-board.ts";
+import { type SearchOptions, withPlan } from "../../../src/search/options.ts";
+import { type Outcomes, wipeMemory } from "../../../src/search/worker.ts";
+import { takeSpecError } from "../../../src/spec/errors.ts";
+import type { Model } from "../../../src/spec/model/model.ts";
+import type { Violation } from "../../../src/step/trace.ts";
+import { type Explored, reusedMemory, searchOptions, type TestOptions } from "../../support/engine.ts";
+
+/** Returns the outcomes, or the reason of the objection. */
+export function byPaths(
+  model: Model,
+  options: TestOptions = {},
+  memory = reusedMemory(model, 1),
+): Explored | string {
+  const given = searchOptions({ deadlock: false, ...(options.plan ? {} : { method: "paths" }), ...options });
+  try {
+    return followPlanHere(given.plan, FOR_MESSAGES, (plan) => {
+      if (plan.history.length > 0) wipeMemory(memory);
+      model.switchIgnoreOff(plan.ignoreOff);
+      return attempt(model, withPlan(given, plan), memory);
+    });
+  } catch (error) {
+    const objection = objectionIn(error, ["unfit-paths", "long-paths"]);
+    if (objection === null) throw error;
+    return objection.because;
+  }
+}
+
+function attempt(model: Model, options: SearchOptions, memory: ReturnType<typeof reusedMemory>): Explored {
+  const reported: Outcomes[] = [];
+  const violations: Violation[] = [];
+  takeSpecError();
+  const setup = { memory, worker: 0, options, board: caseBoard(options.memoryBytesMax) };
+  new PathsProgram(model, setup, {
+    growing: () => {},
+    causes: () => {},
+    outcomes: (outcomes) => reported.push(outcomes),
+    violation: (place, violation) => {
+      violations[place] = violation;
+    },
+    refusal: ({ error }) => {
+      throw error;
+    },
+  }).run();
+  return { ...reported[0], violations };
+}
