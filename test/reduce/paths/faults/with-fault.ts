@@ -7,7 +7,7 @@ import type { byPaths } from "../by-paths.ts";
 import type { compareWithTruthTable } from "../sat/truth-table.ts";
 
 const TESTS = fileURLToPath(new URL("../", import.meta.url));
-const SOURCE = resolve(TESTS, "../../../../src/reduce/paths");
+const SOURCE = resolve(TESTS, "../../../src/reduce/paths");
 const ENTRIES = ["by-paths.ts", "sat/truth-table.ts"].map((file) => join(TESTS, file));
 
 export interface Edit {
