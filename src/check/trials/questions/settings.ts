@@ -5,7 +5,6 @@ import { type SizedModel, startableWith } from "../../../bounds/declare.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import type { ParameterValue } from "../../../spec/parameters.ts";
-import { cached } from "../../../util/maps.ts";
 
 export type Setting = readonly [name: string, value: ParameterValue];
 
@@ -25,7 +24,8 @@ export class Settings {
   passes(changes: readonly Setting[], test: Test): boolean {
     const key = JSON.stringify(changes);
     const values = { ...this.#given, ...Object.fromEntries(changes) };
-    const sized = cached(this.#models, key, () => startableWith(this.#spec, values));
+    if (!this.#models.has(key)) this.#models.set(key, startableWith(this.#spec, values));
+    const sized = this.#models.get(key) ?? null;
     return sized !== null && test(sized.model);
   }
 
