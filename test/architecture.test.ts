@@ -134,6 +134,7 @@ const MAY_IMPORT = {
     FORMATS,
     "src/report/",
     ...RESULTS,
+    "src/engine/stop.ts",
     "src/plan/objection.ts",
     "src/plan/plan.ts",
     "src/step/trace.ts",

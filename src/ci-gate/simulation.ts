@@ -3,6 +3,7 @@
  * simulation gets may depend on the machine, so it has no expected counts and no coverage rule.
  */
 
+import { stopTraits } from "../engine/stop.ts";
 import type { Arguments } from "../io/arguments.ts";
 import { checkOptions, SIMULATED } from "../options/options.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
@@ -24,16 +25,13 @@ export function isUntimed(check: CheckConfig): boolean {
   return check.simulate === true && !Number.isFinite(secondsOf(check));
 }
 
-/** The ends of a simulation that do not depend on the machine. */
-const REPEATABLE_ENDS: readonly string[] = ["sample", "states", "depth", "bounds"];
-
 /** Whether an untimed simulation would give this result again. A real library may behave differently in each run. */
 export function isRepeatable({ run, result }: ReportInput): boolean {
   const { failure, stopped, unconfirmed, noEvidence, inOrder, simulation } = result;
   if (run.implementation !== undefined || inOrder !== undefined) return false;
   if (failure !== null || unconfirmed !== undefined || noEvidence !== undefined) return false;
   if (simulation?.neighbours?.some(({ outcome }) => outcome === "memory")) return false;
-  return stopped === null || REPEATABLE_ENDS.includes(stopped.by);
+  return stopTraits(stopped).repeats;
 }
 
 /** The values of `--seed` and `--effort`. */

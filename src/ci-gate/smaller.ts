@@ -1,5 +1,6 @@
 /** Suggests settings that make an exhaustive check smaller, after it has run out of time or memory. */
 
+import { stopTraits } from "../engine/stop.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { isTemporal } from "../report/lasso.ts";
@@ -9,8 +10,6 @@ import { boundedCheck } from "./fallback/bounded-check.ts";
 import type { CiRow } from "./gate-text.ts";
 import type { CiCheck } from "./recorded-check.ts";
 
-const RESOURCE_LIMITS: readonly string[] = ["seconds", "memory", "capacity", "disk"];
-
 /** This limit ends a spec that is slow or never returns for other parameters. */
 const SECONDS_MAX = 20;
 
@@ -19,7 +18,8 @@ export function isOutgrown({ good, simulate, expect, input }: CiRow): boolean {
   if (good !== false || simulate || expect === "stopped" || input === null) return false;
   const { stopped, violations } = input.result;
   if (stopped === null || stopped.unended !== undefined) return false;
-  return violations.length === 0 && RESOURCE_LIMITS.includes(stopped.by);
+  const { needs, repeats } = stopTraits(stopped);
+  return violations.length === 0 && needs !== null && !repeats;
 }
 
 export async function rowWithSmallerSettings(

@@ -3,6 +3,8 @@
  * function of the last search and its settings. Read `judged`, `verdictOf` and then `kindOf`; the first match decides.
  * `--strict` and `--types error` may fail a command afterwards, but do not change its conclusion.
  */
+
+import { stopTraits } from "../engine/stop.ts";
 import type { BoundResult, SearchFailure, SearchResult, Unjudged, Verdict } from "../search/result.ts";
 import { isOfProperty, type Violation, type ViolationKind } from "../step/trace.ts";
 import { assumptionsOf } from "./assumptions.ts";
@@ -163,9 +165,10 @@ export function judgementOf(result: SearchResult): Judgement {
   // A pass has queued states only if the spec has ended the search with TLCSet("exit").
   const isDrained = failure === null && queuedOf(result) === 0;
   const isComplete = isDrained && (isPass || verdict === "unreached");
-  const hasEnded = stopped ? stopped.by === "bounds" : properties.every((one) => one.verdict !== "undecided");
+  const { saw } = stopTraits(stopped);
+  const hasEnded = stopped ? saw === "all" : properties.every((one) => one.verdict !== "undecided");
   // A simulation stops at its depth if it has searched all states that a walk could reach.
-  const isSpent = verdict === "stopped" && (stopped?.by === "sample" || stopped?.by === "depth");
+  const isSpent = verdict === "stopped" && (saw === "sample" || saw === "depth");
   const foundNothing = result.unconfirmed === undefined && (isPass || isSpent);
   return {
     ...{ verdict, isPass, isComplete, foundNothing },

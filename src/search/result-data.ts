@@ -6,7 +6,7 @@ import { handlesMessages, needsMessages, off, reducedNetworks } from "../engine/
 import { FIRST_ATTEMPT } from "../engine/ignore/learner.ts";
 import type { Check } from "../engine/properties/check.ts";
 import { perNodeValuesOf, storedValuesOf } from "../engine/split/stored-values.ts";
-import { STOP } from "../engine/stop.ts";
+import { STOP, stopTraits } from "../engine/stop.ts";
 import { CONTROL, coverageOf, STATS, total } from "../engine/store/memory.ts";
 import type { PathCounts } from "../plan/paths.ts";
 import type { AuditedShare } from "../sanitizer/audit/audit-plan.ts";
@@ -302,7 +302,7 @@ export class ResultData {
     );
     const complete =
       isGrounded &&
-      (this.stop === STOP.none || this.stop === STOP.bounds) &&
+      stopTraits(this.stop).saw === "all" &&
       (this.#options.keepGoing || violations.length === 0 || wasAllExpanded);
     const premises = new Map<string, Check>();
     for (const check of checks.all) if (check.kind === "premise") premises.set(check.name, check);

@@ -1,6 +1,6 @@
 /** The message for a search that stopped before it had a verdict, at a limit or because a table was full. */
 
-import { type Full, STOP } from "../engine/stop.ts";
+import { type Full, type StopReason, stopReason } from "../engine/stop.ts";
 import { hasTrait, sampleOf } from "./methods/search-kind.ts";
 import type { SearchOptions } from "./options.ts";
 import type { SearchResult } from "./result.ts";
@@ -47,21 +47,21 @@ export function stoppedAt(
   options: SearchOptions,
   states: SearchResult["states"],
 ): SearchResult["stopped"] {
-  if (stop === STOP.none) return null;
+  const by = stopReason(stop);
+  if (by === "none") return null;
   const growing =
     ordersTried < ORDERS_MAX
       ? grows
       : `symmetry reduction takes most of the time, because many ids differ only in how they refer to each other (for example, nodes in a ring); try --no-symmetry${isTla ? "" : ", or declare the ids with m.orderedIds()"}`;
-  const [by] = Object.entries(STOP).find(([, value]) => value === stop) as [never, number];
   const where = countsInWords(states, options);
-  if (stop === STOP.bounds) return { by, message: undecidedText(undecided), growing: "", undecided };
-  const [why, advice] = reasonOf(stop, full, options);
+  if (by === "bounds") return { by, message: undecidedText(undecided), growing: "", undecided };
+  const [why, advice] = reasonOf(by, full, options);
   const claims = unshown.map((network) => `, and m.ignore(${network}) was not fully tested`).join("");
   // Walks store no states, so they have no counts.
   const reason = options.task?.name === "walk-batch" ? `${why} during random walks` : `${why}: ${where}`;
   const text = `${reason}; no verdict${claims}`;
   const fewerWorkers =
-    stop === STOP.memory && crowding !== undefined
+    by === "memory" && crowding !== undefined
       ? `Each of the ${crowding} workers needs memory of its own, so a lower --workers leaves more room`
       : "";
   const message =
@@ -93,37 +93,41 @@ function undecidedText(undecided: readonly Undecided[]): string {
   return `no verdict for ${text.join("; ")}: in every candidate counterexample, a bound disables a fair action. Remove the bound and keep the model finite in another way, or replace the bound with a guard in the action`;
 }
 
-function reasonOf(stop: number, full: Full, options: SearchOptions): [why: string, advice: string] {
+function reasonOf(
+  by: Exclude<StopReason, "none" | "bounds">,
+  full: Full,
+  options: SearchOptions,
+): [why: string, advice: string] {
   const { task, secondsGiven, secondsMax, statesMax, depthMax, memoryBytesMax } = options;
-  switch (stop) {
-    case STOP.interrupt:
+  switch (by) {
+    case "interrupt":
       return ["interrupted", ""];
-    case STOP.seconds:
+    case "seconds":
       return [
         `stopped at --max-seconds ${secondsGiven ?? secondsMax}`,
         "Raise --max-seconds or lower the bounds",
       ];
-    case STOP.memory:
+    case "memory":
       return [
         `stopped at --max-memory ${(memoryBytesMax / 2 ** 30).toFixed(2)} GiB`,
         "Raise --max-memory or lower the bounds",
       ];
-    case STOP.states:
+    case "states":
       return [
         `stopped at --max-states ${statesMax!.toLocaleString("en-US")}`,
         "Raise --max-states or lower the bounds",
       ];
-    case STOP.sample:
+    case "sample":
       if (task?.name === "tlc-walks") return ["random walks found nothing", ""];
       return [`only a sample of about ${sampleOf(options)!.width} states at each depth was explored`, ""];
-    case STOP.disk:
+    case "disk":
       return [
         `stopped because the disk that holds ${options.checkpoint!.directory} is nearly full`,
         "Free some space on that disk",
       ];
-    case STOP.depth:
+    case "depth":
       return [`stopped at --max-depth ${depthMax}`, "Raise --max-depth"];
-    default: {
+    case "capacity": {
       const grows = (full === "states" || full === "values") && memoryBytesMax < TABLES_MEMORY_BYTES_MAX;
       return [
         `stopped because there is no room for more ${full}`,

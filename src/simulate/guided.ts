@@ -1,5 +1,6 @@
 /** The searches that follow the path of a walk. Each audits the spec, finds the failure again, and records its trace. */
 
+import { stopTraits } from "../engine/stop.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 import { isError } from "../report/text/verdict-text.ts";
 import type { SearchHooks } from "../search/options.ts";
@@ -23,7 +24,8 @@ export interface Guided {
 
 /** Returns whether an error or a limit has ended a guided search before the end of its path. */
 export function isCut({ failure, stopped }: SearchResult): boolean {
-  return failure !== null || (stopped !== null && stopped.by !== "sample" && stopped.by !== "bounds");
+  const { saw } = stopTraits(stopped);
+  return failure !== null || saw === "part" || saw === "depth";
 }
 
 function guidedBy(state: SimulationState, key: GuideKey, known = state.findings.known): SearchChanges {

@@ -161,7 +161,7 @@ function outcomeOf(found: SearchResult): SearchedNeighbour["outcome"] {
   if (violations.length > 0 || failure !== null || unconfirmed !== undefined) return "failed";
   if (isExhaustive(found)) return "complete";
   const { by } = stopped!;
-  return by === "states" || by === "depth" || by === "seconds" || by === "interrupt" ? by : "memory";
+  return by === "capacity" || by === "disk" || by === "sample" || by === "bounds" ? "memory" : by;
 }
 
 /** Records the search of a neighbour that ends the simulation. Its parameters stay. */

@@ -104,7 +104,10 @@ function isFinal({ options, widest }: SimulationState, found: SearchResult, isOf
     case "memory":
     case "capacity":
       return !isOfLevels || widest === null;
-    default:
+    case undefined:
+    case "bounds":
+    case "depth":
+    case "disk":
       // With --vary, a result for the given parameters says nothing about larger ones.
       return isOfLevels && options.varies !== true;
   }

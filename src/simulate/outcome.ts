@@ -1,12 +1,13 @@
 /** Reads and changes the result of one search. */
 
+import { stopTraits } from "../engine/stop.ts";
 import { amended, judgementOf } from "../report/conclusion.ts";
 import type { BoundResult, SearchResult } from "../search/result.ts";
 import { isOfProperty, type Violation } from "../step/trace.ts";
 
 /** Returns whether a search has expanded every reachable state. */
 export function isExhaustive({ stopped, sampled, failure }: SearchResult): boolean {
-  return failure === null && sampled === undefined && (stopped === null || stopped.by === "bounds");
+  return failure === null && sampled === undefined && stopTraits(stopped).saw === "all";
 }
 
 /** Returns the counts of a search as those of a simulation without a verdict: no property holds or is unreachable. */

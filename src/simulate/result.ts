@@ -1,5 +1,6 @@
 /** Builds the result of a simulation that has ended. */
 
+import { stopTraits } from "../engine/stop.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { amended, judgementOf } from "../report/conclusion.ts";
 import type { SearchResult } from "../search/result.ts";
@@ -120,8 +121,7 @@ function withoutViolations(result: SearchResult, hasNew: boolean): SearchResult 
   );
   const rest = { ...result, violations: [], properties };
   if (hasNew || result.failure !== null) return rest;
-  const isCut = result.stopped !== null && !["sample", "depth", "bounds"].includes(result.stopped.by);
-  return withoutVerdict(rest, isCut ? result.stopped : NOTHING_FOUND);
+  return withoutVerdict(rest, stopTraits(result.stopped).saw === "part" ? result.stopped : NOTHING_FOUND);
 }
 
 /** Adds the walks, and the findings of all searches, to the result of the last or the widest search. */

@@ -1,5 +1,6 @@
 /** Builds the commands that may follow an exhaustive search that stopped at a limit. */
 import { existsSync } from "node:fs";
+import { stopTraits } from "../../engine/stop.ts";
 import { wordsFor } from "../../options/check-words.ts";
 import type { Mode, ModelKind } from "../../options/combinations/features.ts";
 import { accepts } from "../../options/combinations/refuse.ts";
@@ -10,10 +11,6 @@ import type { NextCommands, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import { shellCommand } from "../../system/shell.ts";
-
-/** More time helps only after one of these limits. */
-const TIME_LIMITS: ReadonlySet<string> = new Set(["states", "depth", "seconds"]);
-const SPACE_LIMITS: ReadonlySet<string> = new Set(["memory", "capacity", "disk"]);
 
 const TIME_FACTOR = 10;
 const SECONDS_MIN = 600;
@@ -30,14 +27,15 @@ export function nextCommands(
   if (options.seed !== null || sampled !== undefined || states.queued === 0) return null;
   // The outlook extrapolates complete levels, which a depth-first search does not have.
   if (result.isDepthFirst) return null;
-  if (!TIME_LIMITS.has(stopped.by) && !SPACE_LIMITS.has(stopped.by)) return null;
+  const { needs } = stopTraits(stopped);
+  if (needs === null) return null;
   // `dscheck tlc` has other options, and `dscheck ci` resumes by itself.
   if (options.command !== undefined || options.search.checkpoint?.isOptional)
     return { longer: null, simulate: null };
   const kinds = kindsOf(run, result, readsFiles);
   const isOpenTo = (mode: Mode): boolean => kinds.every((kind) => accepts(mode, kind));
   const canSave = isOpenTo("checkpoint");
-  const mayEnd = TIME_LIMITS.has(stopped.by) && run.unlimitedRounds === undefined;
+  const mayEnd = needs === "time" && run.unlimitedRounds === undefined;
   return {
     longer: mayEnd ? longerCommand(run, result, options, canSave) : null,
     simulate: isOpenTo("simulate") && hasWorkForWalks(run, result) ? simulateCommand(run, options) : null,

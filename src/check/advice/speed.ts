@@ -1,17 +1,16 @@
 /** Explains why a search was slow or large, and what to change. */
+
+import { stopTraits } from "../../engine/stop.ts";
 import { listed } from "../../report/layout.ts";
 import type { Advice, Declared, Need, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { documentPath } from "../../system/documents.ts";
 
-/** The stop reasons which mean that the model is too large for the available space or time. */
-const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
-
 /** A search of this many distinct states gets advice on `m.ignore`, even if it reached no limit. */
 const LARGE_STATES = 1_000_000;
 
 export function isTooLarge({ stopped, violations }: SearchResult): boolean {
-  return stopped !== null && TOO_LARGE.has(stopped.by) && violations[0]?.kind !== "temporal";
+  return stopTraits(stopped).needs !== null && violations[0]?.kind !== "temporal";
 }
 
 export function isLarge({ states }: SearchResult): boolean {

@@ -4,6 +4,7 @@
  * unless that search finds a violation. So a spec with a false test never passes.
  */
 
+import { stopTraits } from "../../engine/stop.ts";
 import { amended } from "../../report/conclusion.ts";
 import { plural } from "../../report/layout.ts";
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
@@ -40,6 +41,6 @@ function outcomeInWords(
   if (failure !== null) return `A search without ${call} failed too: ${failure.message}`;
   if (simulation !== undefined) return `A simulation without ${call} found no violation`;
   const found = `A search without ${call} found no violation in ${plural(states.distinct, "state")}`;
-  if (stopped === null || stopped.by === "bounds") return found;
+  if (stopTraits(stopped).saw === "all") return found;
   return `${found}, but did not finish; to search further, ${reduction === undefined ? "remove the call" : "switch it off"}`;
 }

@@ -4,6 +4,7 @@
  * for the test, and a hidden failure then takes precedence.
  */
 import { isDeepStrictEqual } from "node:util";
+import { stopTraits } from "../../engine/stop.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks } from "../../search/options.ts";
@@ -71,8 +72,8 @@ export class EarlyTest {
   async resultFor(found: SearchResult, request: TestRequest | null): Promise<TestResult | null> {
     const sets = found.reduce?.sets?.stored;
     // A limit on states or depth must give the same result on every machine. After any other, the check ends at once.
-    const isRepeatable = found.stopped === null || ["states", "depth", "bounds"].includes(found.stopped.by);
-    if (found.failure !== null || !isRepeatable) this.#abort();
+    const { repeats, saw } = stopTraits(found.stopped);
+    if (found.failure !== null || !repeats || saw === "sample") this.#abort();
     else this.#startIfLarge(sets ?? found.states.distinct, sets !== undefined);
     const result = await this.#result;
     this.#abort();

@@ -3,7 +3,7 @@
  * thread that has loaded the spec.
  */
 
-import { STOP } from "../../engine/stop.ts";
+import { STOP, stopTraits } from "../../engine/stop.ts";
 import { planFor } from "../../plan/plan.ts";
 import type { PropertyResult } from "../../search/result.ts";
 import { type Searched, searchHere } from "../../search/search-here.ts";
@@ -112,7 +112,7 @@ export class Trials {
       .filter((violation) => !this.#settings.known.some((one) => isSame(one, violation)))
       .map((violation) => lossOf(model, violation, searched))
       .sort(compareLosses);
-    const isComplete = searched.stop === STOP.none || searched.stop === STOP.bounds;
+    const isComplete = stopTraits(searched.stop).saw === "all";
     const changedVerdicts = this.#changedVerdicts(searched, isComplete);
     return {
       off,

@@ -7,6 +7,7 @@
  */
 
 import { withValues } from "../../check/shortcuts/switch-off.ts";
+import { stopTraits } from "../../engine/stop.ts";
 import { checkOptions } from "../../options/options.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
@@ -36,7 +37,9 @@ export function isOfSafety({ kind }: Violation): boolean {
 
 /** Whether a check has ended without a failure, and before it had seen all states. */
 export function hasStopped({ failure, result: { stopped, simulation } }: CheckedSubject): boolean {
-  return failure === null && (stopped === null ? simulation !== undefined : stopped.by !== "bounds");
+  return (
+    failure === null && (stopped === null ? simulation !== undefined : stopTraits(stopped).saw !== "all")
+  );
 }
 
 /** `earlier` is the check of a smaller model in which the bug has failed. */

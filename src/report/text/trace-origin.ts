@@ -1,4 +1,6 @@
 /** How a trace was found, which determines whether it is a shortest one. */
+
+import { stopTraits } from "../../engine/stop.ts";
 import type { SearchResult } from "../../search/result.ts";
 
 export type Origin =
@@ -20,7 +22,7 @@ export function originOf({ method, sampled, isDepthFirst, states, stopped, reduc
   if (sampled !== undefined) return sampled.walks ? "walk" : "simulation";
   if (isDepthFirst) return "depthFirst";
   // A shorter path may lead to a loop through states that the search has not expanded.
-  return states.queued > 0 || (stopped !== null && stopped.by !== "bounds") ? "partial" : "search";
+  return states.queued > 0 || stopTraits(stopped).saw !== "all" ? "partial" : "search";
 }
 
 export const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {

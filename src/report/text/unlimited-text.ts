@@ -1,5 +1,6 @@
 /** The sentences that faults and rounds without a limit add to a report. */
 
+import { stopTraits } from "../../engine/stop.ts";
 import { NOTHING_FOUND } from "../../plan/objection.ts";
 import { isRefuting } from "../../plan/plan.ts";
 import { addedInWords, type SearchResult, UNDECLARED_ROUNDS } from "../../search/result.ts";
@@ -23,9 +24,6 @@ const PLURALS: ReadonlyMap<string, string> = new Map([
   ["loss", "lost messages"],
 ]);
 
-/** The limits at which the search of an infinite model ends. */
-const LIMITS: readonly (string | undefined)[] = ["states", "seconds", "memory", "capacity", "disk"];
-
 export function unlimitedInWords(run: RunInfo, result: SearchResult): string[] {
   const { unlimitedFaults, unlimitedRounds } = run;
   const all = [
@@ -41,7 +39,8 @@ export function unlimitedInWords(run: RunInfo, result: SearchResult): string[] {
       `The loop contains a fault: with ${faults}, faults need never stop. To check liveness after the last fault, give each fault a number.`,
     ];
   if (result.violations.length > 0) return [];
-  if (result.sampled === undefined && LIMITS.includes(result.stopped?.by))
+  const { saw, needs } = stopTraits(result.stopped);
+  if (result.sampled === undefined && saw === "part" && needs !== null)
     return [`With ${faults}, each value that a fault can raise, such as an epoch, needs a low bound.`];
   return [];
 }

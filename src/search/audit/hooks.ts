@@ -4,7 +4,7 @@ import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { RESTART_PLACE } from "../../engine/ignore/ignore-watch.ts";
 import type { Learner } from "../../engine/ignore/learner.ts";
-import { STOP } from "../../engine/stop.ts";
+import { STOP, stopTraits } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { splitsOf } from "../../plan/plan.ts";
 import { auditArrangement } from "../../sanitizer/audit/arranged-starts.ts";
@@ -19,9 +19,6 @@ import { initialStates } from "../bfs/initial-states.ts";
 import type { SearchOptions } from "../options.ts";
 import type { Outcomes } from "../result-data.ts";
 import { AUDIT } from "./control.ts";
-
-/** The ends of an attempt after which another attempt is possible. Other limits would stop the next attempt at once. */
-const REPEATABLE: ReadonlySet<number> = new Set([STOP.none, STOP.depth, STOP.states]);
 
 /** A smaller attempt is verified only at its end, where the most is learned from it. */
 const VERIFIED_EARLY_MIN = 2 ** 16;
@@ -158,8 +155,9 @@ export class AuditHooks {
     const { control } = this.#engine.memory;
     const found = learner.verify(() => control[CONTROL.interrupt] !== STOP.none);
     if (found === null) return true;
-    if (found !== "unknown" && REPEATABLE.has(control[CONTROL.stoppedBy]))
-      this.#specErrors.note(RESTART_PLACE, found);
+    // A limit that depends on the machine would stop the next attempt at once.
+    const { repeats, saw } = stopTraits(control[CONTROL.stoppedBy]);
+    if (found !== "unknown" && repeats && saw !== "sample") this.#specErrors.note(RESTART_PLACE, found);
     else control[AUDIT.unshown] = 1;
     return false;
   }

@@ -20,6 +20,7 @@ import {
   restoreParts,
 } from "../../engine/parts/part-checkpoint.ts";
 import type { Splits } from "../../engine/split/plan.ts";
+import { stopTraits } from "../../engine/stop.ts";
 import { CONTROL, headerOf, type SharedMemory, STATS } from "../../engine/store/memory.ts";
 import { PairTable } from "../../engine/store/pair-table.ts";
 import { beginningOf, type NamedWords, type Saved } from "../../engine/store/savepoint.ts";
@@ -213,13 +214,11 @@ export class CheckpointError extends Error {
   }
 }
 
-const RESUMABLE: readonly string[] = ["states", "seconds", "memory", "interrupt", "capacity", "disk"];
-
 /** Returns whether resuming a search with this result could find more. `keepGoing`: see SearchOptions. */
 export function isResumable(
   { failure, stopped, violations }: Omit<SearchResult, "verdict">,
   keepGoing: boolean,
 ): boolean {
   if (failure !== null) return failure.kind === "system" || failure.kind === "internal";
-  return (violations.length === 0 || keepGoing) && stopped !== null && RESUMABLE.includes(stopped.by);
+  return (violations.length === 0 || keepGoing) && stopTraits(stopped).resumes;
 }

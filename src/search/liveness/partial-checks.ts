@@ -10,7 +10,7 @@
  * memory applies. Such a limit ends a check after a grace period; see watch.ts.
  */
 
-import { STOP } from "../../engine/stop.ts";
+import { STOP, stopTraits } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { endExploration } from "../audit/phases.ts";
 import { BFS } from "../bfs/control.ts";
@@ -18,9 +18,6 @@ import type { WorkerContext } from "../context.ts";
 import { kindOf } from "../methods/search-kind.ts";
 import type { PhaseId } from "../phase.ts";
 import { LIVENESS } from "./control.ts";
-
-/** After an interrupt the user does not want to wait, and a full table may hold half a batch. */
-const LIMITS: ReadonlySet<number> = new Set([STOP.depth, STOP.states, STOP.seconds, STOP.memory]);
 
 /** After the time limit, the first check covers this many states. Each further one covers GROWTH times as many. */
 const TIMED_STATES_MIN = 1_000;
@@ -89,7 +86,7 @@ function beginCheck({ control, temporal }: WorkerContext, levelCount: number): P
 
 function isWorthChecking(context: WorkerContext, limit: number): boolean {
   const { temporal, options, engine } = context;
-  if (!temporal.isNeeded || !LIMITS.has(limit) || options.checksAtLimit === false) return false;
+  if (!temporal.isNeeded || !stopTraits(limit).checksCycles || options.checksAtLimit === false) return false;
   if (kindOf(options).name !== "levels" || hasErrors(context)) return false;
   // The lasso of a decided property needs the data of the check that decided it.
   if (engine.checks.all.some((check) => engine.findings.decisionOf(check) !== null)) return false;

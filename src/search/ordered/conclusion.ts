@@ -1,6 +1,6 @@
 /** Ends the search of a TLA+ spec: prints the output of Print, and evaluates POSTCONDITION and _POSSIBLE. */
 import type { Engine } from "../../engine/engine.ts";
-import { STOP } from "../../engine/stop.ts";
+import { STOP, stopTraits } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import type { SearchOptions } from "../options.ts";
 import type { Outcomes } from "../result-data.ts";
@@ -44,8 +44,8 @@ function printed({ model, memory }: Engine, options: SearchOptions, outcomes: Ou
   const { stop, distinct, symmetry, specWarnings } = outcomes;
   const others = specWarnings.filter(({ name }) => name !== "Print");
   if (outcomes.inOrder !== undefined) return { ...outcomes, specWarnings: others };
-  const isSmall =
-    distinct <= PRINTED_STATES_MAX && [STOP.none, STOP.depth, STOP.states].some((one) => one === stop);
+  const { repeats, needs } = stopTraits(stop);
+  const isSmall = distinct <= PRINTED_STATES_MAX && (stop === STOP.none || (repeats && needs !== null));
   if (others.length === specWarnings.length || !isSmall) return outcomes;
   const given = orderedOptions(model, options);
   model.frontEnd!.run.search({

@@ -5,7 +5,7 @@
  */
 
 import { CapacityError } from "../../engine/parts/capacity-error.ts";
-import { STOP } from "../../engine/stop.ts";
+import { stopTraits } from "../../engine/stop.ts";
 import { planFor } from "../../plan/plan.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import { type AttemptSetup, searchHere } from "../../search/search-here.ts";
@@ -150,7 +150,7 @@ export class Probes {
     const { violations, stop, queued, distinct } = searchHere(attempt, { ...this.#options, statesMax });
     this.allowance.spend(distinct, cost);
     const violation = violations.at(-1);
-    const hasEnded = queued === 0 && (stop === STOP.none || stop === STOP.bounds);
+    const hasEnded = queued === 0 && stopTraits(stop).saw === "all";
     if (violation === undefined) return hasEnded ? "absent" : "too large";
     const { kind, property } = this.#setup.violation;
     return violation.kind === kind && violation.property === property ? violation : "unknown";

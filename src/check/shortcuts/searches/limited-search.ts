@@ -1,6 +1,6 @@
 /** The searches that test a shortcut. Only states limit them, so their results do not depend on the machine. */
 
-import { STOP } from "../../../engine/stop.ts";
+import { STOP, stopTraits } from "../../../engine/stop.ts";
 import { planFor } from "../../../plan/plan.ts";
 import { FOR_MESSAGES } from "../../../search/attempt/in-thread.ts";
 import type { SearchOptions } from "../../../search/options.ts";
@@ -125,12 +125,13 @@ function resultOf(
     ),
   ];
   const undecided = stop === STOP.bounds ? properties.filter(({ verdict }) => verdict === "undecided") : [];
+  const { saw, needs } = stopTraits(stop);
   return {
     states: distinct,
     depth,
-    isComplete: stop === STOP.none || stop === STOP.bounds || stop === STOP.depth,
-    ...(stop === STOP.sample && { hasAllLevels: true }),
-    ...((stop === STOP.memory || stop === STOP.capacity) && { lacksMemory: true }),
+    isComplete: saw === "all" || saw === "depth",
+    ...(saw === "sample" && { hasAllLevels: true }),
+    ...(needs === "memory" && { lacksMemory: true }),
     contradiction,
     undecided: undecided.map(({ name }) => name),
   };

@@ -8,6 +8,7 @@ import {
   reductionsReport,
   type Trial,
 } from "../../../diff/reductions/reductions-report.ts";
+import { stopTraits } from "../../../engine/stop.ts";
 import type { Arguments } from "../../../io/arguments.ts";
 import { notePolicyIn, resources } from "../../../io/raw-options.ts";
 import { expectKinds, reportTargets, writeTexts } from "../../../io/report-files.ts";
@@ -73,7 +74,7 @@ async function compare(given: Arguments, thread: VersionThread, statesMax: numbe
     },
     { adjust: (options) => ({ ...options, keepsShortcuts: true }) },
   );
-  if (result.stopped !== null && result.stopped.by !== "bounds")
+  if (result.stopped !== null && stopTraits(result.stopped).saw !== "all")
     throw new UserError(
       EXIT.stopped,
       `${file} is too large even with its shortcuts (${result.stopped.message.split(":", 1)[0]}); lower its bounds, or raise that limit`,

@@ -3,7 +3,7 @@
  * and a Tester confirms that, in this worker or in a second one. If one does not, the search starts again and runs all
  * tests itself. So the number of workers affects no result.
  */
-import { STOP } from "../../../engine/stop.ts";
+import { stopTraits } from "../../../engine/stop.ts";
 import { CONTROL } from "../../../engine/store/memory.ts";
 import { ObjectionError } from "../../../plan/objection-error.ts";
 import type { WorkerContext } from "../../../search/context.ts";
@@ -50,9 +50,7 @@ export class TestsApart implements TestTaker {
     const second = this.#second;
     const { control } = this.#context;
     const mayWait = (): boolean =>
-      [control[CONTROL.interrupt], control[CONTROL.stoppedBy]].every(
-        (stop) => stop === STOP.none || stop === STOP.states,
-      );
+      [control[CONTROL.interrupt], control[CONTROL.stoppedBy]].every((stop) => stopTraits(stop).repeats);
     while (second.openCount > 0 && !second.hasFailed && mayWait()) second.waitBriefly();
     this.expectNoFailure();
     return second.openCount === 0;

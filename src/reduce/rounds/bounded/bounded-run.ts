@@ -4,7 +4,7 @@
  */
 
 import { CapacityError } from "../../../engine/parts/capacity-error.ts";
-import { STOP } from "../../../engine/stop.ts";
+import { stopTraits } from "../../../engine/stop.ts";
 import { CONTROL } from "../../../engine/store/memory.ts";
 import { ObjectionError } from "../../../plan/objection-error.ts";
 import { BFS } from "../../../search/bfs/control.ts";
@@ -27,9 +27,6 @@ const LEVELS_MAX = 500;
 
 /** This attempt's share of the time that is left. The search without rounds gets the rest. */
 const TIME_SHARE = 0.5;
-
-/** No other search could continue after these. */
-const FINAL_STOPS: readonly number[] = [STOP.interrupt, STOP.seconds];
 
 export class BoundedRun {
   readonly relaxed: RelaxedRun;
@@ -110,7 +107,7 @@ export class BoundedRun {
     hasDecidedAll: boolean,
   ): void {
     const { keepGoing, expectedFailure } = options;
-    const isOver = [CONTROL.interrupt, CONTROL.stoppedBy].some((word) => FINAL_STOPS.includes(control[word]));
+    const isOver = [CONTROL.interrupt, CONTROL.stoppedBy].some((word) => stopTraits(control[word]).isFinal);
     const hasWantedTrace = expectedFailure === undefined ? traced.size > 0 : traced.has(expectedFailure);
     if (hasDecidedAll || isOver || (hasWantedTrace && !keepGoing)) return;
     throw breaksRounds("the search left a property undecided");
