@@ -5,6 +5,7 @@ import type { Objection, Suspicion } from "../plan/objection.ts";
 import type { PathCounts } from "../plan/paths.ts";
 import type { Attempt, Method } from "../plan/plan.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
+import type { StandardFaultName } from "../spec/faults/index.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Note } from "../spec/notes.ts";
@@ -24,7 +25,7 @@ import type {
 
 // Reports may import types from this file, but not from the spec layer.
 export { addedInWords } from "./methods/relaxed.ts";
-export type { AppliedFault, Census, Note, PathCounts, Remark, Sample };
+export type { AppliedFault, Census, Note, PathCounts, Remark, Sample, StandardFaultName };
 
 export type Verdict =
   | "holds"

@@ -2,16 +2,9 @@
  * The variants of `--vary` that have no faults, or only one kind. A state is no deadlock while a fault is possible or
  * only its budget blocks it. So a fault that is always possible, such as a restart, hides every deadlock.
  */
-import { kindOf } from "../spec/faults/kinds.ts";
+import { FAULT_KINDS, isFaultKind, kindOf } from "../spec/faults/kinds.ts";
 import { dispensable } from "./dependencies/dependencies.ts";
 import type { Variant, Variants } from "./variants.ts";
-
-/**
- * A correct protocol continues after one of these faults without the help of another, except a retry
- * (dependencies/missing-retries.ts). That is not so after a crash, which only a restart ends, and is unknown for a fault
- * without a kind.
- */
-const TRANSIENT_KINDS: readonly string[] = ["loss", "duplication", "restart", "amnesia", "pause"];
 
 /** Returns null if the variant has no fault, or if the spec needs one of its faults. */
 export function withoutFaults(variants: Variants, variant: Variant): Variant | null {
@@ -29,9 +22,8 @@ export function withSingleFaults(variants: Variants, variant: Variant): Variant[
     // `single` may also have a retry, whose kind must not count.
     const hasRetries = variants.dependencies.retries.length > 0;
     const without = (hasRetries ? variants.with(single, kept, 0) : null) ?? faultless;
-    return kindsOfFault(kept, single, without).every((kind) => TRANSIENT_KINDS.includes(kind))
-      ? [single]
-      : [];
+    const kinds = kindsOfFault(kept, single, without);
+    return kinds.every((kind) => isFaultKind(kind) && FAULT_KINDS[kind].isTransient) ? [single] : [];
   });
 }
 

@@ -15,7 +15,7 @@ import type { Widened } from "./beyond-thread.ts";
 const LIMIT_FACTOR = 10;
 
 /** The faults that a spec need not declare, and that most protocols must tolerate. A spec may refuse them. */
-const STANDARD_FAULTS = ["restart", "duplication"];
+const USUAL_FAULTS = ["restart", "duplication"];
 
 export async function afterNothingFound(pass: Pass, signal?: AbortSignal): Promise<Advice[]> {
   // `dscheck tlc` has other options.
@@ -54,7 +54,7 @@ function widenedInThread(
 }
 
 function faultsOffIn({ faultsOff = [], parameters }: RunInfo): string[] {
-  return [...faultsOff, ...STANDARD_FAULTS.filter((name) => !Object.hasOwn(parameters, name))];
+  return [...faultsOff, ...USUAL_FAULTS.filter((name) => !Object.hasOwn(parameters, name))];
 }
 
 function gapsOf({ run, options }: Pass, { changed, given }: Widened): string[] {

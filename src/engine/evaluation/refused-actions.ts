@@ -2,6 +2,8 @@
  * Explains why an action is never enabled: its guard, a bound, a budget or a refused operation blocks it. Each new
  * evaluation sets bits in a table that all workers share. Bits are never cleared.
  */
+
+import { isRestart } from "../../spec/faults/kinds.ts";
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { NamedWords } from "../store/savepoint.ts";
@@ -83,7 +85,7 @@ export class RefusedActions {
 function falseGuardInWords({ isStandardFault, fault, computed }: ActionDefinition): string {
   if (isStandardFault && fault !== null) {
     const noEffect = "this fault would change nothing in any reachable state";
-    if (fault === "restart" || fault === "amnesia") return `${noEffect}, because no node would lose data`;
+    if (isRestart(fault)) return `${noEffect}, because no node would lose data`;
     return fault === "disconnect" ? `${noEffect}, because no message would be lost` : noEffect;
   }
   const orEmpty = computed.length === 0 ? "" : ", or a parameter range that depends on the state is empty";

@@ -3,26 +3,32 @@
 import { stopTraits } from "../../engine/stop.ts";
 import { NOTHING_FOUND } from "../../plan/objection.ts";
 import { isRefuting } from "../../plan/plan.ts";
-import { addedInWords, type SearchResult, UNDECLARED_ROUNDS } from "../../search/result.ts";
+import {
+  addedInWords,
+  type SearchResult,
+  type StandardFaultName,
+  UNDECLARED_ROUNDS,
+} from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { coversNothing, judgementOf } from "../conclusion.ts";
 import { hang, listed } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 import type { Paragraph } from "./labels.ts";
 
-const PLURALS: ReadonlyMap<string, string> = new Map([
-  ["crash", "crashes"],
-  ["restart", "restarts"],
-  ["amnesia", "lost disks"],
-  ["powerLoss", "power losses"],
-  ["detectedCorruption", "detected corruptions"],
-  ["pause", "pauses"],
-  ["partition", "partitions"],
-  ["isolation", "isolations"],
-  ["oneWayPartition", "one-way partitions"],
-  ["disconnect", "disconnects"],
-  ["loss", "lost messages"],
-]);
+/** The other built-in faults always have a limit. */
+const PLURALS: Record<Exclude<StandardFaultName, "corruption" | "clockJump" | "duplication">, string> = {
+  crash: "crashes",
+  restart: "restarts",
+  amnesia: "lost disks",
+  powerLoss: "power losses",
+  detectedCorruption: "detected corruptions",
+  pause: "pauses",
+  partition: "partitions",
+  isolation: "isolations",
+  oneWayPartition: "one-way partitions",
+  disconnect: "disconnects",
+  loss: "lost messages",
+};
 
 export function unlimitedInWords(run: RunInfo, result: SearchResult): string[] {
   const { unlimitedFaults, unlimitedRounds } = run;
@@ -96,7 +102,7 @@ export function roundsInWords({ method, reduce, violations }: SearchResult, comp
 }
 
 function pluralOf(budget: string): string {
-  return PLURALS.get(budget) ?? `"${budget}" faults`;
+  return Object.hasOwn(PLURALS, budget) ? PLURALS[budget as keyof typeof PLURALS] : `"${budget}" faults`;
 }
 
 function repeatsFault({ ending, trace }: Violation): boolean {

@@ -10,18 +10,12 @@ import { asLimit, type FaultAmount } from "./amounts.ts";
 import type { DeclaringMethods } from "./declares.ts";
 import { unlessDisabled } from "./disable.ts";
 import { Environment, type FaultContext } from "./environment.ts";
-import { FAULT_ACTIONS, STANDARD_FAULT_NAMES, STANDARD_FAULTS, type StandardFaultName } from "./index.ts";
+import { STANDARD_FAULT_NAMES, STANDARD_FAULTS, type StandardFaultName } from "./index.ts";
 import { Outages } from "./outages.ts";
 import { declaresPersistence } from "./restart.ts";
 import { addTransport } from "./transport.ts";
 
 export type FaultBudgets = Readonly<Partial<Record<StandardFaultName, FaultAmount>>>;
-
-/** The faults after which a node has lost part of its memory. */
-const FORGETTING: readonly StandardFaultName[] = ["restart", "amnesia", "powerLoss"];
-
-/** The faults that change no variable of the spec and no message. */
-const OUTAGES: readonly StandardFaultName[] = ["crash", "pause", "partition", "isolation", "oneWayPartition"];
 
 /** Implements `m.faults()`. It only stores the budgets; `declareFaults` adds the actions later. */
 export function setFaults(model: Declarations, nodes: IdSet, budgets: FaultBudgets): Environment {
@@ -50,9 +44,10 @@ export function addFaults(model: Declarations, spec: string, budgets: FaultBudge
   for (const name of Object.keys(budgets) as StandardFaultName[]) {
     const lack = nodes === null ? "it has no nodes" : STANDARD_FAULTS[name].lacks(contextOf(model, nodes));
     if (lack !== null) throw new ParameterError(`${spec} cannot have the fault ${name}: ${lack}`);
+    // The spec's `m.ignore` rules assume that nodes keep their memory, so such a fault switches the rules off.
+    if (STANDARD_FAULTS[name].changes === "memory" && asLimit(budgets[name] ?? 0) > 0)
+      model.building.forgets = true;
   }
-  // The spec's `m.ignore` rules assume that nodes keep their memory, so these faults switch the rules off.
-  if (FORGETTING.some((name) => asLimit(budgets[name] ?? 0) > 0)) model.building.forgets = true;
   setFaults(model, nodes!, budgets);
 }
 
@@ -112,18 +107,19 @@ export function declareFaults(model: Declarations): void {
   const { nodes, limits, environment } = model.building.faults;
   const context = contextOf(model, nodes);
   environment.context = context;
-  // A node that loses stored data may accept a message that it ignored before, so `m.ignore` is switched off.
-  if ((limits.get("amnesia") ?? 0) > 0 || (limits.get("corruption") ?? 0) > 0) model.building.forgets = true;
   const own = model.actions.length;
   const outages = new Outages(environment);
   for (const [name, limit] of limits) {
     if (limit === 0) continue;
-    const lack = STANDARD_FAULTS[name].lacks(context);
+    const { changes, lacks, declare } = STANDARD_FAULTS[name];
+    // A node that loses stored data may accept a message that it ignored before, so `m.ignore` is switched off.
+    if (changes === "disk") model.building.forgets = true;
+    const lack = lacks(context);
     if (lack !== null) throw new SpecError(`the fault ${name} has no effect on the model: ${lack}`);
     const [firstVariable, firstAction] = [model.variables.length, model.actions.length];
     const budget = addBudget(model, freeName(model, name), limit, true);
-    STANDARD_FAULTS[name].declare(declaresOf(model), environment, budget);
-    if (!OUTAGES.includes(name)) continue;
+    declare(declaresOf(model), environment, budget);
+    if (changes !== "status") continue;
     outages.variables.push(...model.variables.slice(firstVariable));
     outages.actions.push(...model.actions.slice(firstAction).map(({ ordinal }) => ordinal));
   }
@@ -166,7 +162,8 @@ function declaresOf(model: Declarations): DeclaringMethods {
 /** Returns whether `action` names an action of a standard fault that this model does not have. */
 export function isLeftOut(model: Declarations, action: string): boolean {
   const names = [...model.variables, ...model.idSets].map(({ name }) => name);
-  return FAULT_ACTIONS.some((base) => {
+  const bases = Object.values(STANDARD_FAULTS).flatMap(({ actions }) => actions);
+  return bases.some((base) => {
     const isOfBase = (name: string): boolean => name === base || name.startsWith(`${base} `);
     const rest = action.slice(base.length).split(/ and | from | to | /);
     return (

@@ -23,7 +23,7 @@ import { Unordered } from "../values/unordered.ts";
 import { argumentsOf } from "../values/value.ts";
 import type { AppliedFault } from "./applied.ts";
 import { assumedOfTime, type Environment, endsOf, type FaultContext } from "./environment.ts";
-import { type FaultKind, isRestart, kindOf } from "./kinds.ts";
+import { type FaultKind, isOfNetwork, isRestart, kindOf } from "./kinds.ts";
 import {
   mapStates,
   type NodeFault,
@@ -32,17 +32,9 @@ import {
   noteUnnamedRestart,
 } from "./own-faults.ts";
 
-const BY_THE_NETWORK: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
-  "partition",
-  "heal",
-  "disconnect",
-  "loss",
-  "duplication",
-]);
-
 /** Wraps an action so that it is disabled while an actor is down or paused, or while its message cannot arrive. */
 export function unlessDisabled(action: ActionDefinition, environment: Environment): ActionDefinition {
-  if (action.transport !== null || BY_THE_NETWORK.has(action.fault)) return action;
+  if (action.transport !== null || isOfNetwork(action.fault)) return action;
   const fault = nodeFaultOf(action);
   if (fault !== null) return asNodeFault(action, fault, environment);
   const ends = endsOf(environment.context);
@@ -203,8 +195,7 @@ export function stoppedBy(context: FaultContext): Pick<AppliedFault, "stops" | "
   const isNode = (id: unknown): id is Id => isId(id) && nodes.has(id);
   const isEnd = (id: unknown): id is Id => isId(id) && ends.some((set) => set.has(id));
   const own = actions.filter(
-    (action) =>
-      action.transport === null && !BY_THE_NETWORK.has(action.fault) && nodeFaultOf(action) === null,
+    (action) => action.transport === null && !isOfNetwork(action.fault) && nodeFaultOf(action) === null,
   );
   const isStopped = ({ receive, by, bindings, computed }: ActionDefinition): boolean => {
     if (receive !== null && by === undefined) return receive.network.owners[1] === nodes;

@@ -20,6 +20,15 @@ import { declareAmnesia, declarePowerLoss, declareRestart, declaresPersistence }
 export interface StandardFault {
   /** One line, for `dscheck describe`. */
   readonly meaning: string;
+  /**
+   * Soundness depends on this field.
+   * - "status": only which nodes run and which links work. A search by rounds erases such outages (outages.ts).
+   * - "memory": a node loses volatile data. If `--faults` adds the fault, the spec's `m.ignore` rules are off.
+   * - "disk": a node runs on without data that it had stored. The rules are off even if the spec declares the fault.
+   */
+  readonly changes: "status" | "memory" | "disk" | "other";
+  /** The names of its actions. With several networks, the network's name may be appended. */
+  readonly actions: readonly string[];
   /** Returns why the fault cannot apply to the model, or null if it can. */
   readonly lacks: (context: FaultContext) => string | null;
   readonly declare: (m: DeclaringMethods, environment: Environment, budget: Budget) => void;
@@ -28,21 +37,29 @@ export interface StandardFault {
 export const STANDARD_FAULTS = {
   crash: {
     meaning: "crashes in which a node stops, and stays down unless another fault restarts it",
+    changes: "status",
+    actions: ["Crash"],
     lacks: (context) => (context.networks.length > 0 ? null : withoutSteps(context)),
     declare: declareCrash,
   },
   restart: {
     meaning: "crashes after which a node restarts with its persistent data",
+    changes: "memory",
+    actions: ["Restart"],
     lacks: withoutDisk,
     declare: declareRestart,
   },
   amnesia: {
     meaning: "crashes after which a node restarts with the same id and an empty disk",
+    changes: "disk",
+    actions: ["LoseDisk"],
     lacks: withoutDisk,
     declare: declareAmnesia,
   },
   powerLoss: {
     meaning: "crashes after which a node restarts with only the persistent data that it has synced",
+    changes: "memory",
+    actions: ["LosePower"],
     lacks: ({ variables }) =>
       variables.some(({ kind }) => kind.synced)
         ? null
@@ -51,42 +68,58 @@ export const STANDARD_FAULTS = {
   },
   corruption: {
     meaning: "restarts in which a node gets older values of its stored data, and does not notice",
+    changes: "disk",
+    actions: ["CopyDisk", "Corrupt"],
     lacks: (context) => withoutStoredData(context) ?? withoutPast(context),
     declare: declareCorruption,
   },
   detectedCorruption: {
     meaning: "crashes in which a node finds its stored data damaged, and cannot restart with that disk",
+    changes: "other",
+    actions: ["DetectCorruption"],
     lacks: withoutStoredData,
     declare: declareDetectedCorruption,
   },
   pause: {
     meaning: "pauses in which a node takes no step, and then resumes with its memory intact",
+    changes: "status",
+    actions: ["Pause", "Resume"],
     lacks: (context) =>
       withoutChoice(context, context.clocks?.owners, "has a clock") ?? withoutSteps(context),
     declare: declarePause,
   },
   clockJump: {
     meaning: "clocks that jump forward or back",
+    changes: "other",
+    actions: ["JumpClock"],
     lacks: ({ clocks }) => (clocks === null ? "it has no clocks; declare them with m.clock()" : null),
     declare: declareClockJump,
   },
   partition: {
     meaning: "partitions into two sides; messages between the sides wait until the partition heals",
+    changes: "status",
+    actions: ["Partition", "Heal"],
     lacks: withoutNetwork,
     declare: declarePartition,
   },
   isolation: {
     meaning: "partitions that cut off one node",
+    changes: "status",
+    actions: ["Isolate", "Heal"],
     lacks: withoutNetwork,
     declare: declareIsolation,
   },
   oneWayPartition: {
     meaning: "partitions that block a link in one direction; the blocked messages wait until the link heals",
+    changes: "status",
+    actions: ["CutOneWay", "HealLinks", "HealOneLink"],
     lacks: withoutNetwork,
     declare: declareOneWayPartition,
   },
   disconnect: {
     meaning: "connections that break and lose all their messages in flight",
+    changes: "other",
+    actions: ["Disconnect"],
     lacks: ({ networks }) =>
       networks.some(({ role }) => role === "channel") ? null : "it has no FIFO network",
     declare: declareDisconnect,
@@ -94,29 +127,6 @@ export const STANDARD_FAULTS = {
   loss: transport("loss", "lossless", "messages that are lost"),
   duplication: transport("duplication", "unrepeating", "messages that are delivered one extra time"),
 } as const satisfies Readonly<Record<string, StandardFault>>;
-
-/** The names of the actions that faults declare. With several networks, the network's name may be appended. */
-export const FAULT_ACTIONS: readonly string[] = [
-  "Crash",
-  "Restart",
-  "LoseDisk",
-  "LosePower",
-  "CopyDisk",
-  "Corrupt",
-  "DetectCorruption",
-  "Pause",
-  "Resume",
-  "JumpClock",
-  "Partition",
-  "Isolate",
-  "Heal",
-  "CutOneWay",
-  "HealLinks",
-  "HealOneLink",
-  "Disconnect",
-  "Lose",
-  "Duplicate",
-];
 
 /** The name of a built-in fault budget, as `--faults` takes it. */
 export type StandardFaultName = keyof typeof STANDARD_FAULTS;
@@ -168,6 +178,8 @@ function transport(
 ): StandardFault {
   return {
     meaning,
+    changes: "other",
+    actions: [does === "loss" ? "Lose" : "Duplicate"],
     lacks: (context) => {
       const { networks } = context;
       if (networks.length === 0 || networks.some(({ rules }) => rules![refusal] === null))

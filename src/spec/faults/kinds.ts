@@ -1,24 +1,36 @@
 import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
 
+export interface KindTraits {
+  /** The nodes to which a spec's own fault can happen. "up" includes paused nodes. A step of the network has no node. */
+  readonly hits: "network" | "running" | "up" | "undamaged" | "any";
+  /** The status of the node after the fault. */
+  readonly leaves: "same" | "unpaused" | "running";
+  /** A correct protocol continues after it without another fault, except a retry. Only a restart ends a crash. */
+  readonly isTransient: boolean;
+  /** It is never a retry: a protocol that continues only after such a fault is really stuck. */
+  readonly isHarmful: boolean;
+}
+
 /** The kinds of fault. A faulty step carries its kind, so that reports need not guess it from the action's name. */
-export const FAULT_KINDS = [
-  "crash",
-  "restart",
-  "amnesia",
-  "partition",
-  "heal",
-  "disconnect",
-  "loss",
-  "duplication",
-  "write-error",
-  "pause",
-  "clock-jump",
-  "corruption",
-  "other",
-] as const;
+// biome-ignore format: the columns of a table
+export const FAULT_KINDS = {
+  crash:         { hits: "up",        leaves: "unpaused", isTransient: false, isHarmful: true },
+  restart:       { hits: "undamaged", leaves: "running",  isTransient: true,  isHarmful: true },
+  amnesia:       { hits: "any",       leaves: "running",  isTransient: true,  isHarmful: true },
+  partition:     { hits: "network",   leaves: "same",     isTransient: false, isHarmful: true },
+  heal:          { hits: "network",   leaves: "same",     isTransient: false, isHarmful: false },
+  disconnect:    { hits: "network",   leaves: "same",     isTransient: false, isHarmful: true },
+  loss:          { hits: "network",   leaves: "same",     isTransient: true,  isHarmful: true },
+  duplication:   { hits: "network",   leaves: "same",     isTransient: true,  isHarmful: false },
+  "write-error": { hits: "running",   leaves: "same",     isTransient: false, isHarmful: true },
+  pause:         { hits: "running",   leaves: "same",     isTransient: true,  isHarmful: true },
+  "clock-jump":  { hits: "any",       leaves: "same",     isTransient: false, isHarmful: false },
+  corruption:    { hits: "any",       leaves: "same",     isTransient: false, isHarmful: true },
+  other:         { hits: "running",   leaves: "same",     isTransient: false, isHarmful: false },
+} satisfies Readonly<Record<string, KindTraits>>;
 /** The kind of fault that a step is, such as a crash or the loss of a message. */
-export type FaultKind = (typeof FAULT_KINDS)[number];
+export type FaultKind = keyof typeof FAULT_KINDS;
 
 /** Returns the kind of an action. With `fault: true`, the name of the built-in action `Restart` gives the kind. */
 export function kindOf({
@@ -32,11 +44,20 @@ export function kindOf({
 }
 
 export function isRestart(kind: FaultKind | null): boolean {
-  return kind === "restart" || kind === "amnesia";
+  return kind !== null && FAULT_KINDS[kind].leaves === "running";
+}
+
+export function isOfNetwork(kind: FaultKind | null): boolean {
+  return kind !== null && FAULT_KINDS[kind].hits === "network";
+}
+
+export function isFaultKind(name: string): name is FaultKind {
+  return Object.hasOwn(FAULT_KINDS, name);
 }
 
 /** Refuses a misspelt kind. `where` names the declaration. */
 export function checkFaultKind(where: string, kind: FaultKind): void {
-  if (!FAULT_KINDS.includes(kind))
-    throw new SpecError(`${where}: unknown fault kind ${kind}${didYouMean(String(kind), FAULT_KINDS)}`);
+  const kinds = Object.keys(FAULT_KINDS);
+  if (!kinds.includes(kind))
+    throw new SpecError(`${where}: unknown fault kind ${kind}${didYouMean(String(kind), kinds)}`);
 }

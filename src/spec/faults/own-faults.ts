@@ -8,7 +8,7 @@ import { type Note, note } from "../notes.ts";
 import { type Outcome, State } from "../state/state.ts";
 import type { Id } from "../values/ids.ts";
 import type { Environment } from "./environment.ts";
-import { type FaultKind, isRestart, kindOf } from "./kinds.ts";
+import { FAULT_KINDS, isRestart, type KindTraits, kindOf } from "./kinds.ts";
 
 export interface NodeFault {
   readonly reaches: (environment: Environment, s: State, i: Id) => boolean;
@@ -16,23 +16,24 @@ export interface NodeFault {
   readonly leaves: (environment: Environment, s: State, i: Id) => State;
 }
 
-const OF_HARDWARE: NodeFault = { reaches: () => true, leaves: (_, s) => s };
+const REACHES: Record<Exclude<KindTraits["hits"], "network" | "running">, NodeFault["reaches"]> = {
+  up: (environment, s, i) => !environment.isDown(s, i),
+  undamaged: (environment, s, i) => !environment.isDamaged(s, i),
+  any: () => true,
+};
 
-const NODE_FAULTS: Partial<Record<FaultKind, NodeFault>> = {
-  crash: {
-    reaches: (environment, s, i) => !environment.isDown(s, i),
-    leaves: (environment, s, i) => environment.resumed(s, i),
-  },
-  restart: { reaches: (environment, s, i) => !environment.isDamaged(s, i), leaves: running },
-  amnesia: { reaches: () => true, leaves: running },
-  corruption: OF_HARDWARE,
-  "clock-jump": OF_HARDWARE,
+const LEAVES: Record<KindTraits["leaves"], NodeFault["leaves"]> = {
+  same: (_, s) => s,
+  unpaused: (environment, s, i) => environment.resumed(s, i),
+  running,
 };
 
 /** Returns null if the action needs a running node. A delivery always does, whichever fault it causes. */
 export function nodeFaultOf(action: ActionDefinition): NodeFault | null {
   const kind = kindOf(action);
-  return kind === null || action.receive !== null ? null : (NODE_FAULTS[kind] ?? null);
+  if (kind === null || action.receive !== null) return null;
+  const { hits, leaves } = FAULT_KINDS[kind];
+  return hits === "network" || hits === "running" ? null : { reaches: REACHES[hits], leaves: LEAVES[leaves] };
 }
 
 function running(environment: Environment, s: State, i: Id): State {

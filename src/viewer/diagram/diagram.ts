@@ -69,13 +69,20 @@ export function diagramOf(
   };
 }
 
-const LOOKS: Readonly<Partial<Record<NonNullable<TraceStep["faultKind"]>, Look>>> = {
+const LOOKS: Readonly<Record<NonNullable<TraceStep["faultKind"]>, Look>> = {
   crash: "crash",
   restart: "restart",
   amnesia: "restart",
   partition: "partition",
   disconnect: "partition",
   heal: "heal",
+  loss: "fault",
+  duplication: "fault",
+  "write-error": "fault",
+  pause: "fault",
+  "clock-jump": "fault",
+  corruption: "fault",
+  other: "fault",
 };
 
 function markOf(

@@ -4,6 +4,7 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { is } from "immutable";
+import { FAULT_KINDS, isFaultKind } from "../../spec/faults/kinds.ts";
 import { type Parts, Stepper, type Successor } from "../../step/stepper.ts";
 import type { Violation } from "../../step/trace.ts";
 import { kindsOfFault } from "../fewer-faults.ts";
@@ -12,7 +13,7 @@ import { keepMessages } from "../model-system.ts";
 import type { Variant, Variants } from "../variants.ts";
 import type { Retry } from "./dependencies.ts";
 
-/** A protocol that continues only after such a fault is really stuck. A spec's own fault may have only its name. */
+/** The names of harmful faults. A spec's own fault may have a name, but no kind. */
 const HARMFUL =
   /crash|restart|reboot|reset|kill|amnesia|partition|disconnect|loss|lose|drop|error|pause|corrupt/i;
 
@@ -37,7 +38,7 @@ export function missingRetries(
     if (isKnown || after.includes(parameter)) return false;
     const variant = restored([parameter]);
     if (variant === null) return false;
-    return [parameter, ...kindsOfFault(parameter, variant, failing)].every((kind) => !HARMFUL.test(kind));
+    return [parameter, ...kindsOfFault(parameter, variant, failing)].every((kind) => !isHarmful(kind));
   });
   const endsDeadlock = (names: readonly string[]): boolean => {
     const variant = restored(names);
@@ -49,6 +50,10 @@ export function missingRetries(
   };
   const groups = [...candidates.map((name) => [name]), ...(candidates.length > 1 ? [candidates] : [])];
   return (groups.find(endsDeadlock) ?? []).map((parameter) => ({ parameter, after }));
+}
+
+function isHarmful(name: string): boolean {
+  return isFaultKind(name) ? FAULT_KINDS[name].isHarmful : HARMFUL.test(name);
 }
 
 /** An action may spend a fault's budget without being declared as a fault. */
