@@ -1,4 +1,4 @@
-/** One pass: a search of the log from its start, with a given effort. search.ts explains the terms. */
+/** One pass: a search of the log from its start, with given limits. search.ts explains the terms. */
 
 import { EvaluationError } from "../spec/errors.ts";
 import type { Parts } from "../step/stepper.ts";
@@ -8,7 +8,7 @@ import { type Independence, UNSEEN_MACHINE } from "./independence.ts";
 import { type Ending, type Head, type Problem, Stop } from "./problem.ts";
 import type { Move } from "./steps.ts";
 
-export interface Effort {
+export interface PassLimits {
   /** The maximum number of behaviours in the frontier. */
   readonly width: number;
   /** If some behaviour already explains the next line: how many states to reach by unseen steps before moving on. */
@@ -35,13 +35,13 @@ interface Pass {
   readonly thrown: { readonly error: EvaluationError; readonly line: Line } | null;
 }
 
-export function runPass(problem: Problem, effort: Effort, independence: Independence | null): Pass {
-  return new RunningPass(problem, effort, independence).run();
+export function runPass(problem: Problem, limits: PassLimits, independence: Independence | null): Pass {
+  return new RunningPass(problem, limits, independence).run();
 }
 
 class RunningPass {
   readonly #problem: Problem;
-  readonly #effort: Effort;
+  readonly #limits: PassLimits;
   readonly #independence: Independence | null;
   /** The slots by which states are compared, and the number of budgets that the spec had read when they were chosen. */
   readonly #slots: number[];
@@ -62,9 +62,9 @@ class RunningPass {
    */
   #hasLostClean = false;
 
-  constructor(problem: Problem, effort: Effort, independence: Independence | null) {
+  constructor(problem: Problem, limits: PassLimits, independence: Independence | null) {
     this.#problem = problem;
-    this.#effort = effort;
+    this.#limits = limits;
     this.#independence = independence;
     this.#slots = problem.steps.comparedSlots();
     this.#budgetCount = problem.steps.budgetsRead.size;
@@ -109,7 +109,7 @@ class RunningPass {
 
   /** Follows the log as far as possible. Returns the behaviours that are stuck. */
   #follow(): readonly Behaviour[] {
-    const { width } = this.#effort;
+    const { width } = this.#limits;
     const { onBroken, log } = this.#problem;
     for (;;) {
       const best = this.#frontier[0];
@@ -136,7 +136,7 @@ class RunningPass {
 
   /** Returns the behaviours that explain one more line (`next`), and those that attempted the line (`tried`). */
   #advance(): { readonly tried: readonly Behaviour[]; readonly next: Behaviour[] } {
-    const { enough, hopeless } = this.#effort;
+    const { enough, hopeless } = this.#limits;
     const { codec, unseen, unseenMax } = this.#problem;
     const next = new BehaviourSet(codec, this.#slots);
     const seen = new BehaviourSet(codec, this.#slots);
@@ -161,7 +161,7 @@ class RunningPass {
 
   #takeLines(layer: readonly Behaviour[], next: BehaviourSet): void {
     const { log } = this.#problem;
-    const { orders } = this.#effort;
+    const { orders } = this.#limits;
     if (orders !== "one") {
       for (const behaviour of layer) this.#takeAny(behaviour, log.heads(behaviour.positions), next);
       return;

@@ -11,12 +11,12 @@
  */
 
 import { Independence } from "./independence.ts";
-import { type Effort, runPass } from "./pass.ts";
+import { type PassLimits, runPass } from "./pass.ts";
 import type { Ending, Problem } from "./problem.ts";
 
 const ALL = Number.POSITIVE_INFINITY;
 
-const EFFORTS: readonly Effort[] = [
+const PASSES: readonly PassLimits[] = [
   { width: 16, enough: 0, hopeless: 2000, orders: "one" },
   { width: ALL, enough: ALL, hopeless: ALL, orders: "different" },
   { width: 48, enough: 48, hopeless: 2000, orders: "all" },
@@ -24,10 +24,10 @@ const EFFORTS: readonly Effort[] = [
 ];
 
 export function search(problem: Problem): Ending {
-  const efforts = EFFORTS.filter(({ orders }) => orders !== "different" || problem.log.machineCount > 1);
+  const passes = PASSES.filter(({ orders }) => orders !== "different" || problem.log.machineCount > 1);
   let farthest: Ending | null = null;
-  for (const effort of efforts) {
-    const { ending, isProof } = settledPass(problem, effort);
+  for (const limits of passes) {
+    const { ending, isProof } = settledPass(problem, limits);
     if (isProof) return ending;
     const better: Ending = farthest === null || ending.lineCount > farthest.lineCount ? ending : farthest;
     farthest = { ...better, stoppedBy: ending.stoppedBy, widest: ending.widest };
@@ -40,10 +40,10 @@ export function search(problem: Problem): Ending {
  * Runs a pass, and repeats it while it relied on a wrong assumption: that two machines do not interfere
  * (independence.ts), or that the spec does not read a budget (`missesBudget`). `isProof`: the verdict is final.
  */
-function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProof: boolean } {
-  const independence = effort.orders === "different" ? new Independence() : null;
+function settledPass(problem: Problem, limits: PassLimits): { ending: Ending; isProof: boolean } {
+  const independence = limits.orders === "different" ? new Independence() : null;
   for (;;) {
-    const pass = runPass(problem, effort, independence);
+    const pass = runPass(problem, limits, independence);
     const { ending } = pass;
     if (ending.stoppedBy !== null) return { ending, isProof: false };
     if (pass.hasEnded && ending.frontier[0].broken === null) return { ending, isProof: true };

@@ -1,7 +1,7 @@
 /**
  * The thread program for one version of a spec. The command calls `load`, `declare`, `explore` and `trace`, in this
  * order. Each version needs its own thread, because Record types are registered by name and the names would clash.
- * With `--reductions`, the calls after `declare` are `reductions`, `prepareTrials` and `trial`.
+ * With `--reductions`, the calls after `declare` are `reductions`, `prepareSearches` and `searchWithout`.
  * With `--max-nodes`, they are `dimensions`, and then the functions from `fit` on, which take their own parameters.
  */
 
@@ -32,8 +32,8 @@ import { behavioursOf, ENDED, replay, type TransitionSystem } from "./behaviours
 import { declaredTexts, type SpecCode } from "./declared-texts.ts";
 import { modelObserver, type Observation } from "./observation.ts";
 import type { Outline } from "./outline/change.ts";
-import type { TrialSettings, Trials } from "./reductions/comparisons.ts";
-import type { Reductions, Trial } from "./reductions/reductions-report.ts";
+import type { ComparedSearches, ComparisonSettings } from "./reductions/comparisons.ts";
+import type { ComparedSearch, Reductions } from "./reductions/reductions-report.ts";
 import type { CutStep } from "./repair/cut-trace.ts";
 import { type Dimensions, dimensionsOf } from "./repair/dimensions.ts";
 
@@ -52,7 +52,7 @@ interface Version {
   model: Model | null;
   stepper: Stepper | null;
   system: TransitionSystem | null;
-  trials: Trials | null;
+  searches: ComparedSearches | null;
 }
 
 const version = specScope.object<Version>(() => ({
@@ -61,7 +61,7 @@ const version = specScope.object<Version>(() => ({
   model: null,
   stepper: null,
   system: null,
-  trials: null,
+  searches: null,
 }));
 
 export async function load(file: string): Promise<Record<string, Parameter>> {
@@ -113,14 +113,17 @@ export function reductions(): Reductions {
   };
 }
 
-export async function prepareTrials(settings: TrialSettings): Promise<void> {
+export async function prepareSearches(settings: ComparisonSettings): Promise<void> {
   // A comparison of two versions does not need the search in this thread.
-  const { Trials } = await import("./reductions/comparisons.ts");
-  version.trials = new Trials((off) => version.loaded!.instantiate(version.values!, off), settings);
+  const { ComparedSearches } = await import("./reductions/comparisons.ts");
+  version.searches = new ComparedSearches(
+    (off) => version.loaded!.instantiate(version.values!, off),
+    settings,
+  );
 }
 
-export function trial(off: readonly string[]): Trial {
-  return version.trials!.without(off);
+export function searchWithout(off: readonly string[]): ComparedSearch {
+  return version.searches!.without(off);
 }
 
 export function dimensions(asked: readonly string[]): Dimensions {

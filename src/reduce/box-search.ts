@@ -23,11 +23,11 @@ import { BoxQueue } from "./rounds/box-queue.ts";
 import { hasInterchangeableNodes } from "./rounds/compact/box-renamings.ts";
 import { ClosedUnion } from "./rounds/compact/closed-union.ts";
 import { waypointsOf } from "./rounds/confirm/waypoints.ts";
-import { EarlyTrials } from "./rounds/relaxed/early-trials.ts";
 import { LastingExpansion } from "./rounds/relaxed/lasting/lasting-expansion.ts";
 import { LastingRetracer } from "./rounds/relaxed/lasting/lasting-retracer.ts";
 import { expectShortSearch, mayGiveWay } from "./rounds/relaxed/long-search.ts";
 import { expectNoPileUp } from "./rounds/relaxed/pile-up.ts";
+import { StaleTests } from "./rounds/relaxed/stale-tests.ts";
 import { Rounds, type RoundsSetup } from "./rounds/rounds.ts";
 import { type Retracer, type StatePath, Witnesses } from "./witnesses.ts";
 
@@ -99,7 +99,7 @@ export class BoxSearch {
   readonly #context: WorkerContext;
   readonly #expansion: Expanding;
   /** Null unless the search is relaxed. */
-  readonly #trials: EarlyTrials | null;
+  readonly #staleTests: StaleTests | null;
   readonly #witnesses: Witnesses;
   readonly #queue: BoxQueue;
   /** Null unless the search is compact, and its nodes are interchangeable. */
@@ -120,7 +120,7 @@ export class BoxSearch {
     const [expansion, retracer] = expansionFor(space, rounds);
     this.#expansion = expansion;
     this.#witnesses = new Witnesses(space, this.store, retracer, this.#union);
-    this.#trials = rounds?.relaxation ? new EarlyTrials(rounds, () => context.mustStop) : null;
+    this.#staleTests = rounds?.relaxation ? new StaleTests(rounds, () => context.mustStop) : null;
     if (rounds?.relaxation) rounds.relaxation.onClosing = (size) => this.#expectShort(size);
   }
 
@@ -143,7 +143,7 @@ export class BoxSearch {
       }
     }
     if (!this.#context.mustStop && !this.#hasFinalFailure) {
-      if (!this.#context.specErrors.any) this.#trials?.runLast(this.paths.size > 0);
+      if (!this.#context.specErrors.any) this.#staleTests?.runLast(this.paths.size > 0);
       this.space.watchers.slowness.noteComplete();
     }
     engine.checkIgnoredSteps();
@@ -279,7 +279,7 @@ export class BoxSearch {
       this.paths.size === 0 && options.plan.pileUp === "unseen" && options.expectedFailure === undefined;
     if (this.rounds !== null && (mayGiveWay || this.rounds.relaxation !== null))
       expectNoPileUp(this.rounds, this.space.changes.copiesMax, this.store.count);
-    if (this.paths.size === 0) this.#trials?.runIfDue(this.store.count);
+    if (this.paths.size === 0) this.#staleTests?.runIfDue(this.store.count);
     this.space.watchers.growth.expectEnd(this.store.count, this.paths.size > 0);
     if (options.statesMax !== null && this.store.count >= options.statesMax)
       control[CONTROL.interrupt] ||= STOP.states;

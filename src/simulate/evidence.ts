@@ -11,7 +11,7 @@ import type { PropertyResult, SearchResult } from "../search/result.ts";
 import { isTargeted, selectedAmong } from "../spec/selection.ts";
 import { isExhaustive } from "./outcome.ts";
 
-export interface Effort {
+export interface Simulated {
   readonly options: SearchOptions;
   readonly deadlockChecked: boolean;
   readonly hasAssertions: boolean;
@@ -32,11 +32,11 @@ export function skipsNothing(result: SearchResult): boolean {
 }
 
 /** Returns why a simulation that found nothing must not count as a pass; null if it may. */
-export function missingEvidence(result: SearchResult, effort: Effort): string | null {
-  const { options, deadlockChecked, hasAssertions, varies, steps, checked, full } = effort;
+export function missingEvidence(result: SearchResult, simulated: Simulated): string | null {
+  const { options, deadlockChecked, hasAssertions, varies, steps, checked, full } = simulated;
   const needsWalks = full === null || (varies && isOutOfTime(result, options));
   if (steps === 0 && needsWalks) return whyNoWalk(result, options);
-  if (effort.missingProgress !== null) return effort.missingProgress;
+  if (simulated.missingProgress !== null) return simulated.missingProgress;
   const selected = selectedAmong(result.properties, options.properties);
   if (selected.length === 0)
     return deadlockChecked || hasAssertions

@@ -227,14 +227,14 @@ function countdown(
 }
 
 test.each([
-  ["a short cascade", countdown(3), Number.POSITIVE_INFINITY],
-  ["a cascade that is cut", countdown(120), -1],
+  ["a short macrostep", countdown(3), Number.POSITIVE_INFINITY],
+  ["a macrostep that is cut", countdown(120), -1],
   ["an initial state with a message in flight", countdown(3, { isSentAtStart: true }), -1],
 ])("only runs that were followed in their order are claimed: %s", (_, model, covered) => {
   expect(ended(searchOf(model, EXACT)).eventsCovered).toBe(covered);
 });
 
-test("the claim has two faults of handlers in one cascade, but no fault of the network", () => {
+test("the claim has two faults of handlers in one macrostep, but no fault of the network", () => {
   const model = countdown(3, { duplicates: true, isFaulty: true });
   const { coveredCounts } = ended(searchOf(model, EXACT));
   expect(

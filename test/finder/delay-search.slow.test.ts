@@ -63,7 +63,7 @@ function announcing(kind: NetworkKind, isBad: (second: number, third: number, se
   });
 }
 
-test.each(NETWORK_KINDS)("a property is checked between the deliveries of one cascade, on a %s", (kind) => {
+test.each(NETWORK_KINDS)("a property is checked between the deliveries of one macrostep, on a %s", (kind) => {
   const { failure, actions } = searched(
     announcing(kind, (second, third) => second === 2 && third === 1),
     PLAIN,

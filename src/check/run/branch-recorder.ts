@@ -3,14 +3,14 @@
 import type { Bundle } from "../../load/bundle.ts";
 import { sourcePlace } from "../../load/source-map.ts";
 import type { SpecBranch } from "../../report/formats/report-input.ts";
-import { type Extent, type Probe, probing } from "../../sanitizer/lint/branch-probes.ts";
+import { type BranchProbe, type Extent, probing } from "../../sanitizer/lint/branch-probes.ts";
 import { afterEdits } from "../../sanitizer/lint/edits.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import { loggedBranches } from "../../sanitizer/runtime/branch-log.ts";
 import type { Place } from "../../step/trace.ts";
 
 export class BranchRecorder {
-  readonly #probes: Probe[] = [];
+  readonly #probes: BranchProbe[] = [];
   /** The spec must be bundled with this rule. */
   readonly rule = probing(this.#probes);
 

@@ -28,7 +28,7 @@ import type { SharedSearches } from "./searches/shared-searches.ts";
 export const SMALL_STATES = 5000;
 
 /** The size of one test. A small model gets a search of its first levels; any other gets it only for temporal properties. */
-interface Effort {
+interface TestSize {
   readonly levelStates: number;
   readonly levelStatesForLoops: number;
   readonly sample: SampleSize;
@@ -38,24 +38,24 @@ const NO_MEMORY = "the test ran out of memory";
 
 interface PlannedSearch {
   readonly off: readonly string[];
-  readonly effort: Effort;
+  readonly size: TestSize;
 }
 
 /** Raft's default model has at most 48,858 states without one shortcut. The sample reaches the last of its 30 levels. */
-const THOROUGH: Effort = {
+const THOROUGH: TestSize = {
   levelStates: 60_000,
   levelStatesForLoops: 15_000,
   sample: { width: 400, statesMax: 25_000 },
 };
 
 /** Without all shortcuts, that model has millions of states in 68 levels. Its sample ends after about 100,000. */
-const LONG: Effort = { ...THOROUGH, sample: { width: 400, statesMax: 150_000 } };
+const LONG: TestSize = { ...THOROUGH, sample: { width: 400, statesMax: 150_000 } };
 
 /** A larger model has no last level within reach. Its sample needs only to get as deep as those without one shortcut. */
-const MEDIUM: Effort = { ...THOROUGH, sample: { width: 200, statesMax: 40_000 } };
+const MEDIUM: TestSize = { ...THOROUGH, sample: { width: 200, statesMax: 40_000 } };
 
 /** For a pair of shortcuts that has many states. The search without all shortcuts has covered the first levels. */
-const NARROW: Effort = {
+const NARROW: TestSize = {
   levelStates: 0,
   levelStatesForLoops: 5000,
   sample: { width: 150, statesMax: 10_000 },
@@ -126,9 +126,9 @@ export class ModelTest {
   testEach(names: readonly string[]): void {
     const on = names.filter((name) => this.#variant.model.shortcutsOn.has(name));
     if (on.length > 1) {
-      const each = on.map((name) => ({ off: [name], effort: THOROUGH }));
+      const each = on.map((name) => ({ off: [name], size: THOROUGH }));
       // The search of `testAll` is the longest, so another thread should begin it now.
-      this.#offer(() => [...each, { off: on, effort: this.#isSmall() ? LONG : MEDIUM }]);
+      this.#offer(() => [...each, { off: on, size: this.#isSmall() ? LONG : MEDIUM }]);
     }
     for (const name of on) this.#depth = Math.max(this.#depth, this.#attempt([name], THOROUGH)?.depth ?? 0);
   }
@@ -157,19 +157,19 @@ export class ModelTest {
     const small = this.result.tests.filter(({ states, isComplete }) => isComplete && states <= SMALL_STATES);
     const planned = pairs.flatMap((off) => {
       if (off.every((name) => small.some(({ shortcut }) => shortcut === name)))
-        return { off, effort: THOROUGH };
-      return this.#isDeepEnough ? [] : { off, effort: NARROW };
+        return { off, size: THOROUGH };
+      return this.#isDeepEnough ? [] : { off, size: NARROW };
     });
     this.#offer(() => planned);
-    for (const { off, effort } of planned) {
-      this.#attempt(off, effort);
+    for (const { off, size } of planned) {
+      this.#attempt(off, size);
       if (this.hasFailure) return;
     }
   }
 
   /** Lets other threads run these searches. If `#isSmall` throws an error here, `#attempt` will report it. */
   #offer(planned: () => readonly PlannedSearch[]): void {
-    const tasks = orElse(() => planned().map(({ off, effort }) => this.#taskFor(off, effort, undefined)), []);
+    const tasks = orElse(() => planned().map(({ off, size }) => this.#taskFor(off, size, undefined)), []);
     this.#shared?.offer(tasks);
   }
 
@@ -191,11 +191,11 @@ export class ModelTest {
   }
 
   /** Returns null if the search cannot run. A correct spec may need a shortcut, and may say so with any error. */
-  #attempt(off: readonly string[], effort: Effort): LimitedResult | null {
+  #attempt(off: readonly string[], size: TestSize): LimitedResult | null {
     let searched: LimitedResult | null = null;
     let because: string | null;
     try {
-      if (canStart(this.#without(off))) searched = this.#search(off, effort, this.result.hidden[0]?.steps);
+      if (canStart(this.#without(off))) searched = this.#search(off, size, this.result.hidden[0]?.steps);
       because = searched === null ? NEEDED_TO_START : this.#record(off, searched);
     } catch (error) {
       because = errorInWords(error, off);
@@ -250,19 +250,19 @@ export class ModelTest {
     return this.#firstLevels.isComplete;
   }
 
-  #search(off: readonly string[], effort: Effort, depthMax: number | undefined): LimitedResult {
-    const task = this.#taskFor(off, effort, depthMax);
+  #search(off: readonly string[], size: TestSize, depthMax: number | undefined): LimitedResult {
+    const task = this.#taskFor(off, size, depthMax);
     return this.#shared?.resultOf(task) ?? runTask(this.#spec, task);
   }
 
-  #taskFor(off: readonly string[], effort: Effort, depthMax: number | undefined): SearchTask {
+  #taskFor(off: readonly string[], size: TestSize, depthMax: number | undefined): SearchTask {
     const claim = { ...this.#claim, depthMax };
     // A sample has the first levels too, but finds no loops.
     const levelStates = Math.max(
-      this.#isSmall() ? effort.levelStates : 0,
-      claim.checksTemporal ? effort.levelStatesForLoops : 0,
+      this.#isSmall() ? size.levelStates : 0,
+      claim.checksTemporal ? size.levelStatesForLoops : 0,
     );
-    return { parameters: this.#parametersWithout(off), claim, levelStates, sample: effort.sample };
+    return { parameters: this.#parametersWithout(off), claim, levelStates, sample: size.sample };
   }
 }
 

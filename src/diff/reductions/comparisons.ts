@@ -13,7 +13,7 @@ import type { Violation } from "../../step/trace.ts";
 import { EXIT, UserError } from "../../system/errors.ts";
 import { firstByKey } from "../../util/maps.ts";
 import { invariantNameOf, PreservedValues } from "./preserved-values.ts";
-import { type ChangedVerdict, compareLosses, type Loss, type Trial } from "./reductions-report.ts";
+import { type ChangedVerdict, type ComparedSearch, compareLosses, type Loss } from "./reductions-report.ts";
 
 /**
  * A sample expands `statesMax` divided by this number of states in each level. Raft has about 40 levels and 5 new
@@ -24,7 +24,7 @@ const STATES_PER_WIDTH = 200;
 /** A sample may store this many times `statesMax`. It needs a limit, because the model may be infinite. */
 const SAMPLE_STATES_FACTOR = 3;
 
-export interface TrialSettings {
+export interface ComparisonSettings {
   readonly statesMax: number;
   readonly memoryBytesMax: number;
   readonly deadlock: boolean;
@@ -37,26 +37,26 @@ export interface TrialSettings {
 /** Declares the model with these reductions off. */
 type DeclareModel = (off: readonly string[]) => Model;
 
-export class Trials {
+export class ComparedSearches {
   readonly #declare: DeclareModel;
-  readonly #settings: TrialSettings;
+  readonly #settings: ComparisonSettings;
   readonly #values = new PreservedValues();
 
-  constructor(declare: DeclareModel, settings: TrialSettings) {
+  constructor(declare: DeclareModel, settings: ComparisonSettings) {
     this.#declare = declare;
     this.#settings = settings;
     this.#collectValues();
   }
 
   /** Searches all states if the limit allows it. Otherwise it searches the first levels, and then a sample of each level. */
-  without(off: readonly string[]): Trial {
+  without(off: readonly string[]): ComparedSearch {
     const { statesMax, memoryBytesMax, deadlock } = this.#settings;
     const common = { memoryBytesMax, deadlock };
     const model = this.#modelWithout(off);
     // The check of the spec has not audited the code that runs only without a shortcut.
     const whole = { ...common, plan: planFor("levels"), properties: null, statesMax, audit: true };
     const searched = searchHere(model, whole);
-    const first = this.#trialOf(off, model, searched);
+    const first = this.#compared(off, model, searched);
     if (first.isComplete || first.losses.some(({ preserved }) => preserved === null)) return first;
 
     // A sample seldom contains a loop, and a temporal property would switch `m.ignore` off.
@@ -68,7 +68,7 @@ export class Trials {
       properties: safety.map(({ name }) => name),
       statesMax: statesMax * SAMPLE_STATES_FACTOR,
     });
-    const second = this.#trialOf(off, model, sampled);
+    const second = this.#compared(off, model, sampled);
     const deeper = second.losses.filter(
       ({ violation }) => !first.losses.some((loss) => isSame(loss.violation, violation)),
     );
@@ -106,7 +106,7 @@ export class Trials {
     return model;
   }
 
-  #trialOf(off: readonly string[], model: Model, searched: Searched): Trial {
+  #compared(off: readonly string[], model: Model, searched: Searched): ComparedSearch {
     refuseErrors(model, searched);
     const losses = searched.violations
       .filter((violation) => !this.#settings.known.some((one) => isSame(one, violation)))
@@ -134,7 +134,7 @@ export class Trials {
   }
 }
 
-const isSame = (one: TrialSettings["known"][number], other: Violation): boolean =>
+const isSame = (one: ComparisonSettings["known"][number], other: Violation): boolean =>
   one.kind === other.kind && one.property === other.property;
 
 /** Returns the name of the `m.preserves` that a violation belongs to, or null. */

@@ -28,7 +28,7 @@ export interface ChangedVerdict {
 }
 
 /** A search without some reductions. */
-export interface Trial {
+export interface ComparedSearch {
   /** The shortcuts that were off. */
   readonly off: readonly string[];
   readonly states: number;
@@ -40,7 +40,7 @@ export interface Trial {
   readonly changedVerdicts?: readonly ChangedVerdict[];
 }
 
-export function differs({ losses, changedVerdicts }: Trial): boolean {
+export function differs({ losses, changedVerdicts }: ComparedSearch): boolean {
   return losses.length > 0 || changedVerdicts !== undefined;
 }
 
@@ -51,8 +51,8 @@ export interface ReductionsInput extends Reductions {
   /** `run` and `result` describe the check with all reductions. */
   readonly run: RunInfo;
   readonly result: SearchResult;
-  /** The first trial has all reductions off. */
-  readonly trials: readonly Trial[];
+  /** The first search has all reductions off. */
+  readonly searches: readonly ComparedSearch[];
   readonly statesMax: number;
   readonly seconds: number;
 }
@@ -65,7 +65,7 @@ interface ReportedLoss {
   readonly trace: readonly ReportedStep[];
 }
 
-interface ReportedTrial extends Omit<Trial, "losses"> {
+interface ReportedSearch extends Omit<ComparedSearch, "losses"> {
   readonly losses: readonly ReportedLoss[];
 }
 
@@ -85,7 +85,7 @@ export interface ReductionsReport
   /** The names of the spec's `m.preserves`. */
   readonly preserved: readonly string[];
   /** The searches without some shortcuts. The first has all shortcuts off. */
-  readonly searches: readonly ReportedTrial[];
+  readonly searches: readonly ReportedSearch[];
   /** The duration of the run. */
   readonly time: { readonly wallSeconds: number };
   /** The failure under `--strict`, or null. */
@@ -96,9 +96,9 @@ export interface ReductionsReport
 
 /** Builds the document. As for two versions, its exit code is 0 for same, 1 for different and 152 for undecided. */
 export function reductionsReport(input: ReductionsInput): ReductionsReport {
-  const { run, result, trials } = input;
-  const isDifferent = trials.some(differs);
-  const same = isDifferent || trials[0].isComplete ? !isDifferent : null;
+  const { run, result, searches } = input;
+  const isDifferent = searches.some(differs);
+  const same = isDifferent || searches[0].isComplete ? !isDifferent : null;
   return {
     dscheck: run.version,
     schemaVersion: 1,
@@ -110,9 +110,9 @@ export function reductionsReport(input: ReductionsInput): ReductionsReport {
     verdict: result.verdict,
     states: result.states,
     preserved: input.preserved,
-    searches: trials.map((trial) => ({
-      ...trial,
-      losses: trial.losses.map((loss) => reportedLoss(loss, run)),
+    searches: searches.map((search) => ({
+      ...search,
+      losses: search.losses.map((loss) => reportedLoss(loss, run)),
     })),
     time: { wallSeconds: Math.round(input.seconds * 1000) / 1000 },
     error: null,
@@ -130,7 +130,7 @@ function reportedLoss({ preserved, violation }: Loss, { networks }: RunInfo): Re
   };
 }
 
-/** Orders losses by importance; see `Trial.losses`. */
+/** Orders losses by importance; see `ComparedSearch.losses`. */
 export function compareLosses(one: Loss, other: Loss): number {
   const byKind = Number(one.preserved !== null) - Number(other.preserved !== null);
   return byKind || one.violation.trace.length - other.violation.trace.length;

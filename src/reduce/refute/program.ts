@@ -27,11 +27,11 @@ import { unnoticed } from "../rounds/infer/sample-walk.ts";
 import { goalsOf, guidedProgram, hashesAlong, systemFor, traceReporter } from "../traces.ts";
 import { AimedWalks } from "./aimed-walks.ts";
 import { BoundedPaths } from "./bounded-paths.ts";
-import { Effort } from "./effort.ts";
 import { failureWithFewDelays } from "./few-delays.ts";
 import { failureOfLongWalks } from "./long-walks.ts";
+import { WorkMeter } from "./work-meter.ts";
 
-/** The units of work of each search; see effort.ts. */
+/** The units of work of each search; see work-meter.ts. */
 const WORK = { fewRounds: 10_000, aimedWalks: 120_000, longWalks: 2000, fewDelays: 150_000 };
 
 /** Without rounds, the walks have no aim. And a declaration, such as a fifo network, is no sign of a mistake. */
@@ -126,15 +126,15 @@ export class RefutingProgram {
   /** Keeps the path to a failure. With `--continue`, the rest of the work goes to the other properties. */
   #collect({ work, failureIn }: Search): void {
     const context = this.#context;
-    const effort = new Effort(work);
+    const meter = new WorkMeter(work);
     const goals = goalsOf(context.engine);
     while (this.#found.size === 0 || context.options.keepGoing) {
       const system = systemFor(context, (name) => !goals.includes(name) && !this.#found.has(name));
       if (system.starts.length === 0) return;
-      effort.watch(system);
+      meter.watch(system);
       const path = failureIn(
         system,
-        () => effort.isSpent || system.stepCount >= this.#statesLeft || context.mustStop,
+        () => meter.isSpent || system.stepCount >= this.#statesLeft || context.mustStop,
       );
       this.#statesLeft -= system.stepCount;
       system.onStep = null;

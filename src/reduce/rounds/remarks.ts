@@ -2,8 +2,8 @@
  * Keeps unreachable records out of the notes and bounds of a report. A remark is what an evaluation adds to the report
  * besides its result: a note, a call of a function of `m.noteIfUnused`, a bound that it hits, or a budget that it spends.
  *
- * With rounds, the spec also runs on forgotten records, and on the pairs of trials.ts. So all remarks are held back, and
- * only the certain ones are published. suspects.ts decides those that actions have made on forgotten records. If a
+ * With rounds, the spec also runs on forgotten records, and on the pairs of untaken-steps.ts. So all remarks are held back, and
+ * only the certain ones are published. remark-sources.ts decides those that actions have made on forgotten records. If a
  * remark stays doubtful, the search restarts without rounds.
  */
 import type { Engine } from "../../engine/engine.ts";
@@ -18,7 +18,7 @@ import { breaksRounds } from "../reduce-off.ts";
 export type Remark = string | number;
 
 /** An evaluation of an action on a record that may be a forgotten one. */
-export interface Suspect {
+export interface RemarkSource {
   readonly instance: Instance;
   readonly message: number;
   readonly slot: number;
@@ -29,7 +29,7 @@ export class Remarks {
   /** False once the spec may get values that no behaviour gives it. */
   isExact = true;
   /** For each remark that is not yet certain: the evaluations that have made it. */
-  readonly suspects = new Map<Remark, Suspect[]>();
+  readonly sources = new Map<Remark, RemarkSource[]>();
   readonly #engine: Engine;
   readonly #observations = new Map<string, Observation>();
   readonly #certain = new Set<Remark>();
@@ -66,10 +66,10 @@ export class Remarks {
     return result;
   }
 
-  /** Finishes the audit. It repeats evaluations, which says nothing new about a suspect. */
+  /** Finishes the audit. It repeats evaluations, which says nothing new about the source of a remark. */
   ofAudit(finish: () => void): void {
     this.#holding(finish, (remark) => {
-      if (!this.suspects.has(remark)) this.#addUnexplained(remark);
+      if (!this.sources.has(remark)) this.#addUnexplained(remark);
     });
   }
 
@@ -93,11 +93,11 @@ export class Remarks {
   confirm(remark: Remark): void {
     this.#certain.add(remark);
     this.#doubtful.delete(remark);
-    this.suspects.delete(remark);
+    this.sources.delete(remark);
   }
 
-  suspect(remark: Remark, evaluation: Suspect): void {
-    cached(this.suspects, remark, () => []).push(evaluation);
+  noteSource(remark: Remark, evaluation: RemarkSource): void {
+    cached(this.sources, remark, () => []).push(evaluation);
   }
 
   /** A budget needs no restart, because it counts as reached if it might be. */

@@ -3,7 +3,7 @@
  * of its nodes. No step of a lower round is taken. A step into a higher round first empties the network, and lets the
  * other nodes forget.
  *
- * That is sound only under conditions, which acts.ts, readers.ts, events.ts and trials.ts test. If one fails, they throw
+ * That is sound only under conditions, which acts.ts, readers.ts, events.ts and untaken-steps.ts test. If one fails, they throw
  * an objection. docs/internals/rounds.md has the argument.
  */
 
@@ -27,14 +27,14 @@ import { Events } from "./events.ts";
 import { expectNoOutage, expectStepsWithoutOutage } from "./outages.ts";
 import { Readers } from "./readers.ts";
 import type { Relaxation } from "./relaxed/relaxation.ts";
+import { RemarkSources } from "./remark-sources.ts";
 import type { Remarks } from "./remarks.ts";
 import type { TestTaker } from "./renumbering/action-tests.ts";
 import { Frame } from "./renumbering/frame.ts";
 import { LAGGING } from "./renumbering/numbers.ts";
 import { Renumbering, type RenumberingSetup } from "./renumbering/renumbering.ts";
-import { Suspects } from "./suspects.ts";
-import { Trials } from "./trials.ts";
 import { attemptedRow, UnrealFailures } from "./unreal-failures.ts";
+import { UntakenSteps } from "./untaken-steps.ts";
 
 /** The data that a search with rounds keeps when it starts again for new local steps. */
 export interface RoundsSetup extends RenumberingSetup {
@@ -152,7 +152,7 @@ export class Rounds implements CallWatcher {
     if (row.specError) this.#space.engine.transitions.onSpecError(instance.action.ordinal, row.specError);
     for (const remark of made) {
       if (slot === undefined) remarks.confirm(remark);
-      else remarks.suspect(remark, { instance, message, slot, record: state[slot] });
+      else remarks.noteSource(remark, { instance, message, slot, record: state[slot] });
     }
     return row;
   }
@@ -231,11 +231,11 @@ export class Rounds implements CallWatcher {
     }
   }
 
-  /** Returns null if `mustEnd` has ended the trials. Throws an AssumptionChanged if a relaxed search has learned from them. */
-  runTrials(mustEnd: () => boolean): Trials | null {
+  /** Returns null if `mustEnd` has ended the tests. Throws an AssumptionChanged if a relaxed search has learned from them. */
+  testUntakenSteps(mustEnd: () => boolean): UntakenSteps | null {
     const { start, renumbering, relaxation } = this;
     const answers = [...(relaxation?.answers ?? [])];
-    const trials = new Trials(this.#space, this.clock, {
+    const untaken = new UntakenSteps(this.#space, this.clock, {
       start,
       remarks: this.#remarks,
       renumbering,
@@ -245,12 +245,12 @@ export class Rounds implements CallWatcher {
     const { control } = this.#space.engine.memory;
     control[REDUCE.isTestingRounds] = 1;
     try {
-      if (!trials.run(new Set([...this.acts.sent, ...answers]))) return null;
+      if (!untaken.run(new Set([...this.acts.sent, ...answers]))) return null;
     } finally {
       control[REDUCE.isTestingRounds] = 0;
     }
     if (relaxation !== null && relaxation.answers.size > answers.length) throw new AssumptionChanged();
-    return trials;
+    return untaken;
   }
 
   /** Runs the tests that need the whole search. Returns false if `mustEnd` has ended them. */
@@ -261,15 +261,16 @@ export class Rounds implements CallWatcher {
     const start = this.start;
     remarks.isExact = false;
     const { renumbering } = this;
-    const trials = this.#events.test(this.clock.swaps, mustEnd) ? this.runTrials(mustEnd) : null;
-    if (trials === null) return false;
+    const untaken = this.#events.test(this.clock.swaps, mustEnd) ? this.testUntakenSteps(mustEnd) : null;
+    if (untaken === null) return false;
     if (renumbering?.histories.testOrder(this.#events.all, mustEnd) === false) return false;
     for (const action of this.relaxation?.takenWhenStale ?? []) this.#space.noteStep(action);
-    this.#expectKnownCoverage(trials);
+    this.#expectKnownCoverage(untaken);
     expectStepsWithoutOutage(this.#space);
     const recordsAt = (slot: number): Set<number> => this.#realRecords(store, slot);
     this.#failures.expectUnreal(recordsAt);
-    if (!new Suspects(this.#space, this.clock, remarks, { start, recordsAt }).decide(mustEnd)) return false;
+    if (!new RemarkSources(this.#space, this.clock, remarks, { start, recordsAt }).decide(mustEnd))
+      return false;
     if (this.relaxation !== null) remarks.confirmDoubtful();
     remarks.expectNoDoubt();
     return true;
@@ -302,8 +303,8 @@ export class Rounds implements CallWatcher {
     return records;
   }
 
-  /** An action that is never enabled can fail `dscheck ci`, and a trial cannot tell whether its step is reachable. */
-  #expectKnownCoverage({ mayBeTaken, mayBeUntaken }: Trials): void {
+  /** An action that is never enabled can fail `dscheck ci`, and a test cannot tell whether its step is reachable. */
+  #expectKnownCoverage({ mayBeTaken, mayBeUntaken }: UntakenSteps): void {
     const hasEffect = (action: number): boolean =>
       this.acts.all.some(
         ({ call, codes, sent, events }) =>

@@ -2,7 +2,7 @@
  * An action without a message may fail on a forgotten record, as when a leader that has forgotten its followers takes a
  * client's request. The search needs only the steps of such a record into later rounds, so it takes the failure as
  * "no step". Two tests justify that after the search: no behaviour has the record, and the real records that it stands
- * for have no step of that action into a later round (trials.ts).
+ * for have no step of that action into a later round (untaken-steps.ts).
  */
 import { attempted } from "../../engine/evaluation/attempted.ts";
 import { evaluateAction } from "../../engine/evaluation/evaluate-spec.ts";

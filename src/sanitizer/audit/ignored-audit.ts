@@ -14,7 +14,7 @@
  * resumed search can test them.
  *
  * A message that no action consumes may keep a state from being a deadlock. So if the search found a deadlock, it
- * restarts with these messages. If a limit or an interrupt ends the trials, the claims are unproven, and the run has no
+ * restarts with these messages. If a limit or an interrupt ends the tests, the claims are unproven, and the run has no
  * verdict.
  */
 
@@ -25,7 +25,7 @@ import { type ActionEvaluation, writesOf } from "../../engine/transitions/action
 import type { RuleError } from "../../spec/errors.ts";
 import { type ChosenValues, chosenValues } from "./chosen-values.ts";
 import { IgnoredClaims } from "./ignored-claims.ts";
-import { deliveryTrials } from "./ignored-deliveries.ts";
+import { deliveryTester } from "./ignored-deliveries.ts";
 import { type IgnoredLooks, ignoredLooks, type Look } from "./ignored-looks.ts";
 import { Receivers } from "./ignored-receivers.ts";
 import { NOTE } from "./ignored-sent.ts";
@@ -122,7 +122,7 @@ export class IgnoredAudit {
   finish(): boolean {
     const { findings, model } = this.#engine;
     if (this.#state === null) return true;
-    const tryDelivery = deliveryTrials(this.#engine, this.#choices, this.#state);
+    const tryDelivery = deliveryTester(this.#engine, this.#choices, this.#state);
     const hasDeadlock = findings.violations().some(({ kind }) => kind === "deadlock");
     for (const network of new Set(model.ignores.map((rule) => rule.network))) {
       const found = this.#claims.firstWrong(network, tryDelivery);

@@ -8,7 +8,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { show } from "../../spec/values/show.ts";
 import { cached } from "../../util/maps.ts";
 import type { Choice, ChosenValues } from "./chosen-values.ts";
-import type { Trial, TryDelivery } from "./ignored-deliveries.ts";
+import type { TriedDelivery, TryDelivery } from "./ignored-deliveries.ts";
 import type { IgnoredLooks, Look, Missing } from "./ignored-looks.ts";
 import type { Change, Receivers } from "./ignored-receivers.ts";
 import { type Sent, sentOn, wrongWith } from "./ignored-sent.ts";
@@ -75,18 +75,18 @@ export class IgnoredClaims {
     const noEffect = new Map<number, Set<number>>();
     const project = (looked: number, value: number): number =>
       choices.projectionsOf(parts.kindAt[receiver], looked).of(value);
-    const tryValue = (value: number): { readonly trial: Trial | null; readonly seen: number } => {
+    const tryValue = (value: number): { readonly delivery: TriedDelivery | null; readonly seen: number } => {
       const isIgnored = ignored.isIgnored(link, message, value);
       // The `m.ignore` test may have just read new fields, so fetch the mask of its reads after the call.
       const asked = ignored.positionsAsked(link);
-      if (!isIgnored) return { trial: null, seen: asked };
+      if (!isIgnored) return { delivery: null, seen: asked };
       for (const [looked, projections] of noEffect)
-        if (projections.has(project(looked, value))) return { trial: null, seen: asked | looked };
-      const trial = tryDelivery(link.slot, message, receiver, value);
-      if (!trial.isTaken) this.untaken.add(link.network.ordinal);
-      if (wrongWith(trial, one) === null)
-        cached(noEffect, trial.seen, () => new Set()).add(project(trial.seen, value));
-      return { trial, seen: asked | trial.seen };
+        if (projections.has(project(looked, value))) return { delivery: null, seen: asked | looked };
+      const delivery = tryDelivery(link.slot, message, receiver, value);
+      if (!delivery.isTaken) this.untaken.add(link.network.ordinal);
+      if (wrongWith(delivery, one) === null)
+        cached(noEffect, delivery.seen, () => new Set()).add(project(delivery.seen, value));
+      return { delivery, seen: asked | delivery.seen };
     };
     let seen = ignored.positionsAsked(link);
     for (let tried = 0; tried !== seen; ) {
@@ -94,14 +94,14 @@ export class IgnoredClaims {
       for (const value of this.#observations.receivers.differentIn(receiver, seen)) {
         if (this.#isOver()) return "unknown";
         const found = tryValue(value);
-        if (found.trial !== null && wrongWith(found.trial, one) !== null)
+        if (found.delivery !== null && wrongWith(found.delivery, one) !== null)
           // The order of the values depends on timing, so report the alphabetically first error, not the first found.
           return this.#leastText(this.#observations.receivers.valuesAt[receiver]!, (each) => {
-            const { trial } = tryValue(each);
-            const wrong = trial === null ? null : wrongWith(trial, one);
+            const { delivery } = tryValue(each);
+            const wrong = delivery === null ? null : wrongWith(delivery, one);
             return wrong === null
               ? null
-              : `${wrong}. This happens when ${describe(this.#engine, receiver, each, trial!.where)}`;
+              : `${wrong}. This happens when ${describe(this.#engine, receiver, each, delivery!.where)}`;
           });
         seen |= found.seen;
         if (seen !== tried) break;
@@ -200,7 +200,7 @@ function describe(
   { model, parts }: Engine,
   receiver: number,
   value: number,
-  where: Trial["where"] = [],
+  where: TriedDelivery["where"] = [],
 ): string {
   const textOf = ([slot, part]: readonly [number, number]): string => {
     const variable = model.variables[parts.kindAt[slot]];

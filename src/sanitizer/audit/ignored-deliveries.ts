@@ -21,7 +21,7 @@ import { ALL, type Choice, type ChosenValues } from "./chosen-values.ts";
 /** The test gives up after this many evaluations of one delivery for one value of the receiver. */
 const EVALUATIONS_MAX = 10_000;
 
-export interface Trial {
+export interface TriedDelivery {
   /** The end of a sentence that says what the delivery does, or why that is unknown; null if it does nothing. */
   readonly effect: string | null;
   /** The bit mask of the receiver's fields that decide the effect. */
@@ -44,9 +44,9 @@ interface Attempt extends Choice {
 }
 
 /** Tests the delivery of a message. `receiver` is the slot of the receiver's variable, and `value` its value's id. */
-export type TryDelivery = (link: number, message: number, receiver: number, value: number) => Trial;
+export type TryDelivery = (link: number, message: number, receiver: number, value: number) => TriedDelivery;
 
-export function deliveryTrials(engine: Engine, values: ChosenValues, state: Int32Array): TryDelivery {
+export function deliveryTester(engine: Engine, values: ChosenValues, state: Int32Array): TryDelivery {
   const { model, parts, transitions, ignored } = engine;
   /** The state from which tests start. All its links are empty. */
   const base = state.map((part, at) =>
@@ -54,7 +54,7 @@ export function deliveryTrials(engine: Engine, values: ChosenValues, state: Int3
   );
   return tryDelivery;
 
-  function tryDelivery(link: number, message: number, receiver: number, value: number): Trial {
+  function tryDelivery(link: number, message: number, receiver: number, value: number): TriedDelivery {
     const ids = base.slice();
     ids[receiver] = value;
     let seen = 0;

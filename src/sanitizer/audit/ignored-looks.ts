@@ -185,7 +185,7 @@ export function ignoredLooks({ parts, transitions, ignored }: Engine, values: Ch
   ): { readonly made: ActionEvaluation | null; readonly isKnown: boolean } {
     let asked = 0;
     let isKnown = true;
-    const doubts = {
+    const chooser = {
       decide: (because: unknown): boolean => {
         if (asked === answers.length) answers.push({ isYes: false, because });
         return answers[asked++].isYes;
@@ -201,7 +201,7 @@ export function ignoredLooks({ parts, transitions, ignored }: Engine, values: Ch
       if (!ignored.isReduced(slot)) return observed.value(slot);
       if (!links.has(slot)) {
         const link = observed.value(slot) as Mailbox | Channel;
-        links.set(slot, uncertainLink(link, others === null ? null : others(slot), doubts));
+        links.set(slot, uncertainLink(link, others === null ? null : others(slot), chooser));
       }
       return links.get(slot);
     };

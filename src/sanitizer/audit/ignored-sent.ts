@@ -8,7 +8,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 import { show } from "../../spec/values/show.ts";
 import { addTo } from "../../util/maps.ts";
-import type { Trial } from "./ignored-deliveries.ts";
+import type { TriedDelivery } from "./ignored-deliveries.ts";
 
 /** The id of a message, and the link that it is sent on. */
 export interface Sent {
@@ -78,7 +78,10 @@ export function sentOn(
   return new Map([...all].sort(([a], [b]) => a - b));
 }
 
-export function wrongWith({ effect, isTaken, isAlwaysTaken }: Trial, { waiting }: Sent): string | null {
+export function wrongWith(
+  { effect, isTaken, isAlwaysTaken }: TriedDelivery,
+  { waiting }: Sent,
+): string | null {
   if (effect !== null) return `but ${effect}`;
   const wrong = waiting.find(({ withFaults }) => !(withFaults ? isAlwaysTaken : isTaken));
   if (wrong === undefined) return null;

@@ -14,7 +14,7 @@ import { isFunction, type Node, partsOf } from "./syntax.ts";
 /** The first and the last character of some code, in the bundle as esbuild printed it. */
 export type Extent = readonly [first: Position, last: Position];
 
-export interface Probe {
+export interface BranchProbe {
   readonly code: Extent;
   /** The condition that decides whether the code runs. */
   readonly condition: Extent | null;
@@ -29,7 +29,7 @@ interface Branch {
 const RAN = "__branchRan";
 
 /** The rule appends to `probes`. A probe reports its index in that list. */
-export function probing(probes: Probe[]): Rule {
+export function probing(probes: BranchProbe[]): Rule {
   return (module) => ({
     // The other rules have now made their edits, so a probe can avoid the code that they replace.
     finish() {

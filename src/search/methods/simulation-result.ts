@@ -85,16 +85,16 @@ export interface Finding {
   readonly newName?: string;
   /** Set if the shrinking of `violation` was cut short. */
   readonly isHalfShrunk?: true;
-  /** Only a new finding fails the run. A warning has shown no harm. */
+  /** Only a new finding fails the run. A warning is a mistake that has led to no violation. */
   readonly status: "new" | "known" | "warning";
   /** The names that `--known` must cover: the finding's own, and those of the violations that follow its violation. */
   readonly names: readonly string[];
   readonly violation: Violation;
-  /** The traces of its other harms. */
+  /** The traces of the other violations that have this cause, without warnings. */
   readonly others: readonly Violation[];
   /** The command that repeats `violation`. */
   readonly command: string;
-  /** The time from the start of the simulation to its first confirmed harm; without a harm, to its warning. */
+  /** The time from the start of the simulation until it confirmed a violation with this cause, or else the warning. */
   readonly seconds: number;
 }
 

@@ -23,7 +23,7 @@ import { Unordered } from "../values/unordered.ts";
 import { argumentsOf } from "../values/value.ts";
 import type { AppliedFault } from "./applied.ts";
 import { assumedOfTime, type Environment, endsOf, type FaultContext } from "./environment.ts";
-import { type FaultKind, isOfNetwork, isRestart, kindOf } from "./kinds.ts";
+import { isOfNetwork, isRestart, kindOf } from "./kinds.ts";
 import {
   mapStates,
   type NodeFault,

@@ -9,7 +9,7 @@ import { Map as ImmutableMap, isList, type List } from "immutable";
 type Messages = ImmutableMap<unknown, number> | List<unknown>;
 type Test = (first: unknown, second: unknown) => unknown;
 
-export interface Doubts {
+export interface Chooser {
   /** Chooses an answer. `because` is the message on which the answer depends, or null if that is unknown. */
   readonly decide: (because: unknown) => boolean;
   /** Ends the evaluation by throwing. */
@@ -22,7 +22,7 @@ const COUNTS = [1, 2, 3];
 interface Contents {
   readonly known: Messages;
   readonly others: readonly unknown[] | null;
-  readonly doubts: Doubts;
+  readonly chooser: Chooser;
 }
 
 const contents = new WeakMap<object, Contents>();
@@ -38,7 +38,7 @@ function isSame(one: unknown, other: unknown): boolean {
 export function uncertainLink(
   known: Messages,
   others: Contents["others"],
-  doubts: Doubts,
+  chooser: Chooser,
   wasEmpty: boolean | null = null,
 ): unknown {
   const queue = isList(known) ? known : null;
@@ -47,9 +47,9 @@ export function uncertainLink(
     COUNTS.some((count) => Boolean(queue === null ? test(count, message) : test(message, count)));
   /** Returns whether the link holds an extra message that passes `test`. If that is possible, `decide` chooses. */
   const isPossible = (test: Test): boolean => {
-    if (others === null) return doubts.decide(null);
+    if (others === null) return chooser.decide(null);
     const passing = others.find((message) => passes(message, test));
-    return passing !== undefined && doubts.decide(passing);
+    return passing !== undefined && chooser.decide(passing);
   };
   // The answer is cached, so that repeated queries are consistent.
   let empty = wasEmpty;
@@ -59,7 +59,7 @@ export function uncertainLink(
   };
   const some = (test: Test): boolean => map.some(test as never) || isPossible(test);
   const filter = (test: Test): unknown =>
-    uncertainLink(map.filter(test), others?.filter((message) => passes(message, test)) ?? null, doubts);
+    uncertainLink(map.filter(test), others?.filter((message) => passes(message, test)) ?? null, chooser);
   const includes = (message: unknown) =>
     known.includes(message as never) || isPossible((other) => isSame(other, message));
   const methods: Readonly<Record<string, unknown>> = {
@@ -74,7 +74,7 @@ export function uncertainLink(
           contains: includes,
           // State.mailbox calls `countBy(...).toMap()` to count the messages in a queue. Only that call is supported.
           countBy: (of: (message: unknown) => unknown) => ({
-            toMap: () => uncertainLink(queue.countBy(of).toMap(), others, doubts, isEmpty()),
+            toMap: () => uncertainLink(queue.countBy(of).toMap(), others, chooser, isEmpty()),
           }),
         }
       : {
@@ -82,22 +82,22 @@ export function uncertainLink(
           // The count is unknown if the link may hold extra copies of the message.
           get: (message: unknown) =>
             others === null || others.some((other) => isSame(other, message))
-              ? doubts.giveUp()
+              ? chooser.giveUp()
               : map.get(message),
-          delete: (message: unknown) => uncertainLink(map.delete(message), others, doubts),
-          set: (message: unknown, count: number) => uncertainLink(map.set(message, count), others, doubts),
+          delete: (message: unknown) => uncertainLink(map.delete(message), others, chooser),
+          set: (message: unknown, count: number) => uncertainLink(map.set(message, count), others, chooser),
         }),
   };
   const link = new Proxy(Object.create(null) as object, {
     get: (_, key) => {
       // Immutable.js detects the type of a collection by these keys.
       if (typeof key === "string" && key.startsWith("@@__IMMUTABLE_")) return Reflect.get(known, key);
-      return typeof key === "string" && Object.hasOwn(methods, key) ? methods[key] : doubts.giveUp();
+      return typeof key === "string" && Object.hasOwn(methods, key) ? methods[key] : chooser.giveUp();
     },
-    has: () => doubts.giveUp(),
-    ownKeys: () => doubts.giveUp(),
+    has: () => chooser.giveUp(),
+    ownKeys: () => chooser.giveUp(),
   });
-  contents.set(link, { known, others, doubts });
+  contents.set(link, { known, others, chooser });
   return link;
 }
 
@@ -117,5 +117,5 @@ export function joinedUncertain(links: readonly ImmutableMap<unknown, number>[])
     ? null
     : uncertain.flatMap((one) => one.others!);
   // The caller passes only links that are not empty.
-  return uncertainLink(known, others, uncertain[0].doubts, false);
+  return uncertainLink(known, others, uncertain[0].chooser, false);
 }

@@ -6,10 +6,10 @@ import type { Subformula } from "../../spec/model/front-end.ts";
 import { opened, type TlaAction } from "../model/split.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { isOperation, type Term, type TermOf } from "../terms/term.ts";
-import type { Probe } from "./probe.ts";
+import type { Valuation } from "./valuation.ts";
 
 interface Position {
-  readonly probe: Probe;
+  readonly valuation: Valuation;
   /** Whether the term is one of several alternatives. Any other call is a helper, such as `Send(m)`. */
   readonly isAlternative: boolean;
   /** Whether the only definition around the term is the next-state relation. */
@@ -17,42 +17,42 @@ interface Position {
 }
 
 /** Returns the innermost named alternative that the step satisfies; the first one, if it satisfies several. */
-export function innerActionOf({ term, path }: TlaAction, probe: Probe): Subformula | null {
+export function innerActionOf({ term, path }: TlaAction, valuation: Valuation): Subformula | null {
   const isInNext = path.filter(({ kind }) => kind === "call").length <= 1;
   const isAlternative = isInNext && path.some((one) => isOperation(one, "or") || one.kind === "binder");
-  return search(term, { probe, isAlternative, isInNext });
+  return search(term, { valuation, isAlternative, isInNext });
 }
 
 /** The step must satisfy `term`. */
 function search(term: Term, position: Position): Subformula | null {
   if (levelOf(term) < LEVEL.action) return null;
-  const { probe } = position;
+  const { valuation } = position;
   const alternative = { ...position, isAlternative: true };
   if (term.kind === "call") return inCall(term, position);
   if (isOperation(term, "and")) return inConjunction(term.args, position);
   if (isOperation(term, "or")) {
-    const taken = term.args.find((arg) => probe.value(arg) === true);
+    const taken = term.args.find((arg) => valuation.value(arg) === true);
     return taken === undefined ? null : search(taken, alternative);
   }
   if (isOperation(term, "if")) {
-    const condition = probe.value(term.args[0]);
+    const condition = valuation.value(term.args[0]);
     return condition === null ? null : search(term.args[condition ? 1 : 2], alternative);
   }
   if (term.kind === "binder" && term.binder === "\\E") {
-    const chosen = probe.witness(term.bounds, term.body, true);
-    return chosen && search(term.body, { ...alternative, probe: chosen });
+    const chosen = valuation.witness(term.bounds, term.body, true);
+    return chosen && search(term.body, { ...alternative, valuation: chosen });
   }
   const inner = opened(term);
   return inner && search(inner, position);
 }
 
-function inCall(call: TermOf<"call">, { probe, isAlternative, isInNext }: Position): Subformula | null {
+function inCall(call: TermOf<"call">, { valuation, isAlternative, isInNext }: Position): Subformula | null {
   if (!isAlternative && !isInNext) return null;
   const body = opened(call);
-  const deeper = body && search(body, { probe, isAlternative: false, isInNext: false });
+  const deeper = body && search(body, { valuation, isAlternative: false, isInNext: false });
   if (deeper !== null || !isAlternative) return deeper;
   const { name, place } = call.definition;
-  const args = call.args.map((arg, at) => probe.shortText(arg) ?? call.written?.[at] ?? "_");
+  const args = call.args.map((arg, at) => valuation.shortText(arg) ?? call.written?.[at] ?? "_");
   return { text: args.length === 0 ? name : `${name}(${args.join(", ")})`, location: place };
 }
 

@@ -25,7 +25,7 @@ import { areSame, same } from "../values/order.ts";
 import { members } from "../values/sets.ts";
 import { isString, Mapping, type Value } from "../values/value.ts";
 import { type Branch, branchesOf, isFaultBranch } from "../walks/alternatives.ts";
-import { isRepeatable, type Probe } from "./probe.ts";
+import { isRepeatable, type Valuation } from "./valuation.ts";
 
 export interface TakenStep {
   readonly action: TlaAction;
@@ -33,7 +33,7 @@ export interface TakenStep {
   readonly before: readonly Value[];
   readonly after: readonly Value[];
   /** Evaluates formulas in the step. */
-  readonly probe: Probe;
+  readonly valuation: Valuation;
 }
 
 /** An alternative that allows the step, with its arguments and its message. */
@@ -66,13 +66,13 @@ export function messagesOfStep(program: Program, step: TakenStep): GuessedMessag
   return all;
 }
 
-function matchesOf(program: Program, { action, row: given, probe }: TakenStep): Match[] {
+function matchesOf(program: Program, { action, row: given, valuation }: TakenStep): Match[] {
   return branchesOf(program, action).flatMap((branch) =>
     branch.rows
       .filter((row) => areSame(row.slice(0, given.length), given))
       .flatMap((row): Match[] => {
         const { source, term, locals } = branch;
-        const bound = probe.with(locals, row);
+        const bound = valuation.with(locals, row);
         if (source === null) return bound.value(term) === true ? [{ branch, row, message: null }] : [];
         const set = bound.value(source.bound.set!);
         return (set === null ? [] : members(set))

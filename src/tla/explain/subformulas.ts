@@ -6,8 +6,8 @@ import type { TlaModel } from "../model/tla-model.ts";
 import { isOperation, type Term } from "../terms/term.ts";
 import { falseConjunctOf } from "./false-conjunct.ts";
 import { innerActionOf } from "./inner-action.ts";
-import { isRepeatable, Probe } from "./probe.ts";
 import { messagesOfStep } from "./step-messages.ts";
+import { isRepeatable, Valuation } from "./valuation.ts";
 
 export function subformulasOf(tla: TlaModel): Subformulas {
   const { program } = tla;
@@ -20,7 +20,7 @@ export function subformulasOf(tla: TlaModel): Subformulas {
       const step = frameOf(before);
       step.next = frameOf(after);
       const row = action.parameters.map((parameter) => tla.fromStored(bound[parameter]));
-      return innerActionOf(action, new Probe(program, step).with(action.locals, row));
+      return innerActionOf(action, new Valuation(program, step).with(action.locals, row));
     },
     messages(name, bound, from, to) {
       const action = tla.actions.find((one) => one.name === name);
@@ -29,12 +29,12 @@ export function subformulasOf(tla: TlaModel): Subformulas {
       const step = Frame.of(before);
       step.next = Frame.of(after);
       const row = action.parameters.map((parameter) => tla.fromStored(bound[parameter]));
-      return messagesOfStep(program, { action, row, before, after, probe: new Probe(program, step) });
+      return messagesOfStep(program, { action, row, before, after, valuation: new Valuation(program, step) });
     },
     falseConjunct(name, state) {
       const invariant = program.invariants.find((one) => one.name === name);
       if (invariant === undefined || !isRepeatable(invariant.term)) return null;
-      return falseConjunctOf(invariant.term, name, new Probe(program, frameOf(state)));
+      return falseConjunctOf(invariant.term, name, new Valuation(program, frameOf(state)));
     },
   };
 }

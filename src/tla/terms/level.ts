@@ -172,16 +172,16 @@ function joined(a: Facts, b: Facts): Facts {
   if (a === CONSTANT || b === CONSTANT) return a === CONSTANT ? b : a;
   return {
     level: Math.max(a.level, b.level),
-    free: both(a.free, b.free),
-    carried: both(a.carried, b.carried),
+    free: union(a.free, b.free),
+    carried: union(a.carried, b.carried),
     hasEnabled: a.hasEnabled || b.hasEnabled,
     hasEffect: a.hasEffect || b.hasEffect,
     draws: a.draws || b.draws,
   };
 }
 
-function both(a: ReadonlySet<Local>, b: ReadonlySet<Local>): ReadonlySet<Local> {
-  if (a.size < b.size) return both(b, a);
+function union(a: ReadonlySet<Local>, b: ReadonlySet<Local>): ReadonlySet<Local> {
+  if (a.size < b.size) return union(b, a);
   for (const local of b) if (!a.has(local)) return new Set([...a, ...b]);
   return a;
 }

@@ -103,9 +103,10 @@ function splitConjunction(program: Program, term: TermOf<"operator">, position: 
     const hasArguments = branches.some(
       ({ source, locals }) => source !== position.source || locals !== position.locals,
     );
-    const isInner = branches.every(({ names }) => names.length > position.names.length);
-    if (!hasNames && !isAlternative && !(hasArguments && (isInner || branches[0].source !== position.source)))
-      continue;
+    const isInNamedAction = branches.every(({ names }) => names.length > position.names.length);
+    // A quantifier is worth a split if it picks a message, or the arguments of a named action. Any other picks a mere value.
+    const picksStep = hasArguments && (isInNamedAction || branches[0].source !== position.source);
+    if (!hasNames && !isAlternative && !picksStep) continue;
     const at = term.args.indexOf(action);
     return wrapped(branches, (part) => ({ ...term, args: term.args.with(at, part) }));
   }

@@ -9,12 +9,12 @@ import { equalWords, withRoomFor } from "../../engine/parts/words.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Path, Step } from "../system.ts";
-import { Cascades, type Deviations } from "./cascades.ts";
 import { COSTS, costOfEvents, eventsAfter, peakOf, raiseCounts } from "./cost.ts";
 import { ExactStates } from "./exact-states.ts";
 import { type Expansion, NOTHING_PENDING, type Pending } from "./expansion.ts";
 import { Interleavings } from "./interleavings.ts";
 import { Links } from "./links.ts";
+import { type Deviations, Macrosteps } from "./macrosteps.ts";
 import { SeenStates } from "./seen-states.ts";
 import { StateIdentity } from "./state-identity.ts";
 import { type QueuedState, StateQueue } from "./state-queue.ts";
@@ -28,7 +28,7 @@ export type DelayRules = {
    * symmetry: a broadcast reaches the nodes in the order of their ids, so symmetric states have different runs.
    */
   readonly isExact?: true;
-} /** See cascades.ts. */ & (
+} /** See macrosteps.ts. */ & (
   | ({ readonly order: "fixed" } & Deviations)
   /** See interleavings.ts. */
   | { readonly order: "any"; readonly delaysMax: number }
@@ -159,7 +159,7 @@ export class DelaySearch {
     this.#expansion =
       rules.order === "any"
         ? new Interleavings(stepping, this.#links, rules.delaysMax)
-        : new Cascades(stepping, this.#links, rules, (link) => identity.isCompared(link));
+        : new Macrosteps(stepping, this.#links, rules, (link) => identity.isCompared(link));
     this.#progress = new Progress(rules);
     for (const [index, start] of this.#system.starts.entries()) {
       const queued = { ...this.#pendingAt(start), number: this.#progress.storedCount, depth: 0, events: [] };
@@ -172,7 +172,7 @@ export class DelaySearch {
   /** An initial state may have messages in flight. */
   #pendingAt(start: Ids): Pending {
     if (this.#rules.order === "any") return NOTHING_PENDING;
-    return { ...NOTHING_PENDING, refused: this.#links.parcelsIn(start) };
+    return { ...NOTHING_PENDING, refused: this.#links.envelopesIn(start) };
   }
 
   #store(state: Ids, queued: QueuedState, cost: number, parent: number, choice: number): void {

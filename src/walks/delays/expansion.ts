@@ -1,13 +1,13 @@
 /** The interface between the search with few delays and its two ways to find the successors of a state. */
-import type { Parcel } from "./links.ts";
+import type { Envelope } from "./links.ts";
 
-/** The parcels that a stored state must still deliver, and the cuts on the way to it. */
+/** The envelopes that a stored state must still deliver, and the cuts on the way to it. */
 export interface Pending {
   readonly cutCount: number;
-  /** The parcels that the search has chosen to delay. */
-  readonly delayed: readonly Parcel[];
-  /** The parcels that no action could take so far. */
-  readonly refused: readonly Parcel[];
+  /** The envelopes that the search has chosen to delay. */
+  readonly delayed: readonly Envelope[];
+  /** The envelopes that no action could take so far. */
+  readonly refused: readonly Envelope[];
 }
 
 export const NOTHING_PENDING: Pending = { cutCount: 0, delayed: [], refused: [] };

@@ -22,10 +22,10 @@ export class Interleavings implements Expansion {
     const state = this.#stepping.stateAt(0);
     if (!this.#stepping.allowsStep(0)) return;
     let deliverableCount = 0;
-    for (const parcel of links.parcelsIn(state)) {
-      const message = links.messageOf(parcel, state);
+    for (const envelope of links.envelopesIn(state)) {
+      const message = links.messageOf(envelope, state);
       let isDeliverable = false;
-      for (const move of links.handlersOf(parcel, message))
+      for (const move of links.handlersOf(envelope, message))
         if (this.#take(move, message, onSuccessor)) isDeliverable = true;
       if (isDeliverable) deliverableCount++;
     }

@@ -1,12 +1,12 @@
-/** The links of a model, as the search with few delays sees them. A parcel is one message on one link, as one integer. */
+/** The links of a model, as the search with few delays sees them. An envelope is one message on one link, as one integer. */
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Move } from "../system.ts";
 
-export type Parcel = number;
+export type Envelope = number;
 
-/** The message of a parcel on a FIFO link. It stands for the message that is first at the time of the delivery. */
+/** The message of an envelope on a FIFO link. It stands for the message that is first at the time of the delivery. */
 const HEAD = -1;
 
 export class Links {
@@ -31,53 +31,53 @@ export class Links {
     );
   }
 
-  parcelOf(link: number, message: number): Parcel {
+  envelopeOf(link: number, message: number): Envelope {
     return link + (this.#isFifo[link] ? 0 : (message + 1) * this.#slotCount);
   }
 
-  linkOf(parcel: Parcel): number {
-    return parcel % this.#slotCount;
+  linkOf(envelope: Envelope): number {
+    return envelope % this.#slotCount;
   }
 
-  isFifo(parcel: Parcel): boolean {
-    return parcel < this.#slotCount;
+  isFifo(envelope: Envelope): boolean {
+    return envelope < this.#slotCount;
   }
 
   /** Returns an index into the nodes of the system; -1 if no action receives from the link. */
-  receiverOf(parcel: Parcel): number {
-    return this.#receivers[parcel % this.#slotCount];
+  receiverOf(envelope: Envelope): number {
+    return this.#receivers[envelope % this.#slotCount];
   }
 
   /** Returns -1 for an empty FIFO link. */
-  messageOf(parcel: Parcel, state: Ids): number {
+  messageOf(envelope: Envelope, state: Ids): number {
     const { parts } = this.#system.engine;
-    const message = Math.floor(parcel / this.#slotCount) - 1;
-    return message === HEAD ? parts.head(parts.kindAt[parcel], state[parcel]) - 1 : message;
+    const message = Math.floor(envelope / this.#slotCount) - 1;
+    return message === HEAD ? parts.head(parts.kindAt[envelope], state[envelope]) - 1 : message;
   }
 
   /** A later step may have removed a message, for example by a disconnect or by `m.ignore`. */
-  isInFlight(parcel: Parcel, state: Ids): boolean {
+  isInFlight(envelope: Envelope, state: Ids): boolean {
     const { parts } = this.#system.engine;
-    const link = this.linkOf(parcel);
-    if (state[link] === EMPTY_LINK || this.isFifo(parcel)) return state[link] !== EMPTY_LINK;
-    return parts.messagesIn(parts.kindAt[link], state[link], false).includes(this.messageOf(parcel, state));
+    const link = this.linkOf(envelope);
+    if (state[link] === EMPTY_LINK || this.isFifo(envelope)) return state[link] !== EMPTY_LINK;
+    return parts.messagesIn(parts.kindAt[link], state[link], false).includes(this.messageOf(envelope, state));
   }
 
-  handlersOf(parcel: Parcel, message: number): readonly Move[] {
-    return this.#system.handlersOf(this.linkOf(parcel), message);
+  handlersOf(envelope: Envelope, message: number): readonly Move[] {
+    return this.#system.handlersOf(this.linkOf(envelope), message);
   }
 
-  /** Returns the parcels in flight, in an order that depends only on the content of the state. */
-  parcelsIn(state: Ids): Parcel[] {
+  /** Returns the envelopes in flight, in an order that depends only on the content of the state. */
+  envelopesIn(state: Ids): Envelope[] {
     const system = this.#system;
     const { parts } = system.engine;
-    const parcels: Parcel[] = [];
+    const envelopes: Envelope[] = [];
     for (const link of this.slots) {
       if (state[link] === EMPTY_LINK) continue;
       const messages = parts.messagesIn(parts.kindAt[link], state[link], false);
       if (messages.length > 1) messages.sort((a, b) => system.contentOf(link, a) - system.contentOf(link, b));
-      for (const message of messages) parcels.push(this.parcelOf(link, message));
+      for (const message of messages) envelopes.push(this.envelopeOf(link, message));
     }
-    return parcels;
+    return envelopes;
   }
 }

@@ -4,14 +4,14 @@ import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Pending } from "./expansion.ts";
 import { Fingerprint } from "./fingerprint.ts";
-import type { Links, Parcel } from "./links.ts";
+import type { Envelope, Links } from "./links.ts";
 
 const ROLE = { delayed: 0, refused: 1 } as const;
 
 export class StateIdentity {
   readonly #links: Links;
   readonly #fingerprint: Fingerprint;
-  /** By slot. Of a link that is not compared, only the pending parcels count. */
+  /** By slot. Of a link that is not compared, only the pending envelopes count. */
   readonly #isCompared: readonly boolean[];
   readonly #comparedSlots: readonly number[];
 
@@ -36,8 +36,8 @@ export class StateIdentity {
     const fingerprint = this.#fingerprint;
     fingerprint.begin();
     for (const slot of this.#comparedSlots) fingerprint.addPart(slot, state[slot]);
-    for (const parcel of delayed) this.#addParcel(parcel, state, ROLE.delayed);
-    for (const parcel of refused) this.#addParcel(parcel, state, ROLE.refused);
+    for (const envelope of delayed) this.#addEnvelope(envelope, state, ROLE.delayed);
+    for (const envelope of refused) this.#addEnvelope(envelope, state, ROLE.refused);
     for (const kind of events) fingerprint.addHash(avalanche(kind + 1));
     fingerprint.end();
     return fingerprint;
@@ -50,8 +50,8 @@ export class StateIdentity {
     return key;
   }
 
-  #addParcel(parcel: Parcel, state: Ids, role: number): void {
-    const message = this.#links.messageOf(parcel, state);
-    if (message >= 0) this.#fingerprint.addMember(this.#links.linkOf(parcel), message, role);
+  #addEnvelope(envelope: Envelope, state: Ids, role: number): void {
+    const message = this.#links.messageOf(envelope, state);
+    if (message >= 0) this.#fingerprint.addMember(this.#links.linkOf(envelope), message, role);
   }
 }

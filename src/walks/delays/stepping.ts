@@ -5,7 +5,7 @@ import type { ModelSystem } from "../model-system.ts";
 import type { Checked, Move } from "../system.ts";
 import { PassedStates } from "./passed-states.ts";
 
-/** Handlers with several outcomes multiply the cascades. The expansion of one state ends after this many steps. */
+/** Handlers with several outcomes multiply the macrosteps. The expansion of one state ends after this many steps. */
 const STEPS_MAX = 20_000;
 
 /** A step, before it is looked up among the steps of the system. */

@@ -17,7 +17,7 @@ import { type Goal, Goals, type Point, pointsAfter } from "./goals.ts";
 import { type Lasso, Lassos } from "./lassos.ts";
 import { RunGoals } from "./run-goals.ts";
 import { drawStyle } from "./run-styles.ts";
-import { type Effort, PATIENT, type Patience, type Stall, type StalledRun, Stalls } from "./stalls.ts";
+import { PATIENT, type Patience, type Stall, type StalledRun, Stalls, type StepMeter } from "./stalls.ts";
 
 /** The limit of a fair run that looks for a lasso. */
 export const RUN_STEPS = 400;
@@ -62,7 +62,7 @@ export interface WalkTest {
 export interface ProgressTestOptions {
   /** The names of the failures that are already reported. */
   readonly known: readonly string[];
-  readonly effort: Effort;
+  readonly meter: StepMeter;
   /** If set, only this property is tested. */
   readonly property?: string;
 }
@@ -89,7 +89,7 @@ export class ProgressTest {
     this.#goals = goals;
     this.#moves = new FairMoves(system);
     this.#lassos = new Lassos(this.#moves, goals);
-    this.#stalls = new Stalls(this.#moves, goals, options.effort);
+    this.#stalls = new Stalls(this.#moves, goals, options.meter);
   }
 
   /**
@@ -105,10 +105,10 @@ export class ProgressTest {
     };
     const walked = this.#along(path);
     if (walked.finding !== null) return ended(walked.finding);
-    const { effort } = this.#options;
-    const until = effort.steps + path.steps.length;
+    const { meter } = this.#options;
+    const until = meter.steps + path.steps.length;
     for (const from of this.#beginnings(walked.end, random)) {
-      if (effort.mustStop()) break;
+      if (meter.mustStop()) break;
       const disturbed = random.chance(0.5) ? this.#disturbed(from, random) : { finding: null, end: from };
       if (disturbed.finding !== null) return ended(disturbed.finding);
       const screened = this.#screen(disturbed.end, random, stepsMax);
@@ -117,7 +117,7 @@ export class ProgressTest {
       for (const [property, answer] of screened.answers)
         if (!overdue.includes(property)) addAnswer(answers, property, answer);
       if (overdue.length > 0) return this.#testOverdue(screened, answers);
-      if (effort.steps >= until) break;
+      if (meter.steps >= until) break;
     }
     return ended(null);
   }
@@ -150,7 +150,7 @@ export class ProgressTest {
     for (let left = 1 + random.below(DISTURBANCES_MAX); left > 0; left--) {
       const step = this.#moves.unfairStep(end.ids, from.step?.node ?? NO_NODE, random);
       if (step === null) break;
-      this.#options.effort.steps++;
+      this.#options.meter.steps++;
       end = this.#goals.after(end, step);
       const finding = this.#foundAt(end) ?? named(this.#lassos.stoppingAt(end));
       if (finding !== null) return { finding, end };
@@ -189,18 +189,18 @@ export class ProgressTest {
   }
 
   #screen(from: Point, random: Random, stepsMax: number, seeksStall = true): Screened {
-    const { effort } = this.#options;
-    const run = new FairRun(this.#moves, from.ids, drawStyle(this.#moves, random), effort.pace);
+    const { meter } = this.#options;
+    const run = new FairRun(this.#moves, from.ids, drawStyle(this.#moves, random), meter.pace);
     const goals = new RunGoals(this.#goals.all, from);
     let [end, point, lastOpenSweep] = [from, from, 0];
     const ended = (finding: ProgressFinding | null, cutBy: Answer | null = null): Screened => {
       return { finding, end, overdue: [], answers: goals.answers(cutBy) };
     };
     for (const step of run.steps()) {
-      effort.steps++;
+      meter.steps++;
       const isReal = run.stepsBeyond === 0;
       if (step.threw) return ended(isReal ? this.#errorAt(end, step.offer.move.words[0]) : null, "error");
-      if (effort.mustStop() || (!isReal && !seeksStall)) return ended(null, "stopped");
+      if (meter.mustStop() || (!isReal && !seeksStall)) return ended(null, "stopped");
       const next = run.pointAfter(this.#goals, point, step);
       if (next === null) return ended(null, run.obstacle);
       point = next;

@@ -9,7 +9,7 @@ import { Shrinker } from "../shrink.ts";
 import type { Path } from "../system.ts";
 import { Pace } from "./pace.ts";
 import { type ProgressFinding, ProgressTest, pathOf } from "./progress-test.ts";
-import { BRIEF, type Effort, PATIENT } from "./stalls.ts";
+import { BRIEF, PATIENT, type StepMeter } from "./stalls.ts";
 
 /** The steps of fair runs that shrinking may take for one set of parameters. */
 const SYSTEM_STEPS_MAX = 30_000;
@@ -20,24 +20,24 @@ const LASSO_WORK_MAX = 20_000;
 export class Reproduction {
   readonly #finding: ProgressFinding;
   readonly #known: readonly string[];
-  readonly #effort: Effort;
+  readonly #meter: StepMeter;
   readonly #tests = new WeakMap<ModelSystem, ProgressTest | null>();
 
   constructor(finding: ProgressFinding, known: readonly string[], mustStop: () => boolean) {
     this.#finding = finding;
     this.#known = known;
-    this.#effort = { steps: 0, mustStop, pace: new Pace() };
+    this.#meter = { steps: 0, mustStop, pace: new Pace() };
   }
 
   /** Whether the system that was watched last has used up its steps. */
   get isSpent(): boolean {
-    return this.#effort.steps > SYSTEM_STEPS_MAX;
+    return this.#meter.steps > SYSTEM_STEPS_MAX;
   }
 
   /** Makes the paths of a system fail if they reproduce the finding, until its steps are used up. */
   watch(system: ModelSystem): ModelSystem {
     const patience = this.#finding.kind === "stall" ? BRIEF : null;
-    this.#effort.steps = 0;
+    this.#meter.steps = 0;
     system.checkPath = (path) =>
       this.isSpent ? null : this.#failureOf(this.#testOf(system)?.atEndOf(path, patience));
     return system;
@@ -51,7 +51,7 @@ export class Reproduction {
     const whole = pathOf(path.start, finding);
     if (finding.kind !== "lasso") return whole;
     system.checkPath = (tried) => (test.within(tried)?.kind === "lasso" ? finding.failure : null);
-    const shrunk = new Shrinker(system, random, this.#effort.mustStop, LASSO_WORK_MAX).shrunk(whole);
+    const shrunk = new Shrinker(system, random, this.#meter.mustStop, LASSO_WORK_MAX).shrunk(whole);
     return pathOf(path.start, test.within(shrunk) ?? finding);
   }
 
@@ -67,7 +67,7 @@ export class Reproduction {
   #testOf(system: ModelSystem): ProgressTest | null {
     if (!this.#tests.has(system)) {
       const only = this.#finding.kind === "error" ? {} : { property: this.#finding.goal.check.name };
-      this.#tests.set(system, ProgressTest.of(system, { known: this.#known, effort: this.#effort, ...only }));
+      this.#tests.set(system, ProgressTest.of(system, { known: this.#known, meter: this.#meter, ...only }));
     }
     return this.#tests.get(system)!;
   }

@@ -15,7 +15,7 @@ import type { Path } from "../system.ts";
 import { isTestable } from "./goals.ts";
 import { Pace } from "./pace.ts";
 import { ProgressTest, RUN_STEPS, type WalkTest } from "./progress-test.ts";
-import type { Effort } from "./stalls.ts";
+import type { StepMeter } from "./stalls.ts";
 
 /** If other properties are checked too, one walk in this many is tested. */
 const PERIOD = 4;
@@ -37,7 +37,7 @@ export class ProgressSampling {
   readonly #batch: WalkBatch;
   /** Whether the walks look for nothing but violations of temporal properties, apart from assertions and deadlocks. */
   readonly isExclusive: boolean;
-  readonly #effort: Effort;
+  readonly #meter: StepMeter;
   readonly #tests = new WeakMap<ModelSystem, ProgressTest | null>();
 
   constructor(model: Model, options: SearchOptions, batch: WalkBatch, mustStop: () => boolean) {
@@ -47,7 +47,7 @@ export class ProgressSampling {
     );
     this.#batch = batch;
     this.isExclusive = sought.every(({ name }) => tested.includes(name));
-    this.#effort = { steps: 0, mustStop, pace: new Pace() };
+    this.#meter = { steps: 0, mustStop, pace: new Pace() };
   }
 
   isTested(walk: number): boolean {
@@ -60,13 +60,13 @@ export class ProgressSampling {
     if (!this.isTested(walk)) return null;
     if (!this.#tests.has(system)) {
       const known = [...this.#batch.known, ...holdingWith(holding, parameters).map(stallName)];
-      this.#tests.set(system, ProgressTest.of(system, { known, effort: this.#effort }));
+      this.#tests.set(system, ProgressTest.of(system, { known, meter: this.#meter }));
     }
-    this.#effort.steps = 0;
+    this.#meter.steps = 0;
     const tested = this.#tests.get(system)?.afterWalk(path, new Random(seed, ~walk), RUN_STEPS * patience);
     if (tested === undefined) return null;
-    const isImpatient = tested.isSlow && !this.isExclusive && !this.#effort.mustStop();
-    const fairSteps = this.#effort.steps;
+    const isImpatient = tested.isSlow && !this.isExclusive && !this.#meter.mustStop();
+    const fairSteps = this.#meter.steps;
     const cut =
       tested.suspected.length === 0 ? null : { walk, patience, properties: tested.suspected, fairSteps };
     return { ...tested, cut, fairSteps, isImpatient };

@@ -34,7 +34,7 @@ const WRITTEN_BYTES_MAX = 2 ** 22;
 const KNOWN_MAX = 5000;
 
 /** The steps and the time that all fair runs of a caller may take. */
-export interface Effort {
+export interface StepMeter {
   steps: number;
   readonly mustStop: () => boolean;
   /** Without it, the runs continue however slow the spec becomes. */
@@ -66,13 +66,13 @@ export interface StalledRun {
 export class Stalls {
   readonly #moves: FairMoves;
   readonly #goals: Goals;
-  readonly #effort: Effort;
+  readonly #meter: StepMeter;
   readonly #known = new Map<string, StalledRun | NoStall>();
 
-  constructor(moves: FairMoves, goals: Goals, effort: Effort) {
+  constructor(moves: FairMoves, goals: Goals, meter: StepMeter) {
     this.#moves = moves;
     this.#goals = goals;
-    this.#effort = effort;
+    this.#meter = meter;
   }
 
   /** Returns the long run if one of the goals `open` stays open in every run from `end`. */
@@ -96,13 +96,13 @@ export class Stalls {
     }
     // These runs only remove the goals that they meet. An obstacle in one of them hides no stall.
     for (const style of refutingStyles(this.#moves)) open = this.#run(end, open, style, patience.short).open;
-    if (open.length > 0 && this.#effort.mustStop()) return { answer: "stopped", open };
+    if (open.length > 0 && this.#meter.mustStop()) return { answer: "stopped", open };
     // The long run is the most expensive, so it comes last.
     return this.#run(end, open, long, patience.long);
   }
 
   #run(from: Point, goals: readonly Goal[], style: RunStyle, sweepsMax: number): StalledRun | NoStall {
-    const run = new FairRun(this.#moves, from.ids, style, this.#effort.pace);
+    const run = new FairRun(this.#moves, from.ids, style, this.#meter.pace);
     const lastSweeps = new Map<string, number>();
     let [point, open, writtenBytes] = [from, goals, 0];
     let lastSweep = sweepsMax;
@@ -116,8 +116,8 @@ export class Stalls {
     if (open.length === 0) return { answer: "decided", open };
     for (const step of run.steps()) {
       if (step.threw) return { answer: "error", open };
-      if (this.#effort.mustStop()) return { answer: "stopped", open };
-      this.#effort.steps++;
+      if (this.#meter.mustStop()) return { answer: "stopped", open };
+      this.#meter.steps++;
       writtenBytes += this.#bytesWritten(point.ids, step);
       const next = run.pointAfter(this.#goals, { ...point, before: null }, step);
       if (next === null || next.thrower !== null) return { answer: run.obstacle ?? "error", open };

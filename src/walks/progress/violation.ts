@@ -35,8 +35,8 @@ export function testedPath(
   const isStep = ({ to }: Path<Ids>["steps"][number], at: number): boolean =>
     to !== (path.steps[at - 1]?.to ?? system.starts[path.start]) && isInside(system.engine.checks, to);
   if (!path.steps.every(isStep)) return null;
-  const effort = { steps: 0, mustStop: () => false };
-  const finding = ProgressTest.of(system, { known, effort })?.atEndOf(path, PATIENT) ?? null;
+  const meter = { steps: 0, mustStop: () => false };
+  const finding = ProgressTest.of(system, { known, meter })?.atEndOf(path, PATIENT) ?? null;
   if (finding === null) return null;
   return {
     states: pointsAfter(-1, finding.end).map(({ ids }) => ids),

@@ -20,8 +20,8 @@ function testOf(declare: (m: Model) => void, stepsMax = Number.POSITIVE_INFINITY
     deadlock: false,
     known: [],
   });
-  const effort = { steps: 0, mustStop: (): boolean => effort.steps >= stepsMax };
-  return ProgressTest.of(system, { known: [], effort })!;
+  const meter = { steps: 0, mustStop: (): boolean => meter.steps >= stepsMax };
+  return ProgressTest.of(system, { known: [], meter })!;
 }
 
 const CORRECT: Record<string, (m: Model) => void> = {

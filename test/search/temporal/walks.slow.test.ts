@@ -37,7 +37,7 @@ function systemOf(model: Model, property: string, which = 0): ModelSystem {
 function findingOf(model: Model, property: string, isShrunk: boolean): string {
   const system = systemOf(model, property);
   const known: string[] = [];
-  const progress = ProgressTest.of(system, { known, effort: { steps: 0, mustStop: () => false } });
+  const progress = ProgressTest.of(system, { known, meter: { steps: 0, mustStop: () => false } });
   let found = "nothing";
   for (let number = 0; number < WALK_COUNT && system.starts.length > 0; number++) {
     const random = new Random(1, number);

@@ -1,7 +1,7 @@
 /** Runs the searches of `dscheck diff --reductions` in this thread. */
 
-import { Trials } from "../../../src/diff/reductions/comparisons.ts";
-import type { Trial } from "../../../src/diff/reductions/reductions-report.ts";
+import { ComparedSearches } from "../../../src/diff/reductions/comparisons.ts";
+import type { ComparedSearch } from "../../../src/diff/reductions/reductions-report.ts";
 import { planFor } from "../../../src/plan/plan.ts";
 import { searchHere } from "../../../src/search/search-here.ts";
 import type { Spec } from "../../../src/spec/define-spec.ts";
@@ -17,7 +17,7 @@ export function trialOf(
   spec: Pick<Spec, "resolve" | "instantiate">,
   values: Readonly<Record<string, ParameterValue>>,
   { off, statesMax = 50_000 }: Options = {},
-): Trial {
+): ComparedSearch {
   const declare = (names: readonly string[]) => spec.instantiate(spec.resolve(values), names);
   const settings = { statesMax, memoryBytesMax: 2 ** 28, deadlock: false };
   const model = declare([]);
@@ -26,11 +26,13 @@ export function trialOf(
     plan: planFor("levels"),
     properties: null,
   });
-  return new Trials(declare, { ...settings, known, verdicts }).without(off ?? [...model.shortcutsOn.keys()]);
+  return new ComparedSearches(declare, { ...settings, known, verdicts }).without(
+    off ?? [...model.shortcutsOn.keys()],
+  );
 }
 
 /** Returns the names of the failed properties, and the lost values. */
-export const lossesOf = ({ losses }: Trial): string[] =>
+export const lossesOf = ({ losses }: ComparedSearch): string[] =>
   losses.map(({ preserved, violation }) =>
     preserved === null ? violation.property : `${preserved}: ${violation.message}`,
   );

@@ -3,10 +3,10 @@
 import { withNotes } from "../../../check/notes/note-policy.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../../../diff/diff-version.ts";
 import {
+  type ComparedSearch,
   differs,
   type ReductionsInput,
   reductionsReport,
-  type Trial,
 } from "../../../diff/reductions/reductions-report.ts";
 import { stopTraits } from "../../../engine/stop.ts";
 import type { Arguments } from "../../../io/arguments.ts";
@@ -81,14 +81,14 @@ async function compare(given: Arguments, thread: VersionThread, statesMax: numbe
     );
   const { memoryBytesMax } = checkOptions(resources(given), "command").search;
   const known = result.violations.map(({ kind, property }) => ({ kind, property }));
-  await thread.call("prepareTrials", {
+  await thread.call("prepareSearches", {
     statesMax,
     memoryBytesMax,
     deadlock,
     known,
     verdicts: result.properties,
   });
-  const trials = await trialsOf(
+  const searches = await searchesOf(
     thread,
     reductions.on.map(({ name }) => name),
   );
@@ -98,17 +98,17 @@ async function compare(given: Arguments, thread: VersionThread, statesMax: numbe
     given: givenTexts(given).map(({ text }) => text),
     run,
     result,
-    trials,
+    searches,
     statesMax,
     seconds: (performance.now() - started) / 1000,
   };
 }
 
 /** A search without one reduction names the cause of a loss, and may be complete if the search without all is not. */
-async function trialsOf(thread: VersionThread, names: readonly string[]): Promise<Trial[]> {
-  const trials = [await thread.call("trial", names)];
-  const isSettled = trials[0].isComplete && !differs(trials[0]);
-  if (isSettled || names.length === 1) return trials;
-  for (const name of names) trials.push(await thread.call("trial", [name]));
-  return trials;
+async function searchesOf(thread: VersionThread, names: readonly string[]): Promise<ComparedSearch[]> {
+  const searches = [await thread.call("searchWithout", names)];
+  const isSettled = searches[0].isComplete && !differs(searches[0]);
+  if (isSettled || names.length === 1) return searches;
+  for (const name of names) searches.push(await thread.call("searchWithout", [name]));
+  return searches;
 }

@@ -1,11 +1,11 @@
 /** Formats the result of `dscheck diff --reductions`: a lost behaviour, a row for each search, and the verdict. */
 import {
+  type ComparedSearch,
   compareLosses,
   differs,
   type Loss,
   type ReductionsInput,
   type ReductionsReport,
-  type Trial,
 } from "../../../diff/reductions/reductions-report.ts";
 import { conclusionOf } from "../../../report/conclusion.ts";
 import { columns, grouped, hang, listed } from "../../../report/layout.ts";
@@ -24,10 +24,10 @@ interface Style {
 export function reductionsText(input: ReductionsInput, report: ReductionsReport, style: Style): string {
   const { paint, width, notePolicy } = style;
   const colour = report.same === null ? paint.unsure : report.same ? paint.good : paint.bad;
-  const losing = losingTrials(input);
+  const losing = losingSearches(input);
   const blocks = [
     hang("", [input.run.spec, input.file, ...input.given].join("  "), width).map(paint.strong),
-    ...losing.slice(0, 1).map((trial) => lossLines(trial, input, style)),
+    ...losing.slice(0, 1).map((search) => lossLines(search, input, style)),
     columns(rowsOf(input), "", width),
     [
       ...hang(
@@ -43,10 +43,10 @@ export function reductionsText(input: ReductionsInput, report: ReductionsReport,
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
 
-/** Returns the trials with a loss. Those that find a violation come first, and among them those of one reduction. */
-function losingTrials({ trials }: ReductionsInput): Trial[] {
-  const rank = ({ losses: [first] }: Trial): number => Number(first.preserved !== null);
-  return trials
+/** Returns the searches with a loss. Those that find a violation come first, and among them those of one reduction. */
+function losingSearches({ searches }: ReductionsInput): ComparedSearch[] {
+  const rank = ({ losses: [first] }: ComparedSearch): number => Number(first.preserved !== null);
+  return searches
     .filter(({ losses }) => losses.length > 0)
     .sort(
       (a, b) => rank(a) - rank(b) || a.off.length - b.off.length || compareLosses(a.losses[0], b.losses[0]),
@@ -55,9 +55,9 @@ function losingTrials({ trials }: ReductionsInput): Trial[] {
 
 /** Returns the reductions that lose a behaviour by themselves, or else those that change a verdict. */
 function culpritsOf(input: ReductionsInput): string[] {
-  const losing = losingTrials(input);
-  const trials = losing.length > 0 ? losing : input.trials.filter(differs);
-  return trials.flatMap(({ off }) => (off.length === 1 ? off : []));
+  const losing = losingSearches(input);
+  const searches = losing.length > 0 ? losing : input.searches.filter(differs);
+  return searches.flatMap(({ off }) => (off.length === 1 ? off : []));
 }
 
 function inWords(names: readonly string[]): string {
@@ -65,7 +65,7 @@ function inWords(names: readonly string[]): string {
 }
 
 function lossLines(
-  { off, losses: [loss] }: Trial,
+  { off, losses: [loss] }: ComparedSearch,
   input: ReductionsInput,
   { paint, width }: Style,
 ): string[] {
@@ -94,13 +94,13 @@ function lossLines(
   ];
 }
 
-function rowsOf({ run, result, trials }: ReductionsInput): string[][] {
-  const rowOf = (trial: Trial): string[] => [
-    trial.off.length === 1 ? trial.off[0] : "all",
-    `${trial.isComplete ? "" : "over "}${grouped(trial.states)}`,
-    resultInWords(trial),
+function rowsOf({ run, result, searches }: ReductionsInput): string[][] {
+  const rowOf = (search: ComparedSearch): string[] => [
+    search.off.length === 1 ? search.off[0] : "all",
+    `${search.isComplete ? "" : "over "}${grouped(search.states)}`,
+    resultInWords(search),
   ];
-  const [all, ...single] = trials;
+  const [all, ...single] = searches;
   return [
     ["Shortcut off", "States", "Result"],
     ["none", grouped(result.states.distinct), VERDICTS[conclusionOf(run, result).label]],
@@ -108,7 +108,7 @@ function rowsOf({ run, result, trials }: ReductionsInput): string[][] {
   ];
 }
 
-function resultInWords({ losses, changedVerdicts = [], isComplete }: Trial): string {
+function resultInWords({ losses, changedVerdicts = [], isComplete }: ComparedSearch): string {
   const changes = changedVerdicts.map(
     ({ name, withShortcuts, withoutShortcuts }) => `${name} from ${withShortcuts} to ${withoutShortcuts}`,
   );
@@ -125,15 +125,17 @@ function lossesInWords([{ preserved, violation }, ...others]: readonly Loss[]): 
 }
 
 function verdictOf(input: ReductionsInput, { same }: ReductionsReport): string {
-  const all = inWords(input.trials[0].off);
+  const all = inWords(input.searches[0].off);
   if (same === true) return `SAME: within these bounds, nothing is lost by ${all}. Larger models may differ.`;
   if (same === null)
     return `UNDECIDED: no loss was found, but the model without shortcuts was only sampled. For a complete comparison, lower the bounds, or raise --max-states ${grouped(input.statesMax)}.`;
   const culprits = culpritsOf(input);
   const subject = culprits.length === 0 ? `${all} together` : inWords(culprits);
-  const [losing] = losingTrials(input);
+  const [losing] = losingSearches(input);
   if (losing === undefined) {
-    const names = input.trials.flatMap(({ changedVerdicts = [] }) => changedVerdicts.map(({ name }) => name));
+    const names = input.searches.flatMap(({ changedVerdicts = [] }) =>
+      changedVerdicts.map(({ name }) => name),
+    );
     return `DIFFERENT: the verdict of ${listed([...new Set(names)])} depends on ${subject}.`;
   }
   const hidesViolation = losing.losses[0].preserved === null;
@@ -145,7 +147,7 @@ function verdictOf(input: ReductionsInput, { same }: ReductionsReport): string {
 
 function remediesOf(input: ReductionsInput): string[] {
   const culprits = culpritsOf(input);
-  if (culprits.length === 0 && losingTrials(input).length > 0)
+  if (culprits.length === 0 && losingSearches(input).length > 0)
     return ["Switch off one shortcut that omits a step of this trace, and run this command again."];
   return input.on
     .filter(({ name, howToSwitchOff }) => culprits.includes(name) && howToSwitchOff !== null)

@@ -1,4 +1,4 @@
-/** Finds the obstacles that one real step shows. acts.ts, trials.ts and action-tests.ts have the tests that decide. */
+/** Finds the obstacles that one real step shows. acts.ts, untaken-steps.ts and action-tests.ts have the tests that decide. */
 import { isCollection } from "immutable";
 import { evaluateAction } from "../../../engine/evaluation/evaluate-spec.ts";
 import { partsOf, Recorder } from "../../../engine/evaluation/observe.ts";

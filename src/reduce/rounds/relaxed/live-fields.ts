@@ -1,6 +1,6 @@
 /**
- * Learns which fields a lagging node must keep. Closing resets all others, so they are *unknown* until a step writes them.
- * No evaluation may read a field that may be unknown.
+ * Learns which fields a lagging node must keep. The end of its round resets all others, so they are *unknown* until a
+ * step writes them. No evaluation may read a field that may be unknown.
  *
  * Records are grouped by their strings and booleans, which no renaming or renumbering changes. Any grouping would be sound.
  * This one shows that a follower never reads the `nextIndex` that it has left over as a leader.
@@ -71,12 +71,12 @@ export class LiveFields {
     return all.filter(([name]) => hasField(mask, positions.get(name) ?? -1));
   }
 
-  /** Throws an AssumptionChanged if closing has forgotten one of these fields so far. */
+  /** Lagging nodes keep these fields from now on. If the search has reset one so far, throws an AssumptionChanged. */
   keep(fields: FieldMask): void {
     if (inBoth(fields, this.forgotten) === NO_FIELDS) return;
     for (const [name, position] of this.#frame.positions)
       if (hasField(fields, position)) this.#relaxation.keptFields.add(name);
-    // A restoring must not overwrite a field that is kept.
+    // These operations write old values to fields that were reset (opening-steps.ts). They would overwrite a kept value.
     this.#relaxation.restorings.clear();
     throw new AssumptionChanged();
   }

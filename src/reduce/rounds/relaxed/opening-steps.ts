@@ -77,7 +77,7 @@ export class OpeningSteps {
       );
     if (clock.ofMessage(one.message) === OPEN)
       return occurrences.messages.renumbered(one.message, new Map([[OPEN, LAGGING]]));
-    // The initial round is a constant, so only a trial shows which field holds it.
+    // The initial round is a constant, so only a test shows which field holds it.
     const message = parts.message(clock.network.ordinal, one.message);
     const opener = fieldsOf(message)
       .filter(([name, old]) => definition.fields.has(name) && old === clock.ofMessage(one.message))

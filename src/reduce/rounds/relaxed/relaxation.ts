@@ -31,9 +31,9 @@ export class Relaxation {
   readonly answers = new Set<number>();
   /** By the name of an action: the types of the answers that it has given to stale messages. */
   readonly answerTypes = new Map<string, Set<unknown>>();
-  /** The patterns of the stale trials that have passed. */
+  /** The patterns of the tests of stale messages that have passed. */
   readonly tried = new Set<string>();
-  /** The actions that have a step in a stale trial. */
+  /** The actions that have a step in the test of a stale message. */
   readonly takenWhenStale = new Set<number>();
   /** The messages that have moved a node to the next round, with the round of a lagging node. */
   readonly openers = new Set<number>();

@@ -1,4 +1,4 @@
-/** Collects the answers that the trials of stale messages give (trials.ts). The search has them in flight in every round. */
+/** Collects the answers that the tests of stale messages give (untaken-steps.ts). The search has them in flight in every round. */
 
 import { cached } from "../../../util/maps.ts";
 import type { FieldMask } from "../../field-mask.ts";
@@ -22,7 +22,7 @@ export class StaleAnswers {
     this.#patterns = new Patterns(frame);
   }
 
-  /** Returns the same text for two cases whose trials are renamings of each other. The audit sees the trials themselves. */
+  /** Returns the same text for two cases whose tests are renamings of each other. The audit sees the tests themselves. */
   patternOf(one: Case, fields: FieldMask): string {
     const { occurrences, numbers, clock } = this.#frame;
     const { messages } = occurrences;
@@ -38,7 +38,7 @@ export class StaleAnswers {
     return `${clock.ofRecord(one.record)} ${clock.ofMessage(one.message)} ${pattern}`;
   }
 
-  /** Notes the answer of a trial. The trials of one case must come with their small numbers first. */
+  /** Notes the answer of a test. The tests of one case must come with their small numbers first. */
   note(one: Case, answer: number): void {
     const { space, clock, occurrences, numbers } = this.#frame;
     const { answers, rules } = this.#relaxation;

@@ -1,7 +1,8 @@
 /**
- * Histories that are kept by round: a Map with an entry for each round. When a round closes, its entry loses its key, and
- * equal entries merge. That changes no result, because the tests give the spec a stand-in for the Map. It allows only the
- * calls that cannot see the difference, and a look-up of one closed round, for which each possible result is tried.
+ * Histories that are kept by round: a Map with an entry for each round. When a round closes, `List([entry])` replaces its
+ * number as the key. No number equals that key, and closed rounds with equal entries share it, so the Map stays finite.
+ * That changes no result, because the tests give the spec a stand-in for the Map. It allows only the calls that cannot see
+ * the difference, and a look-up of one closed round, for which each possible result is tried.
  */
 
 import { type Map as ImmutableMap, isMap, isOrdered, List } from "immutable";

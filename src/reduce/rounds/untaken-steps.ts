@@ -4,10 +4,10 @@
  * - A record and its forgotten form have the same steps into later rounds.
  * - With any number of rounds: a message that `m.ignore` drops has no effect, whatever the numbers are.
  *
- * A relaxed search for any number of rounds needs only the first trial, and allows an answer in it (relaxed/stale-answers.ts).
+ * A relaxed search for any number of rounds needs only the first test, and allows an answer in it (relaxed/stale-answers.ts).
  *
  * Each record of a node is tried with each message that was sent to that node, under all renamings. Of the records that
- * agree on the fields that decide a trial, one is tried. A pair need not be reachable, so a trial can fail without need.
+ * agree on the fields that decide a test, one is tried. A pair need not be reachable, so a test can fail without need.
  */
 
 import type { Instance } from "../../engine/evaluation/instances.ts";
@@ -55,7 +55,7 @@ interface Sample {
 interface Samples {
   readonly all: readonly Sample[];
   readonly different: Map<FieldMask, readonly Sample[]>;
-  /** By action: the fields that have decided its trials. */
+  /** By action: the fields that have decided its tests. */
   readonly masks: FieldMask[];
 }
 
@@ -74,7 +74,7 @@ interface Outcome {
   readonly answers: readonly number[] | null;
 }
 
-interface RoundTrialSetup {
+interface UntakenStepsSetup {
   readonly start: Int32Array;
   readonly remarks: Remarks;
   readonly renumbering: Renumbering | null;
@@ -82,7 +82,7 @@ interface RoundTrialSetup {
   readonly mustEnd: () => boolean;
 }
 
-export class Trials {
+export class UntakenSteps {
   readonly #space: BoxSpace;
   readonly #clock: Clock;
   readonly #remarks: Remarks;
@@ -91,9 +91,9 @@ export class Trials {
   readonly #guessedForget: GuessedForget | null;
   readonly #state: Int32Array;
   readonly #mustEnd: () => boolean;
-  /** The fields that have decided the current trial. */
+  /** The fields that have decided the current test. */
   #seen = NO_FIELDS;
-  /** The actions that have a step without effect in a trial, which the search does not take. */
+  /** The actions that have a step without effect in a test, which the search does not take. */
   readonly mayBeTaken = new Set<number>();
   /** The actions that have a step without effect on a forgotten record, but not on the real one. */
   readonly mayBeUntaken = new Set<number>();
@@ -101,7 +101,7 @@ export class Trials {
   constructor(
     space: BoxSpace,
     clock: Clock,
-    { start, remarks, renumbering, guessedForget, mustEnd }: RoundTrialSetup,
+    { start, remarks, renumbering, guessedForget, mustEnd }: UntakenStepsSetup,
   ) {
     this.#guessedForget = guessedForget;
     this.#renumbering = renumbering;
@@ -113,7 +113,7 @@ export class Trials {
     this.#mustEnd = mustEnd;
   }
 
-  /** Returns false if `mustEnd` has ended the trials. */
+  /** Returns false if `mustEnd` has ended the tests. */
   run(sent: ReadonlySet<number>): boolean {
     const deliveries = this.#deliveries(sent);
     if (this.#renumbering !== null) this.#tryAllIgnored(deliveries, this.#renumbering);
@@ -164,15 +164,15 @@ export class Trials {
     return [...records].map((record) => ({ record, forgotten: record }));
   }
 
-  /** Runs a trial on one sample of each class. Starts again with finer classes if further fields have decided it. */
-  #forAll(samples: Samples, { instance }: Try, trial: (sample: Sample) => void): void {
+  /** Runs a test on one sample of each class. Starts again with finer classes if further fields have decided it. */
+  #forAll(samples: Samples, { instance }: Try, test: (sample: Sample) => void): void {
     const { ordinal } = instance.action;
     for (let mask = NO_FIELDS; mask !== samples.masks[ordinal] && !this.#mustEnd(); ) {
       mask = unionOf(samples.masks[ordinal] ?? maskOf(0), this.#clock.fieldsRead);
       mask = unionOf(mask, this.#learner?.live.control ?? NO_FIELDS);
       this.#seen = mask;
       for (const sample of cached(samples.different, mask, () => this.#differentIn(samples.all, mask))) {
-        trial(sample);
+        test(sample);
         this.#seen = unionOf(this.#seen, this.#clock.fieldsRead);
         if (this.#seen !== mask) break;
       }

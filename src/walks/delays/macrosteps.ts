@@ -1,15 +1,15 @@
 /**
- * A cascade is a local step together with all deliveries that it causes, in the order of sending. The search stores only
- * the states between cascades. A cascade may deviate in three ways:
+ * A macrostep is a local step together with all deliveries that it causes, in the order of sending. The search stores only
+ * the states between macrosteps. A macrostep may deviate in three ways:
  *
- * - A delay: a parcel stays in flight, and starts a cascade of its own later. On a FIFO link, the whole link waits.
- * - A cut: from a broadcast on, some of its receivers hear nothing of the cascade.
- * - A late arrival: a message that an earlier cascade has left in flight starts a cascade. Such messages do not make
+ * - A delay: an envelope stays in flight, and starts a macrostep of its own later. On a FIFO link, the whole link waits.
+ * - A cut: from a broadcast on, some of its receivers hear nothing of the macrostep.
+ * - A late arrival: a message that an earlier macrostep has left in flight starts a macrostep. Such messages do not make
  *   states differ, so this is much cheaper than a delay. But a state has only the messages of the first run to it.
  *
  * No message is ever removed, so every step is a real step. A message that would have no effect stays in flight too.
  *
- * An exact search follows every way to receive a message, also one without effect, and allows several faults in a cascade.
+ * An exact search follows every way to receive a message, also one without effect, and allows several faults in a macrostep.
  * It leaves out the faults of the network, because it would not deliver both copies of a duplicate.
  *
  * Cf. Drăgoi and others, "Testing consensus implementations using communication closure", OOPSLA 2020.
@@ -17,43 +17,43 @@
 import { changesVariable, type Effect, isEvent } from "../evaluations.ts";
 import type { Move } from "../system.ts";
 import type { Expansion, OnSuccessor, Pending } from "./expansion.ts";
-import type { Links, Parcel } from "./links.ts";
+import type { Envelope, Links } from "./links.ts";
 import type { Stepping } from "./stepping.ts";
 
 export interface Deviations {
-  /** The number of parcels that may be delayed at a time. */
+  /** The number of envelopes that may be delayed at a time. */
   readonly delaysMax: number;
   readonly hasCuts: boolean;
   readonly hasLateArrivals: boolean;
 }
 
-/** Some protocols never become quiet. After this many steps, the remaining parcels wait for the next cascade. */
-const CASCADE_STEPS_MAX = 100;
+/** Some protocols never become quiet. After this many steps, the remaining envelopes wait for the next macrostep. */
+const MACROSTEP_STEPS_MAX = 100;
 
-/** A state keeps at most this many refused parcels, the newest ones. */
+/** A state keeps at most this many refused envelopes, the newest ones. */
 const REFUSED_MAX = 12;
 
 /** A cut has one bit for each node, and all subsets of the receivers are tried. */
 const CUT_NODES_MAX = 30;
 const CUT_RECEIVERS_MAX = 7;
 
-/** When a parcel has entered the queue: for the first time, after it was refused, or in an earlier cascade. */
+/** When an envelope has entered the queue: for the first time, after it was refused, or in an earlier macrostep. */
 const AGE = { fresh: 0, refused: 1, earlier: 2 } as const;
 
 /** "idle": the only ways to receive a message have no effect, apart from faults. */
 type Delivery = "taken" | "idle" | "refused";
 
-export class Cascades implements Expansion {
+export class Macrosteps implements Expansion {
   readonly #stepping: Stepping;
   readonly #links: Links;
   readonly #deviations: Deviations;
   readonly #isCompared: (link: number) => boolean;
-  /** The parcels to deliver, and their ages. A branch uses a range, and overwrites only what lies behind it. */
-  readonly #queue: Parcel[] = [];
+  /** The envelopes to deliver, and their ages. A branch uses a range, and overwrites only what lies behind it. */
+  readonly #queue: Envelope[] = [];
   readonly #ages: number[] = [];
   #onSuccessor: OnSuccessor = () => {};
   // The choices of the branch that is being followed. A function that changes one restores it before it returns.
-  #delayed: readonly Parcel[] = [];
+  #delayed: readonly Envelope[] = [];
   #cutCount = 0;
   /** The nodes that hear nothing, as bits. */
   #cutOff = 0;
@@ -84,20 +84,20 @@ export class Cascades implements Expansion {
     this.#isLate = false;
     const depth = this.#deviations.hasLateArrivals ? this.#sendAhead() : 0;
     let end = 0;
-    for (const parcel of refused) end = this.#enqueue(end, parcel, AGE.earlier);
+    for (const envelope of refused) end = this.#enqueue(end, envelope, AGE.earlier);
     this.#delayed = delayed;
     for (const move of this.#links.localMoves) this.#take(depth, move, -1, 0, end);
-    for (const parcel of delayed) {
-      this.#delayed = delayed.filter((other) => other !== parcel);
-      this.#deliver(depth, parcel, 0, end);
+    for (const envelope of delayed) {
+      this.#delayed = delayed.filter((other) => other !== envelope);
+      this.#deliver(depth, envelope, 0, end);
     }
     this.#delayed = delayed;
-    // A cascade that was too long continues without a local step.
-    for (const parcel of refused) this.#deliver(depth, parcel, 0, end);
+    // A macrostep that was too long continues without a local step.
+    for (const envelope of refused) this.#deliver(depth, envelope, 0, end);
     if (!this.#deviations.hasLateArrivals) return;
     this.#isLate = true;
-    for (const parcel of this.#links.parcelsIn(stepping.stateAt(0)))
-      if (!delayed.includes(parcel) && !refused.includes(parcel)) this.#deliver(depth, parcel, 0, end);
+    for (const envelope of this.#links.envelopesIn(stepping.stateAt(0)))
+      if (!delayed.includes(envelope) && !refused.includes(envelope)) this.#deliver(depth, envelope, 0, end);
   }
 
   /** Takes the local steps that only send, such as heartbeats, so that their messages can arrive late. Returns their number. */
@@ -118,56 +118,56 @@ export class Cascades implements Expansion {
     const { variables, sends } = effect;
     if (variables.length > 0 || sends.length === 0 || isEvent(effect) || this.#isCompared(sends[0]))
       return false;
-    return !this.#links.isInFlight(this.#links.parcelOf(sends[0], sends[1]), this.#stepping.stateAt(depth));
+    return !this.#links.isInFlight(this.#links.envelopeOf(sends[0], sends[1]), this.#stepping.stateAt(depth));
   }
 
-  /** Delivers the parcels of the queue from `first` to `end`, in all allowed ways. */
+  /** Delivers the envelopes of the queue from `first` to `end`, in all allowed ways. */
   #settle(depth: number, first: number, end: number): void {
     const links = this.#links;
     let refusedCount = 0;
     let at = first;
     let last = end;
-    while (refusedCount < last - at && depth < CASCADE_STEPS_MAX) {
-      const parcel = this.#queue[at];
+    while (refusedCount < last - at && depth < MACROSTEP_STEPS_MAX) {
+      const envelope = this.#queue[at];
       const age = this.#ages[at++];
-      if ((this.#cutOff >>> links.receiverOf(parcel)) & 1 || this.#isBehindDelay(parcel)) continue;
+      if ((this.#cutOff >>> links.receiverOf(envelope)) & 1 || this.#isBehindDelay(envelope)) continue;
       if (age === AGE.fresh && this.#delayed.length < this.#deviations.delaysMax)
-        this.#delay(depth, parcel, at, last);
-      const outcome = this.#deliver(depth, parcel, at, last);
+        this.#delay(depth, envelope, at, last);
+      const outcome = this.#deliver(depth, envelope, at, last);
       if (outcome === "taken") return;
       if (outcome === "idle") continue;
-      last = this.#enqueue(last, parcel, Math.max(age, AGE.refused));
+      last = this.#enqueue(last, envelope, Math.max(age, AGE.refused));
       refusedCount++;
     }
     this.#stepping.isTruncated ||= refusedCount < last - at;
     this.#report(depth, at, last);
   }
 
-  #isBehindDelay(parcel: Parcel): boolean {
-    return this.#links.isFifo(parcel) && this.#delayed.includes(parcel);
+  #isBehindDelay(envelope: Envelope): boolean {
+    return this.#links.isFifo(envelope) && this.#delayed.includes(envelope);
   }
 
-  #delay(depth: number, parcel: Parcel, first: number, end: number): void {
+  #delay(depth: number, envelope: Envelope, first: number, end: number): void {
     const delayed = this.#delayed;
-    if (delayed.includes(parcel)) return;
-    this.#delayed = [...delayed, parcel];
+    if (delayed.includes(envelope)) return;
+    this.#delayed = [...delayed, envelope];
     this.#settle(depth, first, end);
     this.#delayed = delayed;
   }
 
-  /** Follows each way to receive a parcel. */
-  #deliver(depth: number, parcel: Parcel, first: number, end: number): Delivery {
-    const link = this.#links.linkOf(parcel);
+  /** Follows each way to receive an envelope. */
+  #deliver(depth: number, envelope: Envelope, first: number, end: number): Delivery {
+    const link = this.#links.linkOf(envelope);
     const state = this.#stepping.stateAt(depth);
     // A handler must not see a message that has left the network, for example by a disconnect or by `m.ignore`.
-    if (!this.#links.isInFlight(parcel, state)) return "idle";
-    const message = this.#links.messageOf(parcel, state);
+    if (!this.#links.isInFlight(envelope, state)) return "idle";
+    const message = this.#links.messageOf(envelope, state);
     const { isExact } = this.#stepping;
     let result: Delivery = "refused";
-    for (const move of this.#links.handlersOf(parcel, message)) {
+    for (const move of this.#links.handlersOf(envelope, message)) {
       if (isExact && move.role === "fault") continue;
       // The link may have further messages.
-      const last = this.#links.isFifo(parcel) ? this.#enqueue(end, parcel, AGE.fresh) : end;
+      const last = this.#links.isFifo(envelope) ? this.#enqueue(end, envelope, AGE.fresh) : end;
       const taken = this.#take(depth, move, message, first, last, isExact || this.#isCompared(link));
       if (result !== "taken" && taken !== "refused") result = taken;
     }
@@ -205,9 +205,9 @@ export class Cascades implements Expansion {
     let last = end;
     let receivers = 0;
     for (let n = 0; n < sends.length; n += 2) {
-      const parcel = this.#links.parcelOf(sends[n], sends[n + 1]);
-      const receiver = this.#links.receiverOf(parcel);
-      last = this.#enqueue(last, parcel, AGE.fresh);
+      const envelope = this.#links.envelopeOf(sends[n], sends[n + 1]);
+      const receiver = this.#links.receiverOf(envelope);
+      last = this.#enqueue(last, envelope, AGE.fresh);
       if (receiver >= 0 && receiver < CUT_NODES_MAX) receivers |= 1 << receiver;
     }
     this.#settle(depth, first, last);
@@ -218,7 +218,7 @@ export class Cascades implements Expansion {
     this.#hasFault = hadFault;
   }
 
-  /** Continues the cascade once for each non-empty subset of the receivers. */
+  /** Continues the macrostep once for each non-empty subset of the receivers. */
   #cut(depth: number, receivers: number, first: number, end: number): void {
     this.#cutCount++;
     for (let subset = receivers; subset !== 0; subset = (subset - 1) & receivers) {
@@ -229,8 +229,8 @@ export class Cascades implements Expansion {
     this.#cutCount--;
   }
 
-  #enqueue(end: number, parcel: Parcel, age: number): number {
-    this.#queue[end] = parcel;
+  #enqueue(end: number, envelope: Envelope, age: number): number {
+    this.#queue[end] = envelope;
     this.#ages[end] = age;
     return end + 1;
   }
@@ -241,17 +241,17 @@ export class Cascades implements Expansion {
    */
   #report(depth: number, first: number, end: number): void {
     const state = this.#stepping.stateAt(depth);
-    const refused: Parcel[] = [];
+    const refused: Envelope[] = [];
     this.#stepping.isTruncated ||= end - first > REFUSED_MAX;
     for (let at = Math.max(first, end - REFUSED_MAX); at < end; at++) {
-      const parcel = this.#queue[at];
-      const isStale = this.#ages[at] === AGE.earlier && this.#hasEvent && !this.#links.isFifo(parcel);
-      if (!isStale && !refused.includes(parcel)) refused.push(parcel);
+      const envelope = this.#queue[at];
+      const isStale = this.#ages[at] === AGE.earlier && this.#hasEvent && !this.#links.isFifo(envelope);
+      if (!isStale && !refused.includes(envelope)) refused.push(envelope);
     }
     const delayed =
       this.#delayed.length === 0
         ? this.#delayed
-        : this.#delayed.filter((parcel) => this.#links.isInFlight(parcel, state));
+        : this.#delayed.filter((envelope) => this.#links.isInFlight(envelope, state));
     this.#onSuccessor(depth, { cutCount: this.#cutCount, delayed, refused }, this.#isLate);
   }
 }

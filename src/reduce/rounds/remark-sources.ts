@@ -5,7 +5,7 @@
 import { cached } from "../../util/maps.ts";
 import type { BoxSpace } from "../box-space.ts";
 import type { Clock } from "./clock.ts";
-import type { Remark, Remarks, Suspect } from "./remarks.ts";
+import type { Remark, RemarkSource, Remarks } from "./remarks.ts";
 
 export interface RealValues {
   readonly start: Int32Array;
@@ -13,7 +13,7 @@ export interface RealValues {
   readonly recordsAt: (slot: number) => ReadonlySet<number>;
 }
 
-export class Suspects {
+export class RemarkSources {
   readonly #space: BoxSpace;
   readonly #clock: Clock;
   readonly #remarks: Remarks;
@@ -29,7 +29,7 @@ export class Suspects {
 
   /** Returns false if `mustEnd` has ended the work. */
   decide(mustEnd: () => boolean): boolean {
-    for (const [remark, all] of this.#remarks.suspects) {
+    for (const [remark, all] of this.#remarks.sources) {
       const deliveries = all.filter(({ message }) => message >= 0);
       const byInstance = new Map(all.filter(({ message }) => message < 0).map((one) => [one.instance, one]));
       const spontaneous = [...byInstance.values()];
@@ -44,17 +44,17 @@ export class Suspects {
   }
 
   /** An action without a message runs on every real record. A message meets the record itself, or one of its originals. */
-  #isReal(remark: Remark, suspect: Suspect): boolean {
-    const makes = (record: number): boolean => this.#makes(remark, suspect, record);
-    if (suspect.message < 0)
-      return cached(this.#records, suspect.slot, () => [...this.#real.recordsAt(suspect.slot)]).some(makes);
+  #isReal(remark: Remark, source: RemarkSource): boolean {
+    const makes = (record: number): boolean => this.#makes(remark, source, record);
+    if (source.message < 0)
+      return cached(this.#records, source.slot, () => [...this.#real.recordsAt(source.slot)]).some(makes);
     const originals = this.#clock.forgettings
-      .filter(({ slot, forgotten }) => slot === suspect.slot && forgotten === suspect.record)
+      .filter(({ slot, forgotten }) => slot === source.slot && forgotten === source.record)
       .map(({ record }) => record);
     return originals.every(makes);
   }
 
-  #makes(remark: Remark, { instance, message, slot }: Suspect, record: number): boolean {
+  #makes(remark: Remark, { instance, message, slot }: RemarkSource, record: number): boolean {
     const { engine, trees } = this.#space;
     trees.makeRoom();
     const { made } = this.#remarks.ofAction(() => {

@@ -12,13 +12,13 @@ import type { Value } from "../values/value.ts";
 /** A longer value would hide the name that it belongs to. */
 const VALUE_LENGTH_MAX = 30;
 
-/** Whether a formula has the same value in a Probe as it had in the search. */
+/** Whether a formula has the same value in a Valuation as it had in the search. */
 export function isRepeatable(term: Term): boolean {
   return useOf([term], ["level", "count", "get", "draw"], true) === null;
 }
 
 /** A state or step, with values for the names that enclosing quantifiers bind. */
-export class Probe {
+export class Valuation {
   readonly #program: Program;
   readonly #frame: Frame;
   readonly bound: ReadonlyMap<Local, Value>;
@@ -42,13 +42,13 @@ export class Probe {
     return text !== null && text.length <= VALUE_LENGTH_MAX ? text : null;
   }
 
-  with(locals: readonly Local[], values: readonly Value[]): Probe {
+  with(locals: readonly Local[], values: readonly Value[]): Valuation {
     const added = locals.map((local, at) => [local, values[at]] as const);
-    return new Probe(this.#program, this.#frame, new Map([...this.bound, ...added]));
+    return new Valuation(this.#program, this.#frame, new Map([...this.bound, ...added]));
   }
 
   /** Binds a quantifier's names to the first values for which `body` is `wanted`. Returns null if there are none. */
-  witness([first, ...others]: readonly Bound[], body: Term, wanted: boolean): Probe | null {
+  witness([first, ...others]: readonly Bound[], body: Term, wanted: boolean): Valuation | null {
     if (first === undefined) return this.value(body) === wanted ? this : null;
     const set = first.set && this.value(first.set);
     for (const member of set === null ? [] : members(set)) {
