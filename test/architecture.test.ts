@@ -497,3 +497,11 @@ test("no two types differ only in their last letter, unless one is the plural of
     );
   expect(confusable).toEqual([]);
 });
+
+test.each(["Doubts", "Effort", "Probe", "Suspect", "Trials"])(
+  "at most one file exports a type %s",
+  (name) => {
+    const exported = new RegExp(`^export (?:class|interface|type) ${name}\\b`, "m");
+    expect(sources.filter((file) => exported.test(read(file))).slice(1)).toEqual([]);
+  },
+);

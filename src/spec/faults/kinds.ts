@@ -43,8 +43,9 @@ export function kindOf({
   return fault === "other" && name === "Restart" ? "restart" : fault;
 }
 
+/** `s.asFault()` does not check its argument, so `kind` may have no row. */
 export function isRestart(kind: FaultKind | null): boolean {
-  return kind !== null && FAULT_KINDS[kind].leaves === "running";
+  return kind !== null && isFaultKind(kind) && FAULT_KINDS[kind].leaves === "running";
 }
 
 export function isOfNetwork(kind: FaultKind | null): boolean {

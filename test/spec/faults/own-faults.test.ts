@@ -88,6 +88,13 @@ test("asFault may interrupt a step with a restart, and gets a note if it is the 
   expect(notesMade()).toEqual(["restart:Write"]);
 });
 
+test("asFault with an unknown kind is no restart", () => {
+  const declare: Declare = (m, { nodes, strike }) =>
+    m.action("Write", { i: nodes }, (s, node) => strike(s, node).asFault("reboot" as never));
+  expect(violatedWith(declare)).toEqual([]);
+  expect(notesMade()).toEqual([]);
+});
+
 test("an action that only looks like the restart of a node gets a note", () => {
   const { notes } = modelWith((m, { nodes, strike }) => {
     m.action("Reboot", { i: nodes }, strike, { fault: true });

@@ -1,6 +1,12 @@
 /** What is left of each kind of variable after each fault after which a node comes back. */
 import { Record } from "immutable";
 import { describe, expect, test } from "vitest";
+import { defineSpec } from "../../../src/index.ts";
+import {
+  STANDARD_FAULT_NAMES,
+  STANDARD_FAULTS,
+  type StandardFaultName,
+} from "../../../src/spec/faults/index.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { State, StateView } from "../../../src/spec/state/state.ts";
 import { anyOf } from "../../../src/spec/values/any-of.ts";
@@ -223,4 +229,39 @@ test("fields of a pair survive where the pairs start differently", () => {
     }),
   );
   expect(violations).toEqual([]);
+});
+
+describe("the rows of the standard faults", () => {
+  /** A model that can have every fault. The spec declares the fault, or `--faults` adds it. */
+  function modelWith(fault: StandardFaultName, by: "spec" | "flag"): Model {
+    const spec = defineSpec({
+      name: "any-fault",
+      parameters: {},
+      model(m) {
+        const nodes = m.scalarset("node", 2);
+        const count = m.perNode<Node, number>("count", nodes, 0, { persistent: true, synced: true });
+        m.clock(nodes, { ticks: 2 });
+        m.action("Work", { i: nodes }, (s, { i }) => s.set(count, i, 1));
+        m.ignore(
+          m.network<{ from: Node; to: Node }>("net", nodes, { kind: "fifo" }),
+          count,
+          (value) => value > 0,
+        );
+        m.faults(nodes, by === "spec" ? { [fault]: 2 } : {});
+      },
+    });
+    return spec.instantiate(spec.resolve(by === "flag" ? { [fault]: 2 } : {}));
+  }
+
+  test.each([
+    ["spec", ["amnesia", "corruption"]],
+    ["flag", ["restart", "amnesia", "powerLoss", "corruption"]],
+  ] as const)("from the %s, exactly the faults %j switch m.ignore off", (by, faults) => {
+    expect(STANDARD_FAULT_NAMES.filter((name) => modelWith(name, by).ignores.length === 0)).toEqual(faults);
+  });
+
+  test.each(STANDARD_FAULT_NAMES)("the row of %s names its actions", (fault) => {
+    const names = modelWith(fault, "spec").actions.map(({ name }) => name);
+    expect(new Set(names)).toEqual(new Set(["Tick", "Work", ...STANDARD_FAULTS[fault].actions]));
+  });
 });
