@@ -2,6 +2,7 @@
 
 import { allowsTrials, Remedies } from "../check/remedies/remedies.ts";
 import type { Change } from "../check/trials/change.ts";
+import { stopTraits } from "../engine/stop.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { isTemporal } from "../report/lasso.ts";
 import { listed } from "../report/layout.ts";
@@ -10,14 +11,13 @@ import type { CiRow } from "./gate-text.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import { type TrialSetting, withTrials } from "./trials.ts";
 
-const RESOURCE_LIMITS: readonly string[] = ["seconds", "memory", "capacity", "disk"];
-
 /** Whether an exhaustive check has failed without a finding, because its model is too large for its limits. */
 export function isOutgrown({ good, simulate, expect, input }: CiRow): boolean {
   if (good !== false || simulate || expect === "stopped" || input === null) return false;
   const { stopped, violations } = input.result;
   if (stopped === null || stopped.unended !== undefined) return false;
-  return violations.length === 0 && RESOURCE_LIMITS.includes(stopped.by);
+  const { needs, repeats } = stopTraits(stopped);
+  return violations.length === 0 && needs !== null && !repeats;
 }
 
 export async function rowWithSmallerSettings(

@@ -2,18 +2,10 @@
  * The models of `--vary` that have no faults, or only one kind. A state is no deadlock while a fault is possible or
  * only its budget blocks it. So a fault that is always possible, such as a restart, hides every deadlock.
  */
-
 import type { SizedModel } from "../bounds/declare.ts";
-import { kindOf } from "../spec/faults/kinds.ts";
+import { FAULT_KINDS, isFaultKind, kindOf } from "../spec/faults/kinds.ts";
 import { dispensable } from "./dependencies/dependencies.ts";
 import type { VariedModels } from "./varied-models.ts";
-
-/**
- * A correct protocol continues after one of these faults without the help of another, except a retry
- * (dependencies/missing-retries.ts). That is not so after a crash, which only a restart ends, and is unknown for a fault
- * without a kind.
- */
-const TRANSIENT_KINDS: readonly string[] = ["loss", "duplication", "restart", "amnesia", "pause"];
 
 /** Returns null if the model has no fault, or if the spec needs one of its faults. */
 export function withoutFaults(space: VariedModels, sized: SizedModel): SizedModel | null {
@@ -31,9 +23,8 @@ export function withSingleFaults(space: VariedModels, sized: SizedModel): SizedM
     // `single` may also have a retry, whose kind must not count.
     const hasRetries = space.dependencies.retries.length > 0;
     const without = (hasRetries ? space.with(single, kept, 0) : null) ?? faultless;
-    return kindsOfFault(kept, single, without).every((kind) => TRANSIENT_KINDS.includes(kind))
-      ? [single]
-      : [];
+    const kinds = kindsOfFault(kept, single, without);
+    return kinds.every((kind) => isFaultKind(kind) && FAULT_KINDS[kind].isTransient) ? [single] : [];
   });
 }
 

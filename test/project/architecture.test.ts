@@ -138,6 +138,7 @@ const MAY_IMPORT = {
     FORMATS,
     "src/report/",
     ...RESULTS,
+    "src/engine/stop.ts",
     "src/plan/objection.ts",
     "src/plan/plan.ts",
     "src/step/trace.ts",
@@ -513,3 +514,11 @@ test("no two types differ only in their last letter, unless one is the plural of
     );
   expect(confusable).toEqual([]);
 });
+
+test.each(["Doubts", "Effort", "Probe", "Suspect", "Trials"])(
+  "at most one file exports a type %s",
+  (name) => {
+    const exported = new RegExp(`^export (?:class|interface|type) ${name}\\b`, "m");
+    expect(sources.filter((file) => exported.test(read(file))).slice(1)).toEqual([]);
+  },
+);

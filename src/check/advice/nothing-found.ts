@@ -16,7 +16,7 @@ import { answerOr } from "../trials/tried.ts";
 const LIMIT_FACTOR = 10;
 
 /** The faults that a spec need not declare, and that most protocols must tolerate. A spec may refuse them. */
-const STANDARD_FAULTS = ["restart", "duplication"];
+const USUAL_FAULTS = ["restart", "duplication"];
 
 export async function afterNothingFound(trials: Trials, result: SearchResult): Promise<Advice[]> {
   // `dscheck tlc` has other options.
@@ -48,7 +48,7 @@ function wideningOf({ run, options }: AdvisedCheck, result: SearchResult): Widen
 }
 
 function faultsOffIn({ faultsOff = [], parameters }: RunInfo): string[] {
-  return [...faultsOff, ...STANDARD_FAULTS.filter((name) => !Object.hasOwn(parameters, name))];
+  return [...faultsOff, ...USUAL_FAULTS.filter((name) => !Object.hasOwn(parameters, name))];
 }
 
 function gapsOf({ run, options }: AdvisedCheck, { changed, given }: Widened): string[] {

@@ -1,30 +1,34 @@
 /** The sentences that faults and rounds without a limit add to a report. */
 
+import { stopTraits } from "../../engine/stop.ts";
 import { NOTHING_FOUND } from "../../plan/objection.ts";
 import { isRefuting } from "../../plan/plan.ts";
-import { addedInWords, type SearchResult, UNDECLARED_ROUNDS } from "../../search/result.ts";
+import {
+  addedInWords,
+  type SearchResult,
+  type StandardFaultName,
+  UNDECLARED_ROUNDS,
+} from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { coversNothing, judgementOf } from "../conclusion.ts";
 import { hang, listed } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 import type { Paragraph } from "./labels.ts";
 
-const PLURALS: ReadonlyMap<string, string> = new Map([
-  ["crash", "crashes"],
-  ["restart", "restarts"],
-  ["amnesia", "lost disks"],
-  ["powerLoss", "power losses"],
-  ["detectedCorruption", "detected corruptions"],
-  ["pause", "pauses"],
-  ["partition", "partitions"],
-  ["isolation", "isolations"],
-  ["oneWayPartition", "one-way partitions"],
-  ["disconnect", "disconnects"],
-  ["loss", "lost messages"],
-]);
-
-/** The limits at which the search of an infinite model ends. */
-const LIMITS: readonly (string | undefined)[] = ["states", "seconds", "memory", "capacity", "disk"];
+/** The other built-in faults always have a limit. */
+const PLURALS: Record<Exclude<StandardFaultName, "corruption" | "clockJump" | "duplication">, string> = {
+  crash: "crashes",
+  restart: "restarts",
+  amnesia: "lost disks",
+  powerLoss: "power losses",
+  detectedCorruption: "detected corruptions",
+  pause: "pauses",
+  partition: "partitions",
+  isolation: "isolations",
+  oneWayPartition: "one-way partitions",
+  disconnect: "disconnects",
+  loss: "lost messages",
+};
 
 export function unlimitedInWords(run: RunInfo, result: SearchResult): string[] {
   const { unlimitedFaults, unlimitedRounds } = run;
@@ -41,7 +45,8 @@ export function unlimitedInWords(run: RunInfo, result: SearchResult): string[] {
       `The loop contains a fault: with ${faults}, faults need never stop. To check liveness after the last fault, give each fault a number.`,
     ];
   if (result.violations.length > 0) return [];
-  if (result.sampled === undefined && LIMITS.includes(result.stopped?.by))
+  const { saw, needs } = stopTraits(result.stopped);
+  if (result.sampled === undefined && saw === "part" && needs !== null)
     return [`With ${faults}, each value that a fault can raise, such as an epoch, needs a low bound.`];
   return [];
 }
@@ -97,7 +102,7 @@ export function roundsInWords({ method, reduce, violations }: SearchResult, comp
 }
 
 function pluralOf(budget: string): string {
-  return PLURALS.get(budget) ?? `"${budget}" faults`;
+  return Object.hasOwn(PLURALS, budget) ? PLURALS[budget as keyof typeof PLURALS] : `"${budget}" faults`;
 }
 
 function repeatsFault({ ending, trace }: Violation): boolean {
