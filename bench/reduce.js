@@ -3,9 +3,12 @@
  * Measures `--reduce`: node bench/reduce.js [PATTERN]. Build first. PATTERN selects rows by their names. Each check has
  * one worker and the audit. All rows together take one to two hours.
  */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { BenchError, measuredRun } from "./measured-run.js";
-import { CHECKS_BY_PATHS } from "./paths/checks.js";
+import { argumentsOf, CHECKS_BY_PATHS } from "./paths/checks.js";
 
 const ROOT = fileURLToPath(new URL("../", import.meta.url));
 
@@ -49,7 +52,7 @@ const CUT_OFF = "--max-seconds 600";
 /**
  * @typedef {{ verdict: string, stored: number, cpuSeconds: number, mebibytes: number, method: string }} Measured
  * @typedef {{ text: string, isMet: (reduced: Measured, ordinary: Measured) => boolean }} Target
- * @typedef {{ name: string, words: string, isCompared?: true, target?: Target }} Row
+ * @typedef {Pick<import("./paths/checks.js").Check, "name" | "words" | "variant"> & { isCompared?: true, target?: Target }} Row
  * With `isCompared`, the ordinary search runs too.
  */
 
@@ -146,25 +149,26 @@ const ROWS = [
   { name: "zab-star, 3 requests", words: `${star(5, 3, 3)} ${CUT_OFF}` },
   { name: "zab-star, 3 requests, 4 epochs", words: `${star(5, 3, 4)} ${CUT_OFF}` },
   { name: "zab-star, 7 servers", words: `${star(7, 2, 3)} ${CUT_OFF}` },
-  ...CHECKS_BY_PATHS.map(({ name, words, verdict }) => ({
-    name: `paths, ${name}`,
-    words,
-    target: inTime(verdict),
+  ...CHECKS_BY_PATHS.map((check) => ({
+    ...check,
+    name: `paths, ${check.name}`,
+    target: inTime(check.verdict),
   })),
 ];
 
 const interrupt = new AbortController();
 process.once("SIGINT", () => interrupt.abort(new BenchError("interrupted")));
 
-/** @type {(words: string) => Promise<Measured>} */
+const COMMON = "--types off --workers 1 --max-memory 8GiB --format json".split(" ");
+
+/** @type {(words: readonly string[]) => Promise<Measured>} */
 async function measure(words) {
-  const line = `bin/dscheck.js ${words} --types off --workers 1 --max-memory 8GiB --format json`;
-  const run = await measuredRun([process.execPath, ...line.split(" ")], {
+  const run = await measuredRun([process.execPath, "bin/dscheck.js", ...words, ...COMMON], {
     cwd: ROOT,
     signal: interrupt.signal,
   });
   const { verdict, error, states, reduce, memory, attempts } = JSON.parse(run.output);
-  if (error !== null) throw new BenchError(`${line} failed: ${error.message}`);
+  if (error !== null) throw new BenchError(`dscheck ${words.join(" ")} failed: ${error.message}`);
   return {
     verdict,
     stored: reduce?.sets?.stored ?? states.distinct,
@@ -185,15 +189,18 @@ function print(label, { verdict, stored, cpuSeconds, mebibytes }) {
   console.log(`  ${label.padEnd(16)}${cells.map((cell) => cell.padStart(14)).join("")}`);
 }
 
+const directory = mkdtempSync(join(tmpdir(), "dscheck-bench-"));
 try {
   const rows = ROWS.filter(({ name }) => name.includes(process.argv[2] ?? ""));
   if (rows.length === 0)
     throw new BenchError(`no row matches; the rows are: ${ROWS.map(({ name }) => name).join("; ")}`);
-  for (const { name, words, isCompared, target } of rows) {
+  for (const row of rows) {
+    const { name, isCompared, target } = row;
+    const words = argumentsOf(row, directory);
     console.log(name);
-    const reduced = await measure(`${words} --reduce`);
+    const reduced = await measure([...words, "--reduce"]);
     print(reduced.method, reduced);
-    const ordinary = isCompared ? await measure(`${words} --no-deadlock`) : reduced;
+    const ordinary = isCompared ? await measure([...words, "--no-deadlock"]) : reduced;
     if (isCompared) print("states", ordinary);
     if (target === undefined) continue;
     const isMet = target.isMet(reduced, ordinary);
@@ -204,4 +211,6 @@ try {
   if (!(error instanceof BenchError)) throw error;
   console.error(error.message);
   process.exitCode = 1;
+} finally {
+  rmSync(directory, { recursive: true, force: true });
 }

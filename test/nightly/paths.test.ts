@@ -2,20 +2,24 @@
 // Resumes at any test.
 import { afterAll, expect, test } from "vitest";
 import { MISTAKES, sourceOf } from "../../bench/find/paper/mistakes.js";
-import { CHECKS_BY_PATHS } from "../../bench/paths/checks.js";
+import { argumentsOf, CHECKS_BY_PATHS } from "../../bench/paths/checks.js";
 import { objectionOfAttempt, resultOfAttempt } from "../../src/search/attempt/outcome.ts";
-import { inNewProcess } from "../cli/binary.ts";
+import { inNewProcess, Scratch } from "../cli/binary.ts";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
 
-const reportOf = (words: string) => JSON.parse(inNewProcess(`${words} --format json`.split(" ")).stdout);
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
 
-test.for(CHECKS_BY_PATHS)("$name: $verdict", ({ words, verdict }) => {
-  expect(reportOf(`${words} --reduce`)).toMatchObject({ verdict, error: null });
+const reportOf = (words: string[]) => JSON.parse(inNewProcess([...words, "--format", "json"]).stdout);
+
+test.for(CHECKS_BY_PATHS)("$name: $verdict", (check) => {
+  const report = reportOf([...argumentsOf(check, scratch.directory), "--reduce"]);
+  expect(report).toMatchObject({ verdict: check.verdict, error: null });
 });
 
 test("a suspicion about any number of terms gets a real trace", () => {
   const words = "examples/paper/raft-thesis.ts --set changes=0 --set maxTerm=any --set bug=drop-log";
-  expect(reportOf(words)).toMatchObject({ verdict: "violated", error: null });
+  expect(reportOf(words.split(" "))).toMatchObject({ verdict: "violated", error: null });
 });
 
 const specs: BundledSpec[] = [];
