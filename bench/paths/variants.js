@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Variants of the Rafts in examples/paper. Each is a list of edits, as a mistake of bench/find/paper is. Three have a published
+ * Variants of the Rafts in examples/paper. Each is a list of edits, as a mistake of bench/find/paper is. Four have a published
  * bug, and its repair with `--set fixed=true`.
  */
 import { writeFileSync } from "node:fs";
@@ -164,6 +164,64 @@ export const WITNESS = {
     before("match === 0 || b.currentTerm > a.currentTerm", "j === witness || "),
     after("agreeUpTo(other.log.size, other, me)", " && termAt(me.log, other.markIndex) === other.markTerm"),
     before('!isLatest(s, me, "leader") || hasAll', "j === witness || "),
+  ],
+};
+
+/** The text with which two handlers of the thesis's Raft begin. */
+const REPLY = `
+      const me = withTerm(s.get(server, i), term);
+      const reply = (next: Server, success: boolean, match: number) =>
+        s
+          .set(server, i, next)
+          .send(net, { type: "AppendReply", from: i, to: from, term: me.currentTerm, success, match`;
+
+/** Its bug is a livelock, which the search by paths does not check. So it is not among `VARIANTS`. @type {Variant} */
+export const RAFT_RS = {
+  name: "raft-rs-571",
+  spec: "raft-thesis",
+  says:
+    "A server that is added starts with an empty log, and the leader starts a new record of its progress. The bug: a late reply " +
+    "from the server's earlier membership raises the new match index, and the leader never goes back below that (tikv/raft-rs#571).",
+  edits: [
+    ['"thesis-raft"', '"raft-rs-571"'],
+    after("defineSpec, ", "flag, "),
+    PARAMETER_FIXED,
+    after("type Message = { from: Node; to: Node; term: number", "; session?: number"),
+    after("matchIndex: Map<Node, number>(),", " sessions: Map<Node, number>(),"),
+    after("const head = { from: i, to: j, term: me.currentTerm", ", session: me.sessions.get(j, 0)"),
+    ...[
+      ["entries, leaderCommit } = message;", "entries, leaderCommit, session } = message;"],
+      ["{ from, to: i, term, snapshot }) => {", "{ from, to: i, term, snapshot, session }) => {"],
+    ].map(([head, withSession]) => [head + REPLY, `${withSession}${REPLY}, session`]),
+    ["{ from, to: i, term, success, match }) => {", "{ from, to: i, term, success, match, session }) => {"],
+    [
+      "Math.max(1, me.nextIndex.get(from, 1) - 1)",
+      "Math.max(me.matchIndex.get(from, 0) + 1, me.nextIndex.get(from, 1) - 1)",
+    ],
+    before("if (!success) {", "if (p.fixed && session !== me.sessions.get(from, 0)) return s;\n      "),
+    [
+      'return s.spend(changes).set(server, i, me.set("log", me.log.push(entry)));',
+      `const next = me.set("log", me.log.push(entry));
+      if (old.has(j)) return s.spend(changes).set(server, i, next);
+      const { currentTerm, votedFor } = s.get(server, j);
+      const fresh = next.merge({
+        matchIndex: me.matchIndex.set(j, 0),
+        nextIndex: me.nextIndex.set(j, lastIndex(next)),
+        sessions: me.sessions.set(j, lastIndex(next)),
+      });
+      return s.spend(changes).set(server, i, fresh).set(server, j, Server({ currentTerm, votedFor }));`,
+    ],
+    before(
+      'm.reachable(\n      "Committed",',
+      `m.fair("weak", net);
+    m.fair("weak", ["SendAppend", "AdvanceCommit"]);
+    m.infinitelyOften("FollowerCatchesUp", { i: nodes, j: nodes }, (s, { i, j }) => {
+      const [me, other] = [s.get(server, i), s.get(server, j)];
+      const leads = me.role === "leader" && nodes.every((k) => s.get(server, k).currentTerm <= me.currentTerm);
+      return !leads || !membersOf(me).has(j) || agreeUpTo(lastIndex(me), me, other);
+    });
+    `,
+    ),
   ],
 };
 

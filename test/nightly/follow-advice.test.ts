@@ -1,24 +1,81 @@
-/** From the plain command, the first advice leads to a trace or a verdict. Each search has one worker. */
+/**
+ * From the plain command, the first advice leads to the trace of a bug, or to a verdict in which every action has run. Each
+ * search has one worker. The log has each command with its result.
+ */
 // Resumes at any test.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { MISTAKES, sourceOf } from "../../bench/find/paper/mistakes.js";
+import { ETCD, NATS, RAFT_RS, TARANTOOL, WITNESS } from "../../bench/paths/variants.js";
 import { BINARY, cleanEnvironment, Scratch } from "../cli/binary.ts";
 
+/** The number of advised commands or edits after the plain command. */
 const STEPS_MAX = 3;
+
+/** The user waits this long for a search that prints no advice. */
+const PATIENCE_SECONDS = 300;
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-const SPECS = [
-  ...["raft", "zab", "vr", "paxos", "raft-thesis"].map((name) => ({ name, spec: name, edits: [] })),
-  ...MISTAKES.filter(({ name }) => ["team-early-change", "team-drop-log", "mypaxos-18"].includes(name)),
+interface Case {
+  readonly name: string;
+  readonly text: string;
+  readonly words: readonly string[];
+  /** "hidden": `--simulate --vary` does not find the bug either. */
+  readonly bug: "none" | "findable" | "hidden";
+}
+
+function bothVersions(
+  name: string,
+  text: string,
+  flag: "bug" | "fixed",
+  bug: Case["bug"],
+  words: string[] = [],
+): Case[] {
+  const switched = [...words, "--set", `${flag}=true`];
+  return [
+    { name: `${name} with its bug`, text, words: flag === "bug" ? switched : words, bug },
+    { name: `${name} without it`, text, words: flag === "bug" ? words : switched, bug: "none" },
+  ];
+}
+
+const CASES: Case[] = [
+  ...bothVersions(
+    "isr",
+    readFileSync(new URL("../fixtures/isr.ts", import.meta.url), "utf8"),
+    "bug",
+    "findable",
+  ),
+  ...bothVersions("witness", sourceOf(WITNESS), "bug", "findable"),
+  ...bothVersions("tarantool-7253", sourceOf(TARANTOOL), "fixed", "findable"),
+  ...bothVersions("nats-5975", sourceOf(NATS), "fixed", "findable"),
+  ...bothVersions("etcd-7280", sourceOf(ETCD), "fixed", "hidden"),
+  // A server that is added again loses its log, so both versions violate LeaderCompleteness.
+  ...bothVersions("raft-rs-571", sourceOf(RAFT_RS), "fixed", "findable", ["--property", "FollowerCatchesUp"]),
+  ...["raft", "zab", "vr", "paxos", "raft-thesis"].map(
+    (name): Case => ({ name, text: sourceOf({ name, spec: name, edits: [] }), words: [], bug: "none" }),
+  ),
+  ...MISTAKES.filter(({ name }) => ["team-early-change", "team-drop-log", "mypaxos-18"].includes(name)).map(
+    (mistake): Case => ({ name: mistake.name, text: sourceOf(mistake), words: [], bug: "findable" }),
+  ),
 ];
 
-/** Runs a check until it ends, or until its progress has printed advice. */
-async function untilAdvice(words: readonly string[]): Promise<{ report: string; advice: string }> {
-  const child = spawn(process.execPath, [BINARY, ...words, "--workers", "1"], {
+interface Outcome {
+  /** Null if the progress has printed advice, at which the user stops the search. */
+  readonly verdict: string | null;
+  readonly hasDeadAction: boolean;
+  /** The output from the first advice on. */
+  readonly advice: string;
+}
+
+const ADVICE = /^(?:Found|Next) /m;
+
+async function untilAdvice(words: readonly string[]): Promise<Outcome> {
+  const patience = words.includes("--simulate") ? [] : ["--max-seconds", String(PATIENCE_SECONDS)];
+  const child = spawn(process.execPath, [BINARY, ...words, ...patience, "--workers", "1"], {
     cwd: scratch.directory,
     env: cleanEnvironment(),
   });
@@ -28,27 +85,36 @@ async function untilAdvice(words: readonly string[]): Promise<{ report: string; 
   });
   child.stderr.on("data", (chunk) => {
     progress += chunk;
-    if (/^Next /m.test(progress)) child.kill("SIGKILL");
+    if (ADVICE.test(progress)) child.kill("SIGKILL");
   });
   await once(child, "close");
-  return { report, advice: progress.slice(progress.search(/^Next /m)) };
+  const output = report === "" ? progress : report;
+  return {
+    verdict: /^Verdict +([A-Z ]+[A-Z])/m.exec(report)?.[1] ?? null,
+    hasDeadAction: report.includes("is never enabled"),
+    advice: output.slice(output.search(ADVICE)).replaceAll(/\n +(?!npx| )/g, " "),
+  };
 }
 
-test.for(SPECS)("the advice leads somewhere for $name", async (mistake) => {
-  const file = `${mistake.name}.ts`;
-  let text = sourceOf(mistake);
-  let words = [file];
+test.for(CASES)("the advice leads somewhere for $name", async (one) => {
+  let { text } = one;
+  let words = ["spec.ts", ...one.words];
   const started = performance.now();
   for (let step = 0; step <= STEPS_MAX; step++) {
-    scratch.write(file, text);
-    const { report, advice } = await untilAdvice(words);
-    const verdict = /^Verdict +([A-Z ]+[A-Z])/m.exec(report)?.[1];
+    scratch.write("spec.ts", text);
+    const { verdict, hasDeadAction, advice } = await untilAdvice(words);
     const seconds = Math.round((performance.now() - started) / 1000);
-    console.log(`${seconds} s: dscheck ${words.join(" ")}: ${verdict ?? advice.split("\n", 1)[0]}`);
-    if (verdict !== undefined) return expect(["HOLDS", "HOLDS WITHIN BOUNDS", "VIOLATED"]).toContain(verdict);
+    console.log(
+      `${seconds} s: dscheck ${words.join(" ")}: ${verdict ?? "running"}. ${advice.split("\n", 1)[0]}`,
+    );
+    if (verdict === "VIOLATED") return expect(one.bug).not.toBe("none");
+    const isPass = verdict?.startsWith("HOLDS") === true;
+    if (isPass) expect(hasDeadAction).toBe(false);
+    const isLast = isPass || /^Next +dscheck found no smaller model/.test(advice);
+    if (isLast && one.bug !== "findable") return;
     if (/^Next +Add m\.ignore\(net\)/.test(advice))
       text = text.replace(/^ {4}m\.invariant\(/m, "    m.ignore(net);\n$&");
     else words = /npx dscheck (.+)/.exec(advice)![1].split(" ");
   }
-  expect.fail(`no verdict after ${STEPS_MAX} pieces of advice`);
+  expect.fail(`no end after ${STEPS_MAX} pieces of advice`);
 });
