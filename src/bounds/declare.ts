@@ -13,11 +13,11 @@ export interface SizedModel {
 }
 
 /** A spec, or a loaded file. */
-type Declarer = Pick<Spec, "resolve" | "instantiate">;
+type DeclaringSpec = Pick<Spec, "resolve" | "instantiate">;
 
 /** Returns null if the spec refuses the values, which it may do with any error. */
 export function declaredWith(
-  spec: Declarer,
+  spec: DeclaringSpec,
   values: ParameterValues,
   shortcutsOff?: readonly string[],
 ): SizedModel | null {
@@ -30,7 +30,7 @@ export function declaredWith(
 }
 
 /** Like `declaredWith`, but also returns null if the model cannot start. */
-export function startableWith(spec: Declarer, values: ParameterValues): SizedModel | null {
+export function startableWith(spec: DeclaringSpec, values: ParameterValues): SizedModel | null {
   const sized = declaredWith(spec, values);
   return sized !== null && canStart(sized) ? sized : null;
 }

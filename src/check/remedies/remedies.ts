@@ -29,7 +29,7 @@ const FINDER_SECONDS = 5;
 /** The question declares dozens of models, and competes with the workers for the cores. */
 const PROFILE_SECONDS_MAX = 30;
 
-export interface Remedied {
+export interface TriedRemedies {
   readonly violation: Advice | null;
   /** The best comes first. */
   readonly suggestions: readonly Suggestion[];
@@ -59,7 +59,7 @@ export class Remedies {
   }
 
   /** Takes all steps that are still due. After the trials' signal, it returns only what was already found. */
-  async after(result: SearchResult): Promise<Remedied> {
+  async after(result: SearchResult): Promise<TriedRemedies> {
     if (this.#simulations.length === 0) await this.simulate(FINDER_SECONDS);
     const violation = await this.violation();
     if (violation !== null) return { violation, suggestions: [] };

@@ -1,5 +1,7 @@
 /** A change of a check, and the command that results from it. */
+
 import type { ParameterValues } from "../../bounds/declare.ts";
+import type { Proposal } from "../../options/changes.ts";
 import { fitting, withValues } from "../../options/changes.ts";
 import { decisive, leavingOut } from "../../options/check-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
@@ -13,9 +15,6 @@ export interface Change {
   readonly skip?: readonly string[];
   readonly options?: CheckedOptions["given"];
 }
-
-/** The options and parameters of a command that may be advised. */
-export type Proposal = Pick<CheckedOptions, "given" | "parameters">;
 
 /** Returns the changed check. It has no limits, and no option for output or checkpoints. */
 export function proposalOf(

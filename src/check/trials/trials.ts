@@ -4,6 +4,7 @@
  */
 import { type Bundle, bundleData } from "../../load/bundle.ts";
 import { SpecThread } from "../../load/spec-thread.ts";
+import type { Proposal } from "../../options/changes.ts";
 import { commandFor } from "../../options/check-words.ts";
 import { allowingReduce } from "../../options/implied-reduce.ts";
 import { type CheckedOptions, checkOptions } from "../../options/options.ts";
@@ -12,7 +13,7 @@ import type { RunInfo } from "../../report/run-info.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
-import { type Change, type Proposal, proposalOf } from "./change.ts";
+import { type Change, proposalOf } from "./change.ts";
 import type { AnswerOf, Question, RequestOf } from "./thread.ts";
 import { type Answered, gaveUpAt, NO_TIME, searched, type Tried } from "./tried.ts";
 

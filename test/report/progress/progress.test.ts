@@ -230,3 +230,27 @@ test("the size and the advice are printed once, and a long command stays on one 
     line.show(progress({ seconds, size, advice: `Search by sets:\n  ${command}` }));
   expect(written).toEqual([`Size      ${size}\n`, `Next      Search by sets:\n            ${command}\n`]);
 });
+
+test("a restart is logged once with its time and reason, and later lines keep its count", () => {
+  const { written, line } = stream(false);
+  const earlier = [
+    { count: 80, unit: "state", seconds: 0.5, because: "a Set has many values" },
+    { count: 2250, unit: "set", seconds: 12, because: "the spec has rounds" },
+  ] as const;
+  line.show(progress({ seconds: 13, earlier }));
+  expect(written).toEqual([]);
+  line.show(progress({ seconds: 30, earlier }));
+  line.show(progress({ seconds: 31, earlier }));
+  expect(written).toEqual([
+    "Restart   At 0:12, after 2.25k sets, the search began a new attempt: the spec\n          has rounds.\n",
+    expect.stringContaining("depth 12"),
+    "attempt 2; the earlier ones reached 2.25k sets\n",
+  ]);
+});
+
+test("the violation of a simulation beside the search is logged at once, and only once", () => {
+  const { written, line } = stream(false);
+  const simulated = "Low is violated:\n  npx dscheck spec.ts --simulate";
+  for (const seconds of [5, 6]) line.show(progress({ seconds, simulated }));
+  expect(written).toEqual(["Found     Low is violated:\n            npx dscheck spec.ts --simulate\n"]);
+});

@@ -5,6 +5,7 @@ import type { ParameterValues } from "../../../bounds/declare.ts";
 import { canStart, type SizedModel } from "../../../bounds/declare.ts";
 import { limitsOf } from "../../../bounds/sizes.ts";
 import type { LoadedFile } from "../../../load/load-spec.ts";
+import type { Proposal } from "../../../options/changes.ts";
 import { withValues } from "../../../options/changes.ts";
 import type { GivenParameter } from "../../../options/option-table.ts";
 import { type CheckedOptions, checkOptions } from "../../../options/options.ts";
@@ -13,7 +14,6 @@ import type { Spec } from "../../../spec/define-spec.ts";
 import { orElse } from "../../../system/errors.ts";
 import { VariedModels } from "../../../walks/varied-models.ts";
 import { modelFor } from "../../prepare/prepare.ts";
-import type { Proposal } from "../change.ts";
 import type { AskedModel } from "./question.ts";
 
 /** Returns the first candidate that the spec accepts and that leaves the searched bounds; else null. */
