@@ -1,4 +1,5 @@
 /** Tries the remedies of a search that is too large, while it runs or after it has stopped, and words them as advice. */
+import { commandFor, decisive } from "../../options/check-words.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress, SearchResult } from "../../search/result.ts";
@@ -14,6 +15,9 @@ import { isLarge, isTooLarge } from "./speed.ts";
 
 /** After a search that has stopped below all of these, the trials would take longer than the search. */
 const STOPPED = { states: 100_000, sets: 1000, seconds: 10 };
+
+/** After one of these limits, the trials get most of their time. */
+const RETRY = { states: 2 * STOPPED.states, seconds: 120 };
 
 /** The texts for the progress. Each command has its own indented line. */
 type Texts = Partial<Record<RemedyGroup | "violation", string>>;
@@ -56,8 +60,7 @@ export class RemedyAdvice {
     const isUnfinished = isTooLarge(result) || result.stopped?.by === "interrupt";
     const isNearlyDone = result.reduce?.applied !== true && isShrinking(result);
     if (isUnfinished && !isNearlyDone && (this.#done.finderSeconds !== null || isWorthTrials(result))) {
-      const { violation, suggestions } = await remedies.after(result);
-      return violation === null ? suggestions.map((one) => asAdvice(one, remedies.trials)) : [violation];
+      return adviceAfterStop(remedies, result);
     }
     await this.end();
     const violation = await remedies.violation();
@@ -121,6 +124,18 @@ export class RemedyAdvice {
       keepingBounds ?? (mayEnd(progress, this.#check.options.search.memoryBytesMax) ? undefined : lowering);
     return advice === undefined ? {} : { advice };
   }
+}
+
+async function adviceAfterStop(remedies: Remedies, result: SearchResult): Promise<Advice[]> {
+  const { violation, suggestions } = await remedies.after(result);
+  if (violation !== null) return [violation];
+  if (suggestions.length > 0 || result.stopped?.by !== "interrupt")
+    return suggestions.map((one) => asAdvice(one, remedies.trials));
+  const { run, options } = remedies.trials.check;
+  const limit = result.reduce?.applied ? { maxSeconds: RETRY.seconds } : { maxStates: RETRY.states };
+  const command = commandFor(run.file, { ...options, given: { ...decisive(options.given), ...limit } }, true);
+  const reason = "An interrupt leaves no time to try remedies, such as a smaller model. A limit does:";
+  return [{ reason, commands: [command] }];
 }
 
 /** `m.ignore` also helps a search that has ended. */

@@ -13,6 +13,8 @@ export const LOWER_BOUNDS: Remedy = {
 async function lowerBounds(check: LargeCheck): Promise<Suggestion | null> {
   const models = new SmallerModels(check, check.dimensions, ownMethod(check));
   const smallest = await models.smallest();
+  // After an interrupt, nothing is known about smaller models.
+  if (!("tried" in smallest) && check.trials.isInterrupted) return null;
   if (!("tried" in smallest))
     return {
       reason: `dscheck found no smaller model that ends and still runs every action: ${smallest.because}.`,

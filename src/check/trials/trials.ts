@@ -53,12 +53,17 @@ export class Trials {
   /** Calls `find` with trials that also end after `seconds`. */
   async within<Found>(seconds: number, find: (trials: Trials) => Promise<Found>): Promise<Found> {
     const timeUp = new AbortController();
-    const timer = setTimeout(() => timeUp.abort(), seconds * 1000);
+    const timer = setTimeout(() => timeUp.abort(NO_TIME), seconds * 1000);
     try {
       return await find(new Trials(this.check, AbortSignal.any([this.#signal, timeUp.signal])));
     } finally {
       clearTimeout(timer);
     }
+  }
+
+  /** Whether the trials have ended for another reason than their own time limit. */
+  get isInterrupted(): boolean {
+    return this.#signal.aborted && this.#signal.reason !== NO_TIME;
   }
 
   commandFor(change: Change): string {
