@@ -16,11 +16,13 @@ export function withoutEarlyStops<T>(run: () => T): T {
   return budget.during({ membersLeft: MEMBERS_MAX }, run);
 }
 
-/** Returns the result of `run`, and also its result without early stops if it has such a loop. The plain call comes last. */
-export function withAndWithoutStops<T>(run: () => T): { readonly plain: T; readonly whole: T | null } {
-  const members = { membersLeft: MEMBERS_MAX };
-  const whole = budget.during(members, run);
-  return members.membersLeft === MEMBERS_MAX ? { plain: whole, whole: null } : { plain: run(), whole };
+/** Like `withoutEarlyStops`, with another limit. From a `memberCount` of `membersMax` on, a loop may have stopped early. */
+export function countingMembers<T>(
+  membersMax: number,
+  run: () => T,
+): { readonly made: T; readonly memberCount: number } {
+  const members = { membersLeft: membersMax };
+  return { made: budget.during(members, run), memberCount: membersMax - members.membersLeft };
 }
 
 /** Returns whether this call of `some` or `every` must test all members, and counts them if so. */

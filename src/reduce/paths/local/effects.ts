@@ -8,7 +8,6 @@ import { EMPTY_LINK } from "../../../engine/parts/part-values.ts";
 import type { ActionEvaluation, CompiledOutcome } from "../../../engine/transitions/action-evaluations.ts";
 import { RuleError } from "../../../spec/errors.ts";
 import { SENDING } from "../../../spec/state/state-variable.ts";
-import { withAndWithoutStops } from "../../../spec/values/early-stops.ts";
 import { Unfit } from "../obstacles.ts";
 import type { Subject } from "../subject.ts";
 import { NO_BUDGET } from "./calls.ts";
@@ -111,10 +110,13 @@ export class Acting {
   #byKey(made: ActionEvaluation, reads: readonly Place[]): KeyedEvaluation | null {
     const keyedPlace = reads.find(({ key }) => key !== null);
     if (keyedPlace === undefined) return null;
-    const keyed = this.#subject.evaluator.during(() => {
+    const { evaluator } = this.#subject;
+    const keyed = evaluator.during(() => {
       try {
-        const { plain, whole } = withAndWithoutStops(() =>
-          new KeyedReads(this.#layout, this.#state).evaluate(this.#instance, this.#received),
+        const { plain, whole } = evaluator.loops(
+          this.#instance.action.name,
+          () => new KeyedReads(this.#layout, this.#state).evaluate(this.#instance, this.#received),
+          ({ threw }) => threw,
         );
         return whole === null ? plain : { ...plain, reads: [...plain.reads, ...whole.reads] };
       } catch (error) {

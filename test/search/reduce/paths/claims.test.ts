@@ -64,7 +64,7 @@ describe("an asymmetric property is an objection, although the first case of eac
         return !hasLeader || nodes.some((i) => s.get(leads, i) || JSON.parse("no JSON"));
       });
     });
-    expect(byPaths(model)).toContain("the spec failed");
+    expect(byPaths(model)).toBe("Throws may fail for some order of the ids");
   });
 });
 

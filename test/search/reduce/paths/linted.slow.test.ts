@@ -1,6 +1,6 @@
 /** Specs that the search by paths understands only with the facts and the edits of the lint. */
 import { expect, test } from "vitest";
-import { resultOfAttempt } from "../../../../src/search/attempt/outcome.ts";
+import { objectionOfAttempt, resultOfAttempt } from "../../../../src/search/attempt/outcome.ts";
 import { specText } from "../../../cli/binary.ts";
 import { bundledText } from "../../../support/engine.ts";
 
@@ -13,11 +13,18 @@ const pairsOnce = (isSkipped: string, before = ""): string => `${TWO_NODES} ${be
   m.invariant("Safe", { i: nodes, j: nodes }, (s, { i, j }) => ${isSkipped} || !s.get(leads, i) || !s.get(leads, j));`;
 
 const MODELS: Readonly<Record<string, string>> = {
-  "an order from hash codes": pairsOnce("i.hashCode() <= j.hashCode()"),
-  "an order from a side effect": pairsOnce(
-    "order.indexOf(i) <= order.indexOf(j)",
-    "const order = []; nodes.every((i) => order.push(i));",
-  ),
+  // Only two swaps together turn the first instance into one that tests anything.
+  "an order of two sets from a side effect": `const nodes = m.scalarset("node", 3);
+    const values = m.scalarset("value", 3);
+    const decided = m.perNode("decided", nodes, null);
+    const order = [];
+    for (const set of [nodes, values]) set.every((one) => order.push(one));
+    m.action("Decide", { i: nodes, v: values }, (s, { i, v }) => s.get(decided, i) === null && s.set(decided, i, v));
+    m.invariant("Safe", { i: nodes, j: nodes, v: values, w: values }, (s, { i, j, v, w }) => {
+      if (order.indexOf(i) <= order.indexOf(j) || order.indexOf(v) <= order.indexOf(w)) return true;
+      const both = [s.get(decided, i), s.get(decided, j)];
+      return !both.includes(v) || !both.includes(w);
+    });`,
   "an order from a list": pairsOnce("order.indexOf(i) <= order.indexOf(j)", "const order = [...nodes];"),
   "=== between a Map by node and its update": `const nodes = m.scalarset("node", 2);
     const acked = m.perNode("acked", nodes, nodes.toMap(() => 0));
@@ -37,6 +44,29 @@ test.for(Object.keys(MODELS))("%s hides no violation", async (name) => {
       const outcome = await spec.searchOnce({ method: "paths", deadlock: false, audit });
       expect(resultOfAttempt(outcome).violations).toMatchObject([{ property: "Safe" }]);
     }
+  } finally {
+    spec.dispose();
+  }
+});
+
+/** The search notes no read of an order in these models, but the audit finds the asymmetric instances. */
+const HIDDEN_ORDERS: Readonly<Record<string, string>> = {
+  "hash codes": pairsOnce("i.hashCode() <= j.hashCode()"),
+  "a side effect": pairsOnce(
+    "order.indexOf(i) <= order.indexOf(j)",
+    "const order = []; nodes.every((i) => order.push(i));",
+  ),
+};
+
+test.for(Object.keys(HIDDEN_ORDERS))("an order from %s gives an objection, or a violation", async (name) => {
+  const spec = await bundledText(specText({ model: HIDDEN_ORDERS[name] }));
+  try {
+    const search = (audit: boolean) => spec.searchOnce({ method: "paths", deadlock: false, audit });
+    expect(objectionOfAttempt(await search(true))).toMatchObject({
+      reason: "unfit-paths",
+      because: "Safe depends on a hidden order of ids",
+    });
+    expect(resultOfAttempt(await search(false)).violations).toMatchObject([{ property: "Safe" }]);
   } finally {
     spec.dispose();
   }
