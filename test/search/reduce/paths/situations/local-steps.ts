@@ -116,6 +116,19 @@ export const LOCAL_STEPS = {
       });
     },
   },
+  "a loop over ids counts its calls, so it has another result without early stops": {
+    fails: ["NoSecondAsked"],
+    declare(m) {
+      const nodes = m.scalarset("node", 3);
+      const asked = m.perNode("asked", nodes, 0);
+      m.action("Ask", { i: nodes }, (s, { i }) => {
+        let count = 0;
+        nodes.some(() => ++count >= 2);
+        return s.set(asked, i, count);
+      });
+      m.invariant("NoSecondAsked", { i: nodes }, (s, { i }) => s.get(asked, i) !== 2);
+    },
+  },
   "a set of ids is given by names": {
     fails: ["Agreement"],
     declare(m) {
