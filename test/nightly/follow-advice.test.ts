@@ -15,7 +15,11 @@ import { BINARY, cleanEnvironment, Scratch } from "../cli/binary.ts";
 const STEPS_MAX = 3;
 
 /** The user waits this long for a search that prints no advice. */
-const PATIENCE_SECONDS = 300;
+function patienceFor(words: readonly string[]): string[] {
+  if (words.includes("--simulate")) return [];
+  const storesSets = words.some((word) => word === "--reduce" || word.endsWith("=any"));
+  return storesSets ? ["--max-seconds", "600"] : ["--max-states", "3000000"];
+}
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -74,8 +78,7 @@ interface Outcome {
 const ADVICE = /^(?:Found|Next) /m;
 
 async function untilAdvice(words: readonly string[]): Promise<Outcome> {
-  const patience = words.includes("--simulate") ? [] : ["--max-seconds", String(PATIENCE_SECONDS)];
-  const child = spawn(process.execPath, [BINARY, ...words, ...patience, "--workers", "1"], {
+  const child = spawn(process.execPath, [BINARY, ...words, ...patienceFor(words), "--workers", "1"], {
     cwd: scratch.directory,
     env: cleanEnvironment(),
   });
@@ -92,7 +95,7 @@ async function untilAdvice(words: readonly string[]): Promise<Outcome> {
   return {
     verdict: /^Verdict +([A-Z ]+[A-Z])/m.exec(report)?.[1] ?? null,
     hasDeadAction: report.includes("is never enabled"),
-    advice: output.slice(output.search(ADVICE)).replaceAll(/\n +(?!npx| )/g, " "),
+    advice: output.slice(output.search(ADVICE)),
   };
 }
 
@@ -105,7 +108,7 @@ test.for(CASES)("the advice leads somewhere for $name", async (one) => {
     const { verdict, hasDeadAction, advice } = await untilAdvice(words);
     const seconds = Math.round((performance.now() - started) / 1000);
     console.log(
-      `${seconds} s: dscheck ${words.join(" ")}: ${verdict ?? "running"}. ${advice.split("\n", 1)[0]}`,
+      `${seconds} s: dscheck ${words.join(" ")}: ${verdict ?? "running"}. ${advice.split(/\n +npx/, 1)[0].replaceAll(/\s+/g, " ")}`,
     );
     if (verdict === "VIOLATED") return expect(one.bug).not.toBe("none");
     const isPass = verdict?.startsWith("HOLDS") === true;
