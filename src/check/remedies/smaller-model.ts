@@ -93,7 +93,7 @@ export class SmallerModels {
     return Object.fromEntries(this.#dimensions.map((one) => [one.name, lowestOf(one)]));
   }
 
-  /** A spec may count from 1, so that a highest term of 2 allows only one election. Then hardly any action runs with 1. */
+  /** A spec may count from 1, so that a highest term of 2 allows only one election. With 1, that election cannot run. */
   async #withTwoRounds(lowest: Values): Promise<Values> {
     let values = lowest;
     for (const dimension of this.#dimensions.filter(({ role }) => role === "rounds")) {
@@ -101,8 +101,7 @@ export class SmallerModels {
         { ...values, [dimension.name]: values[dimension.name] - 1 },
         ROUNDLESS_STATES_MAX,
       );
-      const hasNoRound =
-        fewer.outcome === "ended" && 2 * this.#deadIn(fewer).length > this.#check.actions.length;
+      const hasNoRound = fewer.outcome === "ended" && this.#deadIn(fewer).length > 0;
       if (hasNoRound) values = raised(values, dimension);
     }
     return values;

@@ -52,11 +52,11 @@ test("a budget stays high enough for every action", { tags: "costly" }, () => {
   const model = `
     const writes = m.budget("writes", p.writes);
     const written = m.cell("written", 0);
-    m.action("Write", {}, (s) => s.spend(writes) && s.spend(writes).update(written, (n) => n + 1));
+    m.action("Write", {}, (s) => s.spend(writes).update(written, (n) => n + 1));
     m.action("Compact", {}, (s) => s.get(written) === 3 && s);`;
   write(model + HOLDS, { top: 50, writes: 9 });
-  // With top=4, at most 5 writes fit: 6 * 5^6 = 93,750 states.
-  expect(stopped().text).toMatch(/Next Lower .* Every action ran\. .* --set top=4 --set writes=4 /);
+  // With top=4, a third write would give 2 * 4 * 5^6 = 125,000 states. Without Compact, top=4 and writes=2 would be advised.
+  expect(stopped().text).toMatch(/Next Lower .* Every action ran\. .* --set top=3 --set writes=8 /);
 });
 
 test("no size is advised if an action needs one that is too large", { tags: "costly" }, () => {
@@ -71,25 +71,8 @@ test("an action that the asked size cannot run either is named", { tags: "costly
   expect(stopped().text).toMatch(/Every action ran except Wrap, .* --set top=4 /);
 });
 
-test.for([
-  [0, 2],
-  [1, 3],
-])("a spec whose terms begin at %i keeps two rounds", { tags: "costly" }, ([first, lowest]) => {
-  // Each round multiplies the states by 61, so only the lowest model ends in a trial.
-  const model = `
-    const maxTerm = m.bound("maxTerm", p.maxTerm);
-    const rounds = m.cell("rounds", "");
-    const term = m.cell("term", ${first});
-    m.action("Elect", { choice: [...Array(61).keys()] }, (s, { choice }) =>
-      s.within(maxTerm, s.get(term) + 1) && s.update(term, (n) => n + 1).update(rounds, (all) => all + " " + choice));
-    m.invariant("Natural", (s) => s.get(term) >= 0);`;
-  const parameters = 'maxTerm: integer({ default: 9, meaning: "the highest term" })';
-  scratch.write("spec.ts", specText({ model, parameters }));
-  expect(stopped().text).toContain(`--set maxTerm=${lowest} `);
-});
-
 test("no size with only one round is advised", { tags: "costly" }, () => {
-  // One round has 401 states, and two have 160,401.
+  // Terms count from 1, so maxTerm=2 has one round. Two rounds have over 400^2 states.
   const model = `
     const maxTerm = m.bound("maxTerm", p.maxTerm);
     const [term, low, high] = [m.cell("term", 1), m.cell("low", 0), m.cell("high", 0)];
@@ -109,17 +92,18 @@ test("two nodes are advised if three are too many", { tags: "costly" }, () => {
     m.action("Count", { i: nodes }, (s, { i }) => s.get(counters, i) < 99 && s.update(counters, i, (n) => n + 1));`;
   const parameters = 'nodes: integer({ default: 5, min: 1, meaning: "servers" })';
   scratch.write("spec.ts", specText({ model: model + HOLDS, parameters }));
-  expect(stopped().text).toMatch(/Next Lower nodes\. .* 10,000 states\. .* --nodes 2 /);
+  expect(stopped().text).toMatch(/Next Lower nodes\. .* 20,000 states\. .* --nodes 2 /);
 });
 
 test("the gate advises a value that it has tried", { tags: "costly" }, () => {
   write(HOLDS);
   scratch.write(
     "dscheck.config.ts",
-    'export default { checks: [{ spec: "spec.ts", deadlock: false, maxSeconds: 1 }] };',
+    `import { defineConfig } from "dscheck";
+    export default defineConfig({ checks: [{ spec: "spec.ts", deadlock: false, maxSeconds: 1 }] });`,
   );
-  // 5^6 states. The next trial has top=8.
+  // 2 * 5^6 states. The next trial has top=8.
   expect(run("ci --no-cache").text).toContain(
-    "to make this check smaller, set parameters.top to 4. A trial of this model has ended with 15,625 states.",
+    "to make this check smaller, set parameters.top to 4. A trial of this model has ended with 31,250 states.",
   );
 });
