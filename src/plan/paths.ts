@@ -24,6 +24,8 @@ export interface PathsTurn {
   readonly setsMin: number | null;
   /** The work that the search by paths may do in all its turns so far. */
   readonly workMax: number;
+  /** The work that it has cost to give way so often: that of the repeated sets, and of starting the attempts. */
+  readonly lostWork: number;
 }
 
 export interface PlanOfPaths extends PathsTurn {
@@ -40,6 +42,7 @@ export function firstPlanOfPaths(isAsked: boolean): PlanOfPaths {
   return {
     setsMin: FIRST_SETS_MIN,
     workMax: isAsked ? Number.POSITIVE_INFINITY : 0,
+    lostWork: 0,
     solved: [],
     counts: null,
   };

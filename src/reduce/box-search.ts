@@ -104,6 +104,8 @@ export class BoxSearch {
   readonly #queue: BoxQueue;
   /** Null unless the search is compact, and its nodes are interchangeable. */
   readonly #union: ClosedUnion | null;
+  /** The level of this pass. CONTROL.depth also counts those of earlier passes. */
+  #level = -1;
 
   constructor(context: WorkerContext, space: BoxSpace, rounds: Rounds | null, paths: FailurePaths) {
     this.#context = context;
@@ -241,6 +243,7 @@ export class BoxSearch {
   /** The audit chooses evaluations by level, and a decided check needs no more evaluations. */
   #beginLevel(): void {
     const { engine, control, audit } = this.#context;
+    this.#level++;
     control[CONTROL.depth]++;
     audit.beginLevel();
     this.rounds?.readers.test();
@@ -271,7 +274,7 @@ export class BoxSearch {
   #mustEnd(): boolean {
     const { options, control, specErrors } = this.#context;
     if (specErrors.any || this.#hasFinalFailure) return true;
-    this.space.watchers.onSize?.(this.store.count);
+    this.space.watchers.onSize?.(this.store.count, this.#level);
     if (this.store.count >= FRUITLESS_MAX && !this.#expansion.hasLocalSteps && this.rounds === null)
       throw unfitSteps("no step has involved only one node");
     this.rounds?.taker?.expectNoFailure();

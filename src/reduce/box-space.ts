@@ -17,8 +17,8 @@ export const STATE_SLOTS = 1024;
 
 /** Watch the evaluations of properties. They outlast a search that starts again for new local steps. */
 export interface Watchers {
-  /** Gets the size of the search before each expansion. It throws an objection if another search should take over. */
-  readonly onSize?: (boxCount: number) => void;
+  /** Gets the size and level of the search before each expansion. It throws an objection if another search should take over. */
+  readonly onSize?: (boxCount: number, level: number) => void;
   readonly growth: Growth;
   readonly slowness: Slowness;
   /** Null unless rounds apply, or a property has prevented them. */

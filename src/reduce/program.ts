@@ -107,13 +107,13 @@ export class ReducedProgram {
   }
 
   /** Inferred rounds come first, because their search is usually the faster one where it applies. */
-  #watchSize(): (boxCount: number) => void {
+  #watchSize(): (boxCount: number, level: number) => void {
     const { engine, options } = this.#context;
     const forRounds = watchForRounds(engine, options);
-    const forPaths = this.#plan.method === "sets" ? watchForPaths(engine, options) : null;
-    return (boxCount) => {
+    const forPaths = this.#plan.method === "sets" ? watchForPaths(this.#context) : null;
+    return (boxCount, level) => {
       forRounds(boxCount);
-      forPaths?.(boxCount);
+      forPaths?.(boxCount, level);
     };
   }
 

@@ -37,7 +37,7 @@ const DETAILS: Record<Reason, object> = {
   "needs-lasting-messages": {},
   "undeclared-rounds": {},
   "many-sets": {},
-  "large-search": { turn: { setsMin: 1, workMax: 1 } },
+  "large-search": { turn: { setsMin: 1, workMax: 1, lostWork: 1 } },
   "long-paths": { progress: null },
   "unfit-paths": { progress: null },
   "breaks-rounds": {},

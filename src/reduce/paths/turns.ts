@@ -2,57 +2,51 @@
  * Decides when a large search of sets gives way to the search by paths, and how much work that one gets. Neither search is
  * always the faster one, so they take turns. The search by paths continues where it has stopped; that of sets starts again.
  *
- * A search of sets that ends must lose little time by this. So the share depends on how fast its queue grows, which shows how
- * far it is from its end. Only counts decide, and never the clock.
+ * A search of sets that ends must lose little time by this. So all turns together, with the sets that they make it repeat,
+ * get a small share of the work that it is expected to need. Only counts decide, and never the clock.
+ *
+ * No estimate foresees a violation, which may end the search of sets at any time.
  */
-import type { Engine } from "../../engine/engine.ts";
-import { STATS, statsOf } from "../../engine/store/memory.ts";
+import { STATS } from "../../engine/store/memory.ts";
 import { ObjectionError } from "../../plan/objection-error.ts";
-import type { SearchOptions } from "../../search/options.ts";
+import type { PathsTurn } from "../../plan/paths.ts";
+import type { WorkerContext } from "../../search/context.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import { whyNoPaths } from "./accepted.ts";
+import { sampleBranching } from "./branching.ts";
+import { Forecast, setsByGrowth } from "./forecast.ts";
 
 /** The next turn comes when the search of sets has grown by this factor. */
 const TURN_FACTOR = 8;
 
-/** A search that stores fewer sets for each one that it has expanded may end soon, so it keeps its turn. */
-const GROWTH_MIN = 2;
-
 /** The cheapest sets take about as long as this many units of work.ts. */
 const WORK_PER_SET = 200;
 
-/** A turn gets this share of the work that the whole search of sets is expected to need. */
+/** A turn starts two attempts. Each loads the spec, and evaluates it anew. Together they take about two seconds. */
+const START_WORK = 20_000_000;
+
+/** The turns may take this share of the work that the whole search of sets is expected to need. */
 const SHARE = 0.25;
 
 /** A lower `--max-states` marks a trial, or a search that is meant to be short. */
 const STATES_MIN = 20_000;
 
 /** Returns a function for `Watchers.onSize`. */
-export function watchForPaths(
-  { model, findings, memory }: Engine,
-  options: SearchOptions,
-): (setCount: number) => void {
+export function watchForPaths(context: WorkerContext): (setCount: number, level: number) => void {
+  const { engine, options, stats } = context;
   const { paths } = options.plan;
-  // The ordinary search may still take over, and would check a temporal property.
-  const isTemporalChecked = model.checkedProperties(options.properties).some(({ kind }) => isTemporal(kind));
-  const isShort = (options.statesMax ?? Number.POSITIVE_INFINITY) < STATES_MIN;
-  if (
-    paths.setsMin === null ||
-    isShort ||
-    isTemporalChecked ||
-    whyNoPaths(model, options.properties) !== null
-  )
-    return () => {};
+  if (paths.setsMin === null || !mayUsePaths(context)) return () => {};
+  const forecast = new Forecast((isEnough) => sampleBranching(context, isEnough));
   let setsMin = paths.setsMin;
-  return (setCount) => {
-    if (setCount < setsMin) return;
-    const growth = setCount / statsOf(memory, 0)[STATS.expanded];
+  return (stored, level) => {
+    if (stored < setsMin) return;
     setsMin *= 2;
-    if (growth < GROWTH_MIN || findings.violations().length > 0) return;
-    const turn = {
-      workMax: paths.workMax + SHARE * expectedSets(setCount, growth) * WORK_PER_SET,
-      setsMin: TURN_FACTOR * setCount,
-    };
+    if (engine.findings.violations().length > 0) return;
+    const size = { stored, expanded: stats[STATS.expanded], level };
+    // The sample takes time, so the growth alone must justify a turn first.
+    if (turnAfter(paths, stored, setsByGrowth(size)) === null) return;
+    const turn = turnAfter(paths, stored, forecast.finalSets(size));
+    if (turn === null) return;
     throw new ObjectionError({
       reason: "large-search",
       because: "the search of sets is large, and still grows fast",
@@ -61,10 +55,17 @@ export function watchForPaths(
   };
 }
 
-/**
- * A search ends when its growth has fallen to 1. In the measured searches of Raft and Zab, the growth fell by less than 0.2
- * whenever the sets doubled. So this estimate is on the low side.
- */
-function expectedSets(setCount: number, growth: number): number {
-  return setCount * 2 ** ((Math.min(growth, 6) - 1.2) / 0.2);
+function mayUsePaths({ engine: { model }, options }: WorkerContext): boolean {
+  if ((options.statesMax ?? Number.POSITIVE_INFINITY) < STATES_MIN) return false;
+  // The ordinary search may still take over, and would check a temporal property.
+  if (model.checkedProperties(options.properties).some(({ kind }) => isTemporal(kind))) return false;
+  return whyNoPaths(model, options.properties) === null;
+}
+
+/** Returns null if the share leaves the search by paths less further work than it costs to give way. */
+export function turnAfter(last: PathsTurn, storedSets: number, finalSets: number): PathsTurn | null {
+  const cost = START_WORK + storedSets * WORK_PER_SET;
+  const lostWork = last.lostWork + cost;
+  const workMax = SHARE * finalSets * WORK_PER_SET - lostWork;
+  return workMax - last.workMax < cost ? null : { workMax, lostWork, setsMin: TURN_FACTOR * storedSets };
 }
