@@ -35,6 +35,18 @@ test("the spec to which the refusals add is accepted", () => {
   expect(resultWith(() => {})).toMatchObject({ violations: [], paths: { done: 1, waiting: 0 } });
 });
 
+test("a cell that counts is refused early, because its update may be repeated", () => {
+  const declare: Declare = (m, { nodes, at }) => {
+    const [count, tickets] = [m.cell("count", 0), m.budget("tickets", 2)];
+    m.action(
+      "Draw",
+      { i: nodes },
+      (s, { i }) => s.get(at, i) === 1 && s.spend(tickets).update(count, (n) => n + 1),
+    );
+  };
+  expect(resultWith(declare)).toBe("the cells have over 300 values in one case");
+});
+
 describe("features", () => {
   const withFault =
     (fault: string): Declare =>

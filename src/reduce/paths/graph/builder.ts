@@ -40,6 +40,9 @@ import { CaseSpends, type Spend } from "./spends.ts";
 const NODE_VERTICES_MAX = 20_000;
 const WEAK_VALUES_MAX = 1000;
 
+/** Each value of the cells meets each of their updates and readers, so the time grows with the square of this number. */
+const CELL_VERTICES_MAX = 300;
+
 export interface GraphRequest {
   readonly start: Int32Array;
   readonly spends: readonly Spend[];
@@ -301,6 +304,8 @@ class Builder {
       throw new Unfit(
         `a node has over ${NODE_VERTICES_MAX.toLocaleString("en-US")} local states in one case`,
       );
+    if (this.#cellVertices.length > CELL_VERTICES_MAX)
+      throw new Unfit(`the cells have over ${CELL_VERTICES_MAX} values in one case`);
     this.#work.add(COST.vertex);
     return vertex;
   }
