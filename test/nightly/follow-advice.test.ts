@@ -75,7 +75,8 @@ interface Outcome {
   readonly advice: string;
 }
 
-const ADVICE = /^(?:Found|Next) /m;
+/** The user lets a search run while it may still end. */
+const ADVICE = /^(?:Found|Next) +(?! |This search may still end)/m;
 
 async function untilAdvice(words: readonly string[]): Promise<Outcome> {
   const child = spawn(process.execPath, [BINARY, ...words, ...patienceFor(words), "--workers", "1"], {

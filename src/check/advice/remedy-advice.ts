@@ -4,13 +4,13 @@ import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress, SearchResult } from "../../search/result.ts";
 import { IGNORE } from "../remedies/ignore.ts";
-import { allowsTrials, Remedies, type RemedyGroup, searchOf } from "../remedies/remedies.ts";
+import { allowsTrials, Remedies, searchOf } from "../remedies/remedies.ts";
 import { asAdvice } from "../remedies/remedy.ts";
 import { type AdvisedCheck, Trials } from "../trials/trials.ts";
 import { bugFinderCommand } from "./bug-finder.ts";
 import { mayEnd } from "./forecast.ts";
 import { isShrinking } from "./outlook.ts";
-import { type Done, nextTask, type Task } from "./schedule.ts";
+import { type Done, nextTask, type Task, type Topic } from "./schedule.ts";
 import { isLarge, isTooLarge } from "./speed.ts";
 
 /** After a search that has stopped below all of these, the trials would take longer than the search. */
@@ -19,8 +19,10 @@ const STOPPED = { states: 100_000, sets: 1000, seconds: 10 };
 /** After one of these limits, the trials get most of their time. */
 const RETRY = { states: 2 * STOPPED.states, seconds: 120 };
 
+const WAITING = "This search may still end. Meanwhile, a simulation can look for bugs in larger models:";
+
 /** The texts for the progress. Each command has its own indented line. */
-type Texts = Partial<Record<RemedyGroup | "violation", string>>;
+type Texts = Partial<Record<Topic | "violation", string>>;
 
 export class RemedyAdvice {
   readonly #check: Omit<AdvisedCheck, "run">;
@@ -29,7 +31,7 @@ export class RemedyAdvice {
   readonly #texts: Texts = {};
   /** Null until a worker has loaded the spec, and if the check gets no trials. */
   #remedies: Remedies | null = null;
-  #done: Done = { seconds: 0, finderSeconds: null, groups: [] };
+  #done: Done = { seconds: 0, finderSeconds: null, topics: [] };
   #running: Promise<void> | null = null;
   #usesPaths = false;
 
@@ -105,23 +107,25 @@ export class RemedyAdvice {
       if (violation !== null) this.#texts.violation = textOf([violation]);
       return;
     }
+    const { topic } = task;
     const search = { levels: countsSets ? [] : levels, usesPaths: this.#usesPaths };
-    const [best] = await remedies.try(task.group, search);
-    // Lower bounds are needless after any other remedy.
-    const groups: RemedyGroup[] = best === undefined ? [task.group] : [task.group, "lowering"];
-    this.#done = { ...this.#done, groups: [...this.#done.groups, ...groups] };
-    if (best === undefined && task.group === "keepingBounds") return;
+    const [best] = topic === "waiting" ? [] : await remedies.try(topic, search);
+    // A remedy that keeps the bounds makes all other advice needless.
+    const topics: Topic[] =
+      best !== undefined && topic === "keepingBounds" ? [topic, "lowering", "waiting"] : [topic];
+    this.#done = { ...this.#done, topics: [...this.#done.topics, ...topics] };
+    if (best === undefined && topic === "keepingBounds") return;
     const commands = [await bugFinderCommand(remedies.trials)];
-    const finder = { reason: "To look for bugs without a full search, simulate:", commands };
-    this.#texts[task.group] = textOf([...(best ? [asAdvice(best, remedies.trials)] : []), finder]);
+    const reason = topic === "waiting" ? WAITING : "To look for bugs without a full search, simulate:";
+    this.#texts[topic] = textOf([...(best ? [asAdvice(best, remedies.trials)] : []), { reason, commands }]);
   }
 
   /** A smaller model gives a weaker verdict, so the progress names one only if this search cannot end. */
   #fieldsFor(progress: Progress): Pick<Progress, "advice" | "simulated"> {
-    const { violation, keepingBounds, lowering } = this.#texts;
+    const { violation, keepingBounds, lowering, waiting } = this.#texts;
     if (violation !== undefined) return { simulated: violation };
     const advice =
-      keepingBounds ?? (mayEnd(progress, this.#check.options.search.memoryBytesMax) ? undefined : lowering);
+      keepingBounds ?? (mayEnd(progress, this.#check.options.search.memoryBytesMax) ? waiting : lowering);
     return advice === undefined ? {} : { advice };
   }
 }

@@ -15,15 +15,21 @@ const FINDER_SECONDS = { min: 3, max: 10 };
 /** The usual time for a group of remedies. */
 const GROUP_SECONDS = 30;
 
-export type Task = { readonly finderSeconds: number } | { readonly group: RemedyGroup };
+/** A search without a remedy says after this time what the user can do meanwhile. */
+const WAITING_SECONDS = 60;
+
+/** "waiting" has no remedy, and only finds the command of the simulation. */
+export type Topic = RemedyGroup | "waiting";
+
+export type Task = { readonly finderSeconds: number } | { readonly topic: Topic };
 
 /** What the trials have done so far. */
 export interface Done {
   readonly seconds: number;
   /** The time limit of the last run of the bug finder; null before the first. */
   readonly finderSeconds: number | null;
-  /** The groups that were tried, or that are needless. */
-  readonly groups: readonly RemedyGroup[];
+  /** The topics that were tried, or that are needless. */
+  readonly topics: readonly Topic[];
 }
 
 export function nextTask(progress: Progress, done: Done, memoryBytesMax: number): Task | null {
@@ -33,16 +39,15 @@ export function nextTask(progress: Progress, done: Done, memoryBytesMax: number)
     return secondsLeft < FINDER_SECONDS.min
       ? null
       : { finderSeconds: Math.min(FINDER_SECONDS.max, secondsLeft) };
-  if (!done.groups.includes("keepingBounds"))
-    return secondsLeft < GROUP_SECONDS ? null : { group: "keepingBounds" };
+  const isOpen = (topic: Topic): boolean => !done.topics.includes(topic);
+  if (isOpen("keepingBounds") && secondsLeft >= GROUP_SECONDS) return { topic: "keepingBounds" };
+  if (isOpen("waiting") && progress.seconds >= WAITING_SECONDS) return { topic: "waiting" };
+  if (isOpen("keepingBounds")) return null;
   // A forecast may be far above the time that the user will wait, so all further trials depend on the time that has passed.
   const secondsSpare = SHARE * progress.seconds - done.seconds;
   // The report after an interrupt has the lower bounds, even if the progress does not show them.
-  if (
-    !done.groups.includes("lowering") &&
-    (secondsSpare >= GROUP_SECONDS || !mayEnd(progress, memoryBytesMax))
-  )
-    return { group: "lowering" };
+  if (isOpen("lowering") && (secondsSpare >= GROUP_SECONDS || !mayEnd(progress, memoryBytesMax)))
+    return { topic: "lowering" };
   const finderSeconds = 2 * done.finderSeconds;
   return secondsSpare < finderSeconds ? null : { finderSeconds };
 }

@@ -70,7 +70,7 @@ function withLastingLines(stream: ProgressStream, lines: ProgressLine): Progress
         for (const [index, attempt] of earlier.entries()) print(`${index}`, "Restart", restartText(attempt));
       if (found === undefined)
         for (const [label, text] of Object.entries({ Found: simulated, Size: size, Next: advice }))
-          print(label, label, text);
+          print(label === "Next" ? `Next ${text}` : label, label, text);
       lines.show(progress);
     },
     clear: () => lines.clear(),

@@ -5,7 +5,7 @@ import type { Progress } from "../../../src/search/result.ts";
 import { PROFILES } from "../../report/progress/profiles.ts";
 
 const MEMORY = 8 * 2 ** 30;
-const NOTHING: Done = { seconds: 0, finderSeconds: null, groups: [] };
+const NOTHING: Done = { seconds: 0, finderSeconds: null, topics: [] };
 
 const sum = (widths: readonly number[]) => widths.reduce((total, width) => total + width, 0);
 
@@ -35,8 +35,12 @@ function tasksOf(reports: readonly Progress[]): { tasks: Task[]; seconds: number
     if (task === null) continue;
     tasks.push(task);
     done =
-      "group" in task
-        ? { ...done, seconds: done.seconds + 30, groups: [...done.groups, task.group] }
+      "topic" in task
+        ? {
+            ...done,
+            seconds: done.seconds + (task.topic === "waiting" ? 1 : 30),
+            topics: [...done.topics, task.topic],
+          }
         : { ...done, ...task, seconds: done.seconds + task.finderSeconds };
   }
   return { tasks, seconds: done.seconds };
@@ -54,8 +58,8 @@ test("a search whose levels keep tripling cannot end, and tries everything at on
   expect(mayEnd(progress, MEMORY)).toBe(false);
   expect(tasksOf([progress, progress, progress, progress]).tasks).toEqual([
     { finderSeconds: 10 },
-    { group: "keepingBounds" },
-    { group: "lowering" },
+    { topic: "keepingBounds" },
+    { topic: "lowering" },
   ]);
 });
 
@@ -71,7 +75,7 @@ test("a search of sets may always end, and only its queue counts as work to come
 test("a long search repeats the bug finder, each time for twice as long", () => {
   const reports = Array.from({ length: 110 }, (_, at) => ofSets(40_000, 1, 20 * at));
   const times = tasksOf(reports).tasks.flatMap((task) =>
-    "group" in task ? [] : Math.round(task.finderSeconds),
+    "topic" in task ? [] : Math.round(task.finderSeconds),
   );
   expect(times).toEqual([3, 6, 13, 26, 51]);
 });
