@@ -2,7 +2,7 @@
  * The thread program for one version of a spec. The command calls `load`, `declare`, `explore` and `trace`, in this
  * order. Each version needs its own thread, because Record types are registered by name and the names would clash.
  * With `--reductions`, the calls after `declare` are `reductions`, `prepareSearches` and `searchWithout`.
- * With `--max-nodes`, they are `dimensions`, and then the functions from `fit` on, which take their own parameters.
+ * For the check of a repair, they are `growable`, and then the functions from `fit` on, which take their own parameters.
  */
 
 import { canStart, declaredWith, type SizedModel } from "../bounds/declare.ts";
@@ -36,6 +36,7 @@ import type { ComparedSearches, ComparisonSettings } from "./reductions/comparis
 import type { ComparedSearch, Reductions } from "./reductions/reductions-report.ts";
 import type { CutStep } from "./repair/cut-trace.ts";
 import { type Growable, growableOf } from "./repair/growable.ts";
+import type { LoweringRequest, SmallerModel } from "./repair/smaller-models.ts";
 
 export type GivenParameters = CheckedOptions["parameters"];
 
@@ -201,10 +202,19 @@ export async function repeatKey(
   failure: Violation,
   hadIgnored: boolean,
 ): Promise<string | null> {
-  const { guideAlong } = await import("./repair/trace-guide.ts");
+  const { guideAlong } = await import("../simulate/trace-guide.ts");
   // Without a key a search follows, which reports any error of the spec.
   const key = orElse(() => guideAlong(sizedModelOf(given)!.model, failure, hadIgnored), null);
   return key && keysText([key]);
+}
+
+export async function smallerModels(
+  given: GivenParameters,
+  request: LoweringRequest,
+): Promise<SmallerModel[]> {
+  const { smallerModelsOf } = await import("./repair/smaller-models.ts");
+  const { muted } = await import("../check/replay/scenario-model.ts");
+  return muted(() => smallerModelsOf(version.loaded!.spec, sizedModelOf(given)!, request));
 }
 
 export function sameFailure(switches: Values, model: FailingModel, failure: Counterexample): Values | null {

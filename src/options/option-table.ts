@@ -221,10 +221,13 @@ export const OPTION_TABLE = {
     helpOf: withMaxNodes("look for the bug with random walks; the repair still gets a full search"),
   },
   seed: {
-    of: ["check", "ci"],
+    of: ["check", "ci", "diff"],
     value: "N",
     help: "random seed for --simulate and for random values in TLA+ (default: 1)",
-    helpOf: { ci: "use this seed in each simulation that expects to find nothing" },
+    helpOf: {
+      ci: "use this seed in each simulation that expects to find nothing",
+      diff: "with --repeat: the seed of the command that has the key (default: 1)",
+    },
   },
   vary: {
     of: ["check"],
@@ -242,9 +245,12 @@ export const OPTION_TABLE = {
     help: "with --simulate on a library: continue after each finding, and do not fail for the one with this name; * stands for any text (repeatable)",
   },
   repeat: {
-    of: ["check"],
+    of: ["check", "diff"],
     value: "KEY",
     help: "with --simulate: repeat the counterexample whose command has this key",
+    helpOf: {
+      diff: "check a repair in the smallest model that shows the failure of this key; a scenario in place of the old spec does the same",
+    },
   },
   continue: {
     of: ["check", "spark"],

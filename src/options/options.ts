@@ -70,6 +70,8 @@ export interface CheckedOptions {
   readonly isOnCluster?: true;
   /** Set by a caller that tests the shortcuts itself. The check then neither tests them nor switches them off. */
   readonly keepsShortcuts?: true;
+  /** Set by a caller that does not report the lowest parameters of a simulation's failure. The check then seeks none. */
+  readonly skipsLowering?: true;
   /** Set if dscheck has switched shortcuts off. `parameters` then differs from the parameters that the user gave. */
   readonly switchedOff?: {
     readonly shortcuts: readonly SwitchedOffShortcut[];

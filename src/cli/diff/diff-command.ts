@@ -33,6 +33,7 @@ import { behaviourDiffMarkdown, behaviourDiffText } from "./behaviour-diff-text.
 import { type DeclaringSide, givenTexts, parameterChanges, sidesParameters } from "./diff-parameters.ts";
 import { checkObservation, checkSeen, parseObservation } from "./observe-option.ts";
 import { expectOneSpec, reductionsCommand } from "./reductions/reductions-command.ts";
+import { scenarioIn, traceOfScenario } from "./repair/given-scenario.ts";
 import { checksRepair, repairCommand } from "./repair/repair-command.ts";
 
 const STATES_MAX = 200_000;
@@ -74,12 +75,16 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
 /** The old version has the bug. One file may be both versions, with different parameters. */
 async function checkRepair(given: Arguments, json: boolean): Promise<number> {
   const scratch = temporaryDirectory("dscheck-diff");
-  const isOneFile = given.specs.length === 1 && !given.values.has("base");
-  const specs = isOneFile ? [given.spec!, given.spec!] : given.specs;
+  const scenario = await scenarioIn(given);
+  const files = scenario === null ? given.specs : given.specs.with(0, scenario.spec);
+  const isOneFile = files.length === 1 && !given.values.has("base");
+  const specs = isOneFile ? [files[0], files[0]] : files;
   const exitCode = await repairCommand(given, json, {
     sources: await versionSources({ ...given, specs }, scratch),
+    ...(scenario && { traceOf: (bug) => traceOfScenario(scenario, bug) }),
     async load([older, newer], options) {
-      const parameters = sidesParameters(given, await declaringSide(older), await declaringSide(newer));
+      const sides = [await declaringSide(older), await declaringSide(newer)] as const;
+      const parameters = sidesParameters(given, ...sides, { recorded: scenario?.parameters ?? {} });
       return {
         bug: { thread: older, parameters: parameters.old, options },
         repair: { thread: newer, parameters: parameters.new, options },

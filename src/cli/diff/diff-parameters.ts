@@ -10,9 +10,10 @@ import type { CheckedVersion, Side } from "../../diff/diff-version.ts";
 import type { GivenParameters } from "../../diff/diff-worker.ts";
 import { changedPairs } from "../../diff/paired.ts";
 import type { Arguments } from "../../io/arguments.ts";
+import { withValues } from "../../options/changes.ts";
 import type { GivenParameter } from "../../options/option-table.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
-import type { Parameter } from "../../spec/parameters.ts";
+import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import { wrongOption } from "../../system/errors.ts";
 import { commaList } from "../../util/comma-list.ts";
 
@@ -31,11 +32,18 @@ interface Given extends GivenParameter {
   readonly value: string;
 }
 
+/** Present if the new version is the repair of the old one. */
+interface OfRepair {
+  /** The parameters of a scenario. The command line takes precedence. */
+  readonly recorded: Readonly<Record<string, ParameterValue>>;
+}
+
 /** Returns the parameter values of each version. Throws a UserError for a malformed or inapplicable value. */
 export function sidesParameters(
   words: Arguments,
   older: DeclaringSide,
   newer: DeclaringSide,
+  ofRepair?: OfRepair,
 ): Readonly<Record<Side, GivenParameters>> {
   const given = givenTexts(words).map(({ text, by }) => readPair(text, by));
   for (const one of given) checkKnown(one, older, newer);
@@ -43,16 +51,31 @@ export function sidesParameters(
     given
       .filter((one) => one.side === null || one.side === side.side)
       .map(({ name, value, by }) => ({ name, value, by }));
-  const [forOld, forNew] = [of(older), of(newer)];
+  const recorded = Object.entries(ofRepair?.recorded ?? {});
+  const shared = recorded.filter(([name]) => appliesToRepair(name, older, newer));
+  const [forOld, forNew] = [withUnset(of(older), recorded), withUnset(of(newer), shared)];
   const filled = Object.entries(older.parameters).flatMap(([name, before]) => {
     const after = Object.hasOwn(newer.parameters, name) ? newer.parameters[name] : undefined;
     if (after === undefined || after.default === before.default) return [];
     // The new default of a switch may be the repair itself.
-    if (words.values.has("max-nodes") && after.type !== "integer") return [];
+    if (ofRepair !== undefined && after.type !== "integer") return [];
     if (forOld.some((one) => one.name === name)) return [];
     return [{ name, value: asAmount(after.default), by: "set" as const }];
   });
   return { old: [...forOld, ...filled], new: forNew };
+}
+
+function withUnset(given: GivenParameters, values: readonly [string, ParameterValue][]): GivenParameters {
+  const unset = values.filter(([name]) => !given.some((one) => one.name === name));
+  return withValues(given, Object.fromEntries(unset));
+}
+
+/** A scenario records all parameters. The repair may have removed one, or may be the new default of a switch. */
+function appliesToRepair(name: string, older: DeclaringSide, newer: DeclaringSide): boolean {
+  if (!Object.hasOwn(older.parameters, name)) return true;
+  if (!Object.hasOwn(newer.parameters, name)) return false;
+  const after = newer.parameters[name];
+  return after.type === "integer" || after.default === older.parameters[name].default;
 }
 
 /** Returns the parameter values for `--reductions`, which has only one version. */

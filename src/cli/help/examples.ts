@@ -30,6 +30,7 @@ export const EXAMPLES: readonly (readonly [Command, string, string])[] = [
   ["diff", "diff --base main specs/raft.ts", "compare with branch main"],
   ["diff", "diff old.ts new.ts --observe messages", "compare only the messages"],
   ["diff", "diff a.ts b.ts --set new:mode=fast", "set mode only in b.ts"],
+  ["diff", "diff bug.yaml --set new:fixed=true", "check the repair of a scenario"],
   ["diff", "diff variant.ts --reductions", "test what its shortcuts lose"],
   ["diff", "diff a.ts --refines b.ts --map map.ts", "check that a.ts refines b.ts"],
   ["explore", "explore specs/raft.ts --nodes 3", "pick steps in the browser"],

@@ -133,8 +133,14 @@ const CODES: Readonly<Record<Command, Codes>> = {
   diff: [
     ...FAILING_SPEC,
     ...NOTED_SPEC,
-    [`${EXIT.ok}`, "both versions have the same behaviours and verdicts; with --max-nodes: repaired"],
-    [`${EXIT.different}`, "the behaviours or the verdicts differ; with --max-nodes: the repair fails"],
+    [
+      `${EXIT.ok}`,
+      "both versions have the same behaviours and verdicts; with --max-nodes or a trace: repaired",
+    ],
+    [
+      `${EXIT.different}`,
+      "the behaviours or the verdicts differ; with --max-nodes or a trace: the repair fails",
+    ],
     [
       `${EXIT.stopped}`,
       "undecided: the comparison stopped at a limit, or a size does not count for the repair",

@@ -13,7 +13,7 @@ import { listed } from "../../report/layout.ts";
 import { isOfProperty } from "../../step/trace.ts";
 import type { Declaration, Difference, Outline } from "../outline/change.ts";
 import { declarationChanges, settingChanges } from "../outline/spec-changes.ts";
-import type { BothChecked, Changes, Pair, Subject } from "./subject.ts";
+import type { BothChecked, Changes, CheckedSubject, Pair, Subject } from "./subject.ts";
 
 /** A row names at most this many weakening edits. */
 const NAMED_MAX = 5;
@@ -39,7 +39,7 @@ export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChec
     doubt:
       weaker.length > 0
         ? `the repair may be a weaker check: ${listed(firstFew(weaker.map(inWords)))}`
-        : (otherModel(checks) ?? (await cutTrace(pair.repair, changes, checks))),
+        : (otherModel(checks) ?? (await cutTrace(pair.repair, changes, bug))),
     disabledActions: [...taken].filter((name) => repair.result.coverage.actions[name]?.enabled === 0),
     switchedChecks: switchedChecks(before, after),
   };
@@ -123,10 +123,11 @@ function otherModel({ bug, repair }: BothChecked): string | null {
   return `${property} is ${verdict === "vacuous" ? "vacuous" : "not checked"}`;
 }
 
-async function cutTrace(
+/** Returns the doubt if only a limit blocks the trace of the bug in the repair; else null. */
+export async function cutTrace(
   { thread, parameters }: Subject,
   changes: Changes,
-  { bug }: BothChecked,
+  bug: CheckedSubject,
 ): Promise<string | null> {
   const actions = bug.run.declared.actions.map(({ name }) => name);
   const cut = await thread.call("cutStep", withValues(parameters, changes), bug.failure!, actions);

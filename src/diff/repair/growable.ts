@@ -16,6 +16,8 @@ export interface Budget {
 export interface Size {
   readonly name: string;
   readonly value: number;
+  /** The spec's default. Below it, even a correct protocol may fail, as with Byzantine nodes. */
+  readonly usual: number;
   /** Set if the spec has no such parameter. The value is then the size of its largest set of ids. */
   readonly isFixed?: true;
 }
@@ -34,7 +36,10 @@ export function growableOf(spec: Spec, given: SizedModel, asked: readonly string
   const withValue = (name: string) => ({ name, value: Number(given.parameters[name]) });
   const rank = (name: string): number => (faults.includes(name) ? 0 : 2) + (asked.includes(name) ? 0 : 1);
   return {
-    size: sizing.length === 0 ? fixedSize(given) : withValue(sizing[0]),
+    size:
+      sizing.length === 0
+        ? fixedSize(given)
+        : { ...withValue(sizing[0]), usual: Number(spec.parameters[sizing[0]].default) },
     budgets: limiting
       .filter((name) => !sizing.includes(name))
       .sort((a, b) => rank(a) - rank(b))
@@ -44,5 +49,6 @@ export function growableOf(spec: Spec, given: SizedModel, asked: readonly string
 
 function fixedSize({ model: { idSets } }: SizedModel): Size | null {
   if (idSets.length === 0) return null;
-  return { name: "nodes", value: Math.max(...idSets.map(({ size }) => size)), isFixed: true };
+  const value = Math.max(...idSets.map(({ size }) => size));
+  return { name: "nodes", value, usual: value, isFixed: true };
 }

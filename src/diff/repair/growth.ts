@@ -1,18 +1,23 @@
 /**
  * Grows the model of a bug and its repair. At each size, budgets rise until the bug fails, and only that model checks the
  * repair. The next size starts with the budgets of the last failure, unless that was unrelated to the bug.
+ *
+ * With a known trace, the given model only gets a short attempt to refute the repair. The full search starts in the smallest
+ * model that shows the bug, and moves to a larger one if the lowering itself may have spoilt the result.
  */
 import { isDeepStrictEqual } from "node:util";
 import { withoutShortcut } from "../../check/shortcuts/switch-off.ts";
 import { conclusionOf, judgementOf } from "../../report/conclusion.ts";
+import { listed } from "../../report/layout.ts";
 import type { Note } from "../../report/notes.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
-import { EXIT, UserError } from "../../system/errors.ts";
-import { doubtsAbout } from "./doubt.ts";
+import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
+import { cutTrace, doubtsAbout } from "./doubt.ts";
 import type { Budget, Size } from "./growable.ts";
-import { type RepairRow, type RepairTable, refutesRepair } from "./repair-report.ts";
-import { checkBug, checkRepair, hasStopped, isOfSafety } from "./searches.ts";
+import { type FailingModel, type FailingModels, failingModels, type KnownTrace } from "./known-trace.ts";
+import { isCounted, OF_LOWERING, type RepairRow, type RepairTable, refutesRepair } from "./repair-report.ts";
+import { checkBug, checkRepair, hasStopped, isOfSafety, tryRepair } from "./searches.ts";
 import {
   isSameFailure,
   type Relation,
@@ -32,7 +37,7 @@ import {
 /** At one size, a budget rises by at most this much. */
 const RAISE_MAX = 3;
 
-export type BugRow = Pick<RepairRow, "size" | "raised" | "bug">;
+export type BugRow = Pick<RepairRow, "size" | "raised" | "lowered" | "isOptional" | "bug">;
 
 type OfRepair = Omit<RepairRow, keyof BugRow>;
 
@@ -40,6 +45,14 @@ type OfRepair = Omit<RepairRow, keyof BugRow>;
 export interface RowListener {
   onBug(row: BugRow, sizeParameter: string): Promise<void>;
   onRow(row: RepairRow): Promise<void>;
+}
+
+/** A model whose bug is checked. `budgets` has the values that differ from the given ones. */
+interface RowModel
+  extends Pick<RepairRow, "size" | "isOptional">,
+    Partial<Pick<FailingModel, "switchedOff">> {
+  readonly budgets: Changes;
+  readonly bug: CheckedSubject;
 }
 
 interface Attributed {
@@ -55,8 +68,10 @@ export class Growth {
   readonly #budgets: readonly Budget[];
   readonly #rows: RepairRow[] = [];
   readonly #refusedSizes: number[] = [];
-  /** The raised budgets of the last failure. */
-  #raised: Changes = {};
+  /** The size whose check has begun last. */
+  #currentSize: number;
+  /** The changed budgets of the last failure. */
+  #kept: Changes = {};
   /** The failing checks of the bug, without those whose row has an unrelated failure. */
   readonly #failedBugs: CheckedSubject[] = [];
   readonly #listener: RowListener;
@@ -65,35 +80,90 @@ export class Growth {
     this.#listener = listener;
     this.#pair = pair;
     this.#size = size;
+    this.#currentSize = size.value;
     this.#budgets = budgets;
   }
 
-  /** Ends early if the repair fails, or at an interrupt. */
-  async table(sizeMax: number): Promise<RepairTable> {
-    const table = { sizeParameter: this.#size.name, rows: this.#rows, refusedSizes: this.#refusedSizes };
-    for (let size = this.#size.value; size <= sizeMax && !this.#rows.some(refutesRepair); size++)
-      try {
+  /** Checks each size from the given one up to `sizeMax`. */
+  table(sizeMax: number): Promise<RepairTable> {
+    return this.#tableOf(async () => {
+      for (let size = this.#size.value; size <= sizeMax && !this.#isRefuted; size++)
         await this.#checkSize(size);
-      } catch (error) {
-        if (!(error instanceof UserError) || error.code !== EXIT.interrupted) throw error;
-        return { ...table, interruptedSize: size };
-      }
-    return table;
+    });
+  }
+
+  /** Checks the smallest model that shows the failure of a trace. With `sizeMax`, it also checks each size up to that. */
+  tableOfTrace(trace: KnownTrace, sizeMax: number | null): Promise<RepairTable> {
+    return this.#tableOf(async () => {
+      const models = await failingModels(this.#pair, trace, { size: this.#size, budgets: this.#budgets });
+      await this.#checkModels(models, sizeMax);
+    });
+  }
+
+  /** An interrupt keeps the finished rows. */
+  async #tableOf(addRows: () => Promise<void>): Promise<RepairTable> {
+    const table = { sizeParameter: this.#size.name, rows: this.#rows, refusedSizes: this.#refusedSizes };
+    try {
+      await addRows();
+      return table;
+    } catch (error) {
+      if (!(error instanceof UserError) || error.code !== EXIT.interrupted) throw error;
+      return { ...table, interruptedSize: this.#currentSize };
+    }
+  }
+
+  get #isRefuted(): boolean {
+    return this.#rows.some(refutesRepair);
+  }
+
+  async #checkModels({ given, smaller }: FailingModels, sizeMax: number | null): Promise<void> {
+    const models = [...smaller, given].map((one) => this.#rowModelOf(one, sizeMax));
+    const { name } = this.#size;
+    if (sizeMax !== null && models[0].size > sizeMax)
+      throw wrongOption(
+        `--max-nodes ${sizeMax} is below the smallest model in which dscheck finds the bug, which has ${name}=${models[0].size}; raise it, or remove it`,
+      );
+    if (smaller.length > 0) {
+      // A partial repair may hold in a smaller model. So no pass there makes up for a failure or a doubt in the given one.
+      const row = await this.#addRow(models.at(-1)!, tryRepair);
+      if (isCounted(row)) models.pop();
+      else if (row.repair!.verdict !== "stopped" || row.doubt !== null) return;
+    }
+    if (sizeMax === null) return this.#checkUntilDecided(models);
+    for (let size = models[0].size; size <= sizeMax && !this.#isRefuted; size++) {
+      const ofSize = models.filter((one) => one.size === size);
+      if (ofSize.length > 0) await this.#checkUntilDecided(ofSize);
+      else if (!this.#rows.some((row) => row.size === size && isDecided(row))) await this.#checkSize(size);
+    }
+  }
+
+  #rowModelOf({ lowered, switchedOff, bug }: FailingModel, sizeMax: number | null): RowModel {
+    const { [this.#size.name]: size = this.#size.value, ...budgets } = lowered;
+    return { size, budgets, switchedOff, bug, ...(size > (sizeMax ?? 0) && { isOptional: true }) };
+  }
+
+  /** After a stopped search, that of a larger model would stop too. */
+  async #checkUntilDecided(models: readonly RowModel[]): Promise<void> {
+    for (const model of models) {
+      if (this.#isRefuted) return;
+      const row = await this.#addRow(model, checkRepair);
+      if (isDecided(row) || row.repair!.verdict === "stopped") return;
+    }
   }
 
   async #checkSize(size: number): Promise<void> {
-    const { value: sizeMin, isFixed } = this.#size;
+    const { value: given, isFixed } = this.#size;
     // The first model is the user's, so its check reports why a spec cannot start.
-    if (size > sizeMin && (isFixed || !(await bothAccept(this.#pair, this.#changes(size, this.#raised))))) {
+    if (size !== given && (isFixed || !(await bothAccept(this.#pair, this.#changes(size, this.#kept))))) {
       this.#refusedSizes.push(size);
       return;
     }
-    const bug = await this.#addRow(size, this.#raised);
+    const bug = await this.#checkModel(size, this.#kept);
     if (needsHigherBudgets(bug)) await this.#raiseUntilFailure(size, bug.result);
   }
 
-  #changes(size: number, raised: Changes): Changes {
-    return this.#size.isFixed ? raised : { [this.#size.name]: size, ...raised };
+  #changes(size: number, budgets: Changes): Changes {
+    return this.#size.isFixed ? budgets : { [this.#size.name]: size, ...budgets };
   }
 
   /** Raises each reached budget alone, and then all budgets together: first by one, then by two, and so on. */
@@ -105,8 +175,8 @@ export class Growth {
     for (let amount = 1; amount <= RAISE_MAX; amount++)
       for (const group of groups) {
         const raised = await this.#raisedBy(amount, group, size);
-        if (this.#rows.some((row) => row.size === size && isDeepStrictEqual(row.raised, raised))) continue;
-        const bug = await this.#addRow(size, raised);
+        if (this.#hasRow(size, raised)) continue;
+        const bug = await this.#checkModel(size, raised);
         if (!needsHigherBudgets(bug)) return;
         if (!group.some((one) => isReached(one, bug.result))) groups.delete(group);
       }
@@ -114,68 +184,126 @@ export class Growth {
 
   /** Raises each budget of a group by `amount`, or as far as the specs accept. */
   async #raisedBy(amount: number, group: readonly Budget[], size: number): Promise<Changes> {
-    let raised = this.#raised;
+    let raised = this.#kept;
     for (const { name, value } of group)
       for (let added = 1; added <= amount; added++) {
-        const higher = { ...raised, [name]: (this.#raised[name] ?? value) + added };
+        const higher = { ...raised, [name]: (this.#kept[name] ?? value) + added };
         if (await bothAccept(this.#pair, this.#changes(size, higher))) raised = higher;
       }
     return raised;
   }
 
+  /** Sorts the budgets of a model by their relation to the given ones. */
+  #comparedWithGiven(budgets: Changes): Pick<RepairRow, "raised" | "lowered"> {
+    const withSign = (sign: number): [string, number][] =>
+      Object.entries(budgets).filter(
+        ([name, value]) => Math.sign(value - this.#budgets.find((one) => one.name === name)!.value) === sign,
+      );
+    const lowered = withSign(-1);
+    return {
+      raised: Object.fromEntries(withSign(1)),
+      ...(lowered.length > 0 && { lowered: Object.fromEntries(lowered) }),
+    };
+  }
+
+  #hasRow(size: number, budgets: Changes): boolean {
+    const { raised, lowered } = this.#comparedWithGiven(budgets);
+    return this.#rows.some((row) =>
+      isDeepStrictEqual([row.size, row.raised, row.lowered], [size, raised, lowered]),
+    );
+  }
+
   /** Checks the bug, and the repair if the bug fails. Returns the bug's check. */
-  async #addRow(size: number, raised: Changes): Promise<CheckedSubject> {
-    const bug = await checkBug(this.#pair.bug, this.#changes(size, raised), this.#failedBugs.at(-1));
-    await this.#listener.onBug({ size, raised, bug: bug.summary }, this.#size.name);
-    const ofRepair =
-      bug.failure === null ? { repair: null, doubt: null } : await this.#judgeRepair(size, raised, bug);
-    const row = { size, raised, bug: bug.summary, ...ofRepair };
-    this.#rows.push(row);
-    await this.#listener.onRow(row);
+  async #checkModel(size: number, budgets: Changes): Promise<CheckedSubject> {
+    this.#currentSize = size;
+    const bug = await checkBug(this.#pair.bug, this.#changes(size, budgets), this.#failedBugs.at(-1));
+    await this.#addRow({ size, budgets, bug }, checkRepair);
     return bug;
   }
 
-  async #judgeRepair(size: number, raised: Changes, bug: CheckedSubject): Promise<OfRepair> {
-    const changes = this.#changes(size, raised);
+  async #addRow(model: RowModel, check: typeof checkRepair): Promise<RepairRow> {
+    const { size, budgets, isOptional, bug } = model;
+    this.#currentSize = size;
+    const ofBug = {
+      size,
+      ...this.#comparedWithGiven(budgets),
+      ...(isOptional && { isOptional }),
+      bug: bug.summary,
+    };
+    await this.#listener.onBug(ofBug, this.#size.name);
+    const ofRepair =
+      bug.failure === null ? { repair: null, doubt: null } : await this.#judgeRepair(model, check);
+    const row = { ...ofBug, ...ofRepair };
+    this.#rows.push(row);
+    await this.#listener.onRow(row);
+    return row;
+  }
+
+  async #judgeRepair(model: RowModel, check: typeof checkRepair): Promise<OfRepair> {
+    const { size, budgets, switchedOff = [], bug } = model;
+    const changes = this.#changes(size, budgets);
     const pair = { ...this.#pair, repair: await withShortcutsOf(bug, this.#pair.repair) };
-    const checked = await checkRepair(pair.repair, changes, bug);
+    const checked = await check(pair.repair, changes, bug);
     this.notes.push(...(checked.run.notes ?? []));
-    const { repair, unrelated } = await this.#attribute(pair, { bug, repair: checked }, raised);
+    const ofLowering = this.#whyOfLowering(model, checked);
+    if (ofLowering !== null) return { repair: checked.summary, doubt: null, unrelated: ofLowering };
+    const { repair, unrelated } = await this.#attribute(pair, { bug, repair: checked }, budgets);
     if (unrelated !== null) return { repair: repair.summary, doubt: null, unrelated };
-    this.#raised = raised;
+    this.#kept = budgets;
     this.#failedBugs.push(bug);
-    if (!judgementOf(repair.result).isPass) return { repair: repair.summary, doubt: null };
+    if (!judgementOf(repair.result).isPass) {
+      const isOpen = check === tryRepair && repair.summary.verdict === "stopped";
+      return { repair: repair.summary, doubt: isOpen ? await cutTrace(pair.repair, changes, bug) : null };
+    }
     const { doubt, disabledActions, switchedChecks } = await doubtsAbout(pair, changes, { bug, repair });
     return {
       repair: repair.summary,
-      doubt,
+      doubt: doubt ?? whyIdle(disabledActions, switchedOff),
       ...(disabledActions.length > 0 && { disabledActions }),
       ...(switchedChecks.length > 0 && { switchedChecks }),
       notChecked: notCheckedIn({ bug, repair }),
     };
   }
 
+  /** Returns why the repair may fail only because dscheck has lowered the model, or null. */
+  #whyOfLowering({ size, budgets }: RowModel, { summary, result }: CheckedSubject): string | null {
+    const { value, usual } = this.#size;
+    const isLowered = size < value || this.#comparedWithGiven(budgets).lowered !== undefined;
+    if (isLowered && summary.unreached !== undefined) return OF_LOWERING.goal;
+    return result.violations.length > 0 && size < Math.min(value, usual) ? OF_LOWERING.nodes : null;
+  }
+
   /** Returns the check that decides about the repair, and why its failure does not count, if it has one. */
-  async #attribute(pair: Pair, checks: BothChecked, raised: Changes): Promise<Attributed> {
+  async #attribute(pair: Pair, checks: BothChecked, budgets: Changes): Promise<Attributed> {
     const { bug, repair } = checks;
     const [failure] = repair.result.violations;
     if (failure === undefined) return { repair, unrelated: await whyGoalsUnrelated(pair, checks) };
-    const unrelated = await whyUnrelated(pair, checks, this.#relationOf(failure, bug, raised));
+    const unrelated = await whyUnrelated(pair, checks, this.#relationOf(failure, bug, budgets));
     if (unrelated === null || isSameFailure(bug.failure!, failure)) return { repair, unrelated };
     // The unrelated failure has ended the search, so the bug may still be there.
     const hidden = await searchFor(bug.failure!, pair.repair, repair);
-    return hidden === null ? { repair, unrelated } : this.#attribute(pair, { bug, repair: hidden }, raised);
+    return hidden === null ? { repair, unrelated } : this.#attribute(pair, { bug, repair: hidden }, budgets);
   }
 
   /** A failure that a smaller model has shown to be the bug counts. But further faults may stop any protocol's progress. */
-  #relationOf(failure: Violation, bug: CheckedSubject, raised: Changes): Relation {
+  #relationOf(failure: Violation, bug: CheckedSubject, budgets: Changes): Relation {
     const isKnown = this.#failedBugs.some((one) => isSameFailure(one.failure!, failure));
-    if (Object.keys(raised).length === 0)
+    if (Object.keys(this.#comparedWithGiven(budgets).raised).length === 0)
       return isKnown || isSameFailure(bug.failure!, failure) ? "the bug" : "another";
-    return isKnown && (isOfSafety(failure) || isDeepStrictEqual(raised, this.#raised))
+    return isKnown && (isOfSafety(failure) || isDeepStrictEqual(budgets, this.#kept))
       ? "the bug"
       : "maybe of budgets";
   }
+}
+
+function isDecided(row: RepairRow): boolean {
+  return isCounted(row) || refutesRepair(row);
+}
+
+/** A repair may wait for something that a budget of 0 rules out. It then holds only because it does nothing. */
+function whyIdle(disabledActions: readonly string[], switchedOff: readonly string[]): string | null {
+  if (disabledActions.length === 0 || switchedOff.length === 0) return null;
+  return `the repair never enables ${listed(disabledActions)} with ${listed(switchedOff.map((name) => `${name}=0`))}`;
 }
 
 /** A property that only the bug declares is not checked either. */

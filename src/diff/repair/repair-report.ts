@@ -1,4 +1,4 @@
-/** The result of `--max-nodes`, which checks a bug and its repair in the same models. */
+/** The result of `--max-nodes`, and of `diff` with a known trace. Both check a bug and its repair in the same models. */
 
 import { isPassing } from "../../report/conclusion.ts";
 import type { ReportedError } from "../../report/formats/json.ts";
@@ -44,11 +44,15 @@ export interface RepairRow {
   readonly size: number;
   /** The budgets that are higher than the given ones, with their values. */
   readonly raised: Readonly<Record<string, number>>;
+  /** The budgets that are lower than the given ones, with their values; absent if there are none. */
+  readonly lowered?: Readonly<Record<string, number>>;
+  /** Set if the verdict needs no evidence for this size, as for the model of a known trace. A failure here still matters. */
+  readonly isOptional?: true;
   /** The check of the bug. */
   readonly bug: RepairCheck;
   /** The check of the repair; null if the bug did not fail. */
   readonly repair: RepairCheck | null;
-  /** Why a pass of the repair is no evidence, although the bug failed; else null. */
+  /** Why a pass of the repair is, or would be, no evidence, although the bug failed; else null. */
   readonly doubt: string | null;
   /** The actions of the bug's trace that the repair never enables; absent if there are none, or if the repair did not pass. */
   readonly disabledActions?: readonly string[];
@@ -81,11 +85,11 @@ export interface RepairOutcome {
   readonly repaired: boolean | null;
   /** The sizes at which the bug fails and the repair holds. */
   readonly countedSizes: readonly number[];
-  /** The other accepted sizes. */
+  /** The other accepted sizes. If a size is counted, this omits the optional rows in which the repair has no failure. */
   readonly uncountedSizes: readonly number[];
 }
 
-/** The JSON report of `dscheck diff --max-nodes` and `dscheck reproduce --max-nodes`. */
+/** The JSON report of `dscheck diff` with `--max-nodes` or a known trace, and of `dscheck reproduce --max-nodes`. */
 export interface RepairReport extends RepairTable, RepairOutcome, NoteFields {
   /** The version of dscheck. */
   readonly dscheck: string;
@@ -99,8 +103,15 @@ export interface RepairReport extends RepairTable, RepairOutcome, NoteFields {
   readonly exitCode: number;
 }
 
+/** The values of `unrelated` for a repair that may fail only because dscheck has lowered the model. */
+export const OF_LOWERING = {
+  goal: "a goal may need the given model",
+  nodes: "a correct protocol may fail with so few nodes",
+};
+
 export function isCounted({ repair, doubt }: RepairRow): boolean {
-  return repair !== null && isPassing(repair.verdict) && doubt === null;
+  if (repair === null || repair.search === "walks" || repair.search === "trace") return false;
+  return isPassing(repair.verdict) && doubt === null;
 }
 
 export function refutesRepair({ repair, unrelated }: RepairRow): boolean {
@@ -109,11 +120,18 @@ export function refutesRepair({ repair, unrelated }: RepairRow): boolean {
   );
 }
 
+function sizesOf(rows: readonly RepairRow[]): number[] {
+  return [...new Set(rows.map(({ size }) => size))].sort((a, b) => a - b);
+}
+
 export function repairOutcome({ rows, interruptedSize }: RepairTable): RepairOutcome {
-  const countedSizes = rows.filter(isCounted).map(({ size }) => size);
-  const uncountedSizes = [...new Set(rows.map(({ size }) => size))].filter(
-    (size) => !countedSizes.includes(size),
+  // A failure that is not counted may still be the bug, so no other model of its size makes up for it.
+  const failingSizes = sizesOf(rows.filter(({ repair }) => repair?.failure != null));
+  const countedSizes = sizesOf(rows.filter(isCounted)).filter((size) => !failingSizes.includes(size));
+  const needed = rows.filter(
+    ({ isOptional, size }) => !isOptional || failingSizes.includes(size) || countedSizes.length === 0,
   );
+  const uncountedSizes = sizesOf(needed).filter((size) => !countedSizes.includes(size));
   const isShown = countedSizes.length > 0 && uncountedSizes.length === 0 && interruptedSize === undefined;
   return { repaired: rows.some(refutesRepair) ? false : isShown || null, countedSizes, uncountedSizes };
 }

@@ -8,9 +8,11 @@
 
 import { stopTraits } from "../../engine/stop.ts";
 import { withValues } from "../../options/changes.ts";
-import { checkOptions } from "../../options/options.ts";
+import { checkOptions, type RawOptions, SIMULATED } from "../../options/options.ts";
+import { parseKeys } from "../../options/repeat-keys.ts";
 import { judgementOf } from "../../report/conclusion.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
+import { MODEL_OF } from "../../spec/variants/former-models.ts";
 import type { Violation } from "../../step/trace.ts";
 import { EXIT, UserError } from "../../system/errors.ts";
 import type { RepairSearch } from "./repair-report.ts";
@@ -26,6 +28,9 @@ import {
 
 /** The limit of the ordinary search for a repair whose model is known to be large. It takes a few seconds. */
 const ORDINARY_STATES = 200_000;
+
+/** A search with a lower share of queued states has passed its widest levels, or has only narrow ones. It then gets more states. */
+const NEAR_END = { queuedShare: 0.25, states: 10 * ORDINARY_STATES };
 
 /** The budget of the walks that follow a stopped search of a repair, or for a shared failure. */
 export const WALK_STATES = 30_000;
@@ -78,21 +83,59 @@ export async function checkRepair(
   return (await repeatTrace(repair, changes, bug)) ?? searched;
 }
 
+/** Spends a fixed amount of work on a repair, in a model that may be too large for it. A small model still gets a verdict. */
+export async function tryRepair(
+  repair: Subject,
+  changes: Changes,
+  bug: CheckedSubject,
+): Promise<CheckedSubject> {
+  const repeated = await repeatTrace(repair, changes, bug);
+  if (repeated !== null) return repeated;
+  if ((await fitOf(repair, changes)) === "unlimited")
+    return walkSubject(repair, changes, { maxStates: WALK_STATES });
+  const plain = withoutReduce(repair);
+  const ordinary = await searchBriefly(plain, changes);
+  if (!hasStopped(ordinary)) return ordinary;
+  const walked = await walkSubject(plain, changes, { maxStates: WALK_STATES });
+  return walked.failure !== null || walked.summary.verdict === "stopped"
+    ? after("ordinary", walked)
+    : ordinary;
+}
+
+/** Runs the ordinary search of a model that is probably too large for it. */
+async function searchBriefly(plain: Subject, changes: Changes): Promise<CheckedSubject> {
+  const allowed = Number(plain.options.maxStates ?? Number.POSITIVE_INFINITY);
+  const upTo = (states: number): Promise<CheckedSubject> =>
+    searchSubject(
+      { ...plain, options: { ...plain.options, maxStates: Math.min(allowed, states) } },
+      changes,
+      false,
+    );
+  const first = await upTo(ORDINARY_STATES);
+  const { stopped, states } = first.result;
+  const mayEnd = stopped?.by === "states" && states.queued < NEAR_END.queuedShare * states.distinct;
+  return plain.hasKnownTrace && mayEnd && allowed > ORDINARY_STATES ? upTo(NEAR_END.states) : first;
+}
+
 async function searchRepair(repair: Subject, changes: Changes, bug: CheckedSubject): Promise<CheckedSubject> {
   const fit = await fitOf(repair, changes);
-  const { reduce, maxStates = ORDINARY_STATES } = repair.options;
+  const { reduce } = repair.options;
   const mayReduce = reduce || (fit !== "ordinary" && allowsReduce(bug));
   // If the user gives any number of rounds, the plain check covers only safety itself.
   if (fit === "unlimited" || !mayReduce) return searchSubject(repair, changes, false);
   const plain = withoutReduce(repair);
-  const isLarge = reduce || fit === "reduced" || bug.summary.search === "walks";
-  const limit = isLarge ? { maxStates: Math.min(Number(maxStates), ORDINARY_STATES) } : {};
-  const ordinary = await searchSubject({ ...plain, options: { ...plain.options, ...limit } }, changes, false);
+  const isLarge = reduce || fit === "reduced" || bug.summary.search === "walks" || repair.hasKnownTrace;
+  const ordinary = await (isLarge ? searchBriefly(plain, changes) : searchSubject(plain, changes, false));
   if (!hasStopped(ordinary)) return ordinary;
   const walked = await walkSubject(plain, changes, { maxStates: WALK_STATES });
   if (walked.failure !== null) return after("ordinary", walked);
-  const ofAnyRounds = reachAllGoals(ordinary, walked) ? await passForAnyRounds(repair, changes) : null;
-  return after("ordinary", ofAnyRounds ?? (await searchSubject(repair, changes, true)));
+  const ofAnyRounds = async () =>
+    reachAllGoals(ordinary, walked) ? passForAnyRounds(repair, changes) : null;
+  if (!repair.hasKnownTrace)
+    return after("ordinary", (await ofAnyRounds()) ?? (await searchSubject(repair, changes, true)));
+  // The budgets are as low as the bug allows, which suits the search by paths. So the bounded model comes first.
+  const reduced = await searchSubject(repair, changes, true);
+  return after("ordinary", hasStopped(reduced) ? ((await ofAnyRounds()) ?? reduced) : reduced);
 }
 
 /** A larger model may reach a goal that this one misses, so only a search of this model is evidence for a goal. */
@@ -149,9 +192,28 @@ async function repeatTrace(
     simulation?.keepsIgnored === true,
   );
   if (repeat === null) return null;
-  // If the key shows nothing, the simulation continues as usual. The limit ends it at once.
-  const checked = await walkSubject(subject, changes, { repeat, maxStates: 1 });
+  const checked = await repeatKey(subject, changes, repeat);
+  return checked && { ...checked, result: { ...checked.result, ...(isAllToAll && { isAllToAll }) } };
+}
+
+/** Runs the search that a key of `--repeat` names. Returns null unless that search fails, in exactly this model. */
+export async function repeatKey(
+  subject: Subject,
+  changes: Changes,
+  repeat: string,
+  added: RawOptions = {},
+): Promise<CheckedSubject | null> {
+  const checked = await walkSubject(subject, changes, { repeat, ...limitsFor(repeat), ...added });
+  const { failure, run, result } = checked;
   // A simulation also tries a key on the models of earlier releases, in which the repair is not checked.
-  if (checked.failure === null || checked.run.modelOf !== earlier.run.modelOf) return null;
-  return { ...checked, result: { ...checked.result, ...(isAllToAll && { isAllToAll }) } };
+  const isFormer = run.modelOf !== undefined && !subject.parameters.some(({ name }) => name === MODEL_OF);
+  return failure === null || isFormer || result.simulation?.isNotRepeated ? null : checked;
+}
+
+/** If a key shows nothing, the simulation continues as usual. A guide needs no states, so a limit can end that at once. */
+function limitsFor(repeat: string): RawOptions {
+  const keys = parseKeys(repeat) ?? [];
+  if (!keys.every((key) => "guide" in key)) return {};
+  const steps = Math.max(...keys.map(({ guide }) => guide.split(".").length));
+  return { maxStates: 1, ...(steps > SIMULATED.depthMax && { maxDepth: steps }) };
 }

@@ -23,6 +23,8 @@ export interface Subject {
   readonly options: RawOptions;
   /** Whether walks replace that search. Only the bug has this field. */
   readonly simulates?: boolean;
+  /** Whether the user has given a trace of the bug. Only the repair has this field. */
+  readonly hasKnownTrace?: boolean;
 }
 
 export interface Pair {
@@ -46,8 +48,10 @@ export interface BothChecked {
   readonly repair: CheckedSubject;
 }
 
-/** The report shows no trace, so a check need not compare one with a repair. */
-export const HOOKS: CommandHooks = { adjust: (all) => allowingReduce({ ...all, holding: null }) };
+/** The report shows no trace, so a check need not compare one with a repair, or lower its parameters. */
+export const HOOKS: CommandHooks = {
+  adjust: (all) => allowingReduce({ ...all, holding: null, skipsLowering: true }),
+};
 
 export function fitOf({ thread, parameters, options }: Subject, changes: Changes) {
   return thread.call(

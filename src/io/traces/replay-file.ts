@@ -28,6 +28,22 @@ export async function replayFile(given: Arguments): Promise<ReplayRun> {
   return runReplay({ ...asked, ...inspection(given, request) }, overrides, "command");
 }
 
+/** Returns the spec and the parameters of a scenario, or of a recorded trace. */
+export async function modelOfFile(
+  file: string,
+): Promise<{ spec: string; parameters: FileRequest["parameters"] }> {
+  const { spec, parameters } = await requestIn(file, null);
+  return { spec: String(spec), parameters };
+}
+
+/** Replays a file on another version of its spec, with all values of its parameters. */
+export async function replayOn(
+  file: string,
+  model: Pick<FileRequest, "spec" | "parameters">,
+): Promise<ReplayRun> {
+  return runReplay({ ...(await requestIn(file, null)), ...model, fullStates: false }, {}, "command");
+}
+
 /** A spec in place of a trace stands for its saved failure. */
 async function requestFor(file: string, { values }: Arguments): Promise<FileRequest> {
   const violation = values.get("violation")?.[0] ?? null;

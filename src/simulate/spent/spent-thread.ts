@@ -8,7 +8,6 @@ import { givenParameters } from "../../options/options-for-spec.ts";
 import type { Needed } from "../../search/methods/simulation-result.ts";
 import type { SearchOptions } from "../../search/options.ts";
 import type { Spec } from "../../spec/define-spec.ts";
-import type { Model } from "../../spec/model/model.ts";
 import type { Violation } from "../../step/trace.ts";
 import { specScope } from "../../util/spec-scope.ts";
 import { lowestFor, type Traces } from "../../walks/lowering/along-trace.ts";
@@ -16,7 +15,7 @@ import { Descent } from "../../walks/lowering/descent.ts";
 import { neighboursBelow } from "../../walks/lowering/neighbours.ts";
 import { Probes } from "../../walks/lowering/probes.ts";
 import { VariedModels } from "../../walks/varied-models.ts";
-import { spentIn } from "../outcome.ts";
+import { lowestForViolation } from "./lowest-for-violation.ts";
 
 export interface NeededRequest extends Traces {
   readonly file: string;
@@ -60,13 +59,7 @@ export async function neededParameters(request: NeededRequest): Promise<Needed> 
   const fixedBudgets = Object.keys(spent).filter((name) => !settable.includes(name));
   const needed = (best: SizedModel): Needed => ({ ...valuesOf(space, best, ofTrace), fixedBudgets });
   const lowestForOther = (sized: SizedModel, other: Violation): SizedModel =>
-    isLasso
-      ? sized
-      : lowestFor(space, sized, {
-          spent: spentBy(sized.model, other),
-          violations: [other],
-          ignoreOff,
-        });
+    lowestForViolation(space, sized, other, ignoreOff);
   if (probes !== null) {
     const descent = new Descent(ofTrace, space, probes, lowestForOther);
     // A search that cannot find the failure at all says nothing about a lower value.
@@ -131,11 +124,4 @@ function valuesOf(
     parameters: picked(lowest, names),
     ...(names.some(differs) && { ofTrace: picked(ofTrace, names.filter(differs)) }),
   };
-}
-
-function spentBy({ variables }: Model, violation: Violation): Traces["spent"] {
-  return spentIn(
-    variables.filter(({ role }) => role === "budget"),
-    [violation],
-  );
 }

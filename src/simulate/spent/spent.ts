@@ -48,6 +48,7 @@ export async function withExhaustiveSearch(
   const { simulation, violations, bounds, ignoreOff = [] } = result;
   if (simulation?.spent === undefined || result.failure !== null || hooks.signal?.aborted === true)
     return result;
+  if (asked.skipsLowering) return result;
   // One search for the repair of several bugs would be too large, and would stop at a known one.
   if ((result.findings?.length ?? 0) > 1) return result;
   const isTla = run.declared.notation !== undefined;

@@ -12,6 +12,12 @@ import type { Probes } from "./probes.ts";
 const SEARCHES_MAX = 24;
 const WALKS_MAX = 16;
 
+/** A parameter that sets a number of nodes, and the lowest value to try. */
+export interface FewestNodes {
+  readonly name: string;
+  readonly lowest: number;
+}
+
 export class Descent {
   /** The lowest model that is known to fail. */
   best: SizedModel;
@@ -40,10 +46,13 @@ export class Descent {
     this.#lowestFor = lowestFor;
   }
 
-  /** Yields after each probe, so that the caller can report `best`, or give up. See neighbours.ts for `neighbours`. */
-  *steps(neighbours: readonly SizedModel[] = []): Generator<void> {
+  /**
+   * Yields after each probe, so that the caller can report `best`, or give up. See neighbours.ts for `neighbours`.
+   * By default, the nodes do not fall below `nodesForRepair`.
+   */
+  *steps(neighbours: readonly SizedModel[] = [], fewest = this.#usualFewest()): Generator<void> {
     yield* this.#searchNeighbours(neighbours);
-    yield* this.#lowerNodes();
+    if (fewest !== null) yield* this.#lowerNodes(fewest);
     yield* this.#capAllLimits();
     // The largest budget comes first, because it is the most likely to be larger than necessary.
     const names = this.#space.limiting.toSorted((a, b) => this.#valueOf(b) - this.#valueOf(a));
@@ -64,12 +73,15 @@ export class Descent {
     }
   }
 
+  #usualFewest(): FewestNodes | null {
+    return this.#space.hasNodes ? { name: "nodes", lowest: this.#space.nodesForRepair } : null;
+  }
+
   /** Tries every count, because a bug may need an even or an odd one. Other quorums may need the larger budgets. */
-  *#lowerNodes(): Generator<void> {
+  *#lowerNodes({ name, lowest }: FewestNodes): Generator<void> {
     const space = this.#space;
-    if (!space.hasNodes) return;
-    for (let count = space.nodesForRepair; count < this.#valueOf("nodes"); count++) {
-      this.#probe(space.with(space.given, "nodes", count));
+    for (let count = lowest; count < this.#valueOf(name); count++) {
+      this.#probe(space.with(space.given, name, count));
       yield;
     }
   }

@@ -52,13 +52,18 @@ export interface ProbeSetup {
 /** "absent": the search was complete, and the model does not fail in this way. */
 export type SearchAnswer = Violation | "absent" | "too large" | "unknown";
 
+/** A way to the failure: the path of a walk, or the trace of a search. */
+export type KnownWay = Reproduced | { readonly sized: SizedModel; readonly violation: Violation };
+
 export class Probes {
   readonly allowance: Allowance;
+  /** The result of the last probe that has found the failure; null if none has. */
+  found: KnownWay | null = null;
   readonly #setup: ProbeSetup;
   readonly #options: SearchOptions;
   readonly #random: Random;
   /** The most recent way to the failure. */
-  #known: Reproduced | { readonly sized: SizedModel; readonly violation: Violation };
+  #known: KnownWay;
 
   constructor(setup: ProbeSetup) {
     const { options, violation, space, seed } = setup;
@@ -85,7 +90,7 @@ export class Probes {
 
   search(sized: SizedModel): SearchAnswer {
     const answer = unlessSpecFails(() => this.#searched(sized)) ?? "unknown";
-    if (typeof answer !== "string") this.#known = { sized, violation: answer };
+    if (typeof answer !== "string") this.#keep({ sized, violation: answer });
     return answer;
   }
 
@@ -118,9 +123,14 @@ export class Probes {
         metered(COST.walkStep, (limited) => foundByWalks(sized, failure, STEPS_MAX, limited));
       if (found === null) return null;
       const shrinker = new Shrinker(found.system, this.#random, lowering.mustStop, SHRINK_WORK_MAX);
-      this.#known = withLowestLimits({ ...found, path: shrinker.shrunk(found.path) }, space, lowering);
+      this.#keep(withLowestLimits({ ...found, path: shrinker.shrunk(found.path) }, space, lowering));
       return this.#known.sized;
     });
+  }
+
+  #keep(way: KnownWay): void {
+    this.found = way;
+    this.#known = way;
   }
 
   #similarIn(sized: SizedModel, lowering: Lowering): Reproduced | null {

@@ -1,10 +1,11 @@
-/** `--max-nodes` of `diff` and `reproduce`: shows that a repair holds in models in which its bug fails. */
+/** `--max-nodes` of `diff` and `reproduce`, and `diff` with a known trace: shows that a repair holds in models in which its bug fails. */
 import { isDeepStrictEqual } from "node:util";
 import { withNotes } from "../../../check/notes/note-policy.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../../../diff/diff-version.ts";
 import { Growth, type RowListener } from "../../../diff/repair/growth.ts";
+import type { KnownTrace } from "../../../diff/repair/known-trace.ts";
 import { type RepairReport, type RepairTable, repairOutcome } from "../../../diff/repair/repair-report.ts";
-import type { Pair } from "../../../diff/repair/subject.ts";
+import type { Pair, Subject } from "../../../diff/repair/subject.ts";
 import type { Arguments } from "../../../io/arguments.ts";
 import { notePolicyIn, rawOptions } from "../../../io/raw-options.ts";
 import { expectKinds, reportTargets, writeTexts } from "../../../io/report-files.ts";
@@ -16,6 +17,7 @@ import { wholeNumber } from "../../../spec/numbers.ts";
 import { EXIT, wrongOption } from "../../../system/errors.ts";
 import { interruptible, stopHandlingInterrupts } from "../../../system/interrupt.ts";
 import { packageVersion } from "../../../system/version.ts";
+import { hasScenario } from "./given-scenario.ts";
 import { bugText, repairText, restOfRow, verdictText } from "./repair-text.ts";
 
 /** The limit of each search, unless the user gives one. */
@@ -27,32 +29,58 @@ export interface Versions {
   readonly sources: readonly [bug: VersionSource, repair: VersionSource];
   /** Loads the specs in their threads. `options` come from the command line. */
   readonly load: (threads: readonly VersionThread[], options: RawOptions) => Promise<Pair>;
+  /** Set if a scenario shows the bug. */
+  readonly traceOf?: (bug: Subject) => Promise<KnownTrace>;
 }
 
-/** Returns whether `--max-nodes` is given. Throws a UserError for an option that needs it, or that has no effect with it. */
-export function checksRepair({ command, values, flags }: Arguments): boolean {
+/** What the command line asks for. It has a highest size, a trace, or both. */
+interface Request {
+  /** The argument that asks for the check of a repair. */
+  readonly label: string;
+  readonly sizeMax: number | null;
+  readonly trace: KnownTrace | null;
+}
+
+/** Returns whether the command checks a repair. Throws a UserError for an option that needs that, or that has no effect then. */
+export function checksRepair(given: Arguments): boolean {
+  const { command, values, flags } = given;
   const isGiven = (name: string): boolean => values.has(name) || flags.has(name);
-  if (isGiven("max-nodes")) {
-    const unfit = ["reductions", "observe", "max-pairs", "real", "all", "verbose", "full-states"].find(
-      isGiven,
-    );
-    if (unfit !== undefined) throw wrongOption(`--${unfit} has no effect with --max-nodes; remove one`);
-    return true;
+  if (isGiven("seed") && !isGiven("repeat"))
+    throw wrongOption(`--seed has no effect on ${command} without --repeat; remove it`);
+  if (isGiven("repeat") && hasScenario(given))
+    throw wrongOption("--repeat has no effect with a scenario; remove one");
+  const label = labelOf(given);
+  if (label === null) {
+    const idle = ["max-seconds", "property", "only", "reduce", "simulate"].find(isGiven);
+    if (idle !== undefined)
+      throw wrongOption(`--${idle} has no effect on ${command} without --max-nodes; remove it`);
+    return false;
   }
-  const idle = ["max-seconds", "property", "only", "reduce", "simulate"].find(isGiven);
-  if (idle !== undefined)
-    throw wrongOption(`--${idle} has no effect on ${command} without --max-nodes; remove it`);
-  return false;
+  if (isGiven("simulate") && !isGiven("max-nodes"))
+    throw wrongOption(
+      `--simulate has no effect on ${command} with ${label}, which has the trace; remove --simulate`,
+    );
+  const unfit = ["reductions", "observe", "max-pairs", "real", "all", "verbose", "full-states"].find(isGiven);
+  if (unfit !== undefined) throw wrongOption(`--${unfit} has no effect with ${label}; remove one`);
+  return true;
+}
+
+function labelOf(given: Arguments): string | null {
+  if (given.values.has("max-nodes")) return "--max-nodes";
+  if (given.values.has("repeat")) return "--repeat";
+  return hasScenario(given) ? "a scenario" : null;
 }
 
 export async function repairCommand(
   given: Arguments,
   json: boolean,
-  { sources, load }: Versions,
+  { sources, load, traceOf }: Versions,
 ): Promise<number> {
   const targets = await reportTargets(given);
-  expectKinds(targets, LIMITED_REPORTS.diff, `${given.command} --max-nodes`);
+  const label = labelOf(given)!;
+  expectKinds(targets, LIMITED_REPORTS.diff, hasScenario(given) ? "diff" : `${given.command} ${label}`);
   const sizeMax = sizeMaxIn(given);
+  const key = keyIn(given);
   const options = searchOptionsIn(given);
   const notePolicy = notePolicyIn(given);
   const style = { paint: paint(), width: width(), notePolicy };
@@ -64,7 +92,11 @@ export async function repairCommand(
   interruptible();
   const threads = sources.map((source) => versionThread(source, notePolicy));
   const { table, notes } = await load(threads, options)
-    .then(({ bug, repair }) => grow({ bug: { ...bug, simulates }, repair }, sizeMax, printing))
+    .then(async ({ bug, repair }) => {
+      const trace = key ?? (await traceOf?.(bug)) ?? null;
+      const pair = { bug: { ...bug, simulates }, repair: { ...repair, hasKnownTrace: trace !== null } };
+      return grow(pair, { label, sizeMax, trace }, printing);
+    })
     .finally(() => Promise.all(threads.map((thread) => thread.end())));
   await stopHandlingInterrupts();
   const report = withNotes(reportOf(table), notes, notePolicy);
@@ -77,8 +109,9 @@ export async function repairCommand(
   return report.exitCode;
 }
 
-function sizeMaxIn({ values }: Arguments): number {
-  const [text] = values.get("max-nodes")!;
+function sizeMaxIn({ values }: Arguments): number | null {
+  const text = values.get("max-nodes")?.[0];
+  if (text === undefined) return null;
   const count = wholeNumber(text);
   if (count === null || count < 1 || count > NODES_MAX)
     throw wrongOption(
@@ -87,41 +120,49 @@ function sizeMaxIn({ values }: Arguments): number {
   return count;
 }
 
+function keyIn({ values }: Arguments): KnownTrace | null {
+  const [key, seed] = [values.get("repeat")?.[0], values.get("seed")?.[0]];
+  if (key === undefined) return null;
+  checkOptions({ simulate: true, repeat: key, seed }, "command");
+  return { key, seed };
+}
+
 function searchOptionsIn(given: Arguments): RawOptions {
-  const { nodes, set, faults, strict, allowNotes, simulate, ...options } = rawOptions(given);
+  const { nodes, set, faults, strict, allowNotes, simulate, repeat, seed, ...options } = rawOptions(given);
   // The checks would name a wrong option as a program does, not by its flag.
   checkOptions(options, "command");
   return options.maxStates === undefined ? { maxSeconds: SECONDS_MAX, ...options } : options;
 }
 
-async function grow(pair: Pair, sizeMax: number, listener: RowListener) {
-  const { size, budgets } = await growableInBoth(pair);
-  if (size.value > sizeMax)
+async function grow(pair: Pair, { label, sizeMax, trace }: Request, listener: RowListener) {
+  const { size, budgets } = await growableInBoth(pair, label);
+  if (trace === null && size.value > sizeMax!)
     throw wrongOption(
       `--max-nodes ${sizeMax} is below the first model, which has ${size.name}=${size.value}; raise it`,
     );
   const growth = new Growth(pair, size, budgets, listener);
-  return { table: await growth.table(sizeMax), notes: growth.notes };
+  const table = await (trace === null ? growth.table(sizeMax!) : growth.tableOfTrace(trace, sizeMax));
+  return { table, notes: growth.notes };
 }
 
 /** Returns the size, and the budgets that have one value in both versions. A parameter that differs is part of the repair. */
-async function growableInBoth({ bug, repair }: Pair) {
+async function growableInBoth({ bug, repair }: Pair, label: string) {
   const { values } = await bug.thread.call("declare", bug.parameters);
   const { values: repaired } = await repair.thread.call("declare", repair.parameters);
   const { name: file, path } = bug.thread.source;
   if (path === repair.thread.source.path && isDeepStrictEqual(values, repaired))
     throw wrongOption(
-      `--max-nodes needs a repair of ${file}; give a second file, or a parameter as in --set new:fixed=true`,
+      `${label} needs a repair of ${file}; give a second file, or a parameter as in --set new:fixed=true`,
     );
   const asked = bug.parameters.map(({ name }) => name);
   const { size, budgets } = await bug.thread.call("growable", asked);
   if (size === null)
     throw wrongOption(
-      `--max-nodes has no effect: ${file} has no parameter for its number of nodes; remove the option`,
+      `${label} has no effect: ${file} has no parameter for its number of nodes; ${label === "--max-nodes" ? "remove the option" : "check the repaired spec itself"}`,
     );
   if (!size.isFixed && repaired[size.name] !== size.value)
     throw wrongOption(
-      `--max-nodes needs ${size.name}=${size.value} in both versions; give the repair this parameter and value`,
+      `${label} needs ${size.name}=${size.value} in both versions; give the repair this parameter and value`,
     );
   return { size, budgets: budgets.filter(({ name, value }) => repaired[name] === value) };
 }

@@ -3,6 +3,7 @@
 import type { BugRow } from "../../../diff/repair/growth.ts";
 import {
   isCounted,
+  OF_LOWERING,
   type RepairCheck,
   type RepairReport,
   type RepairRow,
@@ -27,7 +28,7 @@ const SEARCHES: Readonly<Record<RepairSearch, string>> = {
   reduced: "search with --reduce",
   "any-rounds": "search of any number of rounds",
   walks: "simulation",
-  trace: "trace of a smaller model",
+  trace: "replay of a known trace",
 };
 
 export function repairText(report: RepairReport, style: Style): string {
@@ -47,17 +48,24 @@ export function verdictText(report: RepairReport, style: Style): string {
 
 /** Returns the start of a row, which is known before the repair is checked. */
 export function bugText(
-  { size, raised, bug }: BugRow,
+  { size, raised, lowered, bug }: BugRow,
   sizeParameter: string,
   { paint, width }: Style,
 ): string {
-  const budgets = Object.entries(raised).map(([name, value]) => `${name}=${value}`);
-  const heading = `${sizeParameter}=${size}${budgets.length === 0 ? "" : `, raised to ${listed(budgets)}`}`;
+  const heading = [
+    `${sizeParameter}=${size}`,
+    ...(lowered === undefined ? [] : [`lowered to ${valuesInWords(lowered)}`]),
+    ...(Object.keys(raised).length === 0 ? [] : [`raised to ${valuesInWords(raised)}`]),
+  ].join(", ");
   const lines = [
     ...hang("", heading, width).map(paint.strong),
     ...hang("  bug     ", `${bugInWords(bug)} (${searchInWords(bug)})`, width),
   ];
   return `${lines.join("\n")}\n`;
+}
+
+function valuesInWords(values: RepairRow["raised"]): string {
+  return listed(Object.entries(values).map(([name, value]) => `${name}=${value}`));
 }
 
 /** The command of a row's last check has its own line, which is not wrapped, so that it can be copied. */
@@ -78,7 +86,9 @@ function bugInWords(bug: RepairCheck): string {
 
 function repairInWords({ repair, doubt, unrelated }: RepairRow): string {
   if (repair === null) return "not checked";
-  const result = failureOf(repair) ?? VERDICTS[repair.verdict];
+  const isSampled = repair.verdict === "stopped" && repair.search === "walks";
+  const result =
+    failureOf(repair) ?? (isSampled ? "nothing found, which is no evidence" : VERDICTS[repair.verdict]);
   const why = unrelated === undefined ? doubt : `${result}; ${unrelated}`;
   const search = repair.search === "trace" ? "trace of the bug" : searchInWords(repair);
   return `${why === null ? result : `not counted: ${why}`} (${search})`;
@@ -123,10 +133,16 @@ function caveatsOf(report: RepairReport): string[] {
   ];
   const disabled = inCounted((row) => row.disabledActions);
   const switched = inCounted((row) => row.switchedChecks);
-  const texts: string[] = [];
-  if (rows.some(({ unrelated }) => unrelated !== undefined))
+  const texts = loweringInWords(report);
+  if (
+    rows.some(({ unrelated }) => unrelated !== undefined && !Object.values(OF_LOWERING).includes(unrelated))
+  )
     texts.push(
       "A failure that both versions share was not counted. If it is the bug, the repair is wrong. Otherwise leave it out with --property or --no-deadlock of dscheck diff.",
+    );
+  if (repaired === null && rows.some(({ unrelated }) => unrelated === OF_LOWERING.nodes))
+    texts.push(
+      "The repair fails with fewer nodes than the spec's default. If the protocol needs more nodes, give that parameter a min. Otherwise the repair is wrong.",
     );
   if (repaired === null && rows.some(({ doubt }) => doubt !== null))
     texts.push(
@@ -151,6 +167,17 @@ function caveatsOf(report: RepairReport): string[] {
   if (refusedSizes.length > 0) texts.push(`The spec does not accept ${sizesInWords(report, refusedSizes)}.`);
   texts.push(...notCheckedInWords(report), ...assumedInWords(inCounted((row) => row.repair!.assumed)));
   return texts;
+}
+
+/** A pass in a lowered model says nothing about the given one, which has the first row. */
+function loweringInWords({ rows, sizeParameter }: RepairReport): string[] {
+  const counted = rows.filter(isCounted);
+  const isGiven = ({ size, lowered }: RepairRow): boolean => size >= rows[0].size && lowered === undefined;
+  if (counted.length === 0 || counted.some(isGiven)) return [];
+  const models = counted.map(({ size, lowered }) => valuesInWords({ [sizeParameter]: size, ...lowered }));
+  return [
+    `The evidence comes from a LOWERED model, with ${models.join("; and with ")}. No complete search covers the given model.`,
+  ];
 }
 
 /** Returns a sentence for each group of sizes that leave the same checks out. */

@@ -1,17 +1,17 @@
 /**
- * Follows the trace of a smaller model in a larger one. Runs in the thread of a version. The result is only a guide,
+ * Follows a trace in another model, or in another version of the spec. The result is only a guide,
  * which a guided search must confirm, so a step may match loosely: by its action and its ids.
  */
-import type { GuideKey } from "../../options/repeat-keys.ts";
-import { reserve } from "../../search/reserve.ts";
-import { memoryNeeds } from "../../search/worker.ts";
-import type { Model } from "../../spec/model/model.ts";
-import { type AttemptedStep, isOfProperty, type Violation } from "../../step/trace.ts";
-import { firstByKey } from "../../util/maps.ts";
-import { guideOf } from "../../walks/guide.ts";
-import type { Ids } from "../../walks/model-steps.ts";
-import { keepMessages, ModelSystem } from "../../walks/model-system.ts";
-import type { Move, Path } from "../../walks/system.ts";
+import type { GuideKey } from "../options/repeat-keys.ts";
+import { reserve } from "../search/reserve.ts";
+import { memoryNeeds } from "../search/worker.ts";
+import type { Model } from "../spec/model/model.ts";
+import { type AttemptedStep, isOfProperty, type Violation } from "../step/trace.ts";
+import { firstByKey } from "../util/maps.ts";
+import { guideOf } from "../walks/guide.ts";
+import type { Ids } from "../walks/model-steps.ts";
+import { keepMessages, ModelSystem } from "../walks/model-system.ts";
+import type { Move, Path } from "../walks/system.ts";
 
 /** Several messages or outcomes may match a step. At most this many paths continue. */
 const PATHS_MAX = 2000;
