@@ -1,21 +1,20 @@
 /**
- * After a simulation's counterexample, advises a check of the repair. A trial decides between the ordinary search and `diff
- * --max-nodes`, which chooses among the searches.
+ * After a counterexample, advises a check of the repair: the ordinary search with the lowest bounds, and `diff` with the
+ * trace, which chooses the model and the search itself. A trial decides which command comes first.
  */
 
-import { extname } from "node:path";
+import type { ParameterValues } from "../../bounds/declare.ts";
 import { commandFor } from "../../options/check-words.ts";
-import { optionWords, parameterWords } from "../../options/option-table.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { conclusionOf } from "../../report/conclusion.ts";
 import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { Needed } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { exhaustiveOptions } from "../../simulate/spent/spent.ts";
-import { shellCommand } from "../../system/shell.ts";
 import { TRIAL_SIZE } from "../remedies/smaller-model.ts";
 import { type AdvisedCheck, Trials } from "../trials/trials.ts";
 import { hasSearched } from "../trials/tried.ts";
+import { type DiffCommand, diffCommand } from "./diff-command.ts";
 
 const LOWERING_ENDS = {
   interrupt: "an interrupt",
@@ -28,6 +27,9 @@ const LOWERING_ENDS = {
 /** The trial of a repair's model may be larger than others, because it is the only one. */
 const STATES_MAX = 3 * TRIAL_SIZE.states;
 const SECONDS_MAX = 20;
+
+/** If an exhaustive search fails after fewer states or sets, the user can simply repeat it after the repair. */
+const LARGE = { states: 100_000, sets: 2000 };
 
 export interface RepairRequest extends Pick<AdvisedCheck, "path" | "bundling"> {
   /** The user's options, and those that repeat the failure. */
@@ -45,7 +47,10 @@ export async function checkOfRepair(
 ): Promise<Advice[]> {
   const { isTried, signal } = request;
   const needed = result.simulation?.exhaustive;
-  if (!needed?.command) return [];
+  const diffWith = (preferred: ParameterValues): Promise<DiffCommand | null> =>
+    diffCommand(new Trials({ ...request, run, options: request.repeating }, signal), result, preferred);
+  if (!needed?.command)
+    return isTried && mayNotEnd(result, request.asked) ? diffAdvice(await diffWith({})) : [];
   const start = needsInWords(needed, result.simulation!.spent!);
   const to = needed.cutShortBy ? ". To" : "; to";
   const searching = (command: string, note = ""): Advice[] => [
@@ -65,15 +70,33 @@ export async function checkOfRepair(
   const note =
     Object.keys(restored).length === 0 ? "" : ", with no budget at 0, so that every action can occur";
   const search = commandFor(run.file, options, false);
+  const diff = await diffWith(
+    Object.fromEntries(Object.entries(restored).filter(([name]) => run.parameters[name] === 0)),
+  );
   if (await new Trials({ ...request, run, options }, signal).within(SECONDS_MAX, ends))
-    return searching(search, note);
+    return [...searching(search, note), ...diffAdvice(diff)];
   const tooLarge = `${start}. The search of that model did not end in a short trial`;
-  const diff = diffCommand(run, options);
   const reason =
     diff === null
       ? `${tooLarge}. If it does not end at all, only a simulation can test a repair at that size.`
-      : `${tooLarge}, so only a simulation may be able to test a repair at that size. Make the repair in a copy, and let diff choose the search, or try the ordinary one:`;
-  return [{ topic: "repair", reason, commands: diff === null ? [search] : [diff, search] }];
+      : `${tooLarge}. To check a repair, ${inCopy(diff)}let diff choose the model and the search, or try the ordinary one:`;
+  return [{ topic: "repair", reason, commands: diff === null ? [search] : [diff.command, search] }];
+}
+
+/** Whether the same check may not end after the repair. A simulation may have failed in its first, exhaustive search. */
+function mayNotEnd({ states, reduce }: SearchResult, { seed }: CheckedOptions): boolean {
+  if (seed !== null || reduce?.paths !== undefined) return true;
+  return states.distinct >= (reduce?.sets === undefined ? LARGE.states : LARGE.sets);
+}
+
+function diffAdvice(diff: DiffCommand | null): Advice[] {
+  if (diff === null) return [];
+  const reason = `To check a repair in the smallest model that shows this failure, ${inCopy(diff)}run:`;
+  return [{ topic: "repair", reason, commands: [diff.command] }];
+}
+
+function inCopy({ needsCopy }: DiffCommand): string {
+  return needsCopy ? "make it in a copy, and " : "";
 }
 
 /** Says "needs" only of the values below which a search has ended. The failure may occur below any other. */
@@ -123,22 +146,4 @@ async function ends(trials: Trials): Promise<boolean> {
   const statesMax = trials.check.run.unlimitedRounds ? TRIAL_SIZE.setsOfAnyRounds : STATES_MAX;
   const tried = await trials.run({ options: { continue: true, audit: false } }, { statesMax });
   return hasSearched(tried) && (tried.result.stopped?.by ?? "bounds") === "bounds";
-}
-
-/** Returns null for a spec without ids, because `--max-nodes` needs a size. */
-function diffCommand(
-  { file, declared, ...run }: RunInfo,
-  { given, parameters }: CheckedOptions,
-): string | null {
-  if (declared.idSets.length === 0) return null;
-  const extension = extname(file);
-  const copy = `${file.slice(0, file.length - extension.length)}-repaired${extension}`;
-  const nodes =
-    parameters.find(({ name }) => name === "nodes")?.value ??
-    run.parameters.nodes ??
-    Math.max(...declared.idSets.map(({ members }) => members.length));
-  const { properties, only, deadlock } = given;
-  const selection = optionWords({ properties, only, deadlock });
-  const words = [...parameterWords(parameters), ...selection, "--simulate", "--max-nodes", String(nodes)];
-  return shellCommand(["diff", file, copy, ...words]);
 }

@@ -16,6 +16,7 @@ const QUESTIONS = {
   widened: async () => (await import("./questions/wider.ts")).widened,
   needsOfGoals: async () => (await import("./questions/needs.ts")).needsOfGoals,
   needsOfShortcuts: async () => (await import("./questions/needs.ts")).needsOfShortcuts,
+  diffArguments: async () => (await import("./questions/repair.ts")).diffArguments,
 };
 
 export type Question = keyof typeof QUESTIONS;

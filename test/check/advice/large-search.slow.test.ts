@@ -102,6 +102,6 @@ test("the search for a repair keeps each budget above 0", { tags: "costly" }, ()
 
 test("a repair whose search does not end is checked with diff", { tags: "costly" }, () => {
   expect(afterSimulation(80)).toMatch(
-    /only a simulation may be able to test a repair at that size\..*: npx dscheck diff late\.ts late-repaired\.ts --set sent=80 --set asked=1 --simulate --max-nodes 3 /,
+    /did not end in a short trial\. To check a repair, make it in a copy, .*: npx dscheck diff late\.ts late-repaired\.ts --repeat w\S+ /,
   );
 });

@@ -1,0 +1,35 @@
+/** Finds the arguments with which `diff` compares a failure with its repair. */
+
+import { declaredWith, type ParameterValues } from "../../../bounds/declare.ts";
+import { keysText } from "../../../options/repeat-keys.ts";
+import { guideAlong } from "../../../simulate/trace-guide.ts";
+import type { Violation } from "../../../step/trace.ts";
+import { orElse } from "../../../system/errors.ts";
+import { repairsOf, type Values } from "../../compare/repair.ts";
+import type { AskedModel } from "./question.ts";
+
+export interface TraceRequest {
+  readonly failure: Violation;
+  readonly keepsIgnored: boolean;
+  /** The key is for the model with these values, if the trace fails there too. */
+  readonly preferred: ParameterValues;
+  /** The parameters of runs that are known to hold. */
+  readonly holding: readonly Values[];
+}
+
+export interface DiffArguments {
+  /** The switches that repair the spec, in the order of `repairsOf`. */
+  readonly repairs: readonly Values[];
+  /** A key of `--repeat`, and the changed parameters that it needs; null if no key leads to the failure. */
+  readonly trace: { readonly key: string; readonly changes: ParameterValues } | null;
+}
+
+export function diffArguments({ loaded, parameters }: AskedModel, request: TraceRequest): DiffArguments {
+  const repairs = repairsOf(loaded.spec, parameters, request.holding);
+  for (const changes of [request.preferred, {}]) {
+    const sized = declaredWith(loaded, { ...parameters, ...changes });
+    const key = sized && orElse(() => guideAlong(sized.model, request.failure, request.keepsIgnored), null);
+    if (key !== null) return { repairs, trace: { key: keysText([key]), changes } };
+  }
+  return { repairs, trace: null };
+}
