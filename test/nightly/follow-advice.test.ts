@@ -28,42 +28,30 @@ interface Case {
   readonly name: string;
   readonly text: string;
   readonly words: readonly string[];
-  /** "hidden": `--simulate --vary` does not find the bug either. */
-  readonly bug: "none" | "findable" | "hidden";
+  readonly hasBug: boolean;
 }
 
-function bothVersions(
-  name: string,
-  text: string,
-  flag: "bug" | "fixed",
-  bug: Case["bug"],
-  words: string[] = [],
-): Case[] {
+function bothVersions(name: string, text: string, flag: "bug" | "fixed", words: string[] = []): Case[] {
   const switched = [...words, "--set", `${flag}=true`];
   return [
-    { name: `${name} with its bug`, text, words: flag === "bug" ? switched : words, bug },
-    { name: `${name} without it`, text, words: flag === "bug" ? words : switched, bug: "none" },
+    { name: `${name} with its bug`, text, words: flag === "bug" ? switched : words, hasBug: true },
+    { name: `${name} without it`, text, words: flag === "bug" ? words : switched, hasBug: false },
   ];
 }
 
 const CASES: Case[] = [
-  ...bothVersions(
-    "isr",
-    readFileSync(new URL("../fixtures/isr.ts", import.meta.url), "utf8"),
-    "bug",
-    "findable",
-  ),
-  ...bothVersions("witness", sourceOf(WITNESS), "bug", "findable"),
-  ...bothVersions("tarantool-7253", sourceOf(TARANTOOL), "fixed", "findable"),
-  ...bothVersions("nats-5975", sourceOf(NATS), "fixed", "findable"),
-  ...bothVersions("etcd-7280", sourceOf(ETCD), "fixed", "hidden"),
+  ...bothVersions("isr", readFileSync(new URL("../fixtures/isr.ts", import.meta.url), "utf8"), "bug"),
+  ...bothVersions("witness", sourceOf(WITNESS), "bug"),
+  ...bothVersions("tarantool-7253", sourceOf(TARANTOOL), "fixed"),
+  ...bothVersions("nats-5975", sourceOf(NATS), "fixed"),
+  ...bothVersions("etcd-7280", sourceOf(ETCD), "fixed"),
   // A server that is added again loses its log, so both versions violate LeaderCompleteness.
-  ...bothVersions("raft-rs-571", sourceOf(RAFT_RS), "fixed", "findable", ["--property", "FollowerCatchesUp"]),
+  ...bothVersions("raft-rs-571", sourceOf(RAFT_RS), "fixed", ["--property", "FollowerCatchesUp"]),
   ...["raft", "zab", "vr", "paxos", "raft-thesis"].map(
-    (name): Case => ({ name, text: sourceOf({ name, spec: name, edits: [] }), words: [], bug: "none" }),
+    (name): Case => ({ name, text: sourceOf({ name, spec: name, edits: [] }), words: [], hasBug: false }),
   ),
   ...MISTAKES.filter(({ name }) => ["team-early-change", "team-drop-log", "mypaxos-18"].includes(name)).map(
-    (mistake): Case => ({ name: mistake.name, text: sourceOf(mistake), words: [], bug: "findable" }),
+    (mistake): Case => ({ name: mistake.name, text: sourceOf(mistake), words: [], hasBug: true }),
   ),
 ];
 
@@ -111,11 +99,11 @@ test.for(CASES)("the advice leads somewhere for $name", async (one) => {
     console.log(
       `${seconds} s: dscheck ${words.join(" ")}: ${verdict ?? "running"}. ${advice.split(/\n +npx/, 1)[0].replaceAll(/\s+/g, " ")}`,
     );
-    if (verdict === "VIOLATED") return expect(one.bug).not.toBe("none");
+    if (verdict === "VIOLATED") return expect(one.hasBug).toBe(true);
     const isPass = verdict?.startsWith("HOLDS") === true;
     if (isPass) expect(hasDeadAction).toBe(false);
     const isLast = isPass || /^Next +dscheck found no smaller model/.test(advice);
-    if (isLast && one.bug !== "findable") return;
+    if (isLast && !one.hasBug) return;
     if (/^Next +Add m\.ignore\(net\)/.test(advice))
       text = text.replace(/^ {4}m\.invariant\(/m, "    m.ignore(net);\n$&");
     else words = /npx dscheck (.+)/.exec(advice)![1].split(" ");
