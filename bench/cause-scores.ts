@@ -12,7 +12,7 @@ import type { Spec } from "../src/spec/define-spec.ts";
 import { SpecError } from "../src/spec/errors.ts";
 import { SENDING } from "../src/spec/state/state-variable.ts";
 import { causesOf, type Failure } from "../src/step/causes.ts";
-import { withCauses } from "../src/step/ranking.ts";
+import { mainCauses, withCauses } from "../src/step/ranking.ts";
 import { boundText } from "../src/step/step-text.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "../src/step/stepper.ts";
 import { traceStep } from "../src/step/trace-step.ts";
@@ -53,7 +53,9 @@ export async function scoreOf(subject: Subject, reported: ReportedViolation): Pr
   const violation = withCauses({ kind, property, instance, message, reads, location, trace }, causes);
   const story = storyOf(violation, { budgets: [] });
   const numbers = made.map((_, at) => at + 1);
-  const marked = numbers.filter((step) => violation.trace[step].relevant);
+  // A report also marks every writer of a value that was read, but the ranking has no say in that.
+  const main = mainCauses(violation, causes).steps;
+  const marked = numbers.filter((step) => main.has(step));
   const writes = causes.filter((cause) => cause.message === undefined);
   return {
     steps: made.length,

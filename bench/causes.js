@@ -112,7 +112,7 @@ function printRow(title, scores) {
 function printTable(scores) {
   console.log(`
 hit: a wrong step is among the chosen steps. steps: the mean share of a trace's steps that are chosen.
-last writes: the last writers of what the property read, and the faults that mattered. marked: the marked steps.
+last writes: the last writers of what the property read, and the faults that mattered. marked: the main causes.
 named: the steps in the sentences. latest: as many steps as are marked, taken from the end of the trace.
 
 ${" ".repeat(34)}   last writes        marked         named        latest

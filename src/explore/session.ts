@@ -19,7 +19,7 @@ import { findingsAt } from "../step/scenario.ts";
 import { argumentsOf } from "../step/step-text.ts";
 import type { Parts, Successor } from "../step/stepper.ts";
 import type { ItfState, Place, StepChoice, TraceStep, ViolationKind } from "../step/trace.ts";
-import { BLANK_STEP } from "../step/trace.ts";
+import { BLANK_STEP, writersOf } from "../step/trace.ts";
 import { actionStep, operationsOf, traceStep } from "../step/trace-step.ts";
 import { BreadthFirst } from "../util/breadth-first.ts";
 import { cached, firstByKey } from "../util/maps.ts";
@@ -124,7 +124,7 @@ export class Session {
         location: this.#options.placeOf(location),
       }),
     );
-    const relevant = new Set(failures[0]?.reads.map(({ writtenAt }) => writtenAt));
+    const relevant = writersOf(failures[0]?.reads ?? []);
     const { successors, errors, cut } = this.#stepper.expand(here);
     const keys = states.map((parts) => this.#stepper.keyOf(parts));
     return {

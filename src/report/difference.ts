@@ -10,11 +10,10 @@ const VALUE_LENGTH_MAX = 70;
 const EFFECTS_LENGTH_MAX = 240;
 
 export function comparisonSentences(comparison: Comparison, trace: readonly TraceStep[]): string[] {
-  if ("failure" in comparison)
-    return [`The comparison with the correct version failed: ${comparison.failure}.`];
+  if ("failure" in comparison) return [`The comparison with another version failed: ${comparison.failure}.`];
   if ("sharedWith" in comparison)
     return [`This failure does not need the variant's change: ${comparison.sharedWith} has it too.`];
-  const { version, step, effects, obstacle } = comparison;
+  const { version, step, effects, obstacle, keptSince } = comparison;
   const opening = `Step ${step}, ${stepName(trace[step])}, is the first that differs from ${version}.`;
   // A fault that would change nothing does not happen.
   if (effects.length === 0 && trace[step].fault)
@@ -24,7 +23,9 @@ export function comparisonSentences(comparison: Comparison, trace: readonly Trac
   const stated = all.filter(
     (_, at) => at === 0 || all.slice(0, at + 1).join(" ").length <= EFFECTS_LENGTH_MAX,
   );
-  return [opening, ...stated];
+  if (keptSince === undefined || !("path" in effects[0])) return [opening, ...stated];
+  const origin = `Step ${keptSince}, ${stepName(trace[keptSince])}, last changed ${effects[0].path}.`;
+  return [opening, ...stated, origin];
 }
 
 function obstacleText(obstacle: Obstacle | undefined): string {

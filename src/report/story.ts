@@ -2,7 +2,7 @@
  * Summarizes a counterexample in a few sentences, for readers who do not know the spec. Each sentence states one of
  * the highest-ranked causes (step/ranking.ts): a step, what it did, and which later step depended on that. If a
  * correct version of the spec is known, the summary begins with the first step that differs from it. Without such
- * evidence, it says what the property read and which steps wrote that, and does not say why the property failed.
+ * evidence, it says which steps wrote the values that the property read, and does not say why the property failed.
  */
 
 import { type Cause, type Effect, OPERATIONS, type TraceMessage, type Violation } from "../step/trace.ts";
@@ -20,10 +20,16 @@ import { eventText } from "./timeline.ts";
 const STORY_LENGTH_MAX = { alone: 400, compared: 330 } as const;
 /** A longer value is left out of its sentence; the trace shows it. */
 const VALUE_LENGTH_MAX = 45;
+const UNCERTAIN_PATHS_MAX = 6;
 
 /** Whether the summary rests on a test of another version of the spec: a correct one, or one with more fairness. */
 export function hasEvidence({ comparison, missingFairness }: Violation): boolean {
   return missingFairness !== undefined || (comparison !== undefined && !("failure" in comparison));
+}
+
+/** Returns the number of the first step that differs in another version of the spec, if one is known. */
+export function differingStep({ comparison }: Pick<Violation, "comparison">): number | undefined {
+  return comparison !== undefined && "step" in comparison ? comparison.step : undefined;
 }
 
 /** Returns the sentences of the summary; none if the causes are unknown. A lasso is described by lasso.ts. */
@@ -62,11 +68,12 @@ function summaryOf(violation: Violation, opening: readonly string[]): string[] {
       .map((event) => `No linearization exists after step ${step}: ${eventText(event)}.`),
   );
   // A marked step may be no cause, and only have written a value that the failure read (see ranking.ts).
-  const marked = reads.filter(
-    ({ writtenAt }) => trace[writtenAt].relevant && causes.every(({ step }) => step !== writtenAt),
+  const marked = reads.filter(({ writtenAt }) => causes.every(({ step }) => step !== writtenAt));
+  const stale = staleReads(violation).filter(({ writtenAt }) =>
+    causes.every(({ step, rank }) => step !== writtenAt || rank === undefined),
   );
-  const stale = staleReads(violation).filter(({ writtenAt }) => writtenAt > 0 && !trace[writtenAt].relevant);
   const written = [...marked, ...stale]
+    .filter(({ writtenAt }) => writtenAt > 0)
     .slice(0, causes.length === 0 || opening.length > 0 ? 0 : 1)
     .map(({ what, writtenAt }) => `Step ${writtenAt}, ${stepName(trace[writtenAt])}, last changed ${what}.`);
   const ranked = rankedCauses(causes);
@@ -76,7 +83,8 @@ function summaryOf(violation: Violation, opening: readonly string[]): string[] {
   let chosen = ranked.slice(0, 1);
   // No other part of a report names the earlier of two counted events.
   const isOptional = opening.length > 0 && chosen[0]?.countedAt === undefined;
-  if (isOptional && !fits(chosen)) return impossible;
+  // The step that differs is the explanation, and the report lists the values that were read anyway.
+  if (isOptional && (differingStep(violation) !== undefined || !fits(chosen))) return impossible;
   for (const cause of ranked.slice(1)) {
     // That a message was delivered says little, unless the summary already mentions its receiver.
     const isMentioned = chosen.some(({ step, by }) => step === cause.by || by === cause.by);
@@ -106,45 +114,66 @@ function rankedCauses(causes: readonly Cause[]): Cause[] {
   return [count, ...ranked.slice(1).filter(({ step }) => step !== count.countedAt)];
 }
 
+/** Names a step by its number. The first mention of a step adds its action, followed by `end`. */
+type StepNamer = (step: number, end?: string) => string;
+
+/** Says what the steps wrote, then that the failure read it, and then what those steps depended on. */
 function sentencesOf(violation: Violation, causes: readonly Cause[]): string[] {
-  const { property, trace, causes: all = [] } = violation;
   const named = new Set<number>();
-  // Only the first mention of a step has its action.
-  const nameOf = (step: number): string => {
+  const nameOf: StepNamer = (step, end = ",") => {
     const isNew = !named.has(step);
     named.add(step);
-    return isNew ? `${step}, ${stepName(trace[step])},` : `${step}`;
+    return isNew ? `${step}, ${stepName(violation.trace[step])}${end}` : `${step}`;
   };
-  return causes.flatMap((cause, at) => {
-    const { step, by, message, missing, countedAt } = cause;
-    const subject = `step ${nameOf(step)}`;
-    const reader = at === 0 ? property : "It";
-    if (cause.uncertain) {
-      const changed = new Set(
-        all.filter((one) => one.step === step && one.uncertain).map(({ what }) => what),
-      );
-      return `${reader} read ${listed([...changed].slice(0, 6))}, which ${subject} changed.`;
-    }
-    if (at === 0 && countedAt !== undefined) {
-      const [{ path }] = changesOf({ [cause.what]: cause.before }, { [cause.what]: cause.after });
-      const both = `${reader} read ${path}, which step ${nameOf(countedAt)} and ${subject} both changed.`;
-      return [both, ...commonDeed(violation, countedAt, step)];
-    }
-    if (by === null) {
-      if (message !== undefined) return `${reader} received the ${typeOf(message)} that ${subject} sent.`;
-      const change = changeOf(cause);
-      const isRemoved = !isSetChange(change) && change.after === undefined;
-      return isRemoved
-        ? `${reader} read ${cause.what} after ${subject} ${deedOf(cause)}.`
-        : `${reader} read ${change.path} after ${subject} ${deedOf(cause, "it")}.`;
-    }
-    const later = `Step ${nameOf(by)}`;
-    if (message !== undefined) return `${later} received the ${typeOf(message)} that ${subject} sent.`;
-    const effect = missing === null ? "was enabled" : effectText(missing);
-    return effect === null
-      ? `${later} depended on ${subject} which ${deedOf(cause)}.`
-      : `${later} ${effect} only because ${subject} ${deedOf(cause)}.`;
-  });
+  const writes = causes.filter(({ by, message }) => by === null && message === undefined);
+  const links = causes.filter((cause) => !writes.includes(cause));
+  return [
+    ...writes.flatMap((cause, at) => writeSentences(violation, cause, at === 0, nameOf)),
+    ...(writes.length === 0 ? [] : [`${violation.property} read ${readText(violation, writes)}.`]),
+    ...links.map((cause) => linkSentence(violation, cause, nameOf)),
+  ];
+}
+
+/** Says how a step changed a value that the failure read. Only the first cause may stand for two counted events. */
+function writeSentences(violation: Violation, cause: Cause, isFirst: boolean, nameOf: StepNamer): string[] {
+  const { step, countedAt } = cause;
+  if (cause.uncertain) return [`Step ${nameOf(step)} changed ${listed(uncertainPaths(violation, step))}.`];
+  if (!isFirst || countedAt === undefined) return [`Step ${nameOf(step)} ${deedOf(cause)}.`];
+  const [{ path }] = changesOf({ [cause.what]: cause.before }, { [cause.what]: cause.after });
+  return [
+    `Step ${nameOf(countedAt)} changed ${path}.`,
+    `Step ${nameOf(step)} changed it again.`,
+    ...commonDeed(violation, countedAt, step),
+  ];
+}
+
+function uncertainPaths({ causes = [] }: Violation, step: number): string[] {
+  const paths = causes.filter((one) => one.step === step && one.uncertain).map(({ what }) => what);
+  return [...new Set(paths)].slice(0, UNCERTAIN_PATHS_MAX);
+}
+
+/** Refers to the values that `writes` have changed. A removal or a count leaves no value to point at, so it needs a path. */
+function readText(violation: Violation, writes: readonly Cause[]): string {
+  const needsPath = (cause: Cause): boolean => {
+    const change = changeOf(cause);
+    const isRemoval = isSetChange(change) ? change.removed.length > 0 : change.after === undefined;
+    return !cause.uncertain && (isRemoval || cause.countedAt !== undefined);
+  };
+  if (writes.some(needsPath)) return listed([...new Set(writes.map(({ what }) => what))]);
+  const [{ step, uncertain }, ...others] = writes;
+  const isSingle = others.length === 0 && (!uncertain || uncertainPaths(violation, step).length === 1);
+  return isSingle ? "that value" : "these values";
+}
+
+/** Says how a later step, or the action that failed, depended on a step. */
+function linkSentence({ property }: Violation, cause: Cause, nameOf: StepNamer): string {
+  const { step, by, message, missing } = cause;
+  const later = by === null ? property : `Step ${nameOf(by)}`;
+  if (message !== undefined) return `${later} received the ${typeOf(message)} from step ${nameOf(step, "")}.`;
+  const effect = missing === null ? "was enabled" : effectText(missing);
+  return effect === null
+    ? `${later} depended on step ${nameOf(step, "")}, which ${deedOf(cause)}.`
+    : `${later} ${effect} only because step ${nameOf(step)} ${deedOf(cause)}.`;
 }
 
 /** Returns a sentence if two steps gave the same value to a field that the failure read, each at its own node. */
@@ -161,7 +190,7 @@ function commonDeed({ trace, reads }: Violation, first: number, second: number):
   for (const { path, field, value } of writesOf(first)) {
     const other = later.find((one) => one.field === field && one.value === value);
     if (other !== undefined && fields.includes(field) && value.length <= VALUE_LENGTH_MAX)
-      return [`They set ${listed([...new Set([path, other.path])])} to ${value}.`];
+      return [`Both set ${listed([...new Set([path, other.path])])} to ${value}.`];
   }
   return [];
 }
@@ -190,10 +219,10 @@ function changeOf({ what, before, after }: Cause): Change {
   return isSingle ? changes[0] : { path: what, before, after };
 }
 
-/** Says what a step did: `added b2 to partition.isr`. A `pronoun` replaces the path. */
-function deedOf(cause: Cause, pronoun?: string): string {
+/** Says what a step did: `added b2 to partition.isr`. */
+function deedOf(cause: Cause): string {
   const change = changeOf(cause);
-  const path = pronoun ?? change.path;
+  const { path } = change;
   const orChanged = (values: readonly Cause["after"][], text: (shown: string) => string): string => {
     const shown = values.map((value) => format(value)).join(", ");
     return shown.length > VALUE_LENGTH_MAX ? `changed ${path}` : text(shown);

@@ -176,13 +176,47 @@ export function readValues(
       const writtenAt = writerOf(stepper, states, at, { slot, field });
       const shown = shownAt(stepper, states[at], slot, field);
       const when = isBeforeStep || by === "action" ? "before" : "after";
-      return { what: shown.what, side: when, value: shown.value, writtenAt };
+      const items = itemWriters(stepper, states, writtenAt, { slot, field });
+      const isMixed = items?.some((step) => step !== writtenAt) === true;
+      return {
+        what: shown.what,
+        side: when,
+        value: shown.value,
+        writtenAt,
+        ...(isMixed && { itemsWrittenAt: items }),
+      };
     });
   if (frontEnd === null) return values;
   // A TLA+ variable may be split over several slots. Report it once, with the latest write to any of them.
   const keyOf = ({ what, side }: ReadValue): string => `${side} ${what}`;
   const byWriter = values.toSorted((a, b) => a.writtenAt - b.writtenAt);
   return [...new Map([...values, ...byWriter].map((one) => [keyOf(one), one])).values()];
+}
+
+/** The writers of a list's items are sought among this many of its last writes. */
+const LIST_WRITES_MAX = 50;
+
+/** Returns the step that wrote each item of the list in the state `at`. Returns null for other values, and at the limit. */
+function itemWriters(
+  stepper: Stepper,
+  states: readonly Parts[],
+  at: number,
+  read: SlotField,
+): number[] | null {
+  const itemsAt = (state: number): string[] => {
+    const { value } = shownAt(stepper, states[state], read.slot, read.field);
+    return Array.isArray(value) ? value.map((item) => JSON.stringify(item)) : [];
+  };
+  const items = itemsAt(at);
+  const writers = items.map(() => 0);
+  for (let writer = at, count = 0; writer > 0 && writers.includes(0); count++) {
+    if (count === LIST_WRITES_MAX) return null;
+    const earlier = itemsAt(writer - 1);
+    for (const [index, item] of items.entries())
+      if (writers[index] === 0 && earlier[index] !== item) writers[index] = writer;
+    writer = writerOf(stepper, states, writer - 1, read);
+  }
+  return items.length === 0 ? null : writers;
 }
 
 /** Returns the name and value of a slot or field as traces show them. For TLA+ specs, `field` is ignored. */

@@ -3,11 +3,12 @@
  *
  * In a shortest trace nearly every step is necessary, so the causes (causes.ts) must be ranked. Each cause links a step
  * to the later step or the failure that depended on it. A step's cost is its distance from the failure along these
- * links, adjusted for what the step did. The cheapest steps are marked.
+ * links, adjusted for what the step did. The cheapest steps are marked, as is each step that last wrote a value that the
+ * failure read.
  *
  * This is a heuristic: it cannot know which rule of a spec is wrong. Run bench/causes.js after changing a cost.
  */
-import type { Cause, Itf, TraceStep, Violation } from "./trace.ts";
+import { type Cause, type Itf, type TraceStep, type Violation, writersOf } from "./trace.ts";
 
 /** The share of a trace's steps to mark, and the limits on their number. */
 const MARKED = { share: 0.45, min: 3, max: 10 } as const;
@@ -35,8 +36,22 @@ const COST = {
 } as const;
 const LATE = 2;
 
-/** Adds the causes to a violation, ranks them, and marks the steps of the ranked causes and the last step. */
+/** Adds the causes to a violation, ranks them, and marks the ranked causes, the writers of its reads and the last step. */
 export function withCauses(violation: Violation, causes: readonly Cause[]): Violation {
+  const { ranks, steps } = mainCauses(violation, causes);
+  const marked = new Set([...steps, ...writersOf(violation.reads)]);
+  return {
+    ...violation,
+    causes: causes.map((cause) => (ranks.has(cause) ? { ...cause, rank: ranks.get(cause)! } : cause)),
+    trace: violation.trace.map((step) => ({ ...step, relevant: step.step > 0 && marked.has(step.step) })),
+  };
+}
+
+/** Returns the ranks of the chosen causes, and the chosen steps, which include the last step. */
+export function mainCauses(
+  violation: Violation,
+  causes: readonly Cause[],
+): { readonly ranks: ReadonlyMap<Cause | null, number>; readonly steps: ReadonlySet<number> } {
   const { trace } = violation;
   const last = trace.length - 1;
   const latest = causes.reduce((most, { step }) => Math.max(most, step), 0);
@@ -58,12 +73,7 @@ export function withCauses(violation: Violation, causes: readonly Cause[]): Viol
   const chosen = [...new Set([...required, ...candidates])].slice(0, latest === last ? count : count - 1);
   const ranked = candidates.filter((one) => chosen.includes(one));
   const ranks = new Map(ranked.map(({ cause }, at) => [cause, at + 1]));
-  const marked = new Set([last, ...ranked.map(({ step }) => step)]);
-  return {
-    ...violation,
-    causes: causes.map((cause) => (ranks.has(cause) ? { ...cause, rank: ranks.get(cause)! } : cause)),
-    trace: trace.map((step) => ({ ...step, relevant: step.step > 0 && marked.has(step.step) })),
-  };
+  return { ranks, steps: new Set([last, ...ranked.map(({ step }) => step)]) };
 }
 
 /** Returns each step's distance from the failure, and the first link of its shortest path there. */

@@ -22,7 +22,7 @@ import {
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import { guessedMessagesIn, innerActionIn } from "./subformulas.ts";
 import type { OperationEvent, ReadValue, TraceMessage, TraceStep } from "./trace.ts";
-import { BLANK_STEP } from "./trace.ts";
+import { BLANK_STEP, writersOf } from "./trace.ts";
 
 /** Builds one step of a trace. `made` is null for the initial state. */
 export function traceStep(stepper: Stepper, step: number, made: Successor | null, parts: Parts): TraceStep {
@@ -60,7 +60,7 @@ export function actionStep(stepper: Stepper, made: Successor): TraceStep {
 
 /** Marks as `relevant` the steps that wrote the values in `reads`. */
 export function withRelevance(trace: readonly TraceStep[], reads: readonly ReadValue[]): TraceStep[] {
-  const relevant = new Set(reads.map(({ writtenAt }) => writtenAt));
+  const relevant = writersOf(reads);
   return trace.map((step) => ({ ...step, relevant: step.step > 0 && relevant.has(step.step) }));
 }
 

@@ -88,7 +88,7 @@ export interface TraceStep {
   readonly operations?: readonly OperationEvent[];
   /** The texts of the steps that are enabled in `state`, such as `Timeout(n1)`. */
   readonly enabled: readonly string[];
-  /** Whether the step is marked `*` as a main cause. Without causes: whether it last wrote a value that was read. */
+  /** Whether the step is marked `*`: it last wrote a value that the failure read, or it is a main cause. */
   readonly relevant: boolean;
   /** Identifies this step among the steps with the same text; null if the text is unambiguous. */
   readonly choice: StepChoice | null;
@@ -136,6 +136,13 @@ export interface ReadValue {
   readonly value: Itf;
   /** The step that last wrote the value; 0 if it is still the initial value. */
   readonly writtenAt: number;
+  /** For a list whose items come from several steps: the step that wrote each item. Absent after very many writes. */
+  readonly itemsWrittenAt?: readonly number[];
+}
+
+/** Returns the steps that wrote the values in `reads`, or their items. Includes 0 for an initial value. */
+export function writersOf(reads: readonly ReadValue[]): Set<number> {
+  return new Set(reads.flatMap(({ writtenAt, itemsWrittenAt = [] }) => [writtenAt, ...itemsWrittenAt]));
 }
 
 /** A change that mattered: without it, a later step or the failure would have been different. */
@@ -192,10 +199,11 @@ export interface FirstDifference {
 
 /**
  * The result of replaying a trace on a correct `version`, such as "the spec with bug=none", or why the replay failed.
+ * `keptSince` is the step that wrote the value of the first effect, if the failing version keeps that value.
  * `sharedWith` names a version without the variant's change that fails in the same way.
  */
 export type Comparison =
-  | (FirstDifference & { readonly version: string })
+  | (FirstDifference & { readonly version: string; readonly keptSince?: number })
   | { readonly sharedWith: string }
   | { readonly failure: string };
 

@@ -23,7 +23,7 @@ import type { TraceStep } from "../step/trace.ts";
 import { addTo } from "../util/maps.ts";
 import { changeText } from "./diagram/lanes.ts";
 import type { Snapshot } from "./source.ts";
-import { messageText } from "./words.ts";
+import { messageTexts } from "./words.ts";
 
 /** An error to show to the user, usually from the server. */
 export class AskError extends Error {}
@@ -334,15 +334,16 @@ function detailOf(
   { detail, received, sent, discarded, lost, doubled, changes }: Offer,
   networks: readonly string[],
 ): string {
-  const message = (one: Offer["sent"][number]): string => messageText(one, networks);
+  const told = (verb: string, messages: Offer["sent"]): string[] =>
+    messages.length === 0 ? [] : [`${verb} ${messageTexts(messages, networks).join(", ")}`];
   // Omit `detail` for a step that receives a message, because printing that message already identifies the step.
   const phrases = [
     ...(detail === "" || received.length > 0 ? [] : [detail]),
-    ...received.map((one) => `receives ${message(one)}`),
-    ...(discarded.length === 0 ? [] : [`discards ${discarded.map(message).join(", ")}`]),
-    ...lost.map((one) => `loses ${message(one)}`),
-    ...doubled.map((one) => `duplicates ${message(one)}`),
-    ...(sent.length === 0 ? [] : [`sends ${sent.map(message).join(", ")}`]),
+    ...told("receives", received),
+    ...told("discards", discarded),
+    ...told("loses", lost),
+    ...told("duplicates", doubled),
+    ...told("sends", sent),
     ...changesByOwner(changes),
   ];
   return phrases.length === 0 ? "changes nothing" : phrases.join("; ");

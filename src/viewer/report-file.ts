@@ -85,7 +85,7 @@ function parsed(text: string): CheckReport {
 }
 
 function traceOf(violation: ReportedViolation): ShownTrace {
-  const { title, trace, causes, loopTo, fair, dueAt } = violation;
+  const { title, trace, causes, loopTo, fair, dueAt, differsAt } = violation;
   const known = messagesOf(trace);
   let state: ItfState = {};
   const steps = trace.map(({ changed = {}, lists: _, ...step }) => {
@@ -104,7 +104,12 @@ function traceOf(violation: ReportedViolation): ShownTrace {
   const { kind, property, instance, reads, location, story } = violation;
   const message = violation.explanation ?? violation.message;
   const failure = { kind, property, instance, message, reads, location, story, ...(ending && { ending }) };
-  return { title, steps, failure: { ...failure, ...(causes && { causes }) }, omitsEnabled: true };
+  return {
+    title,
+    steps,
+    failure: { ...failure, ...(causes && { causes }), ...(differsAt && { differsAt }) },
+    omitsEnabled: true,
+  };
 }
 
 /** Returns the messages of a trace, keyed by their printed text. The paths of changes name messages by that text. */

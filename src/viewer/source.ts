@@ -17,6 +17,8 @@ export interface Failure extends FailureNow, Pick<Violation, "ending"> {
   readonly story?: readonly string[];
   /** The earlier changes that a later step or the failure depended on. Absent if the causes were not computed. */
   readonly causes?: readonly Pick<Cause, "step" | "what" | "by">[];
+  /** The first step that differs in another version of the spec. Absent if none is known. */
+  readonly differsAt?: number;
 }
 
 export interface ShownTrace {

@@ -1,5 +1,6 @@
 /** Describes steps in words, for the rows of the diagram, for screen readers and for tooltips. */
 
+import { broadcasts, namesText } from "../report/broadcasts.ts";
 import { changesBesideMessages, changesOf } from "../report/changes.ts";
 import { endText, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
 import { afterLast } from "../report/lasso.ts";
@@ -34,10 +35,14 @@ export function summaryOf(
   return [...texts.filter((text) => !isLong(text)), ...texts.filter(isLong)].join(", ");
 }
 
-export function messageText(message: TraceMessage, networks: readonly string[]): string {
-  const { network, from, to } = message;
-  const where = namesNetworks(networks) ? `${network} ` : "";
-  return `${where}${from === null ? "" : endText(from)}→${endText(to)} ${formatMessage(message.message, from, to)}`;
+/** Returns a text for each message. The messages of a broadcast share one: `n1→n2, n3 Vote {term: 1}`. */
+export function messageTexts(messages: readonly TraceMessage[], networks: readonly string[]): string[] {
+  return broadcasts(messages).map((all) => {
+    const [{ network, from, to, message }] = all;
+    const where = namesNetworks(networks) ? `${network} ` : "";
+    const receivers = namesText(all.map((one) => endText(one.to)));
+    return `${where}${from === null ? "" : endText(from)}→${receivers} ${formatMessage(message, from, to)}`;
+  });
 }
 
 /** Describes a step in a few sentences for a screen reader. */

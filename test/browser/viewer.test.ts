@@ -172,7 +172,7 @@ describe("what a step shows", { tags: "costly" }, () => {
     expect(await state.locator(".leaf.changed", { hasText: "role" }).innerText()).toMatch(
       /role\s*follower\s*→\s*candidate/,
     );
-    expect(await page.locator(".messages").innerText()).toContain("n1→n2 RequestVote");
+    expect(await page.locator(".messages").innerText()).toContain("n1→n2, n3 RequestVote");
   });
 
   test("a key shows only the changes, and a search shows only the matches", async () => {
@@ -193,7 +193,10 @@ describe("what a step shows", { tags: "costly" }, () => {
     const page = await open("raft.html", "#v=1&s=10");
     const why = page.locator(".why");
     expect(await why.locator("tr", { hasText: "commitIndex" }).innerText()).toMatch(/0\s*→\s*1/);
-    await why.getByRole("link", { name: /step 6, Timeout/ }).click();
+    await why
+      .getByRole("link", { name: /step 6, Timeout/ })
+      .first()
+      .click();
     expect(await announced(page)).toMatch(/^Step 6 of 10: Timeout\(n2\)\./);
   });
 
@@ -252,12 +255,26 @@ describe("the explanation of the failure", () => {
     expect(box!.y + box!.height).toBeLessThanOrEqual(diagram!.y);
   });
 
+  test("on a laptop, the nodes are side by side, ten steps fit, and the step that differs is named", async () => {
+    const page = await open("raft.html");
+    await page.setViewportSize({ width: 1366, height: 768 });
+    const table = page.locator(".side-by-side");
+    expect(await table.locator("thead th").allInnerTexts()).toEqual(
+      expect.arrayContaining(["n1", "n2", "n3"]),
+    );
+    expect(await table.getByRole("rowheader", { name: "[0]" }).count()).toBe(1);
+    const [box, rows] = [await table.boundingBox(), await page.locator(".diagram-scroll").boundingBox()];
+    expect(box!.y + box!.height).toBeLessThanOrEqual(768);
+    expect(rows!.height).toBeGreaterThanOrEqual(46 + 10 * 44);
+    expect(await page.locator(".row.differs").innerText()).toContain("first difference");
+  });
+
   test("a long trace shows its causes, counts the hidden steps, and shows them on request", async () => {
     const page = await open("caused.html");
     const count = async (): Promise<number> =>
       Number(await rowsOf(page).first().getAttribute("aria-setsize"));
     const shown = await count();
-    expect(shown).toBeLessThan(25);
+    expect(shown).toBeLessThan(30);
     await page.getByText(`${61 - shown} of 60 steps are hidden.`).waitFor();
     expect(await page.locator(".row.fault").count()).toBeGreaterThan(0);
     await page.getByRole("button", { name: "Show all steps" }).click();

@@ -162,6 +162,8 @@ const MAY_IMPORT = {
     "src/report/itf.ts",
     "src/report/notation.ts",
     "src/report/changes.ts",
+    "src/report/broadcasts.ts",
+    "src/report/node-table.ts",
     "src/report/library.ts",
     "src/report/decoded.ts",
     "src/report/json-mistake.ts",

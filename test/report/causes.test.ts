@@ -10,7 +10,7 @@ function spec(model: string): string {
   return scratch.write(
     "story.ts",
     `import { defineSpec } from "dscheck";
-import { Map } from "immutable";
+import { List, Map } from "immutable";
 export default defineSpec({ name: "story", parameters: {}, model(m) {
   const nodes = m.orderedIds("node", 2);
   const a = m.cell("a", 0);
@@ -42,7 +42,7 @@ test("the summary names the values that the property read, and the fault that en
   const path = spec(FORGOTTEN);
   const { stdout } = dscheck([path]);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "Read One read seen[n2] after step 5, Learn(n2), set it to 1. It read seen[n1] after step 2, Learn(n1), set it to 1. " +
+    "Read Step 5, Learn(n2), set seen[n2] to 1. Step 2, Learn(n1), set seen[n1] to 1. One read these values. " +
       "Step 4, Take(n2), was enabled only because step 3, Crash, set a to 0.",
   );
 });
@@ -78,11 +78,34 @@ test("both events of a count are named and marked, although another key was coun
     at("SecondWins", 4, (s) => s.set(seen, second, 1).record(wins, 1));
     m.invariant("Once", { n: nodes }, (s, { n }) => s.get(seen, n) === 0 || s.get(wins).get(1) === 1);`),
   );
-  expect(story!.slice(0, 2)).toEqual([
-    "Once read wins[1], which step 1, FirstWins, and step 5, SecondWins, both changed.",
-    "They set seen[n1] and seen[n2] to 1.",
+  expect(story!.slice(0, 3)).toEqual([
+    "Step 1, FirstWins, changed wins[1].",
+    "Step 5, SecondWins, changed it again.",
+    "Both set seen[n1] and seen[n2] to 1.",
   ]);
   expect([trace[1].relevant, trace[5].relevant]).toEqual([true, true]);
+});
+
+test("every step that wrote a value which the property read is marked, however many there are", () => {
+  const { trace } = violation(
+    spec(`
+    const cells = [1, 2, 3, 4, 5, 6].map((at) => m.cell("c" + at, 0));
+    cells.forEach((cell, at) => m.action("Set" + at, (s) => s.get(a) === at && s.set(a, at + 1).set(cell, 1)));
+    m.invariant("NotAll", (s) => cells.some((cell) => s.get(cell) === 0));`),
+  );
+  expect(trace.filter(({ relevant }) => relevant).map(({ step }) => step)).toEqual([1, 2, 3, 4, 5, 6]);
+});
+
+test("the steps that wrote the earlier items of a list are marked too", () => {
+  const { trace, reads } = violation(
+    spec(`
+    const log = m.cell("log", List([7]));
+    const edits = [(l) => l.push(1), (l) => l.set(1, 2), (l) => l, (l) => l.push(3), (l) => l.push(4)];
+    edits.forEach((edit, at) => m.action("Edit" + at, (s) => s.get(a) === at && s.set(a, at + 1).update(log, edit)));
+    m.invariant("Short", (s) => s.get(log).size < 4);`),
+  );
+  expect(reads).toMatchObject([{ what: "log", writtenAt: 5, itemsWrittenAt: [0, 2, 4, 5] }]);
+  expect([2, 4, 5].map((step) => trace[step].relevant)).toEqual([true, true, true]);
 });
 
 test("a function that hangs in an unreachable state does not block the verdict", () => {

@@ -77,7 +77,7 @@ describe("a report for people", () => {
     ];
     const found = violation({ trace, causes });
     const text = textReport(run(), result({ verdict: "violated", violations: [found] }), null, PLAIN);
-    const reason = `ElectionSafety read x after step ${steps}, Go, set it to ${steps}.`;
+    const reason = `Step ${steps}, Go, set x to ${steps}. ElectionSafety read that value.`;
     expect(text.split(reason)).toHaveLength(2);
     expect(text).toContain(`\nRead      ${reason}\nVerdict   `);
   });

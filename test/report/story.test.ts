@@ -31,16 +31,16 @@ test("there are no sentences if the causes are unknown", () => {
 
 describe("a sentence names the part of a value that changed", () => {
   test.each<[string, Itf, Itf, string, string?]>([
-    ["an item of a list", [{ term: 1 }], [{ term: 1 }, { term: 2 }], "set it to {term: 2}", "x[1]"],
-    ["a new member", { "#set": [] }, { "#set": ["n2"] }, "added n2 to it"],
-    ["a lost member", { "#set": ["n1"] }, { "#set": [] }, "removed n1 from it"],
-    ["a replaced member", { "#set": ["n1"] }, { "#set": ["n2"] }, "changed it"],
-    ["a field", { a: 1, b: 2 }, { a: 1, b: 3 }, "set it to 3", "x.b"],
-    ["what is gone", ["n1", "n2"], ["n1"], "removed x[1]"],
-    ["several parts", [1, 2], [3, 4], "set it to [3, 4]"],
-  ])("%s", (_, before, after, text, path = "x") => {
+    ["an item of a list", [{ term: 1 }], [{ term: 1 }, { term: 2 }], "set x[1] to {term: 2}"],
+    ["a new member", { "#set": [] }, { "#set": ["n2"] }, "added n2 to x"],
+    ["a lost member", { "#set": ["n1"] }, { "#set": [] }, "removed n1 from x", "x"],
+    ["a replaced member", { "#set": ["n1"] }, { "#set": ["n2"] }, "changed x", "x"],
+    ["a field", { a: 1, b: 2 }, { a: 1, b: 3 }, "set x.b to 3"],
+    ["what is gone", ["n1", "n2"], ["n1"], "removed x[1]", "x"],
+    ["several parts", [1, 2], [3, 4], "set x to [3, 4]"],
+  ])("%s", (_, before, after, text, read = "that value") => {
     expect(told([cause({ what: "x", before, after })])).toBe(
-      `ElectionSafety read ${path} after step 1, Take(n1), ${text}.`,
+      `Step 1, Take(n1), ${text}. ElectionSafety read ${read}.`,
     );
   });
 });
@@ -49,7 +49,7 @@ test("an indirect cause names the later step and the effect that depended on it"
   const released = cause({ step: 2, before: "n1", after: null, by: 3, rank: 2 });
   const again = cause({ step: 3, after: "n2" });
   expect(told([again, released])).toBe(
-    "ElectionSafety read holder after step 3, Take(n2), set it to n2. " +
+    "Step 3, Take(n2), set holder to n2. ElectionSafety read that value. " +
       "Step 3 was enabled only because step 2, Crash(n1), set holder to null.",
   );
   const message = { network: "net", from: "n2", to: "n1", message: { from: "n2", to: "n1", type: "Vote" } };
@@ -61,10 +61,17 @@ test("an indirect cause names the later step and the effect that depended on it"
   );
 });
 
+test("a delivery names the step that sent its message", () => {
+  const message = { network: "net", from: "n1", to: "n2", message: { type: "Vote" } };
+  expect(told([cause({ step: 3, after: "n2" }), cause({ by: 3, rank: 2, message })])).toMatch(
+    / Step 3 received the Vote from step 1, Take\(n1\)\.$/,
+  );
+});
+
 test("a cause without a rank is left out", () => {
   const { rank: _, ...minor } = cause({ step: 2, by: 3 });
   expect(told([cause({ step: 3, after: "n2" }), minor])).toBe(
-    "ElectionSafety read holder after step 3, Take(n2), set it to n2.",
+    "Step 3, Take(n2), set holder to n2. ElectionSafety read that value.",
   );
 });
 
@@ -72,5 +79,5 @@ test("a step of a TLA+ spec is named with the alternative that it took", () => {
   const innerAction = { text: "Take(n1)", location: { file: "M.tla", line: 1, column: 1 } };
   const wrapped = [trace[0], { ...step(1, "Next", { crashes: 1 }), innerAction }];
   const [sentence] = storyOf(violation({ trace: wrapped, causes: [cause({})] }), {});
-  expect(sentence).toBe("ElectionSafety read holder after step 1, Next > Take(n1), set it to n1.");
+  expect(sentence).toBe("Step 1, Next > Take(n1), set holder to n1.");
 });

@@ -47,7 +47,7 @@ test("a long chain shows its nearest steps, and all its faults", () => {
     [28, 31],
   );
   const chain = chainOf(trace, [], failure);
-  const shown = [...mostRelevant(trace, chain)].sort((a, b) => a - b);
+  const shown = [...mostRelevant(trace, chain, failure)].sort((a, b) => a - b);
   expect(chain.has(30)).toBe(false);
   expect(shown).toContain(2);
   expect(shown).not.toContain(30);
@@ -59,5 +59,13 @@ test("if the causes are unknown, the chain has the steps that wrote the values w
   const trace = steps(9).map((step) => ({ ...step, relevant: step.step === 4 }));
   const filter = { hiddenLanes: new Set<string>(), causeOnly: true };
   expect(shownSteps(trace, diagram(trace, FAILURE), filter)).toEqual([0, 4, 9]);
-  expect(shownSteps(trace, diagram(trace, because([7, null])), filter)).toEqual([0, 7, 9]);
+  expect(shownSteps(trace, diagram(trace, because([7, null])), filter)).toEqual([0, 4, 7, 9]);
+});
+
+test("the key steps include each step that wrote a value which was read, and the step that differs", () => {
+  const trace = steps(30);
+  const reads = [{ what: "x", side: "after", value: 1, writtenAt: 9 }] as const;
+  const failure = { ...because([25, null]), reads, differsAt: 17 };
+  const filter = { hiddenLanes: new Set<string>(), causeOnly: true };
+  expect(shownSteps(trace, diagram(trace, failure), filter)).toEqual([0, 9, 17, 25, 30]);
 });

@@ -100,12 +100,23 @@ describe("the role of a node", () => {
       ],
     );
     const roles = rolesOf(steps, withVariables([server]), NODES)!;
-    expect([roles.what, roles.values]).toEqual(["server.role", ["follower", "leader"]]);
+    expect([roles.what, [...roles.bands.keys()]]).toEqual(["server.role", ["follower", "leader"]]);
     expect([roleAt(roles, "n1", 0), roleAt(roles, "n1", 1), roleAt(roles, "n2", 1)]).toEqual([
       "follower",
       "leader",
       "follower",
     ]);
+  });
+
+  test("has the band of a leader or a candidate only with such a name", () => {
+    const bandsOf = (...names: readonly string[]) => {
+      const steps = of(...names.map((role) => [{ role }]));
+      return Object.fromEntries(rolesOf(steps, withVariables([server]), NODES)!.bands);
+    };
+    expect(bandsOf("follower", "candidate", "leader")).toEqual({ follower: 0, candidate: 1, leader: 2 });
+    expect(bandsOf("none", "leader", "truncating")).toEqual({ none: 0, leader: 2, truncating: 3 });
+    expect(bandsOf("Primary", "backup")).toEqual({ Primary: 2, backup: 0 });
+    expect(bandsOf("idle", "waiting", "done")).toEqual({ idle: 0, waiting: 1, done: 2 });
   });
 
   test("is chosen by its name if several fields qualify", () => {

@@ -73,3 +73,28 @@ test("lists and records are abbreviated", () => {
 test("a message without a type is shown as it is", () => {
   expect(labels("hello", { term: 1 })).toEqual(["hello", "{term: 1}"]);
 });
+
+test("the reply at the step that differs is labelled with the fields that it adds to the request", () => {
+  const copy = { network: "net", from: "n1", to: "n2", lostAt: null, discarded: false };
+  const copies = [
+    { type: "Query", lastEpoch: 3 },
+    { type: "Reply", lastEpoch: 3, foundEpoch: 2 },
+  ].map(
+    (message, id): MessageCopy => ({
+      ...copy,
+      ...{
+        id,
+        message: message as Itf,
+        sentAt: id + 1,
+        receivedAt: id + 2,
+        duplicateOf: null,
+        mergedInto: null,
+      },
+    }),
+  );
+  const detailsAt = (step: number) => messageLabels(copies, ["net"], step).map(({ detail }) => detail);
+  expect([detailsAt(2), detailsAt(3)]).toEqual([
+    ["", ""],
+    ["", "foundEpoch 2"],
+  ]);
+});

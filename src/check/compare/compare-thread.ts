@@ -5,28 +5,32 @@ import { type LoadedFile, loadSpec, openSpec } from "../../load/load-spec.ts";
 import { checkOptions, type RawOptions } from "../../options/options.ts";
 import { givenParameters } from "../../options/options-for-spec.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { Comparison, TraceStep } from "../../step/trace.ts";
+import type { Comparison } from "../../step/trace.ts";
 import { firstDifference, hasSameShortcuts } from "./first-difference.ts";
 import { repairsOf, type Values, versionName } from "./repair.ts";
 import { type Counterexample, sameFailureWith } from "./same-failure.ts";
 
 /**
- * The failing spec with other parameters (see `repairsOf`), or another file with the options of its own check.
+ * The failing spec with other parameters (see `repairsOf`), or another file with the options of its own check. Without a
+ * `bundle`, the failing spec is bundled again. `isRepair` says that the other file differs only in the repair.
  * `varied` names the parameters that `--vary` chose for the trace. The other file gets the same values for them.
  */
 export type CorrectVersion =
-  | { readonly bundle: BundleFile; readonly holding: readonly Values[] }
+  | { readonly bundle?: BundleFile; readonly holding: readonly Values[] }
   | {
       readonly name: string;
       readonly path: string;
       readonly options: RawOptions;
       readonly varied: readonly string[];
+      readonly isRepair?: true;
     };
 
 interface LoadedVersion {
   readonly name: string;
   readonly loaded: LoadedFile;
   readonly values: Values;
+  /** The parameters in which this version differs from the failing one. Absent for another file. */
+  readonly switches?: Values;
 }
 
 export async function compare(
@@ -35,8 +39,7 @@ export async function compare(
   failures: readonly Counterexample[],
 ): Promise<(Comparison | null)[]> {
   const versions = await load(correct, run);
-  const traces = failures.map(({ trace }) => trace);
-  const found = firstDifferences(correct, versions, run, traces);
+  const found = firstDifferences(correct, versions, run, failures);
   if ("path" in correct || run.parameters.changed !== true) return found;
   return found.map((one, at) => withoutFalseBlame(one, versions[0].loaded, run, failures[at]));
 }
@@ -63,23 +66,31 @@ function firstDifferences(
   correct: CorrectVersion,
   versions: readonly LoadedVersion[],
   run: RunInfo,
-  traces: readonly (readonly TraceStep[])[],
+  failures: readonly Counterexample[],
 ): (Comparison | null)[] {
-  const found: (Comparison | null)[] = traces.map(() => null);
-  for (const { name, loaded, values } of versions) {
+  const found: (Comparison | null)[] = failures.map(() => null);
+  for (const version of versions) {
+    const { name, loaded, values } = version;
     if (!found.includes(null)) break;
     const model = loaded.instantiate(loaded.resolve(values), run.shortcutsOff);
     if (!hasSameShortcuts(model, run)) continue;
-    for (const [at, trace] of traces.entries()) {
+    for (const [at, failure] of failures.entries()) {
+      const { trace } = failure;
       if (found[at] !== null || trace.length < 2) continue;
       const difference = firstDifference(model, trace);
-      if (difference === null) continue;
+      if (difference === null || hasFailureToo(version, run, failure)) continue;
       // That an earlier revision lacks a new action says nothing about the mistake.
       const isNew = !model.actions.some((action) => action.name === trace[difference.step].actionName);
       if (!(isNew && "path" in correct)) found[at] = { version: name, ...difference };
     }
   }
   return found;
+}
+
+/** A switch does not explain a failure that remains without it. `withoutFalseBlame` tests the switch of a variant. */
+function hasFailureToo({ loaded, switches }: LoadedVersion, run: RunInfo, failure: Counterexample): boolean {
+  if (switches === undefined || "changed" in switches) return false;
+  return sameFailureWith(switches, loaded, run, failure) !== null;
 }
 
 async function load(correct: CorrectVersion, run: RunInfo): Promise<LoadedVersion[]> {
@@ -93,10 +104,12 @@ async function load(correct: CorrectVersion, run: RunInfo): Promise<LoadedVersio
     );
     return [{ name, loaded, values: { ...given, ...Object.fromEntries(chosen) } }];
   }
-  const loaded = await openSpec(run.file, openBundle(correct.bundle));
+  const { bundle } = correct;
+  const loaded = await (bundle === undefined ? loadSpec(run.file) : openSpec(run.file, openBundle(bundle)));
   return repairsOf(loaded.spec, run.parameters, correct.holding).map((repair) => ({
     name: versionName(repair),
     loaded,
     values: { ...run.parameters, ...repair },
+    switches: repair,
   }));
 }

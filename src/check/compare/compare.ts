@@ -6,9 +6,11 @@
 
 import { SpecThread } from "../../load/spec-thread.ts";
 import { isTla } from "../../options/tla-files.ts";
+import { changesOf } from "../../report/changes.ts";
+import { same } from "../../report/itf.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { Comparison, Violation } from "../../step/trace.ts";
+import type { Comparison, EffectDifference, TraceStep, Violation } from "../../step/trace.ts";
 import { errorData } from "../../system/error-data.ts";
 import { EXIT } from "../../system/errors.ts";
 import type { CorrectVersion } from "./compare-thread.ts";
@@ -28,13 +30,17 @@ export async function withComparison(
     violations.map(() => failureOf(error)),
   );
   // A switch changes only the mistake. Another file may differ in many correct steps too, such as those of a new feature.
-  const kept = found.map((one, at) => ("path" in correct && isInnocent(one, violations[at]) ? null : one));
+  const hasOtherChanges = "path" in correct && correct.isRepair !== true;
+  const kept = found.map((one, at) => (hasOtherChanges && isInnocent(one, violations[at]) ? null : one));
   return { ...result, violations: violations.map((one, at) => explained(one, kept[at] ?? null)) };
 }
 
-/** Whether a comparison names a step that is not among the causes of the failure. */
-function isInnocent(comparison: Comparison | null, { trace, causes = [] }: Violation): boolean {
+/** Whether a comparison names a step that is not among the causes of the failure, and differs in no value that it read. */
+function isInnocent(comparison: Comparison | null, { trace, reads, causes = [] }: Violation): boolean {
   if (comparison === null || !("step" in comparison)) return false;
+  // A step that omits a write is no cause.
+  const paths = comparison.effects.flatMap((effect) => ("path" in effect ? effect.path : []));
+  if (paths.some((path) => reads.some(({ what }) => overlap(path, what)))) return false;
   return !trace[comparison.step].relevant && !causes.some(({ step }) => step === comparison.step);
 }
 
@@ -78,8 +84,30 @@ function failureOf(error: unknown): Comparison | null {
 function explained(violation: Violation, comparison: Comparison | null): Violation {
   if (comparison === null) return violation;
   if (!("step" in comparison)) return { ...violation, comparison };
+  const { step, effects } = comparison;
+  // The mistake may be that the step keeps a value. The reader then also needs the step that wrote it.
+  const keptSince = effects.length === 0 ? 0 : writerOfKept(effects[0], violation.trace.slice(0, step));
+  // Without causes, a star means only that the step wrote a value that was read.
+  const marked = violation.causes === undefined && violation.reads.length > 0 ? [] : [step, keptSince];
   const trace = violation.trace.map((one) =>
-    one.step === comparison.step ? { ...one, relevant: true } : one,
+    one.step > 0 && marked.includes(one.step) ? { ...one, relevant: true } : one,
   );
-  return { ...violation, comparison, trace };
+  return { ...violation, comparison: { ...comparison, ...(keptSince > 0 && { keptSince }) }, trace };
+}
+
+/** If the failing version leaves a value unchanged, returns the last of the `earlier` steps that changed it. Else returns 0. */
+function writerOfKept(effect: EffectDifference, earlier: readonly TraceStep[]): number {
+  if (!("path" in effect) || effect.before === undefined || effect.actual === undefined) return 0;
+  if (!same(effect.before, effect.actual)) return 0;
+  const writer = earlier.findLast(
+    ({ state }, at) =>
+      at > 0 && changesOf(earlier[at - 1].state, state).some(({ path }) => overlap(path, effect.path)),
+  );
+  return writer?.step ?? 0;
+}
+
+/** Whether two paths are equal, or one leads into the other. */
+function overlap(one: string, other: string): boolean {
+  const [outer, inner] = one.length < other.length ? [one, other] : [other, one];
+  return inner === outer || inner.startsWith(`${outer}.`) || inner.startsWith(`${outer}[`);
 }

@@ -5,27 +5,32 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 export type Values = Readonly<Record<string, ParameterValue>>;
 type Setting = [name: string, value: ParameterValue];
 
-/** The parameters that select a seeded bug or a variant's change, each with the value that selects the correct spec. */
-const SWITCHES: Values = { bug: "none", defect: "none", version: "repaired", changed: false };
+/** The choices and flags that select a bug or a variant's change, each with the value that switches it off. */
+const SWITCHES: readonly Setting[] = [
+  ["bug", "none"],
+  ["bug", false],
+  ["defect", "none"],
+  ["defect", false],
+  ["version", "repaired"],
+  ["changed", false],
+];
 
 /** The flag that applies a repair. If a variant has it, both `fixed=true` and `changed=false` are correct versions. */
-const FIXED: Values = { fixed: true };
+const FIXED: readonly Setting[] = [["fixed", true]];
 
 /** Whether a parameter chooses between a bug and its repair. */
 export function selectsVersion(name: string): boolean {
-  return Object.hasOwn({ ...SWITCHES, ...FIXED }, name);
+  return [...SWITCHES, ...FIXED].some(([one]) => one === name);
 }
 
 /** Whether a switch seems to select a wrong version. This test does not need the loaded spec. */
 export function mayHaveRepair(values: Values): boolean {
-  return switchesOn({ ...SWITCHES, ...FIXED }, values).length > 0;
+  return switchesOn([...SWITCHES, ...FIXED], values).length > 0;
 }
 
 /** Returns the switches that differ in `values`, with their correct values. */
-function switchesOn(switches: Values, values: Values): Setting[] {
-  return Object.entries(switches).filter(
-    ([name, off]) => typeof values[name] === typeof off && values[name] !== off,
-  );
+function switchesOn(switches: readonly Setting[], values: Values): Setting[] {
+  return switches.filter(([name, off]) => typeof values[name] === typeof off && values[name] !== off);
 }
 
 /** Returns the known repairs in the order in which to try them. Each has the parameters to change. */

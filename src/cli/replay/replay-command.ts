@@ -1,7 +1,9 @@
 /** `dscheck replay`: replays a scenario or a recorded trace step by step against the current spec. */
 
+import { mayHaveRepair } from "../../check/compare/repair.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
 import { withNotes } from "../../check/notes/note-policy.ts";
+import type { ReplayRun } from "../../check/replay/run-replay.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { notePolicyIn } from "../../io/raw-options.ts";
 import { expectKinds, reportTargets, writeReports } from "../../io/report-files.ts";
@@ -24,7 +26,9 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
     new URL("../../io/traces/replay-file.js", import.meta.url),
     { onNote: log.add },
   );
-  const replayed = await thread.callOnce("replayFile", given);
+  const plain = await thread.callOnce("replayFile", given);
+  // The JSON report of a replay has no explanation.
+  const replayed = json && targets.length === 0 ? plain : await comparedWithRepair(plain);
   await stopHandlingInterrupts();
   const report = withNotes(replayed.report, log.notes, notePolicy);
   const run = { ...replayed.input.run, notes: log.notes, ...(notePolicy && { notePolicy }) };
@@ -36,6 +40,15 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
       : replayText(run, report, replayed.ending, options) + notesText(report, notePolicy, options) + printed,
   );
   return report.exitCode;
+}
+
+/** Adds the first step that differs, if the replay ends in a failure and a switch of the spec turns a bug off. */
+async function comparedWithRepair(replayed: ReplayRun): Promise<ReplayRun> {
+  const { ending, input } = replayed;
+  if (ending.kind === "scenario" || !mayHaveRepair(input.run.parameters)) return replayed;
+  const { withComparison } = await import("../../check/compare/compare.ts");
+  const result = await withComparison(input.run, input.result, { holding: [] }, interrupted);
+  return { ...replayed, ending: result.violations[0], input: { ...input, result } };
 }
 
 /** An exit would wait for the thread that a debugger has paused. So this runs the exit handlers, and then kills the process. */

@@ -5,7 +5,7 @@ import { formerModelInWords } from "../../report/former-model.ts";
 import { hang, plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
+import { causeLines, type TextOptions, violationLines } from "../../report/text/trace-text.ts";
 import type { Violation } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";
 
@@ -32,7 +32,11 @@ export function replayText(
       ),
     ),
   ];
-  const blocks = [title, violationLines(ending, run, options, "replay"), lastLines(report, ending, options)];
+  const blocks = [
+    title,
+    violationLines(ending, run, { ...options, omitsCause: true }, "replay"),
+    [...causeLines(ending, run, options), ...lastLines(report, ending, options)],
+  ];
   return `${blocks.map((lines) => lines.join("\n").replace(/\n+$/, "")).join("\n\n")}\n`;
 }
 

@@ -13,7 +13,7 @@ import { countFacts } from "../counts.ts";
 import { duration, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { noteFields, notesInWords } from "../notes.ts";
-import { storyOf } from "../story.ts";
+import { differingStep, storyOf } from "../story.ts";
 import { tracesOf } from "../text/findings.ts";
 import { resizedInWords } from "../text/simulation-text.ts";
 import { headline } from "../text/trace-text.ts";
@@ -86,6 +86,7 @@ function snapshotOf({ run, result }: ReportInput): Snapshot {
     const finding = result.findings?.at(at);
     const { kind, property, instance, reads, location, ending, causes } = violation;
     const message = violation.explanation ?? violation.message;
+    const differsAt = differingStep(violation);
     return {
       title:
         (finding ? `${finding.name} (${finding.status}): ` : "") + inNotation(run, () => headline(violation)),
@@ -94,6 +95,7 @@ function snapshotOf({ run, result }: ReportInput): Snapshot {
         ...{ kind, property, instance, message, reads, location },
         story: [...storyOf(violation, run), ...resizedInWords(run, result)],
         ...(ending && { ending }),
+        ...(differsAt && { differsAt }),
         ...(causes && { causes: causes.map(({ step, what, by }) => ({ step, what, by })) }),
       },
     };

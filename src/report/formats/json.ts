@@ -88,7 +88,7 @@ export interface ReportedViolation
   readonly dueAt?: number;
   /** The changes on which the failure or a later step depended. They need not include the mistake. */
   readonly causes?: Violation["causes"];
-  /** The first step that differs in a correct version of the spec; absent if none is known. */
+  /** The first step that differs in a version of the spec without the bug; absent if none is known. */
   readonly differsAt?: number;
 }
 

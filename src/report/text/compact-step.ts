@@ -2,30 +2,11 @@
 
 import type { Itf, TraceMessage, TraceStep } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
+import { broadcasts, namesText } from "../broadcasts.ts";
 import { type Change, isSetChange, itemTexts } from "../changes.ts";
 import { endText, format, formatMessage, mapEntries, recordFields } from "../itf.ts";
 import { isBookkeeping, isOfView } from "../library.ts";
 import { eventText } from "../timeline.ts";
-
-/** Lists names, and writes three or more consecutive ones as a range: `n1, n3..n5`. */
-export function namesText(names: readonly string[]): string {
-  const next = (name: string): string => name.replace(/\d+$/, (number) => String(Number(number) + 1));
-  const runs: string[][] = [];
-  for (const name of names) {
-    const run = runs.at(-1);
-    if (run !== undefined && /^[A-Za-z]+[1-9]\d*$/.test(run.at(-1)!) && next(run.at(-1)!) === name)
-      run.push(name);
-    else runs.push([name]);
-  }
-  return runs.flatMap((run) => (run.length < 3 ? run : `${run[0]}..${run.at(-1)}`)).join(", ");
-}
-
-/** Groups the messages of a broadcast: those that differ only in their receivers. */
-export function broadcasts(messages: readonly TraceMessage[]): TraceMessage[][] {
-  return groups(messages, ({ network, from, to, message }) =>
-    JSON.stringify([network, from, formatMessage(message, from, to)]),
-  );
-}
 
 const LAST_KEY = /^(.*)\[([A-Za-z_]\w*)\]$/;
 

@@ -22,17 +22,23 @@ function stepReadText(before: ReadValue, after: ReadValue | undefined): string {
   return was === is ? `${is}, unchanged` : `${was} -> ${is}`;
 }
 
+/** How a row names the step that wrote its value: `@3` as in a table of nodes, `(step 3)`, or `(step 3, Take(n1))`. */
+type WriterForm = "mark" | "step" | "action";
+
 /** Returns a row for each value read. For a step property, the values before and after the step share a row. */
-export function readRows({ kind, reads, trace, causes = [] }: Violation, compact = false): string[][] {
+export function readRows({ kind, reads, trace, causes = [] }: Violation, form: WriterForm): string[][] {
   const fields = reads.filter(({ what }) => isOfView(what) && what.includes("]."));
   const isInViewRow = ({ what }: ReadValue): boolean =>
     fields.some((one) => what === one.what || what === nodePath(one));
   const others = readsByPath(reads.filter((read) => !isInViewRow(read))).map(
     ({ before, after, last: { what, value, writtenAt } }) => {
       const shown = kind === "step" && before !== undefined ? stepReadText(before, after) : format(value);
+      if (form === "mark") return [what, `${shown}\u00a0@${writtenAt}`];
       const step = writtenAt === 0 ? undefined : trace.find((one) => one.step === writtenAt);
       const written =
-        step === undefined ? "initial value" : `step ${writtenAt}${compact ? "" : `, ${stepName(step)}`}`;
+        step === undefined
+          ? "initial value"
+          : `step ${writtenAt}${form === "step" ? "" : `, ${stepName(step)}`}`;
       // The write that mattered need not be the last one.
       const cause = causes.find((one) => one.by === null && one.what === what && one.step < writtenAt);
       const earlier = cause === undefined || kind === "step" ? "" : `; earlier, step ${cause.step}`;

@@ -10,6 +10,7 @@ import {
   type Violation,
 } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
+import { broadcasts, namesText } from "../broadcasts.ts";
 import { type Change, changesBesideMessages, isSetChange, itemTexts, staysInNetwork } from "../changes.ts";
 import {
   endText,
@@ -24,14 +25,16 @@ import {
 import { afterLast, fairRows, loopText, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital, columns, hang, hangProse, plural } from "../layout.ts";
 import { deliveryText, isOfView } from "../library.ts";
+import { nodeTables } from "../node-table.ts";
 import { inNotation, library, namesNetworks, notation } from "../notation.ts";
 import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { deliveriesToStale } from "../stale-reads.ts";
-import { hasEvidence, storyOf } from "../story.ts";
+import { differingStep, hasEvidence, storyOf } from "../story.ts";
 import { eventText, operationText, outcomeText, timelineOf } from "../timeline.ts";
-import { broadcasts, foldedChanges, librarySummary, namesText, stepSummary } from "./compact-step.ts";
+import { foldedChanges, librarySummary, stepSummary } from "./compact-step.ts";
 import { labelled } from "./labels.ts";
+import { nodeTableLines } from "./node-table-text.ts";
 import { readRows } from "./read-rows.ts";
 import { stackLines } from "./stack-text.ts";
 import type { Paint } from "./style.ts";
@@ -143,18 +146,24 @@ const DETAIL_LINES_MAX = 14;
 /** It also prints up to this many deliveries in full that left a stale value unchanged. */
 const DELIVERIES_MAX = 3;
 
-/** Chooses the steps to print in full: the most important marked step, and then the next ones while they fit. */
+/** Chooses the steps to print in full: the first that differs or else the most important, and the next ones while they fit. */
 function stepsInFull(violation: Violation, extraLines: (step: number) => number): Set<number> {
-  const { trace, causes = [] } = violation;
-  // A marked step without a rank is the last step, or wrote a value that the failure read. It comes second.
-  const rankOf = (at: number): number => causes.find(({ step, rank }) => step === at && rank)?.rank ?? 1.5;
+  const { trace, reads, causes = [] } = violation;
+  const differing = differingStep(violation);
+  // The last step comes second, as does a step that is no cause, but wrote a value that the failure read.
+  const rankOf = (at: number): number => {
+    const own = causes.filter(({ step }) => step === at);
+    const isWriter = own.length === 0 && reads.some(({ writtenAt }) => writtenAt === at);
+    return own.find(({ rank }) => rank)?.rank ?? (isWriter || at === trace.length - 1 ? 1.5 : trace.length);
+  };
   const marked = trace.filter(({ relevant }) => relevant).map(({ step }) => step);
   // A deadlock or lasso has no marks. Its last steps are the most telling ones.
   const last = trace.slice(1).slice(-DETAIL_LINES_MAX);
   if (marked.length === 0) marked.push(...last.map(({ step }) => step).reverse());
   const full: number[] = [];
   let left = DETAIL_LINES_MAX;
-  for (const step of marked.sort((a, b) => rankOf(a) - rankOf(b))) {
+  marked.sort((a, b) => rankOf(a) - rankOf(b));
+  for (const step of new Set(differing === undefined ? marked : [differing, ...marked])) {
     if (full.length > 0 && extraLines(step) > left) continue;
     full.push(step);
     left -= extraLines(step);
@@ -438,10 +447,24 @@ function failureValueLines(violation: Violation, run: TracedModel, options: Text
   if (trace.at(-1)?.operations?.some((one) => one.property === property))
     return timelineLines(violation, options);
   if (reads.length === 0) return hang("", `${property}${instance} read no part of the state.`, width);
+  return readLines(violation, run, options);
+}
+
+/** Shows the nodes side by side, and lists the other values that the failure read. */
+function readLines(violation: Violation, { declared }: TracedModel, options: TextOptions): string[] {
+  const { kind, property, instance } = violation;
+  const { paint, width, compact = false } = options;
+  const { tables, others } = nodeTables(violation, declared, compact);
   const sides = kind === "step" ? ", before and after the last step" : "";
+  const what = tables.length === 0 ? `these values${sides}` : "the values marked @N, which step N wrote";
+  const form = tables.length > 0 ? "mark" : compact ? "step" : "action";
+  const blocks = [
+    ...tables.map((table) => nodeTableLines(table, options)),
+    valueRows(readRows({ ...violation, reads: others }, form), "  ", width),
+  ].filter((lines) => lines.length > 0);
   return [
-    ...hang("", `${property}${instance} read these values${sides}:`, width).map(paint.strong),
-    ...valueRows(readRows(violation, options.compact), "  ", width),
+    ...hang("", `${property}${instance} read ${what}:`, width).map(paint.strong),
+    ...blocks.flatMap((lines, at) => (at === 0 ? lines : ["", ...lines])),
   ];
 }
 

@@ -35,15 +35,22 @@ export function chainOf(
   return distances;
 }
 
-/** Returns the chain's marked steps, its faults, and its CHAIN_MAX nearest steps. Of equally near steps, later ones win. */
+/**
+ * Returns the marked steps, those that wrote a value that was read, the chain's faults, and its CHAIN_MAX nearest steps. Of
+ * equally near steps, later ones win.
+ */
 export function mostRelevant(
   steps: readonly TraceStep[],
   chain: ReadonlyMap<number, number>,
+  failure: Failure | null,
 ): ReadonlySet<number> {
   const nearest = [...chain].sort(([a, near], [b, far]) => near - far || b - a).map(([step]) => step);
-  const marked = steps.filter(({ step, fault, relevant }) => (fault || relevant) && chain.has(step));
+  const marked = steps.filter(({ step, fault, relevant }) => relevant || (fault && chain.has(step)));
   const shown = [...nearest.slice(0, CHAIN_MAX), ...marked.map(({ step }) => step)];
+  const linked = shown.filter((step) => chain.has(step));
   const isInGap = (step: number): boolean =>
-    shown.some((a) => a < step && shown.some((b) => step < b && b - a <= GAP_MAX + 1));
-  return new Set([...shown, ...nearest.filter(isInGap)]);
+    linked.some((a) => a < step && linked.some((b) => step < b && b - a <= GAP_MAX + 1));
+  // The reports of earlier releases do not mark every writer.
+  const writers = (failure?.reads ?? []).map(({ writtenAt }) => writtenAt).filter((step) => step > 0);
+  return new Set([...shown, ...writers, ...nearest.filter(isInGap)]);
 }

@@ -111,7 +111,7 @@ export function DiagramPanel({ ui }: { readonly ui: UiState }) {
               >
                 {name}
                 {roles !== null && kind === "node" && (
-                  <span class={`lane-role r${roles.values.indexOf(roleAt(roles, name, position) ?? "")}`}>
+                  <span class={`lane-role r${roles.bands.get(roleAt(roles, name, position) ?? "")}`}>
                     {roleAt(roles, name, position)}
                   </span>
                 )}
@@ -190,10 +190,10 @@ function Hidden({ ui }: { readonly ui: UiState }) {
 }
 
 function shownText({ chain, mostRelevant }: Diagram): string {
-  if (chain.size === 0) return "The diagram shows the steps that set the values used by the failed property.";
-  return chain.size === mostRelevant.size
-    ? "All steps that led to the values that were read are shown."
-    : "The diagram shows the steps that led most directly to the values that were read, and every fault that led to them.";
+  if (chain.size === 0) return "The diagram shows the steps marked ★.";
+  return [...chain.keys()].every((step) => mostRelevant.has(step))
+    ? "They did not lead to the values that were read."
+    : "The diagram shows the main causes and their faults.";
 }
 
 /** Estimates the width of the widest text by measuring only the longest one. Measuring all would be slow. */
@@ -238,6 +238,8 @@ function Row({ ui, at, row, textWidth, height }: RowProps) {
   if (selected) classes.push("selected");
   if (step.relevant && at > 0) classes.push("relevant");
   if (step.fault) classes.push("fault");
+  const differs = at > 0 && step.step === ui.diagram.value.differsAt;
+  if (differs) classes.push("differs");
   const skipped = row === 0 ? 0 : at - ui.shown.value[row - 1] - 1;
   if (skipped > 0) classes.push("after-hidden");
   return (
@@ -256,6 +258,7 @@ function Row({ ui, at, row, textWidth, height }: RowProps) {
     >
       <span class="hidden">
         {announcement}
+        {differs && " This is the first step that differs."}
         {endingText(ui, at)}
       </span>
       <span class="row-text" style={{ width: `${textWidth}px` }} aria-hidden="true">
@@ -273,7 +276,10 @@ function Row({ ui, at, row, textWidth, height }: RowProps) {
             </span>
             <span class="row-arguments">{argumentsText(step) + deliveryText(step)}</span>
           </span>
-          <span class="row-summary">{summary}</span>
+          <span class="row-summary">
+            {differs && <b class="row-differs">first difference </b>}
+            {summary}
+          </span>
         </span>
       </span>
     </div>

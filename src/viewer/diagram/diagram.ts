@@ -5,11 +5,12 @@
 
 import { mapEntries, recordFields, same, tupleItems } from "../../report/itf.ts";
 import { followMessages, isTransport, type MessageCopy, networksIn, nodesOf } from "../../report/messages.ts";
+import { entriesByNode } from "../../report/node-table.ts";
 import type { Itf, TraceStep } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
 import type { ShownTrace, Subject } from "../source.ts";
 import { chainOf, mostRelevant } from "./chain.ts";
-import { entriesByNode, type Lane, type Roles, rolesOf, sharedVariables } from "./lanes.ts";
+import { type Lane, type Roles, rolesOf, sharedVariables } from "./lanes.ts";
 import { type MessageLabel, messageLabels } from "./message-labels.ts";
 
 /** The kind of mark that a step gets on its lane. */
@@ -35,6 +36,8 @@ export interface Diagram {
   /** The causal chain of the failure, and its steps to show first (chain.ts). Empty if the causes are unknown. */
   readonly chain: ReadonlyMap<number, number>;
   readonly mostRelevant: ReadonlySet<number>;
+  /** The first step that differs in another version of the spec, or null. No filter hides it. */
+  readonly differsAt: number | null;
 }
 
 export function diagramOf(
@@ -57,15 +60,17 @@ export function diagramOf(
       if (at > 0 && mark.lane === null) marks[at] = { ...mark, lane: name };
   }
   const chain = chainOf(steps, copies, failure);
+  const differsAt = failure?.differsAt ?? null;
   return {
     lanes,
     marks,
     copies,
-    labels: messageLabels(copies, subject.networks),
+    labels: messageLabels(copies, subject.networks, differsAt),
     overtaken: overtakenOf(copies),
     roles: rolesOf(steps, subject, nodes),
     chain,
-    mostRelevant: mostRelevant(steps, chain),
+    mostRelevant: mostRelevant(steps, chain, failure),
+    differsAt,
   };
 }
 
@@ -161,12 +166,13 @@ export interface Filter {
   readonly causeOnly: boolean;
 }
 
-/** Returns the positions of the steps to show, in order. The first and the last step are always shown. */
+/** Returns the positions of the steps to show, in order. The first, the last and the differing step are always shown. */
 export function shownSteps(steps: readonly TraceStep[], diagram: Diagram, filter: Filter): number[] {
   const { hiddenLanes, causeOnly } = filter;
   return Array.from(steps.keys()).filter((at) => {
     if (at === 0 || at === steps.length - 1) return true;
     const { step, relevant } = steps[at];
+    if (step === diagram.differsAt) return true;
     // No causes are computed among the given steps, which have the numbers up to 0.
     if (causeOnly && step > 0 && !(diagram.chain.size > 0 ? diagram.mostRelevant.has(step) : relevant))
       return false;

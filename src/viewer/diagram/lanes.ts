@@ -3,8 +3,9 @@
  * variable; one more lane takes all other steps. The role of a node is guessed from the values of its fields.
  */
 import { type Change, changesOf, isSetChange, itemTexts } from "../../report/changes.ts";
-import { format, listItems, mapEntries, recordFields } from "../../report/itf.ts";
+import { format, recordFields } from "../../report/itf.ts";
 import { networksIn } from "../../report/messages.ts";
+import { entriesByNode } from "../../report/node-table.ts";
 import type { Itf, TraceStep } from "../../step/trace.ts";
 import { cached } from "../../util/maps.ts";
 import type { Failure, Subject } from "../source.ts";
@@ -82,8 +83,8 @@ const BRIEF = 14;
 export interface Roles {
   /** The field that holds the role, such as `server.role`. */
   readonly what: string;
-  /** All roles, in order of first appearance. */
-  readonly values: readonly string[];
+  /** All roles, in order of first appearance, each with the number of its pattern and colour. 0 is a plain lane. */
+  readonly bands: ReadonlyMap<string, number>;
   /** For each node: its successive roles, each with the trace position at which it began. */
   readonly of: ReadonlyMap<string, readonly RoleSince[]>;
 }
@@ -135,23 +136,33 @@ export function rolesOf(
     const changes = [...of.values()];
     const inOrder = changes.flat().sort((a, b) => a.since - b.since);
     const values = [...new Set(inOrder.map(({ value }) => value))];
-    return values.length <= ROLES_MAX && changes.some((own) => own.length > 1) ? [{ what, values, of }] : [];
+    return values.length <= ROLES_MAX && changes.some((own) => own.length > 1)
+      ? [{ what, bands: bandsOf(values), of }]
+      : [];
   });
   const rank = ({ what }: Roles): number => {
     const at = USUAL_NAMES.indexOf(what.replace(/^.*\./, "").toLowerCase());
     return at < 0 ? USUAL_NAMES.length : at;
   };
-  return found.sort((a, b) => rank(a) - rank(b) || a.values.length - b.values.length)[0] ?? null;
+  return found.sort((a, b) => rank(a) - rank(b) || a.bands.size - b.bands.size)[0] ?? null;
 }
 
-/** Returns the entries of a per-node variable. In TLA+, a function of the nodes 1..n is a list. */
-export function entriesByNode(value: Itf): (readonly [Itf, Itf])[] | null {
-  const entries = mapEntries(value) ?? listItems(value)?.map((item, at) => [at + 1, item] as const);
-  const named = entries?.map(
-    ([owner, part]) => [typeof owner === "number" ? String(owner) : owner, part] as const,
-  );
-  const fields = recordFields(value);
-  return named ?? (fields && Object.entries(fields));
+/** The bands of the roles that most protocols have, so that a leader looks the same in every diagram. */
+const USUAL_BANDS: readonly (readonly [name: RegExp, band: number])[] = [
+  [/^(leader|leading|primary|master)$/i, 2],
+  [/^(candidate|looking|electing)$/i, 1],
+];
+
+/** Gives each role its own band. Of the other roles, the first has none, and the rest avoid the usual bands if they can. */
+function bandsOf(values: readonly string[]): Map<string, number> {
+  const bands = new Map<string, number>();
+  for (const [name, band] of USUAL_BANDS) {
+    const value = values.find((one) => name.test(one));
+    if (value !== undefined) bands.set(value, band);
+  }
+  const order = bands.size === 0 ? [0, 1, 2, 3, 4, 5] : [0, 3, 4, 5, 1, 2];
+  const free = order.filter((band) => ![...bands.values()].includes(band));
+  return new Map(values.map((value) => [value, bands.get(value) ?? free.shift()!]));
 }
 
 export function roleAt(roles: Roles, node: string, position: number): string | null {

@@ -44,7 +44,7 @@ export function Legend({ ui }: { readonly ui: UiState }) {
           still in flight when the trace ends
         </li>
       )}
-      {roles?.values.map((value, role) => (
+      {[...(roles?.bands ?? [])].map(([value, role]) => (
         <li key={value}>
           <svg width="10" height="16" viewBox="0 0 10 16" aria-hidden="true">
             <line class="lane node" x1="5" x2="5" y1="0" y2="16" />

@@ -6,6 +6,7 @@ import {
   type ItfFields,
   listItems,
   recordFields,
+  same,
   setMembers,
 } from "../../report/itf.ts";
 import { truncated } from "../../report/layout.ts";
@@ -25,7 +26,12 @@ const FIELDS_MAX = 2;
 const TYPE_MAX = 28;
 const VALUE_MAX = 12;
 
-export function messageLabels(copies: readonly MessageCopy[], networks: readonly string[]): MessageLabel[] {
+/** If the step `differsAt` receives a reply, its label has the fields that do not just repeat the request. */
+export function messageLabels(
+  copies: readonly MessageCopy[],
+  networks: readonly string[],
+  differsAt: number | null = null,
+): MessageLabel[] {
   const byType = new Map<string, ItfFields[]>();
   const typed = copies.map(({ network, message }) => {
     const fields = recordFields(message);
@@ -36,13 +42,31 @@ export function messageLabels(copies: readonly MessageCopy[], networks: readonly
     return { key, type, fields };
   });
   const labelFields = new Map([...byType].map(([key, messages]) => [key, distinguishingFields(messages)]));
-  return copies.map(({ network, from, to, message }, at) => {
+  return copies.map(({ network, from, to, message, sentAt, receivedAt }, at) => {
     const of = namesNetworks(networks) ? `${network}: ` : "";
     const one = typed[at];
     if (one === null) return { type: of + truncated(formatMessage(message, from, to), TYPE_MAX), detail: "" };
-    const detail = labelFields.get(one.key)!.map((field) => fieldText(field, one.fields[field]));
+    const isDecisive = differsAt !== null && receivedAt === differsAt;
+    const own = isDecisive
+      ? ownFields(
+          one.fields,
+          copies.find((copy) => copy.receivedAt === sentAt),
+        )
+      : [];
+    const detail = (own.length > 0 ? own : labelFields.get(one.key)!).map((field) =>
+      fieldText(field, one.fields[field]),
+    );
     return { type: of + one.type, detail: detail.filter((text) => text !== "").join(", ") };
   });
+}
+
+/** Returns the fields of a reply, except those that it has copied from the request. Returns none without a request. */
+function ownFields(fields: ItfFields, request: MessageCopy | undefined): string[] {
+  const asked = recordFields(request?.message ?? null);
+  if (asked === null) return [];
+  return Object.entries(withoutEnds(fields))
+    .filter(([name, value]) => !Object.hasOwn(asked, name) || !same(asked[name], value))
+    .map(([name]) => name);
 }
 
 /** Greedily picks the fields that distinguish the most messages. The field with the shortest text wins a tie. */

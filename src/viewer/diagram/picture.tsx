@@ -61,7 +61,7 @@ export function Picture({ ui, places, rows, left }: PictureProps) {
       ))}
       {texts.map(({ kind, row, x, width, anchor, level, text, note }) => {
         const y = places.yOf(row) + BASELINES[level];
-        const role = kind === "role" ? ` r${diagram.roles?.values.indexOf(text)}` : "";
+        const role = kind === "role" ? ` r${diagram.roles?.bands.get(text)}` : "";
         return (
           <g
             key={`${row} ${level} ${x}`}
@@ -105,7 +105,7 @@ function valuesIn(ui: UiState, rows: RowWindow): Value[] {
   );
 }
 
-/** Draws the lanes. A node's roles are bands along its lane, each with a pattern and a colour. The first has none. */
+/** Draws the lanes. A node's roles are bands along its lane, each with a pattern and a colour. One role has none. */
 function Lanes({ ui, places }: Pick<PictureProps, "ui" | "places">) {
   const shown = ui.shown.value;
   const { roles } = ui.diagram.value;
@@ -121,7 +121,7 @@ function Lanes({ ui, places }: Pick<PictureProps, "ui" | "places">) {
             <line class={`lane ${kind}`} x1={x} x2={x} y1={top} y2={bottom} />
             {kind === "node" &&
               roles?.of.get(name)?.map(({ since, value }, n, own) => {
-                const role = roles.values.indexOf(value);
+                const role = roles.bands.get(value)!;
                 return (
                   role > 0 && (
                     <RoleBand key={since} role={role} x={x} from={yAt(since)} to={yAt(own[n + 1]?.since)} />

@@ -1,13 +1,17 @@
 /** The panels beside the diagram: the selected step, the reason for the failure, and the other enabled steps. */
 import type { ComponentChildren } from "preact";
+import { useMemo } from "preact/hooks";
 import { format, MESSAGE_WORDS } from "../../report/itf.ts";
 import { fairRows, NO_FAIR_ACTION } from "../../report/lasso.ts";
 import { capital } from "../../report/layout.ts";
+import { nodeTables } from "../../report/node-table.ts";
 import { notation } from "../../report/notation.ts";
 import type { Ending, ReadValue } from "../../step/trace.ts";
 import { Icon } from "../diagram/shapes.tsx";
+import type { Failure } from "../source.ts";
 import type { UiState } from "../ui-state.ts";
-import { messageText } from "../words.ts";
+import { messageTexts } from "../words.ts";
+import { NodesTable } from "./nodes-table.tsx";
 import { Change, StatePanel } from "./state-tree.tsx";
 import { StepLink, withLinks } from "./story.tsx";
 
@@ -42,6 +46,9 @@ function StepPanel({ ui }: { readonly ui: UiState }) {
             <Icon name="star" /> led to a value read
           </span>
         )}
+        {!isFirst && step.step === ui.diagram.value.differsAt && (
+          <span class="badge bad">first difference</span>
+        )}
         {step.fault && (
           <span class="badge bad">
             <Icon name="bolt" /> fault
@@ -58,10 +65,10 @@ function StepPanel({ ui }: { readonly ui: UiState }) {
         <caption class="hidden">Messages of this step</caption>
         <tbody>
           {MESSAGE_WORDS.flatMap((word) =>
-            step[word].map((message, at) => (
+            messageTexts(step[word], networks).map((text, at) => (
               <tr key={`${word} ${at}`}>
                 <th scope="row">{word}</th>
-                <td>{messageText(message, networks)}</td>
+                <td>{text}</td>
               </tr>
             )),
           )}
@@ -124,15 +131,37 @@ function WhyPanel({ ui }: { readonly ui: UiState }) {
         {ending !== undefined ? (
           <FairTable ui={ui} ending={ending} />
         ) : reads.length > 0 ? (
-          <>
-            <p class="faint">{kind === "step" ? "Before and after the last step:" : "In the last state:"}</p>
-            <ReadTable ui={ui} reads={reads} isStep={kind === "step"} />
-          </>
+          <Reads ui={ui} failure={failure} />
         ) : (
           <p class="faint">{withoutReads(kind)}</p>
         )}
       </details>
     </section>
+  );
+}
+
+/** Shows the nodes side by side, and lists the other values that the failure read. */
+function Reads({ ui, failure }: { readonly ui: UiState; readonly failure: Failure }) {
+  const { kind, reads } = failure;
+  const trace = ui.trace.value.steps;
+  const { declared } = ui.snapshot.value.subject;
+  const { tables, others } = useMemo(
+    () => nodeTables({ kind, reads, trace }, declared, false),
+    [kind, reads, trace, declared],
+  );
+  const when = kind === "step" ? "Before and after the last step" : "In the last state";
+  return (
+    <>
+      <p class="faint">
+        {tables.length === 0
+          ? `${when}:`
+          : `${when}. @N marks a value that was read, and the step that wrote it.`}
+      </p>
+      {tables.map((one) => (
+        <NodesTable key={one.nodes.join()} ui={ui} table={one} />
+      ))}
+      {others.length > 0 && <ReadTable ui={ui} reads={others} isStep={kind === "step"} />}
+    </>
   );
 }
 

@@ -24,32 +24,8 @@ export function Header({ ui }: { readonly ui: UiState }) {
         )}
         {reports === null && <span class="verdict live">exploring</span>}
         <span class="grow" />
-        {reports !== null && <OpenReport reports={reports} />}
-        <ThemeSwitch ui={ui} />
-        <button type="button" onClick={() => (ui.helpOpen.value = true)} aria-keyshortcuts="?">
-          Help <kbd>?</kbd>
-        </button>
-      </div>
-      <OpenedLine ui={ui} />
-      <Story ui={ui} />
-      <div class="head-line">
-        {traces.length > 1 && (
-          <label class="trace-choice">
-            Counterexample{" "}
-            <select
-              value={String(ui.traceAt.value)}
-              onChange={(event) => ui.selectTrace(Number(event.currentTarget.value))}
-            >
-              {traces.map((trace, at) => (
-                <option key={trace.title} value={String(at)}>
-                  {at + 1} of {traces.length}: {trace.title}
-                </option>
-              ))}
-            </select>
-          </label>
-        )}
         <details class="about" open={ui.steps.value.length === 0 && reports !== null}>
-          <summary>Run details: command, parameters, bounds, counts</summary>
+          <summary title="The command, parameters, bounds and counts">Run details</summary>
           <dl>
             {factsOf(subject).map(({ label, value }) => (
               <Fragment key={label}>
@@ -70,7 +46,29 @@ export function Header({ ui }: { readonly ui: UiState }) {
             ui={ui}
           />
         )}
+        {reports !== null && <OpenReport reports={reports} />}
+        <ThemeSwitch ui={ui} />
+        <button type="button" onClick={() => (ui.helpOpen.value = true)} aria-keyshortcuts="?">
+          Help <kbd>?</kbd>
+        </button>
       </div>
+      <OpenedLine ui={ui} />
+      <Story ui={ui} />
+      {traces.length > 1 && (
+        <label class="trace-choice">
+          Counterexample{" "}
+          <select
+            value={String(ui.traceAt.value)}
+            onChange={(event) => ui.selectTrace(Number(event.currentTarget.value))}
+          >
+            {traces.map((trace, at) => (
+              <option key={trace.title} value={String(at)}>
+                {at + 1} of {traces.length}: {trace.title}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
     </header>
   );
 }

@@ -99,7 +99,11 @@ function Choices({ source }: LiveProps) {
                   {note}
                 </span>
               ))}
-              {choice.detail !== "" && <span class="choice-detail">{choice.detail}</span>}
+              {choice.detail !== "" && (
+                <span class="choice-detail" title={choice.detail}>
+                  {choice.detail}
+                </span>
+              )}
             </button>
           </li>
         ))}

@@ -8,6 +8,7 @@ export function Story({ ui }: { readonly ui: UiState }) {
   const { title, failure } = ui.trace.value;
   const [, what = title, place = ""] = /^(.*?)( \((?:(?! \().)+:\d+\))?$/s.exec(title)!;
   const meaning = failure === null ? "" : meaningOf(failure, ui.snapshot.value.subject.meanings);
+  const story = failure?.story?.join(" ") ?? "";
   return (
     <section class={failure === null ? "story" : "story failed"} aria-label="What happened">
       <p class="title">
@@ -16,9 +17,7 @@ export function Story({ ui }: { readonly ui: UiState }) {
       </p>
       {meaning !== "" && <p class="meaning">{meaning}</p>}
       {failure !== null && failure.message !== "" && <p class="message">{failure.message}</p>}
-      {failure?.story?.map((sentence) => (
-        <p key={sentence}>{withLinks(ui, sentence)}</p>
-      ))}
+      {story !== "" && <p>{withLinks(ui, story)}</p>}
     </section>
   );
 }
@@ -39,14 +38,18 @@ export function withLinks(ui: UiState, sentence: string): ComponentChildren[] {
 interface StepLinkProps {
   readonly ui: UiState;
   readonly step: number;
+  /** The tooltip, and the name for screen readers, if the text does not name the step's action. */
+  readonly label?: string;
   readonly children: ComponentChildren;
 }
 
-export function StepLink({ ui, step, children }: StepLinkProps) {
+export function StepLink({ ui, step, label, children }: StepLinkProps) {
   const at = ui.steps.value.findIndex((one) => one.step === step);
   return (
     <a
       href={addressOf({ trace: ui.traceAt.value, step: at - ui.origin.value }, carriedIn(location.hash))}
+      title={label}
+      aria-label={label}
       onClick={(event) => {
         event.preventDefault();
         ui.select(at);

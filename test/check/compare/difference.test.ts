@@ -112,7 +112,7 @@ test("an internal error of the comparison is reported, and the verdict stays", a
   });
   expect(compared).toMatchObject(found);
   expect(storyOf(compared.violations[0], run())).toEqual([
-    "The comparison with the correct version failed: broken. This is a bug in dscheck; please report it.",
+    "The comparison with another version failed: broken. This is a bug in dscheck; please report it.",
   ]);
 });
 

@@ -34,7 +34,7 @@ const seeded = (more = "") =>
 const USUAL = {
   code: 12,
   differsAt: undefined,
-  story: expect.stringMatching(/^Kept read memory after step 3, Crash/),
+  story: expect.stringMatching(/^Step 3, Crash, set memory to 0\. .* Kept read these values\./),
 };
 
 test("a seeded bug is compared with bug=none", () => {
@@ -54,6 +54,49 @@ test("a spec with the flag fixed is compared with fixed=true", () => {
   expect(story).toContain("Step 2, Save, is the first that differs from the spec with fixed=true.");
 });
 
+const withFlag = (saved: string, more = ""): string =>
+  storeText(saved, more)
+    .replace("choice,", "flag,")
+    .replace(/bug: choice.*?\}\)/, 'bug: flag({ default: true, meaning: "" })');
+
+test("a spec with the flag bug is compared with bug=false, unless that fails along the same steps", () => {
+  const { differsAt, story } = explained(scratch.write("flag.ts", withFlag("p.bug ? 0 : 7")));
+  expect(differsAt).toBe(2);
+  expect(story).toBe(
+    "Step 2, Save, is the first that differs from the spec with bug=false. That version sets disk to 7; this one keeps it at 0.",
+  );
+  expect(explained(scratch.write("flag.ts", withFlag("p.bug ? 0 : 1")))).toEqual(USUAL);
+});
+
+test("if the faulty step keeps a value, the step that wrote the value is named", () => {
+  const text = withFlag("p.bug ? 3 : 7").replace(".set(memory, 7)", ".set(memory, 7).set(disk, 3)");
+  expect(explained(scratch.write("kept.ts", text)).story).toMatch(
+    /this one keeps it at 3\. Step 1, Write, last changed disk\.$/,
+  );
+});
+
+test("the replay of a failure is compared too", () => {
+  scratch.write("replayed.ts", withFlag("p.bug ? 0 : 7"));
+  const scenario = scratch.write("lost.yaml", "spec: ./replayed.ts\nsteps: [Write, Save, Crash]\n");
+  const { code, stdout } = dscheck(["replay", scenario]);
+  expect(stdout).toMatch(/^Cause {5}Step 2, Save, is the first that differs from the spec with bug=false/m);
+  expect(code).toBe(0);
+});
+
+test("diff --max-nodes compares the bug with the other file", () => {
+  const sized = (saved: string): string =>
+    storeText(saved)
+      .replace("choice,", "integer,")
+      .replace(/bug: choice.*?\}\)/, 'nodes: integer({ default: 1, max: 1, meaning: "" })');
+  const files = [scratch.write("old.ts", sized("1")), scratch.write("new.ts", sized("7"))];
+  const { code, stdout } = dscheck(["diff", ...files, "--max-nodes", "1", "--workers", "1"]);
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+    "Cause Step 2, Save, is the first that differs from the repair. That version sets disk to 7; this one sets it to 1. " +
+      "phase 1 -> 2 disk 0 -> 1",
+  );
+  expect(code).toBe(0);
+});
+
 test("the usual cause stays if the correct version cannot be declared", () => {
   const found = seeded('if (p.bug === "none") throw new Error("no model");');
   expect(found).toEqual(USUAL);
@@ -63,7 +106,7 @@ test("the usual cause stays if the correct version cannot be declared", () => {
 test("a correct version that never returns does not block the verdict", { tags: "costly" }, () => {
   const found = seeded('while (p.bug === "none");');
   expect(found).toEqual(USUAL);
-  expect(found.story).toContain("The comparison with the correct version failed: it took more than 10 s.");
+  expect(found.story).toContain("The comparison with another version failed: it took more than 10 s.");
 });
 
 test("a reduction that Raft's bug switches off is not taken for the difference", { tags: "costly" }, () => {
@@ -117,6 +160,21 @@ test("ci --base compares with the base, and keeps the comparison out of the cach
     "Step 2, Save, is the first that differs from the spec in HEAD.",
   );
   expect(summary()).not.toContain("differs");
+});
+
+test("ci --base names a step that omits a write", () => {
+  const text = (saved: number): string => `import { defineSpec } from "dscheck";
+export default defineSpec({ name: "store", parameters: {}, model(m) {
+  const [saves, answers, disk] = ["saves", "answers", "disk"].map((name) => m.cell(name, 0));
+  m.action("Save", {}, (s) => s.get(saves) === 0 && s.set(saves, 1).set(disk, ${saved}));
+  m.action("Answer", {}, (s) => s.get(answers) === 0 && s.get(saves) === 1 && s.set(answers, 1));
+  m.final("Done", (s) => s.get(answers) === 1);
+  m.invariant("Saved", (s) => s.get(answers) === 0 || s.get(disk) === 7);
+} });
+`;
+  expect(changedProject(text(7), text(0))("--base", "HEAD")).toContain(
+    "Step 1, Save, is the first that differs",
+  );
 });
 
 const RAFT = readFileSync(new URL("../../../specs/plain/raft.ts", import.meta.url), "utf8");

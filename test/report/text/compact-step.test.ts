@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import { broadcasts, namesText } from "../../../src/report/broadcasts.ts";
 import { hang, keepingWhole } from "../../../src/report/layout.ts";
-import { broadcasts, foldedChanges, namesText, stepSummary } from "../../../src/report/text/compact-step.ts";
+import { foldedChanges, stepSummary } from "../../../src/report/text/compact-step.ts";
 import { step } from "../results.ts";
 
 test.each([

@@ -55,17 +55,17 @@ describe("a pass", () => {
 describe("a failure", () => {
   const dqlite = "specs/dqlite.ts --nodes 5 --set snapshots=0 --set defect=failed-write-kept --no-properties";
 
-  test("of 13 steps takes at most 68 lines, and ends with the cause and the verdict", {
+  test("of 13 steps takes at most 70 lines, and ends with the cause and the verdict", {
     tags: "costly",
   }, () => {
     const { stdout } = dscheck([...dqlite.split(" "), "--faults", "restart=0,writeError=1"]);
-    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(68);
+    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(70);
     expect(labelsOf(stdout)).toEqual(["States", "Command", "Cause", "Verdict"]);
     expect(stdout.replaceAll(/\s+/g, " ").match(/is the first that differs/g)).toHaveLength(1);
     for (let step = 1; step <= 13; step++)
       expect(stdout).toMatch(new RegExp(`^[* ][! ] +${step}  [A-Z]`, "m"));
-    // A failed assertion shows the values that the action read, and not the other servers.
-    expect(stdout).toMatch(/read these values:\n {2}server\[n4\]\.currentTerm/);
+    // A failed assertion shows the values that the action read, and not the whole state.
+    expect(stdout).toMatch(/which step N wrote:\n .*n4\n {2}server\.currentTerm .* @7\n/);
     expect(stdout).not.toContain("server[n3");
   });
 
@@ -74,7 +74,7 @@ describe("a failure", () => {
     m.action("Both", {}, (s) => s.set(note, 1).set(a, 1).set(b, 1));
     m.invariant("Zero", (s) => s.get(note) >= 0 && s.get(a) + s.get(b) === 0);`;
     expect(dscheck([scratch.write("both.ts", specText({ model }))]).stdout).toContain(
-      "Read      Zero read note, a and b, which step 1, Both, changed.",
+      "Read      Step 1, Both, changed note, a and b. Zero read these values.",
     );
   });
 

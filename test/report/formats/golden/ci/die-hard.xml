@@ -40,9 +40,9 @@ that were read.
 
 BigIsNot4 read these values:
   big  4  (step 6, BigToSmall)
-Read      BigIsNot4 read big after step 6, BigToSmall, set it to 4. Step 6 set big to 4 only because
-          step 5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because step 3,
-          EmptySmall, set small to 0.
+Read      Step 6, BigToSmall, set big to 4. BigIsNot4 read that value. Step 6 set big to 4 only
+          because step 5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because
+          step 3, EmptySmall, set small to 0.
 
 To run this again:
 npx dscheck specs/classic/die-hard.ts</failure>
@@ -61,9 +61,9 @@ Next      To see the trace as a diagram:
             npx dscheck specs/classic/die-hard.ts --report html=trace.html
 Command   npx dscheck specs/classic/die-hard.ts
 Debug     npx dscheck replay specs/classic/die-hard.ts --inspect
-Read      BigIsNot4 read big after step 6, BigToSmall, set it to 4. Step 6 set big to 4 only because
-          step 5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because step 3,
-          EmptySmall, set small to 0.
+Read      Step 6, BigToSmall, set big to 4. BigIsNot4 read that value. Step 6 set big to 4 only
+          because step 5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because
+          step 3, EmptySmall, set small to 0.
 Verdict   VIOLATED: invariant BigIsNot4 after 6 steps.
 </system-out>
   </testsuite>

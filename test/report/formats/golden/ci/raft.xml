@@ -59,7 +59,7 @@ values that were read.
          server[n1].commitSent[n2]  0 -&gt; (none)
          server[n1].commitSent[n3]  0 -&gt; (none)
          restart                    1 -&gt; 0
-      5  Timeout(n3)
+*     5  Timeout(n3)
          sent  n3-&gt;n1  RequestVote {lastLogIndex: 0, lastLogTerm: 0, term: 1}
          sent  n3-&gt;n2  RequestVote {lastLogIndex: 0, lastLogTerm: 0, term: 1}
          server[n3].currentTerm   0 -&gt; 1
@@ -83,15 +83,17 @@ values that were read.
          server[n3].commitSent[n2]  (none) -&gt; 0
          wins[1]                    1 -&gt; 2
 
-ElectionSafety(n3, n3) read these values:
-  server[n3].role         leader  (step 7, HandleRequestVoteResponse(n1-&gt;n3))
-  wins                    {1 =&gt; 2}  (step 7, HandleRequestVoteResponse(n1-&gt;n3))
-  server[n3].currentTerm  1  (step 5, Timeout(n3))
+ElectionSafety(n3, n3) read the values marked @N, which step N wrote:
+  server       n1        n2        n3
+  role         follower  follower  leader @7
+  currentTerm  1         1         1 @5
+
+  wins  {1 =&gt; 2} @7
 Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
-          keeps server[n1].votedFor at n1; this one sets it to null. ElectionSafety read wins[1],
-          which step 3, HandleRequestVoteResponse(n2-&gt;n1), and step 7,
-          HandleRequestVoteResponse(n1-&gt;n3), both changed. They set server[n1].role and
-          server[n3].role to leader.
+          keeps server[n1].votedFor at n1; this one sets it to null. Step 3,
+          HandleRequestVoteResponse(n2-&gt;n1), changed wins[1]. Step 7,
+          HandleRequestVoteResponse(n1-&gt;n3), changed it again. Both set server[n1].role and
+          server[n3].role to leader. ElectionSafety read wins.
 
 To run this again:
 npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety</failure>
@@ -113,10 +115,10 @@ Next      To see the trace as a diagram:
 Command   npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety
 Debug     npx dscheck replay specs/raft.ts --inspect
 Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
-          keeps server[n1].votedFor at n1; this one sets it to null. ElectionSafety read wins[1],
-          which step 3, HandleRequestVoteResponse(n2-&gt;n1), and step 7,
-          HandleRequestVoteResponse(n1-&gt;n3), both changed. They set server[n1].role and
-          server[n3].role to leader.
+          keeps server[n1].votedFor at n1; this one sets it to null. Step 3,
+          HandleRequestVoteResponse(n2-&gt;n1), changed wins[1]. Step 7,
+          HandleRequestVoteResponse(n1-&gt;n3), changed it again. Both set server[n1].role and
+          server[n3].role to leader. ElectionSafety read wins.
 Verdict   VIOLATED: invariant ElectionSafety after 7 steps.
 </system-out>
   </testsuite>

@@ -32,7 +32,7 @@ that were read.
 
 The action failed in this state:
   on  true
-Read      Break read on after step 1, Switch, set it to true.
+Read      Step 1, Switch, set on to true. Break read that value.
 
 To run this again:
 npx dscheck throws.ts</error>
@@ -48,7 +48,7 @@ Next      To see the trace as a diagram:
             npx dscheck throws.ts --report html=trace.html
 Command   npx dscheck throws.ts
 Debug     npx dscheck replay throws.ts --inspect
-Read      Break read on after step 1, Switch, set it to true.
+Read      Step 1, Switch, set on to true. Break read that value.
 Verdict   FAILED: action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end.
           This error does not say whether the properties hold.
 </system-out>

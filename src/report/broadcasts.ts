@@ -1,0 +1,25 @@
+/** Folds the receivers of a broadcast, and other lists of nodes, for the terminal and the viewer. */
+
+import type { TraceMessage } from "../step/trace.ts";
+import { groups } from "../util/maps.ts";
+import { formatMessage } from "./itf.ts";
+
+/** Lists names, and writes three or more consecutive ones as a range: `n1, n3..n5`. */
+export function namesText(names: readonly string[]): string {
+  const next = (name: string): string => name.replace(/\d+$/, (number) => String(Number(number) + 1));
+  const runs: string[][] = [];
+  for (const name of names) {
+    const run = runs.at(-1);
+    if (run !== undefined && /^[A-Za-z]+[1-9]\d*$/.test(run.at(-1)!) && next(run.at(-1)!) === name)
+      run.push(name);
+    else runs.push([name]);
+  }
+  return runs.flatMap((run) => (run.length < 3 ? run : `${run[0]}..${run.at(-1)}`)).join(", ");
+}
+
+/** Groups the messages of a broadcast: those that differ only in their receivers. */
+export function broadcasts(messages: readonly TraceMessage[]): TraceMessage[][] {
+  return groups(messages, ({ network, from, to, message }) =>
+    JSON.stringify([network, from, formatMessage(message, from, to)]),
+  );
+}
