@@ -9,6 +9,7 @@ import type { Note } from "../../report/notes.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { EXIT, UserError } from "../../system/errors.ts";
+import { causeOf } from "./cause.ts";
 import { doubtsAbout } from "./doubt.ts";
 import type { Budget, Size } from "./growable.ts";
 import { type RepairRow, type RepairTable, refutesRepair } from "./repair-report.ts";
@@ -129,7 +130,10 @@ export class Growth {
     await this.#listener.onBug({ size, raised, bug: bug.summary }, this.#size.name);
     const ofRepair =
       bug.failure === null ? { repair: null, doubt: null } : await this.#judgeRepair(size, raised, bug);
-    const row = { size, raised, bug: bug.summary, ...ofRepair };
+    const isExplained =
+      this.#rows.some(({ cause }) => cause !== undefined) || ofRepair.repair?.failure !== null;
+    const cause = isExplained ? null : await causeOf(bug, this.#pair.repair, this.#changes(size, raised));
+    const row = { size, raised, bug: bug.summary, ...ofRepair, ...(cause && { cause }) };
     this.#rows.push(row);
     await this.#listener.onRow(row);
     return bug;

@@ -63,6 +63,18 @@ export interface RepairRow {
   };
   /** Why a failure of the repair is no evidence against it; absent if it is, or if the repair did not fail. */
   readonly unrelated?: string;
+  /** The first step of the bug's trace that differs in the repair. At most one row has it. */
+  readonly cause?: RepairCause;
+}
+
+/** A step of the bug's trace that the repair takes differently, or cannot take. */
+export interface RepairCause {
+  /** The number of the step. */
+  readonly step: number;
+  /** Sentences that name the step, and say what each version does in it. */
+  readonly story: readonly string[];
+  /** The messages and changes of the step in the bug, such as `["server[n1].term", "1 -> 2"]`. */
+  readonly effects: readonly (readonly string[])[];
 }
 
 export interface RepairTable {

@@ -3,13 +3,14 @@
 import type { BugRow } from "../../../diff/repair/growth.ts";
 import {
   isCounted,
+  type RepairCause,
   type RepairCheck,
   type RepairReport,
   type RepairRow,
   type RepairSearch,
 } from "../../../diff/repair/repair-report.ts";
 import { assumedInWords } from "../../../report/assumptions.ts";
-import { hang, listed, plural } from "../../../report/layout.ts";
+import { columns, hang, listed, plural } from "../../../report/layout.ts";
 import type { NotePolicy } from "../../../report/notes.ts";
 import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
@@ -64,10 +65,15 @@ export function bugText(
 export function restOfRow(row: RepairRow, { paint, width }: Style): string {
   const { command } = row.repair ?? row.bug;
   const lines = [
+    ...(row.cause === undefined ? [] : causeLines(row.cause, width)),
     ...hang("  repair  ", repairInWords(row), width),
     ...(command === null ? [] : [paint.faint(`  ${command}`)]),
   ];
   return `${lines.join("\n")}\n\n`;
+}
+
+function causeLines({ story, effects }: RepairCause, width: number): string[] {
+  return [...hang("  Cause   ", story.join(" "), width), ...columns(effects, " ".repeat(12), width)];
 }
 
 function bugInWords(bug: RepairCheck): string {
