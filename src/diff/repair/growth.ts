@@ -13,6 +13,7 @@ import type { Note } from "../../report/notes.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
+import { causeOf } from "./cause.ts";
 import { cutTrace, doubtsAbout } from "./doubt.ts";
 import type { Budget, Size } from "./growable.ts";
 import { type FailingModel, type FailingModels, failingModels, type KnownTrace } from "./known-trace.ts";
@@ -233,7 +234,10 @@ export class Growth {
     await this.#listener.onBug(ofBug, this.#size.name);
     const ofRepair =
       bug.failure === null ? { repair: null, doubt: null } : await this.#judgeRepair(model, check);
-    const row = { ...ofBug, ...ofRepair };
+    const needsCause =
+      ofRepair.repair?.failure === null && this.#rows.every(({ cause }) => cause === undefined);
+    const cause = needsCause ? await causeOf(bug, this.#pair.repair, this.#changes(size, budgets)) : null;
+    const row = { ...ofBug, ...ofRepair, ...(cause && { cause }) };
     this.#rows.push(row);
     await this.#listener.onRow(row);
     return row;
