@@ -53,6 +53,8 @@ export function sidesParameters(
       .map(({ name, value, by }) => ({ name, value, by }));
   const recorded = Object.entries(ofRepair?.recorded ?? {});
   const shared = recorded.filter(([name]) => appliesToRepair(name, older, newer));
+  for (const [name, value] of shared)
+    if (!of(newer).some((one) => one.name === name)) checkRecorded(name, value, older, newer);
   const [forOld, forNew] = [withUnset(of(older), recorded), withUnset(of(newer), shared)];
   const filled = Object.entries(older.parameters).flatMap(([name, before]) => {
     const after = Object.hasOwn(newer.parameters, name) ? newer.parameters[name] : undefined;
@@ -76,6 +78,21 @@ function appliesToRepair(name: string, older: DeclaringSide, newer: DeclaringSid
   if (!Object.hasOwn(newer.parameters, name)) return false;
   const after = newer.parameters[name];
   return after.type === "integer" || after.default === older.parameters[name].default;
+}
+
+/** The new default of a number may be the repair, as with a quorum, or only a smaller model. Only the user knows which. */
+function checkRecorded(
+  name: string,
+  value: ParameterValue,
+  older: DeclaringSide,
+  newer: DeclaringSide,
+): void {
+  if (name === "nodes" || !Object.hasOwn(older.parameters, name)) return;
+  const [before, after] = [older, newer].map(({ parameters }) => asAmount(parameters[name].default));
+  if (value === before && after !== before)
+    throw wrongOption(
+      `the scenario has ${name}=${before}, but the default is ${after} in ${newer.label}; give --set new:${name}=${after} if that is the repair, or else --set ${name}=${before}`,
+    );
 }
 
 /** Returns the parameter values for `--reductions`, which has only one version. */
