@@ -127,6 +127,10 @@ export function searchWithout(off: readonly string[]): ComparedSearch {
   return version.searches!.without(off);
 }
 
+export function parameters(): Readonly<Record<string, Parameter>> {
+  return version.loaded!.spec.parameters;
+}
+
 export function growable(asked: readonly string[]): Growable {
   return growableOf(version.loaded!.spec, { parameters: version.values!, model: version.model! }, asked);
 }

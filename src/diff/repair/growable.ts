@@ -10,14 +10,13 @@ export interface Budget {
   readonly value: number;
   /** The names of the limits that it sets. */
   readonly limits: readonly string[];
+  readonly isFault: boolean;
 }
 
 /** The parameter `nodes`, or else the first one that sets a number of ids. */
 export interface Size {
   readonly name: string;
   readonly value: number;
-  /** The spec's default. Below it, even a correct protocol may fail, as with Byzantine nodes. */
-  readonly usual: number;
   /** Set if the spec has no such parameter. The value is then the size of its largest set of ids. */
   readonly isFixed?: true;
 }
@@ -36,19 +35,20 @@ export function growableOf(spec: Spec, given: SizedModel, asked: readonly string
   const withValue = (name: string) => ({ name, value: Number(given.parameters[name]) });
   const rank = (name: string): number => (faults.includes(name) ? 0 : 2) + (asked.includes(name) ? 0 : 1);
   return {
-    size:
-      sizing.length === 0
-        ? fixedSize(given)
-        : { ...withValue(sizing[0]), usual: Number(spec.parameters[sizing[0]].default) },
+    size: sizing.length === 0 ? fixedSize(given) : withValue(sizing[0]),
     budgets: limiting
       .filter((name) => !sizing.includes(name))
       .sort((a, b) => rank(a) - rank(b))
-      .map((name) => ({ ...withValue(name), limits: space.limitsChangedBy(name) })),
+      .map((name) => ({
+        ...withValue(name),
+        limits: space.limitsChangedBy(name),
+        isFault: faults.includes(name),
+      })),
   };
 }
 
 function fixedSize({ model: { idSets } }: SizedModel): Size | null {
   if (idSets.length === 0) return null;
   const value = Math.max(...idSets.map(({ size }) => size));
-  return { name: "nodes", value, usual: value, isFixed: true };
+  return { name: "nodes", value, isFixed: true };
 }

@@ -2,13 +2,12 @@
  * Grows the model of a bug and its repair. At each size, budgets rise until the bug fails, and only that model checks the
  * repair. The next size starts with the budgets of the last failure, unless that was unrelated to the bug.
  *
- * With a known trace, the given model only gets a short attempt to refute the repair. The full search starts in the smallest
- * model that shows the bug, and moves to a larger one if the lowering itself may have spoilt the result.
+ * With a known trace, the given model and the trace's own get a short attempt to refute the repair. The full search starts in
+ * the smallest model that shows the bug, and moves to a larger one if the lowering itself may have spoilt the result.
  */
 import { isDeepStrictEqual } from "node:util";
 import { withoutShortcut } from "../../check/shortcuts/switch-off.ts";
 import { conclusionOf, judgementOf } from "../../report/conclusion.ts";
-import { listed } from "../../report/layout.ts";
 import type { Note } from "../../report/notes.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
@@ -16,7 +15,8 @@ import { EXIT, UserError, wrongOption } from "../../system/errors.ts";
 import { cutTrace, doubtsAbout } from "./doubt.ts";
 import type { Budget, Size } from "./growable.ts";
 import { type FailingModel, type FailingModels, failingModels, type KnownTrace } from "./known-trace.ts";
-import { isCounted, OF_LOWERING, type RepairRow, type RepairTable, refutesRepair } from "./repair-report.ts";
+import { isLowered, type Lowering, whyIdle, whyOfLowering } from "./lowered-rows.ts";
+import { isCounted, type RepairRow, type RepairTable, refutesRepair } from "./repair-report.ts";
 import { checkBug, checkRepair, hasStopped, isOfSafety, tryRepair } from "./searches.ts";
 import {
   isSameFailure,
@@ -50,7 +50,7 @@ export interface RowListener {
 /** A model whose bug is checked. `budgets` has the values that differ from the given ones. */
 interface RowModel
   extends Pick<RepairRow, "size" | "isOptional">,
-    Partial<Pick<FailingModel, "switchedOff">> {
+    Partial<Pick<FailingModel, "switchedOff" | "isOfTrace">> {
   readonly budgets: Changes;
   readonly bug: CheckedSubject;
 }
@@ -74,6 +74,8 @@ export class Growth {
   #kept: Changes = {};
   /** The failing checks of the bug, without those whose row has an unrelated failure. */
   readonly #failedBugs: CheckedSubject[] = [];
+  /** The last check of the repair in a model that is not lowered. */
+  #inGiven: CheckedSubject | undefined;
   readonly #listener: RowListener;
 
   constructor(pair: Pair, size: Size, budgets: readonly Budget[], listener: RowListener) {
@@ -128,6 +130,7 @@ export class Growth {
       const row = await this.#addRow(models.at(-1)!, tryRepair);
       if (isCounted(row)) models.pop();
       else if (row.repair!.verdict !== "stopped" || row.doubt !== null) return;
+      else await this.#tryModelOfTrace(models);
     }
     if (sizeMax === null) return this.#checkUntilDecided(models);
     for (let size = models[0].size; size <= sizeMax && !this.#isRefuted; size++) {
@@ -137,9 +140,20 @@ export class Growth {
     }
   }
 
-  #rowModelOf({ lowered, switchedOff, bug }: FailingModel, sizeMax: number | null): RowModel {
+  /** The smallest model may show only another bug of the same property. Removes the trace's model if its search ends. */
+  async #tryModelOfTrace(models: RowModel[]): Promise<void> {
+    const at = models.findIndex(({ isOfTrace }) => isOfTrace);
+    if (at <= 0) return;
+    const { repair } = await this.#addRow(models[at], tryRepair);
+    if (repair!.verdict !== "stopped") models.splice(at, 1);
+  }
+
+  #rowModelOf(
+    { lowered, switchedOff, isOfTrace = false, bug }: FailingModel,
+    sizeMax: number | null,
+  ): RowModel {
     const { [this.#size.name]: size = this.#size.value, ...budgets } = lowered;
-    return { size, budgets, switchedOff, bug, ...(size > (sizeMax ?? 0) && { isOptional: true }) };
+    return { size, budgets, switchedOff, isOfTrace, bug, ...(size > (sizeMax ?? 0) && { isOptional: true }) };
   }
 
   /** After a stopped search, that of a larger model would stop too. */
@@ -245,7 +259,9 @@ export class Growth {
     const pair = { ...this.#pair, repair: await withShortcutsOf(bug, this.#pair.repair) };
     const checked = await check(pair.repair, changes, bug);
     this.notes.push(...(checked.run.notes ?? []));
-    const ofLowering = this.#whyOfLowering(model, checked);
+    const lowering = this.#loweringOf(model);
+    if (!isLowered(lowering)) this.#inGiven = checked;
+    const ofLowering = await whyOfLowering(lowering, pair.repair, checked);
     if (ofLowering !== null) return { repair: checked.summary, doubt: null, unrelated: ofLowering };
     const { repair, unrelated } = await this.#attribute(pair, { bug, repair: checked }, budgets);
     if (unrelated !== null) return { repair: repair.summary, doubt: null, unrelated };
@@ -258,19 +274,19 @@ export class Growth {
     const { doubt, disabledActions, switchedChecks } = await doubtsAbout(pair, changes, { bug, repair });
     return {
       repair: repair.summary,
-      doubt: doubt ?? whyIdle(disabledActions, switchedOff),
+      doubt: doubt ?? whyIdle(disabledActions, switchedOff, this.#inGiven),
       ...(disabledActions.length > 0 && { disabledActions }),
       ...(switchedChecks.length > 0 && { switchedChecks }),
       notChecked: notCheckedIn({ bug, repair }),
     };
   }
 
-  /** Returns why the repair may fail only because dscheck has lowered the model, or null. */
-  #whyOfLowering({ size, budgets }: RowModel, { summary, result }: CheckedSubject): string | null {
-    const { value, usual } = this.#size;
-    const isLowered = size < value || this.#comparedWithGiven(budgets).lowered !== undefined;
-    if (isLowered && summary.unreached !== undefined) return OF_LOWERING.goal;
-    return result.violations.length > 0 && size < Math.min(value, usual) ? OF_LOWERING.nodes : null;
+  #loweringOf({ size, budgets }: RowModel): Lowering {
+    const { raised, lowered } = this.#comparedWithGiven(budgets);
+    const faults = this.#budgets.filter(({ name, isFault }) => isFault && name in budgets);
+    const ofFaults = Object.fromEntries(faults.map(({ name }) => [name, budgets[name]]));
+    const withGivenBudgets = this.#changes(size, { ...raised, ...ofFaults });
+    return { given: this.#size, size, hasLowerBudgets: lowered !== undefined, withGivenBudgets };
   }
 
   /** Returns the check that decides about the repair, and why its failure does not count, if it has one. */
@@ -298,12 +314,6 @@ export class Growth {
 
 function isDecided(row: RepairRow): boolean {
   return isCounted(row) || refutesRepair(row);
-}
-
-/** A repair may wait for something that a budget of 0 rules out. It then holds only because it does nothing. */
-function whyIdle(disabledActions: readonly string[], switchedOff: readonly string[]): string | null {
-  if (disabledActions.length === 0 || switchedOff.length === 0) return null;
-  return `the repair never enables ${listed(disabledActions)} with ${listed(switchedOff.map((name) => `${name}=0`))}`;
 }
 
 /** A property that only the bug declares is not checked either. */

@@ -13,7 +13,14 @@ import { wrongOption } from "../../system/errors.ts";
 import type { Budget, Size } from "./growable.ts";
 import { repeatKey } from "./searches.ts";
 import { isSameFailure } from "./shared-failure.ts";
-import { bothAccept, type Changes, type CheckedSubject, type Pair, type Subject } from "./subject.ts";
+import {
+  bothAccept,
+  type Changes,
+  type CheckedSubject,
+  failureSummary,
+  type Pair,
+  type Subject,
+} from "./subject.ts";
 
 /** A key of `--repeat` with its seed, or the failure at the end of a scenario. */
 export type KnownTrace =
@@ -26,6 +33,8 @@ export interface FailingModel {
   readonly lowered: Changes;
   /** The budgets that the lowering has set to 0, without those of faults. */
   readonly switchedOff: readonly string[];
+  /** Set for the lowest model that the trace itself allows. In a smaller one, the property may fail for another reason. */
+  readonly isOfTrace?: boolean;
   readonly bug: CheckedSubject;
 }
 
@@ -62,7 +71,11 @@ export async function failingModels(
     const model = { lowered, switchedOff, bug: confirmed };
     smaller.push(model, ...(await withBudgetsOn(pair, model, budgets)).filter((one) => isNew(one.lowered)));
   }
-  return { given: { lowered: {}, switchedOff: [], bug }, smaller };
+  const ofTrace = proposed.find(({ isOfTrace }) => isOfTrace)?.lowered;
+  return {
+    given: { lowered: {}, switchedOff: [], bug },
+    smaller: smaller.map((one) => ({ ...one, isOfTrace: isDeepStrictEqual(one.lowered, ofTrace) })),
+  };
 }
 
 async function ofKey(bug: Subject, { key, seed }: Extract<KnownTrace, { key: string }>) {
@@ -75,7 +88,9 @@ async function ofKey(bug: Subject, { key, seed }: Extract<KnownTrace, { key: str
 
 async function ofScenario(bug: Subject, { scenario, failure }: Extract<KnownTrace, { scenario: string }>) {
   const checked = await follow(bug, {}, failure);
-  if (checked !== null) return checked;
+  // That search also shortens the trace, and may so arrive at another bug. The repair must face the scenario's own steps.
+  if (checked !== null)
+    return { ...checked, failure, summary: { ...checked.summary, failure: failureSummary(failure) } };
   throw wrongOption(
     `${scenario}: a search of ${bug.thread.label} does not find the failure of ${failure.property} along these steps; switch off the constraint or shortcut that leaves them out`,
   );

@@ -106,6 +106,7 @@ export interface RepairReport extends RepairTable, RepairOutcome, NoteFields {
 /** The values of `unrelated` for a repair that may fail only because dscheck has lowered the model. */
 export const OF_LOWERING = {
   goal: "a goal may need the given model",
+  progress: "the same steps do not fail with the given budgets",
   nodes: "a correct protocol may fail with so few nodes",
 };
 
@@ -120,13 +121,21 @@ export function refutesRepair({ repair, unrelated }: RepairRow): boolean {
   );
 }
 
-function sizesOf(rows: readonly RepairRow[]): number[] {
+export function sizesOf(rows: readonly RepairRow[]): number[] {
   return [...new Set(rows.map(({ size }) => size))].sort((a, b) => a - b);
+}
+
+/** A lack of progress is due to the lowered budgets only if a search that would find it has passed in another model. */
+function isExplained({ unrelated, size }: RepairRow, rows: readonly RepairRow[]): boolean {
+  return (
+    unrelated === OF_LOWERING.progress &&
+    rows.some((row) => isCounted(row) && row.size >= size && row.repair!.search === "ordinary")
+  );
 }
 
 export function repairOutcome({ rows, interruptedSize }: RepairTable): RepairOutcome {
   // A failure that is not counted may still be the bug, so no other model of its size makes up for it.
-  const failingSizes = sizesOf(rows.filter(({ repair }) => repair?.failure != null));
+  const failingSizes = sizesOf(rows.filter((row) => row.repair?.failure != null && !isExplained(row, rows)));
   const countedSizes = sizesOf(rows.filter(isCounted)).filter((size) => !failingSizes.includes(size));
   const needed = rows.filter(
     ({ isOptional, size }) => !isOptional || failingSizes.includes(size) || countedSizes.length === 0,

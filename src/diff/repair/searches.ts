@@ -83,7 +83,10 @@ export async function checkRepair(
   return (await repeatTrace(repair, changes, bug)) ?? searched;
 }
 
-/** Spends a fixed amount of work on a repair, in a model that may be too large for it. A small model still gets a verdict. */
+/**
+ * Spends a fixed amount of work on a repair, in a model that may be too large for it. A small model still gets a verdict,
+ * and the user's `--max-states` says what is small.
+ */
 export async function tryRepair(
   repair: Subject,
   changes: Changes,
@@ -94,7 +97,8 @@ export async function tryRepair(
   if ((await fitOf(repair, changes)) === "unlimited")
     return walkSubject(repair, changes, { maxStates: WALK_STATES });
   const plain = withoutReduce(repair);
-  const ordinary = await searchBriefly(plain, changes);
+  const hasLimit = plain.options.maxStates !== undefined;
+  const ordinary = await (hasLimit ? searchSubject(plain, changes, false) : searchBriefly(plain, changes));
   if (!hasStopped(ordinary)) return ordinary;
   const walked = await walkSubject(plain, changes, { maxStates: WALK_STATES });
   return walked.failure !== null || walked.summary.verdict === "stopped"
@@ -178,7 +182,7 @@ function after(earlierSearch: RepairSearch, checked: CheckedSubject): CheckedSub
 }
 
 /** Returns null unless the steps of the earlier trace lead to a failure in this model too. */
-async function repeatTrace(
+export async function repeatTrace(
   subject: Subject,
   changes: Changes,
   earlier: CheckedSubject,

@@ -39,6 +39,8 @@ export interface SmallerModel {
   readonly lowered: Readonly<Record<string, number>>;
   /** The lowered budgets that are now 0, without those of faults. */
   readonly switchedOff: readonly string[];
+  /** False if probes have found the model, along other steps than those of the trace. */
+  readonly isOfTrace: boolean;
   /** A key of `--repeat` that leads to the failure. */
   readonly key: string;
 }
@@ -57,14 +59,14 @@ export function smallerModelsOf(spec: Spec, given: SizedModel, request: Lowering
   // A search on a library is too slow for probes.
   const probed = given.model.driverHooks === null ? lowestByProbes(space, request) : null;
   const found = [
-    ...(probed === null ? [] : [{ sized: probed.sized, key: keyOf(spec, probed) }]),
-    { sized: ofTrace, key: keyIn(spec, ofTrace, failure, keepsIgnored) },
+    ...(probed === null ? [] : [{ sized: probed.sized, isOfTrace: false, key: keyOf(spec, probed) }]),
+    { sized: ofTrace, isOfTrace: true, key: keyIn(spec, ofTrace, failure, keepsIgnored) },
   ];
-  return found.flatMap(({ sized, key }) => {
+  return found.flatMap(({ sized, isOfTrace, key }) => {
     const lowered = loweredIn(sized.parameters, given.parameters);
     if (key === null || Object.keys(lowered).length === 0) return [];
     const switchedOff = budgets.filter((name) => lowered[name] === 0 && !space.faults.includes(name));
-    return { lowered, switchedOff, key: keysText([key]) };
+    return { lowered, switchedOff, isOfTrace, key: keysText([key]) };
   });
 }
 

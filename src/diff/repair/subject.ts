@@ -112,7 +112,7 @@ export function summarized(subject: Subject, checked: CheckedVersion): CheckedSu
   const unreached = unreachedIn(result);
   const summary = {
     verdict: judgementOf(result).verdict,
-    failure: failure && { name: failure.property, steps: failure.trace.length - 1 },
+    failure: failure && failureSummary(failure),
     ...(unreached.length > 0 && { unreached }),
     search: searchOf(checked, options),
     isReduced: result.reduce?.applied === true,
@@ -121,6 +121,10 @@ export function summarized(subject: Subject, checked: CheckedVersion): CheckedSu
     command: thread.source.root === null ? commandOf({ ...subject, options: { ...options, repeat } }) : null,
   };
   return { ...checked, parameters, failure, summary };
+}
+
+export function failureSummary({ property, trace }: Violation): RepairCheck["failure"] {
+  return { name: property, steps: trace.length - 1 };
 }
 
 /** Returns the goals that a full search has not reached. */

@@ -80,8 +80,10 @@ test.each([
 test("the verdict names the lowered model if the given one is too large", { tags: "costly" }, () => {
   const { code, text } = diff(specWith({ more: NOISE }), "lost.yaml", ...FEW_STATES);
   expect(text).toContain("repair nothing found, which is no evidence");
-  expect(text).toContain("REPAIRED: with nodes=2,");
-  expect(text).toContain("LOWERED model, with nodes=2, writes=2 and syncs=0");
+  expect(text).toContain("REPAIRED: with nodes=2 and 3,");
+  expect(text).toContain(
+    "LOWERED model, with nodes=3, writes=3 and syncs=1; and with nodes=2, writes=2 and syncs=0.",
+  );
   expect(code).toBe(0);
 });
 
@@ -128,6 +130,85 @@ test("a repair that waits for a budget of 0 is checked with that budget at 1", {
   ]);
   expect(modelsOf(report).at(-1)).toEqual({ size: 2, writes: 2, syncs: 1 });
   expect(report.repaired).toBe(true);
+});
+
+test("a lowered model does not count if the repair acts only in a larger one", { tags: "costly" }, () => {
+  const spec = specWith({ mayWrite: "p.syncs - s.left(syncs) >= 2", more: NOISE });
+  const { rows, repaired } = reportOf(spec, "lost.yaml", ...FEW_STATES);
+  const withOneSync = rows.find(({ size, lowered }) => size === 2 && lowered?.syncs === 1);
+  expect(withOneSync?.doubt).toBe("the repair enables Write only in a larger model");
+  expect(repaired).toBeNull();
+});
+
+/** A second bug: one step loses data. The repair removes it, and hides the bug of two writes from short searches and walks. */
+function withTwoBugs(mayWrite: string): string {
+  const more = `m.action("Wipe", (s) => !p.fixed && s.spend(syncs).set(lost, true));
+    const noise = m.cell("noise", 0), open = m.cell("open", 0);
+    m.action("Open", (s) => p.fixed && s.get(open) < 40 && s.set(open, s.get(open) + 1));
+    if (p.writes > 3)
+      m.action("Noise", { by: [1, 2, 3] }, (s, { by }) => s.set(noise, (61 * s.get(noise) + by) % 1e9));`;
+  return specWith({ loses: "n === 2", mayWrite, more });
+}
+
+test("the repair gets the steps of the scenario, although another bug has a shorter trace", () => {
+  expect(reportOf(withTwoBugs("true"), "lost.yaml", ...FEW_STATES)).toMatchObject({
+    repaired: false,
+    rows: [{ bug: { failure: { steps: 4 } }, repair: { search: "trace" } }],
+  });
+});
+
+test("the trace's own model refutes a repair of only the bug in the smallest model", {
+  tags: "costly",
+}, () => {
+  const spec = withTwoBugs("s.get(open) === 40 && p.writes < 4");
+  const report = reportOf(spec, "lost.yaml", "--max-states", "2000");
+  expect(report.repaired).toBe(false);
+  expect(report.rows.at(-1)).toMatchObject({ lowered: { writes: 3 }, repair: { search: "ordinary" } });
+});
+
+test("a repair is undecided if it fails with too few nodes for another given number", {
+  tags: "costly",
+}, () => {
+  const spec = specWith({ loses: "n === 2 && p.nodes <= p.liars" })
+    .replace("default: 3, min: 1", "default: 2, min: 1")
+    .replace("fixed: flag", 'liars: integer({ default: 1, max: 2, meaning: "liars" }), fixed: flag');
+  const { repaired, rows } = reportOf(spec, "lost.yaml", "--set", "liars=2");
+  expect(rows[1]).toMatchObject({ size: 2, unrelated: "a correct protocol may fail with so few nodes" });
+  expect(repaired).toBeNull();
+});
+
+test.each([
+  ["is no evidence if the given budgets end it", "s.left(writes) > 0", "p.writes - s.left(writes) > 2", true],
+  ["refutes the repair if it stays with the given budgets", "n < 2", "p.nodes > 2", false],
+])("a deadlock in a lowered model %s", { tags: "costly" }, (_, mayWrite, guard, repaired) => {
+  const spec = specWith({ mayWrite })
+    .replace("default: 3, min: 1", "default: 2, min: 1")
+    .replace("(s) => s.spend(syncs)", `(s) => (!p.fixed || ${guard}) && s.spend(syncs)`);
+  expect(reportOf(spec, "lost.yaml").repaired).toBe(repaired);
+});
+
+test("--max-states lets the search of the given model end", { tags: "costly" }, () => {
+  // The six digits give 8 ** 6 = 262,144 states, which is more than a short search gets.
+  const more = `const digits = [..."abcdef"].map((name) => m.cell(name, 0));
+    if (p.writes > 3)
+      for (const [at, digit] of digits.entries())
+        m.action("Set" + at, { to: [1, 2, 3, 4, 5, 6, 7] }, (s, { to }) =>
+          s.left(writes) === p.writes && s.get(digit) === 0 && s.set(digit, to));`;
+  const spec = specWith({ mayWrite: "digits.every((digit) => s.get(digit) === 0)", more });
+  const words = ["--repeat", KEY, "--set", "syncs=0", "--max-states", "400000"];
+  const [given] = reportOf(spec, "writes.ts", ...words).rows;
+  expect(given.repair).toMatchObject({ search: "ordinary", verdict: "holds-within" });
+});
+
+test("the user must say whether the new default of a recorded number is the repair", () => {
+  scratch.write("writes.ts", specWith());
+  scratch.write("lost.yaml", SCENARIO.replace("fixed: false", "syncs: 2"));
+  scratch.write("repaired.ts", specWith().replace("default: 2", "default: 3"));
+  const { code, stderr } = run("diff", "lost.yaml", "repaired.ts");
+  expect([code, stderr]).toEqual([
+    151,
+    expect.stringContaining("give --set new:syncs=3 if that is the repair"),
+  ]);
 });
 
 test("a goal that the smallest model misses neither refutes the repair nor counts", {

@@ -8,6 +8,7 @@ import {
   type RepairReport,
   type RepairRow,
   type RepairSearch,
+  sizesOf,
 } from "../../../diff/repair/repair-report.ts";
 import { assumedInWords } from "../../../report/assumptions.ts";
 import { hang, listed, plural } from "../../../report/layout.ts";
@@ -142,7 +143,7 @@ function caveatsOf(report: RepairReport): string[] {
     );
   if (repaired === null && rows.some(({ unrelated }) => unrelated === OF_LOWERING.nodes))
     texts.push(
-      "The repair fails with fewer nodes than the spec's default. If the protocol needs more nodes, give that parameter a min. Otherwise the repair is wrong.",
+      "The repair fails with fewer nodes than you gave. If the protocol needs more nodes with these parameters, give that parameter a min, or add an assumption to the spec. Otherwise the repair is wrong.",
     );
   if (repaired === null && rows.some(({ doubt }) => doubt !== null))
     texts.push(
@@ -188,10 +189,7 @@ function notCheckedInWords(report: RepairReport): string[] {
   ];
   const partial = report.rows.filter((row) => isCounted(row) && namesOf(row).length > 0);
   return groups(partial, (row) => namesOf(row).join()).map((same) => {
-    const sizes = sizesInWords(
-      report,
-      same.map(({ size }) => size),
-    );
+    const sizes = sizesInWords(report, sizesOf(same));
     return `NOT CHECKED by a full search with ${sizes}: ${listed(namesOf(same[0]))}.`;
   });
 }
