@@ -166,6 +166,7 @@ export class Growth {
   }
 
   async #checkSize(size: number): Promise<void> {
+    this.#currentSize = size;
     const { value: given, isFixed } = this.#size;
     // The first model is the user's, so its check reports why a spec cannot start.
     if (size !== given && (isFixed || !(await bothAccept(this.#pair, this.#changes(size, this.#kept))))) {
@@ -229,7 +230,6 @@ export class Growth {
 
   /** Checks the bug, and the repair if the bug fails. Returns the bug's check. */
   async #checkModel(size: number, budgets: Changes): Promise<CheckedSubject> {
-    this.#currentSize = size;
     const bug = await checkBug(this.#pair.bug, this.#changes(size, budgets), this.#failedBugs.at(-1));
     await this.#addRow({ size, budgets, bug }, checkRepair);
     return bug;
