@@ -19,7 +19,7 @@ const spec = defineSpec({
     m.scalarset("node", p.nodes);
     m.bound("maxTerm", p.maxTerm);
     for (const name of ["requests", "steps", "crashes"] as const) {
-      const budget = m.budget(name, p[name], { fault: name === "crashes" });
+      const budget = m.budget(name, p[name]);
       m.action(`Spend_${name}`, {}, (s) => s.spend(budget));
     }
   },

@@ -1,11 +1,12 @@
-/** Estimates from its progress how large a running search becomes at least. The estimate errs on the low side. */
+/** Estimates from its progress how large a running search becomes. The estimate is usually far too low. */
 import type { Progress } from "../../search/result.ts";
 
-/** The logarithm of the levels' growth is expected to fall by at least this much with each level. */
-const DECLINE_MIN = 0.03;
+/** The growth of the levels is the lowest of this many, and is expected to end within `LEVELS_AHEAD` more. */
+const LEVELS_BEHIND = 6;
+const LEVELS_AHEAD = 5;
 
-/** The number of recent levels from which the decline is measured. Pairs of levels smooth a growth that alternates. */
-const WINDOW = 2;
+/** In the recorded searches of test/report/progress/profiles.ts, the estimate is at most about this factor too high. */
+export const EXCESS_MAX = 2;
 
 /** A search that needs longer is as good as endless for a user who waits for it. */
 const SECONDS_MAX = 3600;
@@ -13,14 +14,13 @@ const SECONDS_MAX = 3600;
 /** Returns the final size of the search, divided by its present one. */
 export function growthLeft({ countsSets, distinct, queued, levels }: Progress): number {
   if (countsSets) return distinct / Math.max(1, distinct - queued);
-  if (levels.length <= 2 * WINDOW) return 1;
-  const growthUpTo = (end: number): number => Math.log(levels.at(end)! / levels.at(end - WINDOW)!) / WINDOW;
-  const growth = growthUpTo(-1);
-  const decline = Math.max(DECLINE_MIN, (growthUpTo(-1 - WINDOW) - growth) / WINDOW);
-  // The levels after the widest one are left out.
+  if (levels.length <= LEVELS_BEHIND) return 1;
+  const recent = levels.slice(-LEVELS_BEHIND - 1);
+  const growth = Math.min(...recent.slice(1).map((width, at) => width / recent[at]));
   let [width, total] = [levels.at(-1)!, levels.reduce((sum, one) => sum + one, 0)];
-  for (let next = growth - decline; next > 0; next -= decline) {
-    width *= Math.exp(next);
+  // The levels after the widest one are left out.
+  for (let ahead = 1; growth > 1 && ahead <= LEVELS_AHEAD; ahead++) {
+    width *= growth ** (1 - ahead / LEVELS_AHEAD);
     total += width;
   }
   return Math.max(1, total / distinct);
@@ -32,7 +32,7 @@ const STATE_BYTES_MIN = 16;
 /** A search of sets may always end, because it may give way to a faster method. */
 export function mayEnd(progress: Progress, memoryBytesMax: number): boolean {
   if (progress.countsSets) return true;
-  const factor = growthLeft(progress);
+  const factor = growthLeft(progress) / EXCESS_MAX;
   const bytes = factor * progress.distinct * STATE_BYTES_MIN;
   return factor * progress.seconds <= SECONDS_MAX && bytes <= memoryBytesMax;
 }

@@ -1,10 +1,10 @@
 /** Decides when a running search tries what. The trials take CPU time from it, so they get only a share of its time. */
 import type { Progress } from "../../search/result.ts";
 import type { RemedyGroup } from "../remedies/remedies.ts";
-import { growthLeft, mayEnd } from "./forecast.ts";
+import { EXCESS_MAX, growthLeft, mayEnd } from "./forecast.ts";
 
-/** The share of the trials in the time that the search needs at least. Starting a trial takes the rest of a tenth. */
-const SHARE = 0.08;
+/** The share of the trials in the time of a search. Starting a trial takes the rest of a tenth. */
+const SHARE = 0.09;
 
 /** A search is large once it reaches one of these. */
 const LARGE = { states: 1_000_000, sets: 10_000, seconds: 30 };
@@ -13,7 +13,7 @@ const LARGE = { states: 1_000_000, sets: 10_000, seconds: 30 };
 const FINDER_SECONDS = { min: 3, max: 10 };
 
 /** The usual time for a group of remedies. */
-const GROUP_SECONDS = 30;
+const GROUP_SECONDS = 20;
 
 /** A search without a remedy says after this time what the user can do meanwhile. */
 const WAITING_SECONDS = 60;
@@ -34,7 +34,8 @@ export interface Done {
 
 export function nextTask(progress: Progress, done: Done, memoryBytesMax: number): Task | null {
   if (!isLarge(progress)) return null;
-  const secondsLeft = SHARE * progress.seconds * growthLeft(progress) - done.seconds;
+  const secondsLeft =
+    SHARE * progress.seconds * Math.max(1, growthLeft(progress) / EXCESS_MAX) - done.seconds;
   if (done.finderSeconds === null)
     return secondsLeft < FINDER_SECONDS.min
       ? null
@@ -43,7 +44,7 @@ export function nextTask(progress: Progress, done: Done, memoryBytesMax: number)
   if (isOpen("keepingBounds") && secondsLeft >= GROUP_SECONDS) return { topic: "keepingBounds" };
   if (isOpen("waiting") && progress.seconds >= WAITING_SECONDS) return { topic: "waiting" };
   if (isOpen("keepingBounds")) return null;
-  // A forecast may be far above the time that the user will wait, so all further trials depend on the time that has passed.
+  // The user may not wait for the end of the search, so all further trials depend on the time that has passed.
   const secondsSpare = SHARE * progress.seconds - done.seconds;
   // The report after an interrupt has the lower bounds, even if the progress does not show them.
   if (isOpen("lowering") && (secondsSpare >= GROUP_SECONDS || !mayEnd(progress, memoryBytesMax)))

@@ -6,7 +6,7 @@ import type { EarlierAttempt, Progress } from "../../search/result.ts";
 /** `bundling` maps the locations in a reason to the source. */
 export function withEarlierAttempts<Hooks extends SearchHooks>(
   hooks: Hooks,
-  bundling: Promise<Locator>,
+  bundling: Promise<Pick<Locator, "rewrite">>,
 ): Hooks {
   let earlier: EarlierAttempt[] = [];
   let last: Progress | null = null;

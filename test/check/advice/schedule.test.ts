@@ -24,7 +24,7 @@ const ofSets = (distinct: number, queued: number, seconds: number): Progress => 
   seconds,
 });
 
-const TRIPLING = Array.from({ length: 14 }, (_, depth) => 3 ** depth);
+const TRIPLING = Array.from({ length: 18 }, (_, depth) => 3 ** depth);
 
 /** Returns the tasks of a search with these reports of progress, and the time that they take. */
 function tasksOf(reports: readonly Progress[]): { tasks: Task[]; seconds: number } {
@@ -38,7 +38,7 @@ function tasksOf(reports: readonly Progress[]): { tasks: Task[]; seconds: number
       "topic" in task
         ? {
             ...done,
-            seconds: done.seconds + (task.topic === "waiting" ? 1 : 30),
+            seconds: done.seconds + (task.topic === "waiting" ? 1 : 20),
             topics: [...done.topics, task.topic],
           }
         : { ...done, ...task, seconds: done.seconds + task.finderSeconds };
@@ -46,19 +46,24 @@ function tasksOf(reports: readonly Progress[]): { tasks: Task[]; seconds: number
   return { tasks, seconds: done.seconds };
 }
 
-test.each(Object.entries(PROFILES))("the trials take at most a tenth of the time of %s", (_, levels) => {
+test.each(Object.entries(PROFILES))("the trials take at most a tenth of the time of %s", (_, recorded) => {
   for (const seconds of [20, 100, 1000]) {
-    const reports = levels.map((_, depth) => after(levels.slice(0, depth + 1), sum(levels) / seconds));
+    const levels = recorded.map((width) => (width * seconds * 200_000) / sum(recorded));
+    // The first levels of a small model say nothing about those of a large one.
+    const ends = [...levels.keys()].filter((depth) => sum(recorded.slice(0, depth + 1)) > 300);
+    const reports = ends.map((depth) => after(levels.slice(0, depth + 1), 200_000));
     expect(tasksOf(reports).seconds).toBeLessThanOrEqual(seconds / 10);
+    expect(reports.every((progress) => mayEnd(progress, MEMORY))).toBe(true);
   }
 });
 
-test("a search whose levels keep tripling cannot end, and tries everything at once", () => {
-  const progress = after(TRIPLING);
-  expect(mayEnd(progress, MEMORY)).toBe(false);
-  expect(tasksOf([progress, progress, progress, progress]).tasks).toEqual([
+test("a search whose levels keep tripling gets a smaller model only when it cannot end", () => {
+  const [early, late] = [15, 18].map((count) => after(TRIPLING.slice(0, count)));
+  expect([mayEnd(early, MEMORY), mayEnd(late, MEMORY)]).toEqual([true, false]);
+  expect(tasksOf([early, early, early, early, late]).tasks).toEqual([
     { finderSeconds: 10 },
     { topic: "keepingBounds" },
+    { topic: "waiting" },
     { topic: "lowering" },
   ]);
 });
@@ -77,5 +82,5 @@ test("a long search repeats the bug finder, each time for twice as long", () => 
   const times = tasksOf(reports).tasks.flatMap((task) =>
     "topic" in task ? [] : Math.round(task.finderSeconds),
   );
-  expect(times).toEqual([3, 6, 13, 26, 51]);
+  expect(times).toEqual([4, 7, 14, 29, 58]);
 });

@@ -16,7 +16,7 @@ const START: Progress = {
 
 test("the progress keeps the last count of each attempt that has reported one", async () => {
   const seen: Progress[] = [];
-  const bundle = { locate: () => null, rewrite: (text: string) => text.replace("bundle.js", "spec.ts") };
+  const bundle = { rewrite: (text: string) => text.replace("bundle.js", "spec.ts") };
   const hooks = withEarlierAttempts<SearchHooks>(
     { onProgress: (one) => seen.push(one) },
     Promise.resolve(bundle),
