@@ -1,6 +1,6 @@
 /** Suggests settings that make an exhaustive check smaller, after it has run out of time or memory. */
 
-import { allowsTrials, Remedies } from "../check/remedies/remedies.ts";
+import { allowsTrials, isWorthTrials, Remedies } from "../check/remedies/remedies.ts";
 import type { Change } from "../check/trials/change.ts";
 import { stopTraits } from "../engine/stop.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
@@ -30,7 +30,8 @@ export async function rowWithSmallerSettings(
     row.fellBack === undefined
       ? [...(await remediesInWords(check, row.input!, setting)), ...withoutTemporal(check, row.input!)]
       : await remediesInWords(boundedCheck(check), row.input!, setting, "fallback");
-  const otherwise = "bound the model, or set simulate: true to explore only a part of it";
+  const otherwise =
+    "to make this check smaller, lower its bounds, or set simulate: true to explore only a part of it";
   return { ...row, differences: [...row.differences, ...(advice.length === 0 ? [otherwise] : advice)] };
 }
 
@@ -41,6 +42,7 @@ export async function remediesInWords(
   setting: TrialSetting,
   commonField?: "fallback",
 ): Promise<string[]> {
+  if (!isWorthTrials(result)) return [];
   const found = await withTrials({ check, run }, setting, async (trials) =>
     allowsTrials(trials.check) ? new Remedies(trials).after(result) : null,
   );

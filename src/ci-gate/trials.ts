@@ -1,8 +1,10 @@
 /** Makes the trials for the advice on one check of a configuration. */
+
 import { Trials } from "../check/trials/trials.ts";
 import { bundleSpec } from "../load/bundle-spec.ts";
 import { checkOptions } from "../options/options.ts";
 import type { RunInfo } from "../report/run-info.ts";
+import { freeReserved } from "../search/system/reserved.ts";
 import { type CiCheck, optionsOf } from "./recorded-check.ts";
 import type { CiOptions } from "./run-check.ts";
 
@@ -23,5 +25,7 @@ export async function withTrials<Found>(
     );
   } finally {
     bundle.dispose();
+    // A process that keeps the address space of a search may be unable to start the next check.
+    await freeReserved();
   }
 }

@@ -4,7 +4,7 @@ import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress, SearchResult } from "../../search/result.ts";
 import { IGNORE } from "../remedies/ignore.ts";
-import { allowsTrials, Remedies, searchOf } from "../remedies/remedies.ts";
+import { allowsTrials, isWorthTrials, Remedies, searchOf } from "../remedies/remedies.ts";
 import { asAdvice } from "../remedies/remedy.ts";
 import { type AdvisedCheck, Trials } from "../trials/trials.ts";
 import { bugFinderCommand } from "./bug-finder.ts";
@@ -13,11 +13,8 @@ import { isShrinking } from "./outlook.ts";
 import { type Done, nextTask, type Task, type Topic } from "./schedule.ts";
 import { isLarge, isTooLarge } from "./speed.ts";
 
-/** After a search that has stopped below all of these, the trials would take longer than the search. */
-const STOPPED = { states: 100_000, sets: 1000, seconds: 10 };
-
 /** After one of these limits, the trials get most of their time. */
-const RETRY = { states: 2 * STOPPED.states, seconds: 120 };
+const RETRY = { states: 200_000, seconds: 120 };
 
 const WAITING = "This search may still end. Meanwhile, a simulation can look for bugs in larger models:";
 
@@ -155,9 +152,4 @@ async function ignoreAdvice(
 
 function textOf(advice: readonly Advice[]): string {
   return advice.flatMap(({ reason, commands }) => [reason, ...commands.map((one) => `  ${one}`)]).join("\n");
-}
-
-function isWorthTrials({ states, reduce, seconds }: SearchResult): boolean {
-  const sets = reduce?.sets?.stored ?? 0;
-  return states.distinct >= STOPPED.states || sets >= STOPPED.sets || seconds >= STOPPED.seconds;
 }

@@ -23,6 +23,9 @@ export type RemedyGroup = keyof typeof REMEDIES;
 /** The time for each group of remedies. `--max-seconds` shortens it. */
 const TIME = { secondsMin: 10, secondsMax: 60, shareOfLimit: 0.25 };
 
+/** After a search that has stopped below all of these, the trials would take longer than the search. */
+const STOPPED = { states: 100_000, sets: 1000, seconds: 10 };
+
 /** The time of the bug finder after a search has stopped. */
 const FINDER_SECONDS = 5;
 
@@ -39,6 +42,11 @@ export interface TriedRemedies {
 export function allowsTrials({ run, options }: AdvisedCheck): boolean {
   const isSearch = options.seed === null && options.command === undefined;
   return isSearch && run.implementation === undefined && options.files.refines === undefined;
+}
+
+export function isWorthTrials({ states, reduce, seconds }: SearchResult): boolean {
+  const sets = reduce?.sets?.stored ?? 0;
+  return states.distinct >= STOPPED.states || sets >= STOPPED.sets || seconds >= STOPPED.seconds;
 }
 
 export function searchOf({ levels, reduce }: SearchResult): LargeSearch {
@@ -95,7 +103,7 @@ export class Remedies {
     const profile = await this.#profiled();
     if (profile === null) return [];
     const actions = [...new Set([...enabled, ...(await this.#actionsOfModel())])];
-    const share = TIME.shareOfLimit * (this.trials.check.options.search.secondsMax ?? Infinity);
+    const share = TIME.shareOfLimit * (this.trials.check.run.limits.seconds ?? Infinity);
     return this.trials.within(Math.max(TIME.secondsMin, Math.min(TIME.secondsMax, share)), async (trials) => {
       const check = { ...search, ...profile, trials, actions };
       const suggestions: (Suggestion | null)[] = [];

@@ -41,7 +41,9 @@ test("a limit leads to the bounded search, and the log, an annotation, the summa
   ]);
 });
 
-test("a limit names a budget to lower, in the full check and in its fallback", { tags: "costly" }, () => {
+test("a fallback that is too large names its limit, and only a value that a trial supports", {
+  tags: "costly",
+}, () => {
   const fallback = { nodes: 5, ballots: 4 };
   const { code, log } = gate({
     parameters: { ...parameters, nodes: 5 },
@@ -49,9 +51,9 @@ test("a limit names a budget to lower, in the full check and in its fallback", {
     fallback,
     fallbackSeconds: 1,
   });
-  expect(log).toMatch(/FELL BACK .* To make it smaller, set parameters\.nodes to 4/);
+  expect(log).toContain("FELL BACK to nodes=5, ballots=4.");
   expect(log).toContain("the field fallbackSeconds sets this limit of 1 s");
-  expect(log).toMatch(/to make this check smaller, set .*fallback\.ballots to 3/);
+  expect(log).not.toMatch(/ to \d+(?! and|\. A trial)\b/);
   expect(code).toBe(1);
 });
 
