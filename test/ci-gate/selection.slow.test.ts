@@ -77,7 +77,7 @@ test("a search that is too large gets a smaller setting, and --fail-fast still r
     { simulate: true, maxStates: 50 },
   );
   const [code, text] = run(HUGE, "ci --fail-fast --no-cache");
-  expect(text).toContain("smaller, set parameters.tries to 800000, or faults.restart to 0");
+  expect(text).toMatch(/smaller, set parameters\.tries to \d+\. A trial of this model has ended/);
   expect([code, text]).toEqual([1, expect.stringContaining("ok spec.ts simulate")]);
 });
 

@@ -2,14 +2,19 @@
  * The remedies that store sets of states: `--reduce`, which includes the search by paths, and the check for any number of
  * rounds. Sets have no levels that could be compared with those of the check. So both searches run on a small, whole model.
  */
+import { plural } from "../../report/layout.ts";
 import { ANY } from "../../spec/faults/amounts.ts";
 import type { Change } from "../trials/change.ts";
-import { answerOr, hasSearched, sizeOfTrial } from "../trials/tried.ts";
+import { answerOr, hasSearched, type Searched, sizeOfTrial, type Tried } from "../trials/tried.ts";
 import { factorInWords, type LargeCheck, type Remedy, type Suggestion } from "./remedy.ts";
-import { type Method, ownMethod, type Smaller, SmallerModels, valuesInWords } from "./smaller-model.ts";
+import { type Method, ownMethod, SmallerModels, valuesInWords } from "./smaller-model.ts";
 
 /** A set takes far longer than a state, so a smaller factor saves no time. */
 const FACTOR_MIN = 10;
+
+/** In a model with fewer states, a remedy has nothing to save. Its limits then rise, but only so often. */
+const STATES_MIN = 1000;
+const RAISES_MAX = 2;
 
 /** The question takes walks, and competes with the workers for the cores. */
 const ROUNDS_SECONDS_MAX = 30;
@@ -29,18 +34,18 @@ function hasBoundedRounds({ trials }: LargeCheck): boolean {
   return unlimitedRounds === undefined && networks.length > 0;
 }
 
-/** Cases and states cannot be compared. The search by paths grows slowest with the bounds, so it needs no factor to come first. */
+/** The search by paths grows slowest with the bounds, so it comes first, whatever its factor is. */
 async function byPaths(check: LargeCheck): Promise<Suggestion | null> {
   const change: Change = { mode: "reduce" };
-  const found = await smallModel(check, { change, unit: "localStates" });
-  if (found?.tried.size.unit !== "case") return null;
-  const outcome =
-    found.tried.outcome === "failed" ? "found a violation" : `ended after ${sizeOfTrial(found.tried)}`;
-  return {
-    reason: "Check safety with --reduce, which keeps these bounds, and searches a large model by paths.",
-    evidence: `In a trial${valuesInWords(found.values)}, that search ${outcome}.`,
-    change,
-  };
+  const found = await compared(check, { change, unit: "localStates" });
+  const paths = found?.after.result.reduce?.paths;
+  if (found === null || paths === undefined) return null;
+  const reason = "Check safety with --reduce, which keeps these bounds, and searches a large model by paths.";
+  const { trial, before, after } = found;
+  if (after.outcome === "failed") return { reason, evidence: `${trial}, that found a violation.`, change };
+  if (before.size.count < FACTOR_MIN * paths.localStates) return null;
+  const evidence = `${trial}, that ended with ${plural(paths.localStates, "local state")} instead of ${sizeBefore(before)}.`;
+  return { reason, evidence, change };
 }
 
 function bySets(check: LargeCheck): Promise<Suggestion | null> {
@@ -51,38 +56,66 @@ function bySets(check: LargeCheck): Promise<Suggestion | null> {
 async function anyRounds(check: LargeCheck): Promise<Suggestion | null> {
   const name = answerOr(await check.trials.ask("parameterOfRounds", null, ROUNDS_SECONDS_MAX), null);
   if (name === null) return null;
-  // A search by paths grows more slowly with the other bounds, so only a trial that keeps them speaks for replacing it.
-  const dimensions = check.usesPaths ? [] : check.dimensions.filter((one) => one.name !== name);
   // "any" selects `--reduce` by itself, so the command does not name it.
   const options = { reduce: check.trials.check.options.given.reduce };
   const change: Change = { mode: "reduce", values: { [name]: ANY }, options };
   const reason = "Check safety for any number of rounds.";
-  return withFactor({ ...check, dimensions }, reason, { change, unit: "setsOfAnyRounds" });
+  const method: Method = { change, unit: "setsOfAnyRounds" };
+  if (check.usesPaths) return atAskedSize(check, reason, method);
+  const dimensions = check.dimensions.filter((one) => one.name !== name);
+  return withFactor({ ...check, dimensions }, reason, method);
+}
+
+/** A search by paths grows more slowly with the other bounds, so only a trial that keeps them speaks for replacing it. */
+async function atAskedSize(check: LargeCheck, reason: string, method: Method): Promise<Suggestion | null> {
+  const tried = await new SmallerModels(check, [], method).search({});
+  if (tried.outcome !== "ended" && tried.outcome !== "failed") return null;
+  return { reason, evidence: `A trial has ended with ${sizeOfTrial(tried)}.`, change: method.change };
 }
 
 async function withFactor(check: LargeCheck, reason: string, method: Method): Promise<Suggestion | null> {
-  const found = await smallModel(check, method);
-  if (found === null || found.tried.size.unit !== "set" || found.tried.result.isAllToAll) return null;
-  const { values, tried: after } = found;
-  const trial = `In a trial${valuesInWords(values)}`;
+  const found = await compared(check, method);
+  if (found === null || found.after.size.unit !== "set" || found.after.result.isAllToAll) return null;
+  const { trial, before, after } = found;
   const { change } = method;
   if (after.outcome === "failed") return { reason, evidence: `${trial}, that found a violation.`, change };
-  if (check.usesPaths)
-    return { reason, evidence: `${trial}, that ended with ${sizeOfTrial(after)}.`, change };
-  const before = await new SmallerModels(check, check.dimensions, ownMethod(check)).search(values);
-  if (!hasSearched(before)) return null;
   const factor = before.size.count / Math.max(1, after.size.count);
   if (factor < FACTOR_MIN) return null;
   const over = before.outcome === "too-large" ? "over " : "";
-  const counts = `${sizeOfTrial(after)} instead of ${over}${sizeOfTrial(before)}`;
+  const counts = `${sizeOfTrial(after)} instead of ${sizeBefore(before)}`;
   const evidence = `${trial}, that saved a factor of ${over}${factorInWords(factor)} (${counts}).`;
   return { reason, evidence, change, factor };
 }
 
-/** Returns a small model with the check's numbers of nodes, and only its lowered values. The gain grows with the nodes. */
-async function smallModel(check: LargeCheck, method: Method): Promise<Smaller | null> {
+function sizeBefore(before: Searched): string {
+  return `${before.outcome === "too-large" ? "over " : ""}${sizeOfTrial(before)}`;
+}
+
+/** The searches of one model, without and with a remedy. */
+interface Compared {
+  /** Such as "In a trial with requests=1". */
+  readonly trial: string;
+  readonly before: Searched;
+  readonly after: Searched;
+}
+
+/** The model keeps the check's numbers of nodes, because the gain grows with them. Returns null unless the remedy ends. */
+async function compared(check: LargeCheck, method: Method): Promise<Compared | null> {
   const limits = check.dimensions.filter(({ role }) => role !== "size");
-  const models = new SmallerModels(check, limits, method);
-  const found = await models.smallest();
-  return "tried" in found ? { ...found, values: models.lowered(found.values) } : null;
+  const [own, remedied] = [ownMethod(check), method].map((one) => new SmallerModels(check, limits, one));
+  const smallest = await remedied.smallest();
+  if (!("tried" in smallest)) return null;
+  let { values } = smallest;
+  let before = await own.search(values);
+  for (let count = 0; count < RAISES_MAX && isTiny(before); count++) {
+    values = own.allRaised(values);
+    before = await own.search(values);
+  }
+  const after = values === smallest.values ? smallest.tried : await remedied.search(values);
+  if (!hasSearched(before) || !hasSearched(after) || after.outcome === "too-large") return null;
+  return { trial: `In a trial${valuesInWords(own.lowered(values))}`, before, after };
+}
+
+function isTiny(tried: Tried): boolean {
+  return tried.outcome === "ended" && tried.size.count < STATES_MIN;
 }

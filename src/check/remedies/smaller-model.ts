@@ -78,6 +78,10 @@ export class SmallerModels {
     return this.#check.trials.run(changed, { statesMax, ...byPaths });
   }
 
+  allRaised(values: Values): Values {
+    return this.#below(values).reduce(raised, values);
+  }
+
   /** Returns the values that differ from those of the check. */
   lowered(values: Values): Values {
     return Object.fromEntries(this.#below(values).map(({ name }) => [name, values[name]]));

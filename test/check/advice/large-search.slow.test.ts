@@ -24,7 +24,9 @@ test("the remedy that has saved the most comes first", () => {
 
 test("the default report has both remedies for Paxos, and the bug finder", { tags: "costly" }, () => {
   const text = nextAt(120_000, "examples/paper/paxos.ts");
-  expect(text).toMatch(/^ Next Check safety with --reduce.* a factor of .*: npx dscheck \S+ --reduce /);
+  expect(text).toMatch(
+    /^ Next Check safety with --reduce.* local states instead of .* npx dscheck \S+ --reduce /,
+  );
   expect(text).toContain("npx dscheck examples/paper/paxos.ts --simulate --vary");
   expect(text).toMatch(/Add m\.ignore\(net\).* saved a factor of \d/);
 });
@@ -65,7 +67,7 @@ test("without another remedy, the advice is a lower bound with which the search 
   const file = scratch.write("counters.ts", specText({ model, parameters }));
   // 2 * 5^6 states. The next trial has top=8.
   expect(nextAt(120_000, file)).toMatch(
-    /^ Next Lower top\. .* ended with 31,250 states\. .*: npx dscheck \S+ --set top=4 /,
+    /^ Next Lower top\. .* ended with 31,250 states\. .* npx dscheck \S+ --set top=4 /,
   );
 });
 

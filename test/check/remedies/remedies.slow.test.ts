@@ -55,8 +55,10 @@ test("a budget stays high enough for every action", { tags: "costly" }, () => {
     m.action("Write", {}, (s) => s.spend(writes).update(written, (n) => n + 1));
     m.action("Compact", {}, (s) => s.get(written) === 3 && s);`;
   write(model + HOLDS, { top: 50, writes: 9 });
-  // With top=4, a third write would give 2 * 4 * 5^6 = 125,000 states. Without Compact, top=4 and writes=2 would be advised.
-  expect(stopped().text).toMatch(/Next Lower .* Every action ran\. .* --set top=3 --set writes=8 /);
+  // With top=4, only two writes fit in a trial. With top=3, all do: 2 * 10 * 4^6 states.
+  expect(stopped().text).toMatch(
+    /Next Lower top\. .* 81,920 states\. Every action ran\. .* --set top=3 --no-deadlock /,
+  );
 });
 
 test("no size is advised if an action needs one that is too large", { tags: "costly" }, () => {

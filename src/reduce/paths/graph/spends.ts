@@ -10,7 +10,7 @@ import type { Row } from "../local/rows.ts";
 import { Unfit } from "../obstacles.ts";
 
 /** A mask has one bit for each spend. */
-const SPENDS_MAX = 30;
+export const SPENDS_MAX = 30;
 
 /**
  * A class of steps that spend a budget, as text that means the same in every worker and under all precisions.
