@@ -43,7 +43,7 @@ async function byPaths(check: LargeCheck): Promise<Suggestion | null> {
   const reason = "Check safety with --reduce, which keeps these bounds, and searches a large model by paths.";
   const { trial, before, after } = found;
   if (after.outcome === "failed") return { reason, evidence: `${trial}, that found a violation.`, change };
-  if (before.size.count < FACTOR_MIN * paths.localStates) return null;
+  if (before.outcome !== "too-large" && before.size.count < FACTOR_MIN * paths.localStates) return null;
   const evidence = `${trial}, that ended with ${plural(paths.localStates, "local state")} instead of ${sizeBefore(before)}.`;
   return { reason, evidence, change };
 }
