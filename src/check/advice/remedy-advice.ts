@@ -58,9 +58,8 @@ export class RemedyAdvice {
     if (remedies === null || result.isDepthFirst || result.violations.length > 0) return [];
     const isUnfinished = isTooLarge(result) || result.stopped?.by === "interrupt";
     const isNearlyDone = result.reduce?.applied !== true && isShrinking(result);
-    if (isUnfinished && !isNearlyDone && (this.#done.finderSeconds !== null || isWorthTrials(result))) {
+    if (isUnfinished && !isNearlyDone && (this.#done.finderSeconds !== null || isWorthTrials(result)))
       return adviceAfterStop(remedies, result);
-    }
     await this.end();
     const violation = await remedies.violation();
     if (violation !== null) return [violation];

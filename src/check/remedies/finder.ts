@@ -18,14 +18,14 @@ export async function simulate(
 ): Promise<Simulated> {
   const { run, options } = trials.check;
   const { properties, only, reduce } = options.given;
-  // `--reduce` checks a temporal property only if an option selects it.
-  const isOnlySafety = (reduce || run.unlimitedRounds) && properties === undefined && only === undefined;
+  // `--reduce` checks no deadlock, and a temporal property only if an option selects it.
+  const isSelected = properties !== undefined || only !== undefined;
+  const asReduced = (reduce || run.unlimitedRounds) && {
+    deadlock: false,
+    ...(!isSelected && { only: "safety" }),
+  };
   const tried = await trials.run(
-    {
-      mode: "simulate",
-      values: searchValues,
-      options: { seed, continue: undefined, ...(isOnlySafety && { only: "safety", deadlock: false }) },
-    },
+    { mode: "simulate", values: searchValues, options: { seed, continue: undefined, ...asReduced } },
     { secondsMax: seconds },
   );
   if (!hasSearched(tried)) return { violation: null, actions: null };

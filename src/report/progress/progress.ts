@@ -9,7 +9,7 @@ import { bytes, capital, clock, hang, short } from "../layout.ts";
 import { gapsInWords } from "../text/simulation-text.ts";
 import { type StatesLeft, statesLeft } from "./estimate.ts";
 import { repeatText, stageText } from "./found-text.ts";
-import { earlierInWords, restartText } from "./restart-text.ts";
+import { earlierInWords, restartTexts } from "./restart-text.ts";
 
 const INTERVAL_MS = 200;
 const COLUMNS_MAX = 80;
@@ -64,10 +64,10 @@ function withLastingLines(stream: ProgressStream, lines: ProgressLine): Progress
   };
   return {
     show(progress) {
-      const { earlier = [], size, advice, simulated, found, seconds } = progress;
+      const { size, advice, simulated, found, seconds } = progress;
       // A short search logs nothing without a terminal.
       if (stream.isTTY === true || seconds >= PLAIN_SECONDS)
-        for (const [index, attempt] of earlier.entries()) print(`${index}`, "Restart", restartText(attempt));
+        for (const text of restartTexts(progress)) print(text, "Restart", text);
       if (found === undefined)
         for (const [label, text] of Object.entries({ Found: simulated, Size: size, Next: advice }))
           print(label === "Next" ? `Next ${text}` : label, label, text);

@@ -2,23 +2,27 @@
 import type { EarlierAttempt, Progress } from "../../search/result.ts";
 import { clock, listed, short } from "../layout.ts";
 
-/** An attempt that ends sooner has hardly shown its counts. */
+/** A shorter attempt has hardly shown its counts. */
 const NOTICED_SECONDS = 2;
 
-export function restartText(attempt: EarlierAttempt): string | undefined {
-  if (attempt.seconds < NOTICED_SECONDS) return undefined;
-  const because = attempt.because.replace(/\.$/, "");
-  return `At ${clock(attempt.seconds)}, after ${countText(attempt)}, the search began a new attempt: ${because}.`;
+function noticedIn({ earlier = [] }: Progress): EarlierAttempt[] {
+  return earlier.filter(({ seconds }, at) => seconds - (earlier[at - 1]?.seconds ?? 0) >= NOTICED_SECONDS);
+}
+
+export function restartTexts(progress: Progress): string[] {
+  return noticedIn(progress).map((attempt) => {
+    const after = attempt.count === 0 ? "" : ` after ${countText(attempt)}`;
+    const because = attempt.because.replace(/\.$/, "");
+    return `At ${clock(attempt.seconds)}, an attempt ended${after}: ${because}. The search starts again.`;
+  });
 }
 
 /** Returns a line with the highest count of each unit; none if no attempt was noticed. */
-export function earlierInWords({ earlier = [] }: Progress): string[] {
-  const noticed = earlier.filter(({ seconds }) => seconds >= NOTICED_SECONDS);
-  if (noticed.length === 0) return [];
-  const highest = new Map(noticed.toSorted((a, b) => a.count - b.count).map((one) => [one.unit, one]));
-  return [
-    `attempt ${noticed.length + 1}; the earlier ones reached ${listed([...highest.values()].map(countText))}`,
-  ];
+export function earlierInWords(progress: Progress): string[] {
+  const counted = noticedIn(progress).filter(({ count }) => count > 0);
+  if (counted.length === 0) return [];
+  const highest = new Map(counted.toSorted((a, b) => a.count - b.count).map((one) => [one.unit, one]));
+  return [`earlier attempts reached ${listed([...highest.values()].map(countText))}`];
 }
 
 function countText({ count, unit }: EarlierAttempt): string {

@@ -242,9 +242,9 @@ test("a restart is logged once with its time and reason, and later lines keep it
   line.show(progress({ seconds: 30, earlier }));
   line.show(progress({ seconds: 31, earlier }));
   expect(written).toEqual([
-    "Restart   At 0:12, after 2.25k sets, the search began a new attempt: the spec\n          has rounds.\n",
+    "Restart   At 0:12, an attempt ended after 2.25k sets: the spec has rounds. The\n          search starts again.\n",
     expect.stringContaining("depth 12"),
-    "attempt 2; the earlier ones reached 2.25k sets\n",
+    "earlier attempts reached 2.25k sets\n",
   ]);
 });
 
