@@ -14,7 +14,7 @@ import { limitsOf, Sizes } from "./sizes.ts";
  */
 export type VariedChoice = "nodes" | "cluster" | readonly string[];
 
-/** What a caller demands of the models besides the rules of the space. */
+/** The rules that a caller adds to those of the space. */
 export interface SpacePolicy {
   /** Returns the parameters that must change together with others. */
   readonly dependents?: (changed: ParameterValues) => ParameterValues;

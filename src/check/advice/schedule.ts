@@ -23,7 +23,7 @@ export type Topic = RemedyGroup | "waiting";
 
 export type Task = { readonly finderSeconds: number } | { readonly topic: Topic };
 
-/** What the trials have done so far. */
+/** The work of the trials so far. */
 export interface Done {
   readonly seconds: number;
   /** The time limit of the last run of the bug finder; null before the first. */

@@ -4,7 +4,7 @@ import type { Change } from "../trials/change.ts";
 import type { Profile } from "../trials/questions/profile.ts";
 import type { Trials } from "../trials/trials.ts";
 
-/** What the check's own search has shown so far. */
+/** The facts that the check's own search has shown so far. */
 export interface LargeSearch {
   /** The widths of the levels. It is empty for `--reduce`. */
   readonly levels: readonly number[];
@@ -25,9 +25,9 @@ export interface Remedy {
 }
 
 export interface Suggestion {
-  /** What to do, in whole sentences. */
+  /** The advice, in whole sentences. */
   readonly reason: string;
-  /** What the trial has shown, in whole sentences. */
+  /** The result of the trial, in whole sentences. */
   readonly evidence: string;
   /** Null if the user must edit the spec, or if there is nothing to do. */
   readonly change: Change | null;

@@ -12,7 +12,7 @@ export interface Searched {
   /** Its locations refer to the bundle. */
   readonly run: RunInfo;
   readonly result: SearchResult;
-  /** What the search has stored, or solved. */
+  /** The states or sets that the search has stored, or the cases that it has solved. */
   readonly size: { readonly count: number; readonly unit: "state" | "set" | "case" };
   /** The command that gives the same result. */
   readonly command: string;
