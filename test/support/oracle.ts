@@ -390,6 +390,8 @@ export class Oracle {
     let generated = this.initial.length;
     let boundTerminal = 0;
     const bounds = new Set<string>(this.model.givenSteps.length > 0 ? ["startAfter"] : []);
+    // No step shows a limit of `m.limit`, so it counts if the spec says that it may cut something off.
+    for (const [name, { mayCutOff }] of this.model.declaredLimits) if (mayCutOff) bounds.add(name);
     for (const { expansion } of expanded) {
       const { next, hit, isCut, errors } = expansion!;
       generated += next.length;

@@ -135,7 +135,7 @@ test("a search without digests has a state for each history", () => {
   expect(stdout).toContain(" 11 distinct");
   expect(stdout.replace(/\s+/g, " ")).toMatch(/HOLDS WITHIN BOUNDS.*gives no digests/);
   // A library cannot be varied, so the report raises a budget.
-  expect(stdout).toMatch(/higher bounds:\n +npx dscheck \S+ --set \w+=1 --set \w+=2$/m);
+  expect(stdout).toMatch(/higher bounds:\n +npx dscheck \S+ --set ticks=2 --set pokes=1$/m);
 });
 
 test("a last step that fails an assertion is repeated in a fresh process", async () => {

@@ -104,5 +104,5 @@ test("a leader that counts a stale reply loses an entry with four requests", { t
 
 test("a large bounded search prints the command for any number of terms", { tags: "costly" }, () => {
   const { text } = command([], "--max-states 120000");
-  expect(text).toMatch(/any number of rounds\..* a factor of .*: npx dscheck raft\.ts --set maxTerm=any /);
+  expect(text).toMatch(/any number of rounds\..* a factor of .* npx dscheck raft\.ts --set maxTerm=any /);
 });
