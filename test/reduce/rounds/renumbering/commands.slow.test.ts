@@ -38,7 +38,7 @@ test("a stale message with an effect gives no verdict, but a bounded command", {
   );
   expect(code).toBe(EXIT.rule);
   expect(text).toMatch(
-    /action HandleAccept at \S+ has an effect .* --set ballots=3 --no-deadlock --simulate/,
+    /action HandleAccept at \S+ has an effect .* --set ballots=3 --set bug=\S+ --no-deadlock --simulate/,
   );
 });
 
