@@ -12,7 +12,13 @@ import { EXIT, UserError, wrongOption } from "../system/errors.ts";
 import { displayPath } from "../system/paths.ts";
 import { reading, statOf } from "../system/stat.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
-import { collectModules, configWithin, environmentNames, type SourceText } from "../tla/sources.ts";
+import {
+  collectModules,
+  configWithin,
+  environmentNames,
+  possiblePaths,
+  type SourceText,
+} from "../tla/sources.ts";
 import { modelOfLaunch } from "../tla/toolbox/launch.ts";
 import { type Bundle, openBundle } from "./bundle.ts";
 import type { BundledFiles } from "./compile.ts";
@@ -59,6 +65,12 @@ export function filesOfTla(path: string, files: TlaFiles): BundledFiles {
     // The error is reported later, when the spec is bundled for a run.
     return { files: [...sought], complete: false };
   }
+}
+
+/** Returns the strings with which the spec may open data files. */
+export function possiblePathsInTla(path: string, files: TlaFiles): string[] {
+  const [config, ...modules] = sourcesOf(path, files, new Set());
+  return possiblePaths(config, modules);
 }
 
 /** Returns the configuration, the root module, and the other modules. */

@@ -2,7 +2,7 @@
 
 import { wrong } from "./errors.ts";
 import { fileName } from "./parameters.ts";
-import { type SourceText, tokensOfModule } from "./syntax/lexer.ts";
+import { type SourceText, tokensOf, tokensOfModule } from "./syntax/lexer.ts";
 import { parseModule } from "./syntax/parser.ts";
 
 export type { SourceText };
@@ -42,6 +42,16 @@ export function environmentNames(modules: readonly SourceText[]): string[] {
     return [".", "["].includes(tokens[at + 1].text) ? tokens[at + 2].text : [];
   });
   return [...new Set(names)].filter((name) => /^[A-Za-z_]\w*$/.test(name));
+}
+
+/** The operators of the library that read a file. */
+const READERS = ["CSVRead", "CSVRecords", "Deserialize", "JsonDeserialize", "ndJsonDeserialize"];
+
+/** Returns all strings of a specification; none if it names no operator that reads a file. */
+export function possiblePaths(config: SourceText, modules: readonly SourceText[]): string[] {
+  const tokens = [...tokensOf(config), ...modules.flatMap(tokensOfModule)];
+  if (!tokens.some(({ kind, text }) => kind === "name" && READERS.includes(text))) return [];
+  return tokens.flatMap(({ kind, text }) => (kind === "string" ? text : []));
 }
 
 /**

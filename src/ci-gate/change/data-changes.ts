@@ -1,44 +1,42 @@
 /**
- * Compares the data files that a spec reads while it runs. A property may depend on such a file, so an edit may weaken
- * the gate. dscheck finds a file only if a string in the spec's own code is its path: from the working directory,
- * from the spec, or from a module that uses its own place.
+ * Compares the data files that a spec reads while it runs. A property may depend on such a file, so an edit
+ * may weaken the gate.
+ *
+ * The rule: if the spec of the base can open files, each file that a string in its own code names is a data
+ * file. The path may start at the working directory, at the spec, or at a module that uses its own place.
+ * dscheck does not watch a run instead, because a property may open a file only in a deep state.
  */
+import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
-import { dirname, join, resolve, sep } from "node:path";
+import { dirname, join } from "node:path";
 import type { Difference } from "../../diff/outline/change.ts";
 import { isFile } from "../../io/revision/mirror.ts";
-import { mayReadData } from "../../io/revision/run-time-reads.ts";
-import { bundleSpec } from "../../load/bundle-spec.ts";
-import { isTla } from "../../options/tla-files.ts";
 import { decoded } from "../../report/decoded.ts";
-import { tokensOf } from "../../sanitizer/lint/syntax.ts";
 import { orElse } from "../../system/errors.ts";
 import { displayPath } from "../../system/paths.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import type { BaseConfig } from "./moves.ts";
-
-/** A spec may also name the programs of a driver. They are under test, so an edit of them weakens nothing. */
-const DATA_FILE = /(?<=["'`])[^"'`\n]+\.(?:json|ndjson|jsonl|csv|tsv|ya?ml|toml|txt)(?=["'`])/gi;
-
-const USES_PLACE = /\bimport\.meta\b|\b__(?:dir|file)name\b/;
-const CODE_FILE = /\.[cm]?[jt]sx?$/;
+import { placedModules, possiblePaths } from "./possible-paths.ts";
 
 /** A path in the base, and its counterpart in the working tree. */
 type Pair = readonly string[];
 
 /** `old` and `now` check the same spec. */
 export async function dataChanges(old: CiCheck, now: CiCheck, base: BaseConfig): Promise<Difference[]> {
-  const folders = [
+  const names = await possiblePaths(old);
+  if (names.length === 0) return [];
+  const folders: Pair[] = [
     [base.workingDirectory, process.cwd()],
     [dirname(old.path), dirname(now.path)],
+    ...(await foldersOfModules(now, base)),
   ];
-  const names = await dataNamesIn(old);
-  const pairs: Pair[] = folders.flatMap((pair) =>
-    names.map((name) => pair.map((folder) => resolve(folder, name))),
+  const changed = folders.flatMap((pair) =>
+    names.flatMap(({ text, isOfDriver }) => {
+      const [before, after] = pair.map((folder) => join(folder, text));
+      return isFile(before) && !hasSameContent(before, after) && !isOfDriver() ? after : [];
+    }),
   );
-  pairs.push(...(await filesBesideModules(now, base)));
-  const changed = pairs.filter(([before, after]) => isFile(before) && !hasSameText(before, after));
-  return [...new Set(changed.map(([, after]) => after))].map((path) => ({
+  return [...new Set(changed)].map((path) => ({
     kind: "data file",
     name: displayPath(path),
     change: isFile(path) ? "changed" : "removed",
@@ -47,48 +45,17 @@ export async function dataChanges(old: CiCheck, now: CiCheck, base: BaseConfig):
   }));
 }
 
-async function dataNamesIn({ path, files = {} }: CiCheck): Promise<string[]> {
-  const { inputs, readers, links, dispose } = await bundleSpec(path, files);
-  dispose();
-  if (readers.length === 0 && !inputs.filter(isTla).some(mayReadData)) return [];
-  // An imported file is compared as code.
-  const imported = new Set(links.map(({ specifier }) => specifier));
-  return inputs
-    .filter((file) => !file.split(sep).includes("node_modules"))
-    .flatMap((file) => textOf(file).match(DATA_FILE) ?? [])
-    .filter((name) => !imported.has(name));
-}
-
-/** Returns the files that a module may read through `import.meta` or `__dirname`. */
-async function filesBesideModules({ path, files = {} }: CiCheck, base: BaseConfig): Promise<Pair[]> {
-  const { inputs, readers, dispose } = await bundleSpec(path, files);
-  dispose();
-  if (readers.length === 0) return [];
-  const hasDriver = inputs.some(mayReadData);
-  const own = inputs.filter((file) => !file.split(sep).includes("node_modules"));
-  const modules = own.filter((file) => USES_PLACE.test(textOf(file)));
-  return modules.flatMap((now) => {
+async function foldersOfModules(check: CiCheck, base: BaseConfig): Promise<Pair[]> {
+  return (await placedModules(check)).flatMap((now) => {
     // A module outside the repository has no old version.
     const old = orElse(() => base.pathInBase(now), null);
-    if (old === null || !isFile(old)) return [];
-    const text = textOf(old);
-    const names = hasDriver ? (text.match(DATA_FILE) ?? []) : stringsIn(text);
-    return names
-      .filter((name) => !CODE_FILE.test(name))
-      .map((name) => [old, now].map((module) => join(dirname(module), name)))
-      .filter(([, after]) => !inputs.includes(after));
+    return old === null ? [] : [[dirname(old), dirname(now)]];
   });
 }
 
-function stringsIn(code: string): string[] {
-  const strings = tokensOf(code).filter(({ label }) => label === "string" || label === "template");
-  return strings.map(({ value }) => String(value));
-}
-
-function hasSameText(before: string, after: string): boolean {
-  return isFile(after) && textOf(before) === textOf(after);
-}
-
-function textOf(file: string): string {
-  return decoded(readFileSync(file)).replaceAll("\r\n", "\n");
+/** Git may convert the line endings of a text. Other files are not decoded, because that loses bytes. */
+function hasSameContent(before: string, after: string): boolean {
+  if (!isFile(after)) return false;
+  const [old, now] = [before, after].map((file) => readFileSync(file));
+  return old.equals(now) || (isUtf8(old) && isUtf8(now) && decoded(old) === decoded(now));
 }
