@@ -102,7 +102,7 @@ export async function readBase(
   try {
     const top = realPath(repositoryRoot(config.directory)!);
     const checkout = new Checkout(found, top, directory);
-    const gone = goneConfigs(checkout, config.file);
+    const gone = await goneConfigs(checkout, config.file);
     const file = checkout.find(config.file);
     if (file === null) {
       dispose();

@@ -27,7 +27,12 @@ import type { CiCheck } from "./recorded-check.ts";
 import { CHECK_FIELDS, decisiveOptions, optionsOf } from "./recorded-check.ts";
 import { NOTHING_FOUND } from "./simulation.ts";
 
-const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config.js", "dscheck.config.mjs"];
+export const CONFIG_FILES = [
+  "dscheck.config.ts",
+  "dscheck.config.mts",
+  "dscheck.config.js",
+  "dscheck.config.mjs",
+];
 
 /** Configuration file names that are not supported, because they are not ES modules. They get a specific error. */
 const NO_MODULES = ["dscheck.config.cjs", "dscheck.config.cts", "dscheck.config.json"];

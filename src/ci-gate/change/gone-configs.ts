@@ -3,8 +3,8 @@
  *
  * The rule: a configuration that the base had and that is now gone weakens the gate, unless dscheck has found where it
  * moved. This holds for every project of the repository, because the gate of a removed project no longer runs.
+ * A file is a configuration if it has a default name, or if its default export is one.
  */
-import { readFileSync } from "node:fs";
 import { basename, join, posix } from "node:path";
 import { namesIn } from "../../io/files.ts";
 import { gitOutput, pathInRepository } from "../../io/git.ts";
@@ -12,22 +12,42 @@ import type { Checkout } from "../../io/revision/checkout.ts";
 import { deletedSince, formerPath } from "../../io/revision/former-path.ts";
 import { recordsOf } from "../../io/revision/repository.ts";
 import { isScript } from "../../load/spec-path.ts";
-import { orElse } from "../../system/errors.ts";
+import { CONFIG_FILES } from "../load-config.ts";
+import { exportsConfig, mayExportDefault } from "./exported-config.ts";
 
-const IMPORTS_DEFINE_CONFIG = /^import\s*\{[^}]*\bdefineConfig\b[^}]*\}\s*from\s*["']dscheck["']/m;
-
-/** Returns their paths, relative to the repository's root. `running` is the configuration of this run. */
-export function goneConfigs(checkout: Checkout, running: string): string[] {
-  const { commit, root } = checkout;
+/**
+ * Returns their paths, relative to the repository's root. `running` is the configuration of this run. Throws
+ * a UserError if git cannot get the text of a deleted script.
+ */
+export async function goneConfigs(checkout: Checkout, running: string): Promise<string[]> {
+  const { commit } = checkout;
   const { top } = checkout.tree;
-  const configsIn = (folder: string, names: readonly string[]): string[] =>
-    names.filter((name) => isConfig(join(folder, name), running));
   const own = pathInRepository(running, top);
-  const lost = new Set([...configsIn(root, deletedSince(commit, top)), ...hiddenBy(own, checkout)]);
+  const lost = new Set([...(await deletedConfigs(checkout, running)), ...hiddenBy(own, checkout)]);
   if (lost.size === 0) return [];
-  const present = [own, ...configsIn(top, addedSince(commit, top))];
+  const present = [own];
+  for (const name of addedSince(commit, top)) {
+    const file = join(top, name);
+    if (hasDefaultName(file) || (mayExportDefault(file) && (await exportsConfig(file, running))))
+      present.push(name);
+  }
   const moved = new Set(present.map((name) => formerPath(name, commit, top)));
   return [...lost].filter((name) => !moved.has(name));
+}
+
+async function deletedConfigs(checkout: Checkout, running: string): Promise<string[]> {
+  const scripts = deletedSince(checkout.commit, checkout.tree.top).filter(isScript);
+  // A partial clone may lack their text.
+  checkout.load(scripts.filter((name) => !hasDefaultName(name)).map((name) => join(checkout.root, name)));
+  const wasConfig = async (file: string): Promise<boolean> => {
+    if (!mayExportDefault(file)) return false;
+    await checkout.prepare(file);
+    return exportsConfig(file, running);
+  };
+  const configs: string[] = [];
+  for (const name of scripts)
+    if (hasDefaultName(name) || (await wasConfig(join(checkout.root, name)))) configs.push(name);
+  return configs;
 }
 
 /** A new `dscheck.config.ts` takes the place of a `dscheck.config.js` beside it, even if that file stays. */
@@ -39,15 +59,9 @@ function hiddenBy(config: string, checkout: Checkout): string[] {
     .filter((name) => hasDefaultName(name) && checkout.tracks(name));
 }
 
+/** `dscheck ci` loads such a file as the configuration of its folder. */
 function hasDefaultName(file: string): boolean {
-  return /^dscheck\.config\.m?[jt]s$/.test(basename(file));
-}
-
-/** In a partial clone the text may be unknown, so the name suffices. */
-function isConfig(file: string, running: string): boolean {
-  if (!isScript(file)) return false;
-  if (hasDefaultName(file) || basename(file) === basename(running)) return true;
-  return IMPORTS_DEFINE_CONFIG.test(orElse(() => readFileSync(file, "utf8"), ""));
+  return CONFIG_FILES.includes(basename(file));
 }
 
 /** Includes the files that are not staged yet. */
