@@ -16,6 +16,7 @@ import {
   SpecError,
   takeSpecError,
 } from "../../spec/errors.ts";
+import { faultOfOutcome } from "../../spec/faults/own-faults.ts";
 import type {
   ActionDefinition,
   IgnoreDefinition,
@@ -223,7 +224,7 @@ function performOnce(
       for (const state of forced(action.run(stateFor(instance, argument, source), argument), source))
         outcomes.push({
           operations: State.operationsOf(state),
-          fault: State.faultOf(state) ?? action.fault,
+          fault: faultOfOutcome(action, state),
           argument,
         });
       expectRoom(outcomes.length, "successors");

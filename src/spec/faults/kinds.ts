@@ -43,7 +43,7 @@ export function kindOf({
   return fault === "other" && name === "Restart" ? "restart" : fault;
 }
 
-/** `s.asFault()` does not check its argument, so `kind` may have no row. */
+/** `s.asFault()` accepts any word, so `kind` may have no row. */
 export function isRestart(kind: FaultKind | null): boolean {
   return kind !== null && isFaultKind(kind) && FAULT_KINDS[kind].leaves === "running";
 }

@@ -3,12 +3,13 @@
  * so the node need not run. Each kind reaches the same nodes as the built-in fault of that kind. The action changes the
  * node's data, and this file changes its status, because a spec cannot write the variables of the Environment.
  */
+import { isNear } from "../did-you-mean.ts";
 import type { ActionDefinition } from "../model/definitions.ts";
 import { type Note, note } from "../notes.ts";
 import { type Outcome, State } from "../state/state.ts";
 import type { Id } from "../values/ids.ts";
 import type { Environment } from "./environment.ts";
-import { FAULT_KINDS, isRestart, type KindTraits, kindOf } from "./kinds.ts";
+import { FAULT_KINDS, type FaultKind, isFaultKind, isRestart, type KindTraits, kindOf } from "./kinds.ts";
 
 export interface NodeFault {
   readonly reaches: (environment: Environment, s: State, i: Id) => boolean;
@@ -45,6 +46,22 @@ function running(environment: Environment, s: State, i: Id): State {
 export function mapStates(outcome: Outcome, change: (s: State) => State): Outcome {
   if (Array.isArray(outcome)) return outcome.map((one) => mapStates(one, change) as State);
   return outcome instanceof State ? change(outcome) : outcome;
+}
+
+/** Returns the kind of fault that an outcome of an action is; null if it is no fault. */
+export function faultOfOutcome(action: ActionDefinition, outcome: State): FaultKind | null {
+  const kind = State.faultOf(outcome);
+  if (kind !== null && !isFaultKind(kind)) noteMisspeltKind(action, String(kind));
+  return kind ?? action.fault;
+}
+
+/** A spec in JavaScript may label an outcome with a word of its own. So only a typo gets a note. */
+function noteMisspeltKind({ name, location }: ActionDefinition, kind: string): void {
+  const word = kind.toLowerCase();
+  const meant = Object.keys(FAULT_KINDS).find((known) => known === word || isNear(word, known));
+  if (meant === undefined) return;
+  const message = `Action ${name} calls asFault("${kind}"), but there is no such kind of fault. If you meant "${meant}", correct the name`;
+  note("misspelt", kind, message, location);
 }
 
 /** Notes a restart without a node among its arguments, if it changes a crashed node. That node stays down. */

@@ -2,6 +2,7 @@
 import { afterEach, expect, test } from "vitest";
 import type { Model, State } from "../../../src/index.ts";
 import { takeSpecError } from "../../../src/spec/errors.ts";
+import { takeObservations } from "../../../src/spec/notes.ts";
 import type { Id } from "../../../src/spec/values/ids.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 import { notesMade } from "../../support/notes.ts";
@@ -93,6 +94,18 @@ test("asFault with an unknown kind is no restart", () => {
     m.action("Write", { i: nodes }, (s, node) => strike(s, node).asFault("reboot" as never));
   expect(violatedWith(declare)).toEqual([]);
   expect(notesMade()).toEqual([]);
+});
+
+test.each([
+  ["restrat", "restart"],
+  ["Loss", "loss"],
+  ["writeError", "write-error"],
+])("asFault with the misspelt kind %s gets a note that names %s", (kind, meant) => {
+  const declare: Declare = (m, { nodes, strike }) =>
+    m.action("Write", { i: nodes }, (s, node) => strike(s, node).asFault(kind as never));
+  expect(violatedWith(declare)).toEqual([]);
+  const message = `Action Write calls asFault("${kind}"), but there is no such kind of fault. If you meant "${meant}", correct the name`;
+  expect(takeObservations()).toMatchObject([{ note: { kind: "misspelt", name: kind, message } }]);
 });
 
 test("an action that only looks like the restart of a node gets a note", () => {
