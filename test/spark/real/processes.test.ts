@@ -1,4 +1,4 @@
-/** What becomes of the processes of a cluster changes nothing: not that they begin in the middle, nor that they are killed. */
+/** A search has the same result if the cluster's processes start in the middle of it, or are killed. */
 import { execFile, execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

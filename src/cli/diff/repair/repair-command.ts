@@ -33,7 +33,7 @@ export interface Versions {
   readonly traceOf?: (bug: Subject) => Promise<KnownTrace>;
 }
 
-/** What the command line asks for. It has a highest size, a trace, or both. */
+/** The request on the command line. It has a highest size, a trace, or both. */
 interface Request {
   /** The argument that asks for the check of a repair. */
   readonly label: string;
