@@ -89,6 +89,11 @@ export class SpecThread<Module> {
     return this.#hasFailed;
   }
 
+  /** Whether one function of the spec has been running for this long. */
+  isStuckFor(ms: number): boolean {
+    return this.#reader.unended(performance.now(), ms) !== null;
+  }
+
   /** Calls a function of the module with cloneable arguments. Rejects with the error that the function throws. */
   async call<Name extends keyof Module & string>(
     name: Name,

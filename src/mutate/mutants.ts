@@ -6,7 +6,7 @@
  */
 
 import { parse } from "../load/typescript-syntax.ts";
-import { type Node, type NodeOf, partsOf } from "../sanitizer/lint/syntax.ts";
+import { isFunction, type Node, type NodeOf, partsOf } from "../sanitizer/lint/syntax.ts";
 import { methodCallOf } from "../spec/syntax-tree.ts";
 import type { Edit } from "./edit.ts";
 
@@ -31,6 +31,10 @@ export interface Mutant extends Edit {
   /** An equivalent edit that reads better in the report, such as a removed statement instead of `if (false)`. */
   readonly shown?: Edit;
   readonly isStatement: boolean;
+  /** The name of the innermost function or declaration around the mutant, such as an action; "" if there is none. */
+  readonly owner: string;
+  /** Set if the mutant changes an assertion, which is a check and no rule of the protocol. */
+  readonly isInAssertion?: true;
 }
 
 /** Removable methods: each returns its receiver's type. The methods of bounds and histories are left out on purpose. */
@@ -73,6 +77,7 @@ class MutantFinder {
   readonly #source: string;
   /** The expression of the innermost enclosing expression statement. */
   #enclosing: Node | null = null;
+  #surroundings: Pick<Mutant, "owner" | "isInAssertion"> = { owner: "" };
 
   constructor(source: string) {
     this.#source = source;
@@ -80,6 +85,15 @@ class MutantFinder {
 
   /** Finds the mutants in `node`. `isCovered`: the parent's mutants have the same effect as making `node` constant. */
   visit(node: Node, isCovered = false): void {
+    const outer = this.#surroundings;
+    const owner = ownerNameOf(node);
+    if (isAssertion(node)) this.#surroundings = { ...outer, isInAssertion: true };
+    else if (owner !== null) this.#surroundings = { ...outer, owner };
+    this.#visitByType(node, isCovered);
+    this.#surroundings = outer;
+  }
+
+  #visitByType(node: Node, isCovered: boolean): void {
     switch (node.type) {
       case "IfStatement":
         return this.#visitIf(node);
@@ -231,7 +245,15 @@ class MutantFinder {
     // Skip an expression that is only the first part of a statement, such as `a` in `a && f();`. switched-source.ts
     // would put it in parentheses, and a line that starts with `(` could continue the previous line.
     if (isStatement && end !== this.#enclosing!.end) return;
-    this.found.push({ operator, start, end, text, isStatement, ...(shown === undefined ? {} : { shown }) });
+    this.found.push({
+      operator,
+      start,
+      end,
+      text,
+      isStatement,
+      ...this.#surroundings,
+      ...(shown && { shown }),
+    });
   }
 
   /** Returns a call of `Math.max` or `Math.min` with one argument. A spread alone is no expression, so it keeps the call. */
@@ -279,6 +301,20 @@ class MutantFinder {
       end += after[0].length;
     }
   }
+}
+
+function isAssertion(node: Node): boolean {
+  return node.type === "CallExpression" && node.callee.type === "Identifier" && node.callee.name === "assert";
+}
+
+/** Returns the name of a function, or of a declaration such as `m.action("Timeout", ...)`; null for other nodes. */
+function ownerNameOf(node: Node): string | null {
+  if (node.type === "FunctionDeclaration") return node.id?.name ?? null;
+  if (node.type === "VariableDeclarator")
+    return node.id.type === "Identifier" && node.init && isFunction(node.init) ? node.id.name : null;
+  if (node.type !== "CallExpression" || !node.arguments.some(isFunction)) return null;
+  const [first] = node.arguments;
+  return first.type === "Literal" && typeof first.value === "string" ? first.value : null;
 }
 
 /** Whether a statement ends in `return`, `throw`, `continue` or `break`. */

@@ -14,7 +14,8 @@ import { interrupted } from "../system/interrupt.ts";
 import { changesOf, countOf, judge, type Tried, type TriedChange } from "./judge.ts";
 import { type MutantSearch, mutantSearch } from "./mutant-search.ts";
 import type { Mutants } from "./read-mutants.ts";
-import { EXECUTED, type Searched } from "./search.ts";
+import type { Searched } from "./search.ts";
+import { EXECUTED } from "./switched-source.ts";
 
 /** A mutant's search is abandoned when it exceeds these multiples of the original spec's states or time. */
 const STATES_FACTOR = 10;

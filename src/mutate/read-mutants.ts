@@ -9,6 +9,8 @@ import { type Mutant, mutantsIn } from "./mutants.ts";
 import { switchedSource } from "./switched-source.ts";
 
 export interface PlacedMutant {
+  readonly path: string;
+  /** The path as shown to the user. */
   readonly file: string;
   readonly source: string;
   readonly mutant: Mutant;
@@ -29,7 +31,7 @@ export async function readMutants(path: string) {
     try {
       const mutants = mutantsIn(source);
       texts.set(file, switchedSource(source, mutants, all.length));
-      all.push(...mutants.map((mutant) => ({ file: displayPath(file), source, mutant })));
+      all.push(...mutants.map((mutant) => ({ path: file, file: displayPath(file), source, mutant })));
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
       unread.push({ file: displayPath(file), message: oneLine(error.message) });

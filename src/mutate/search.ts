@@ -1,10 +1,8 @@
 /**
  * Searches a spec with one mutant at a time. This module keeps global state, so it needs a thread of its own. The
- * thread loads the spec once, with all mutants compiled in. A mutant is active only in the protocol's rules (see
- * RULES), so a property that calls a mutated helper still runs the original code.
+ * thread loads the spec once, with all mutants compiled in.
  */
 
-import { type FunctionKind, watchCalls } from "../engine/evaluation/call-frame.ts";
 import { CapacityError } from "../engine/parts/capacity-error.ts";
 import { STOP } from "../engine/stop.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
@@ -15,13 +13,11 @@ import type { SearchOptions } from "../search/options.ts";
 import { reserve } from "../search/reserve.ts";
 import type { StateCounts } from "../search/result.ts";
 import { type AttemptSetup, searchHere } from "../search/search-here.ts";
-import { callBegins, callEnds } from "../search/spec-calls.ts";
 import { memoryNeeds, type Outcomes, wipeMemory } from "../search/worker.ts";
 import { EvaluationError, messageOf, RuleError, SpecError } from "../spec/errors.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import { specScope } from "../util/spec-scope.ts";
-import { SWITCH } from "./switched-source.ts";
+import { Switches } from "./switches.ts";
 
 export interface MutantSpec {
   /** The spec's path as shown to the user. */
@@ -47,68 +43,34 @@ export interface Searched extends Pick<Outcomes, "levels" | "actions" | "propert
   readonly isComplete: boolean;
 }
 
-/** Bit flags that record whether a protocol rule (see RULES) or another spec function has executed a mutant's code. */
-export const EXECUTED = { byRules: 1, elsewhere: 2 } as const;
-
 /** The maximum memory for a search. The same memory is wiped and reused for each mutant. */
 const MEMORY_BYTES = 2 ** 30;
-
-// The switch of the mutants is a global.
-specScope.retireThread();
 
 let spec: LoadedFile;
 let setup: MutantSpec;
 let control: Int32Array;
 let memory: SharedMemory;
-let ran: Uint8Array;
-/** The index of the active mutant; -1 for none. */
-let current = -1;
-
-/** The kinds of spec functions that count as rules of the protocol. */
-const RULES: ReadonlySet<FunctionKind | undefined> = new Set(["action", "change"] as const);
-
-/** The stack of spec functions that are being evaluated, outermost first. */
-const running: FunctionKind[] = [];
+let switches: Switches;
 
 /** Loads the spec. The parent thread can stop a search by writing to `controlWords`. */
 export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): Promise<void> {
   setup = given;
   control = new Int32Array(controlWords);
-  ran = new Uint8Array(given.mutantCount);
-  watchCalls({
-    begins: (kind, name) => {
-      running.push(kind);
-      callBegins(`${kind} ${name}`);
-    },
-    ends: () => {
-      running.pop();
-      callEnds();
-    },
-  });
-  Object.assign(globalThis, {
-    [SWITCH]: (mutant: number): boolean => {
-      const kind = running.at(-1);
-      const isRule = RULES.has(kind);
-      ran[mutant] |= isRule ? EXECUTED.byRules : EXECUTED.elsewhere;
-      // Activate the mutant in `m.ignore` functions too, because they must agree with the mutated actions.
-      return mutant === current && (isRule || kind === "ignore");
-    },
-  });
+  switches = new Switches(given.mutantCount);
   spec = await openSpec(given.file, openBundle(given.bundle));
 }
 
 /** Returns the EXECUTED flags of each mutant, accumulated over all searches so far. */
 export function placesRun(): Uint8Array {
-  return ran;
+  return switches.executed;
 }
 
 /** Searches with a mutant, or with the original spec if `mutant` is null. */
 export function search(mutant: number | null, audit: boolean): Searched {
-  current = mutant ?? -1;
   let steps = new StepsHash();
   const attempt = (): AttemptSetup => {
     const model = spec.instantiate(setup.parameters);
-    running.length = 0;
+    switches.activate({ inRules: mutant });
     steps = new StepsHash();
     return {
       model,

@@ -7,6 +7,9 @@ import type { Mutant } from "./mutants.ts";
 /** The global function that says whether a mutant is active. A thread must define it before loading the module. */
 export const SWITCH = "dscheckMutated";
 
+/** Bit flags that record whether a rule of the protocol or another function of the spec has executed a mutant's code. */
+export const EXECUTED = { byRules: 1, elsewhere: 2 } as const;
+
 /** Returns `source` with the switches. `mutants` must be in source order; they are numbered from `first`. */
 export function switchedSource(source: string, mutants: readonly Mutant[], first: number): string {
   let next = 0;

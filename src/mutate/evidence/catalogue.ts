@@ -1,0 +1,81 @@
+/** Lists the mistakes that the checks of a spec catch: the mutants of its rules that fail, each with its witnesses. */
+import type { MutableSpec } from "./mutable-spec.ts";
+import { type Failure, isSameFailure, type Wanted, type Witness } from "./witness.ts";
+
+/** A larger spec gets an even sample of its mutants. */
+const MUTANTS_MAX = 200;
+
+/** The work of the whole searches in one model. If it does not suffice for all mutants, the others get only a few runs. */
+const WHOLE_WORK_MAX = 300_000;
+
+export interface ModelWitness extends Witness {
+  /** The index of the check in whose model the mutant fails. */
+  readonly model: number;
+}
+
+export interface Mistake {
+  /** The index of the mutant. */
+  readonly mutant: number;
+  /** One for each failure, and never none. */
+  readonly witnesses: readonly ModelWitness[];
+}
+
+export interface Catalogue {
+  readonly mistakes: readonly Mistake[];
+  readonly triedCount: number;
+}
+
+/** A failure that the spec has without a mutant never counts. */
+export async function catalogueOf(
+  spec: MutableSpec,
+  wanted: Wanted,
+  onProgress?: (triedCount: number, of: number) => void,
+): Promise<Catalogue> {
+  const all = await spec.mutantsOfRules();
+  const tried = evenSample(all, MUTANTS_MAX);
+  const models = await spec.models(wanted);
+  const own: Witness[] = [];
+  const searchedWhole = new Map<number, readonly number[]>();
+  for (const model of models) {
+    own.push(...(await spec.seek({ model, inRules: null }, wanted)).witnesses);
+    const size = await spec.sizeOf(model);
+    searchedWhole.set(model, size === null ? [] : evenSample(tried, Math.floor(WHOLE_WORK_MAX / size.work)));
+  }
+  const mistakes: Mistake[] = [];
+  for (const [at, mutant] of tried.entries()) {
+    const witnesses = await witnessesOf(spec, mutant, { searchedWhole, wanted, own });
+    if (witnesses.length > 0) mistakes.push({ mutant, witnesses });
+    onProgress?.(at + 1, tried.length);
+  }
+  return { mistakes, triedCount: tried.length };
+}
+
+interface Scope {
+  /** For each model: the mutants that get a whole search in it. */
+  readonly searchedWhole: ReadonlyMap<number, readonly number[]>;
+  readonly wanted: Wanted;
+  /** The failures without a mutant. */
+  readonly own: readonly Failure[];
+}
+
+async function witnessesOf(
+  spec: MutableSpec,
+  mutant: number,
+  { searchedWhole, wanted, own }: Scope,
+): Promise<ModelWitness[]> {
+  const found: ModelWitness[] = [];
+  const isNew = (witness: Witness): boolean => ![...own, ...found].some((one) => isSameFailure(one, witness));
+  for (const [model, whole] of searchedWhole) {
+    const probe = { model, inRules: mutant };
+    const { witnesses } = await (whole.includes(mutant)
+      ? spec.seek(probe, wanted)
+      : spec.sample(probe, wanted));
+    found.push(...witnesses.filter(isNew).map((witness) => ({ ...witness, model })));
+  }
+  return found;
+}
+
+function evenSample<Item>(items: readonly Item[], countMax: number): readonly Item[] {
+  if (items.length <= countMax) return items;
+  return Array.from({ length: countMax }, (_, at) => items[Math.floor((at * items.length) / countMax)]);
+}

@@ -1,0 +1,105 @@
+/** Two versions of a spec with their paired mutants, and the probes that try a mistake of the old one in the new one. */
+import type { Catalogue, Mistake, ModelWitness } from "./catalogue.ts";
+import type { MutableSpec } from "./mutable-spec.ts";
+import { pairedMutants } from "./pairing.ts";
+import type { Failure, Followed, Sought, Wanted, WitnessStep } from "./witness.ts";
+
+/** A search in the new version gets this many times the work that has found the failure in the old one. */
+const EFFORT = 5;
+
+/** A mistake whose code the new version still has. */
+export interface PairedMistake extends Mistake {
+  /** The index of the mutant in the new version. */
+  readonly partner: number;
+}
+
+export interface Versions {
+  readonly old: MutableSpec;
+  readonly now: MutableSpec;
+  /** By the index of an old check: that of the same check in the new version. */
+  readonly checks: ReadonlyMap<number, number>;
+  /** The new name of each renamed property. */
+  readonly renamed: ReadonlyMap<string, string>;
+}
+
+export class Comparison {
+  readonly old: MutableSpec;
+  readonly now: MutableSpec;
+  readonly partners: ReadonlyMap<number, number>;
+  readonly #versions: Versions;
+
+  constructor(versions: Versions) {
+    this.#versions = versions;
+    this.old = versions.old;
+    this.now = versions.now;
+    this.partners = pairedMutants(this.old.mutants, this.now.mutants);
+  }
+
+  paired({ mistakes }: Catalogue): PairedMistake[] {
+    return mistakes.flatMap((mistake) => {
+      const partner = this.partners.get(mistake.mutant);
+      return partner === undefined ? [] : { ...mistake, partner };
+    });
+  }
+
+  /** Returns the failure of a witness under the name that it has in the new version. */
+  failureNow({ kind, name }: Failure): Failure {
+    return { kind, name: (kind === "property" && this.#versions.renamed.get(name)) || name };
+  }
+
+  /** Returns the new models that look for the wanted failure. That of the witness's own check comes first. */
+  async modelsFor({ model }: ModelWitness, wanted: Wanted): Promise<number[]> {
+    const own = this.#versions.checks.get(model);
+    return (await this.now.models(wanted)).sort((a, b) => Number(b === own) - Number(a === own));
+  }
+
+  /** Takes the steps of a witness in each new model, until the mutant fails. Returns that result, or else the first. */
+  async replay(
+    mutant: number,
+    witness: ModelWitness & { readonly steps: readonly WitnessStep[] },
+    wanted: Wanted,
+  ): Promise<(Followed & { readonly model: number }) | null> {
+    let first = null;
+    for (const model of await this.modelsFor(witness, wanted)) {
+      const followed = await this.now.take({ model, inRules: mutant }, wanted, witness.steps);
+      if (followed?.failure) return { ...followed, model };
+      first ??= followed && { ...followed, model };
+    }
+    return first;
+  }
+
+  /**
+   * Whether a mutant is no mistake any more: its code still runs in the steps of each witness, but has no effect. A feature may
+   * do that, for example by sending only one entry in a message. A weaker model blocks a step instead, or hides the effect.
+   */
+  async hasNoEffect({ partner: inRules, witnesses }: PairedMistake): Promise<boolean> {
+    const traced = witnesses.filter(hasSteps);
+    for (const witness of traced) {
+      const [model] = await this.modelsFor(witness, "first");
+      if (!(await this.now.isInert({ model, inRules }, witness.steps))) return false;
+    }
+    return traced.length > 0;
+  }
+
+  /** Searches each new model, until the mutant has the wanted failure. */
+  async search(mutant: number, witness: ModelWitness, wanted: Wanted): Promise<SoughtIn> {
+    let isComplete = true;
+    for (const model of await this.modelsFor(witness, wanted)) {
+      const sought = await this.now.seek({ model, inRules: mutant }, wanted, EFFORT);
+      const [found] = sought.witnesses;
+      if (found !== undefined) return { found: { ...found, model }, isComplete: false };
+      isComplete &&= sought.isComplete;
+    }
+    return { found: null, isComplete };
+  }
+}
+
+export interface SoughtIn extends Pick<Sought, "isComplete"> {
+  readonly found: ModelWitness | null;
+}
+
+export function hasSteps<One extends ModelWitness>(
+  witness: One,
+): witness is One & { readonly steps: readonly WitnessStep[] } {
+  return witness.steps !== null;
+}

@@ -1,0 +1,99 @@
+/**
+ * Finds the same mutant in two versions of a spec. Layout, comments and files do not matter, and names matter only to
+ * tell equal code apart. A mutant of edited code has no partner.
+ */
+import { tokensOf } from "../../sanitizer/lint/syntax.ts";
+import { addTo } from "../../util/maps.ts";
+import type { PlacedMutant } from "../read-mutants.ts";
+
+/** An expression with fewer tokens, such as `true`, is too common to be recognized outside its function. */
+const TOKENS_MIN = 3;
+
+interface Traits {
+  readonly owner: string;
+  /** The operator, the original expression and its replacement. */
+  readonly edit: string;
+  /** The same, with numbers in place of the names of variables. */
+  readonly shape: string;
+  /** The tokens just before the expression, which tell the `true` of one field from that of another. */
+  readonly lead: string;
+  readonly isDistinctive: boolean;
+}
+
+/** The ways to recognize a mutant, from the surest one. Null leaves it to a later way. */
+const KEYS: readonly ((traits: Traits) => readonly string[] | null)[] = [
+  ({ owner, edit, lead }) => [owner, edit, lead],
+  ({ owner, shape, lead }) => [owner, shape, lead],
+  ({ edit, lead }) => [edit, lead],
+  ({ owner, edit, isDistinctive }) => (isDistinctive ? [owner, edit] : null),
+  ({ edit, isDistinctive }) => (isDistinctive ? [edit] : null),
+  ({ shape, lead, isDistinctive }) => (isDistinctive ? [shape, lead] : null),
+  ({ shape, isDistinctive }) => (isDistinctive ? [shape] : null),
+];
+
+/** Returns the index of the new mutant by that of the old one. */
+export function pairedMutants(
+  before: readonly PlacedMutant[],
+  after: readonly PlacedMutant[],
+): Map<number, number> {
+  const [olds, news] = [before, after].map((all) => new Map(all.map((one, at) => [at, traitsOf(one)])));
+  const partners = new Map<number, number>();
+  for (const keyOf of KEYS) {
+    const [oldGroups, newGroups] = [olds, news].map((unpaired) => groupedBy(keyOf, unpaired));
+    for (const [key, group] of oldGroups) {
+      const others = newGroups.get(key) ?? [];
+      // If a copy was added or removed, the order no longer says which is which.
+      if (others.length !== group.length) continue;
+      for (const [at, old] of group.entries()) {
+        partners.set(old, others[at]);
+        olds.delete(old);
+        news.delete(others[at]);
+      }
+    }
+  }
+  return partners;
+}
+
+function groupedBy(
+  keyOf: (typeof KEYS)[number],
+  mutants: ReadonlyMap<number, Traits>,
+): Map<string, number[]> {
+  const found = new Map<string, number[]>();
+  for (const [at, traits] of mutants) {
+    const key = keyOf(traits);
+    if (key !== null) addTo(found, JSON.stringify(key), at);
+  }
+  return found;
+}
+
+function traitsOf({ source, mutant: { operator, start, end, text, owner } }: PlacedMutant): Traits {
+  const [original, replacement] = [source.slice(start, end), text].map(wordsOf);
+  const words = [operator, ...original, "becomes", ...replacement];
+  const lead = /(?:[\w$]+["']?\s*[(:=,]|[\w$]+)?\s*$/.exec(source.slice(Math.max(0, start - 60), start))![0];
+  return {
+    owner,
+    edit: words.join(" "),
+    shape: withNumberedNames(words).join(" "),
+    lead: lead.replaceAll(/[\s"']/g, ""),
+    isDistinctive: original.length >= TOKENS_MIN,
+  };
+}
+
+/** A formatter may add or remove these. */
+const OPTIONAL = new Set([",", ";", "(", ")"]);
+
+/** A variable gets the prefix `$`. A field, or the key of an object, does not. */
+function wordsOf(code: string): string[] {
+  const tokens = tokensOf(code);
+  return tokens.flatMap(({ label, value }, at) => {
+    if (OPTIONAL.has(label)) return [];
+    if (label !== "name") return value === undefined ? label : JSON.stringify(String(value));
+    const isField = [".", "?."].includes(tokens[at - 1]?.label) || tokens[at + 1]?.label === ":";
+    return isField ? String(value) : `$${value}`;
+  });
+}
+
+function withNumberedNames(words: readonly string[]): string[] {
+  const names = [...new Set(words.filter((word) => word.startsWith("$")))];
+  return words.map((word) => (names.includes(word) ? `$${names.indexOf(word)}` : word));
+}

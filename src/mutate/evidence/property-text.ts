@@ -1,0 +1,24 @@
+/** Says in a sentence what the mutants show about an edited property. */
+import { plural } from "../../report/layout.ts";
+import type { PropertyJudgement } from "./edited-property.ts";
+import { mutantTextOf } from "./mutant-text.ts";
+
+export function judgementInWords(judgement: PropertyJudgement): string {
+  switch (judgement.outcome) {
+    case "kept":
+      return `It still catches ${judgement.count === 1 ? "its mistake" : `all ${plural(judgement.count, "mistake")}`}.`;
+    case "unviolated":
+      return "Its text decides, because no mutant violates it.";
+    case "lost":
+      return "It no longer catches a mistake that it caught.";
+    case "later":
+      return "It now accepts the steps with which it caught a mistake, and catches that mistake only in other runs.";
+    case "untested": {
+      const { line } = mutantTextOf(judgement.condition);
+      const condition = judgement.version === "old" ? `removed from line ${line}` : `added in line ${line}`;
+      return `Its text decides, because no mutant tests the condition that was ${condition}.`;
+    }
+    default:
+      return judgement satisfies never;
+  }
+}
