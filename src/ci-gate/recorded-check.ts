@@ -128,4 +128,6 @@ export interface CiCheck extends CheckConfig {
   readonly at: Place;
   /** Set if the result must say which branches of the spec have run. */
   readonly recordsBranches?: true;
+  /** Texts that replace files of the spec, by path. Such a check must not use the cache. */
+  readonly texts?: ReadonlyMap<string, string>;
 }

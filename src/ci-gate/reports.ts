@@ -15,6 +15,7 @@ import { removeFile } from "../search/system/files.ts";
 import { writeWhole } from "../search/system/whole-file.ts";
 import { orElse } from "../system/errors.ts";
 import { displayPath, pathInside, slashed } from "../system/paths.ts";
+import { isRefused } from "./change/change-text.ts";
 import type { CiReport } from "./config.ts";
 import { ciAnnotations, ciJunit, ciMarkdown, ciSarif, type Overview } from "./documents.ts";
 import { type CiRow, foremost, overallVerdict, type WrittenFile } from "./gate-text.ts";
@@ -102,7 +103,7 @@ export function reportToGithub(
     const trace = files.find(({ index }) => index === first?.index);
     // Each value must fit on one line.
     const values = {
-      verdict: overallVerdict(rows, overview.change?.isRefused),
+      verdict: overallVerdict(rows, overview.change !== null && isRefused(overview.change)),
       states: rows.reduce((sum, { input }) => sum + (input?.result.states.distinct ?? 0), 0),
       trace: trace?.file.replaceAll(/[\r\n]/g, " ") ?? "",
       complete: rows.every(isFinished),

@@ -82,19 +82,27 @@ export function isCacheable({ run, result }: ReportInput): boolean {
   );
 }
 
-interface Entry {
+interface Entry<Data> {
   readonly key: string;
   readonly hash: string;
-  readonly data: ReportInput;
+  readonly data: Data;
 }
 
 export type ResultCache = ReturnType<typeof resultCache>;
 
 export function resultCache({ directory, isReadOnly }: CacheDirectory, warn: (message: string) => void) {
   const fileOf = (key: string): string => join(directory, `${key}.json`);
-  return { read, write };
+  return { read, readData, write };
 
+  /** Returns the result of a check, unless a variable or a data file that it has read has changed. */
   function read(key: string, spec: string): ReportInput | null {
+    const data = readData<ReportInput>(key);
+    const inputs = data?.variablesRead ?? [];
+    const isCurrent = data !== null && changedVariable(inputs) === null;
+    return isCurrent && dataFiles(inputs, spec).changed.length === 0 ? data : null;
+  }
+
+  function readData<Data>(key: string): Data | null {
     const file = fileOf(key);
     let text: string;
     try {
@@ -105,13 +113,8 @@ export function resultCache({ directory, isReadOnly }: CacheDirectory, warn: (me
       return null;
     }
     try {
-      const entry = JSON.parse(text) as Entry;
-      if (entry.key === key && entry.hash === hashOf(JSON.stringify(entry.data))) {
-        const inputs = entry.data.variablesRead ?? [];
-        return changedVariable(inputs) === null && dataFiles(inputs, spec).changed.length === 0
-          ? entry.data
-          : null;
-      }
+      const entry = JSON.parse(text) as Entry<Data>;
+      if (entry.key === key && entry.hash === hashOf(JSON.stringify(entry.data))) return entry.data;
     } catch {
       // Fall through to the warning.
     }
@@ -119,12 +122,12 @@ export function resultCache({ directory, isReadOnly }: CacheDirectory, warn: (me
     return null;
   }
 
-  /** Stores a result in one step, because other processes may use the cache at the same time. */
-  function write(key: string, data: ReportInput): void {
+  /** Stores an entry in one step, because other processes may use the cache at the same time. */
+  function write<Data>(key: string, data: Data): void {
     if (isReadOnly) return;
     try {
       mkdirSync(directory, { recursive: true });
-      const entry: Entry = { key, hash: hashOf(JSON.stringify(data)), data };
+      const entry: Entry<Data> = { key, hash: hashOf(JSON.stringify(data)), data };
       writeWhole(fileOf(key), JSON.stringify(entry));
     } catch (error) {
       warn(

@@ -224,6 +224,7 @@ async function runCheck(
       ...given,
       ...recording,
       ...simulating,
+      ...(check.texts && { texts: check.texts, holding: null, skipsLowering: true }),
       ...(check.inherited && { inherited: check.inherited }),
       search: { ...given.search, ...optional },
     });

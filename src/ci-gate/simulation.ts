@@ -13,6 +13,10 @@ import type { CiCheck } from "./recorded-check.ts";
 
 export const NOTHING_FOUND = "nothing-found";
 
+export function expectsNoViolation({ expect }: CiCheck): boolean {
+  return expect.startsWith("holds") || expect === NOTHING_FOUND;
+}
+
 /** Returns the check's own time limit. */
 export function secondsOf({ maxSeconds, maxStates, simulate }: CheckConfig): number {
   return (

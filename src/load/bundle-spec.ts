@@ -5,19 +5,20 @@ import type { Rule } from "../sanitizer/lint/rule.ts";
 import { wrongOption } from "../system/errors.ts";
 import { displayPath } from "../system/paths.ts";
 import { type Bundle, bundle } from "./bundle.ts";
-import { type BundledFiles, compiledFiles } from "./compile.ts";
+import { type BundledFiles, compiledFiles, type Texts } from "./compile.ts";
 import { refinementEntry } from "./refinement-entry.ts";
 
-/** `rules` are further lint rules for a TypeScript spec. */
+/** `rules` are further lint rules for a TypeScript spec, and `texts` replace some of its files. */
 export async function bundleSpec(
   path: string,
   files: TlaFiles,
   rules: readonly Rule[] = [],
+  texts: Texts = new Map(),
 ): Promise<Bundle> {
   const entry = refinementEntry(path, files);
   if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
   const option = (["config", "library", "messageFields"] as const).find((name) => name in files);
-  if (option === undefined) return bundle(path, new Map(), rules, entry);
+  if (option === undefined) return bundle(path, texts, rules, entry);
   throw wrongOption(
     `--${option === "messageFields" ? "message-fields" : option} has no effect: ${displayPath(path)} is not a TLA+ spec`,
   );

@@ -64,6 +64,8 @@ export interface CheckedOptions {
   readonly maySelectReduce?: true;
   /** Set if the result must say which branches of a TypeScript spec have run. */
   readonly recordsBranches?: true;
+  /** Texts that replace files of a TypeScript spec, by path. The gate checks a mutant in this way. */
+  readonly texts?: ReadonlyMap<string, string>;
   /** Set if a simulation gives no verdict even after it has searched its whole model. */
   readonly neverPasses?: true;
   /** Set for a search on Spark, which gives no result if it is ended early. */

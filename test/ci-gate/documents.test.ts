@@ -26,11 +26,12 @@ test("many weaker changes hide neither a violation nor the one warning on branch
     label: null,
     changes: places.map((location) => ({ ...removed, detail: `${location.line}`, location })),
     branches: { notRun: places, unmeasured: [] },
+    mutants: [],
     sourceRoot: undefined,
   };
-  const warnings = ciAnnotations([], { ...change, isRefused: false }).match(/^::warning .*/gm)!;
+  const warnings = ciAnnotations([], { ...change, fails: false }).match(/^::warning .*/gm)!;
   expect(warnings).toHaveLength(13);
   expect(warnings[1]).toMatch(/No check ran the changed code at a\.ts:1, .* and a\.ts:12\./);
   const failed = ciRow(0, reportInput(result({ verdict: "violated", violations: [violation()] })));
-  expect(ciAnnotations([failed], { ...change, isRefused: true })).toMatch(/^::error .*is violated/);
+  expect(ciAnnotations([failed], { ...change, fails: true })).toMatch(/^::error .*is violated/);
 });

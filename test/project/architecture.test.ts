@@ -115,7 +115,7 @@ const MAY_IMPORT = {
   ],
   step: ["src/step/", "src/engine/", "src/spec/", "immutable"],
   conform: ["src/conform/", ...CHECK_AND_BELOW],
-  diff: ["src/diff/", ...CHECK_AND_BELOW],
+  diff: ["src/diff/", "src/mutate/", ...CHECK_AND_BELOW],
   mutate: ["src/mutate/", ...CHECK_AND_BELOW],
   driver: [
     FORMATS,
@@ -188,7 +188,7 @@ const MAY_IMPORT = {
   "minimal-faults": ["src/minimal-faults/", ...CHECK_AND_BELOW],
   spark: ["src/spark/", ...CHECK_AND_BELOW],
   io: ["src/io/", ...CHECK_AND_BELOW, "yargs", "yargs/helpers", "yaml"],
-  "ci-gate": ["src/ci-gate/", "src/io/", "src/diff/", ...CHECK_AND_BELOW],
+  "ci-gate": ["src/ci-gate/", "src/io/", "src/diff/", "src/mutate/", ...CHECK_AND_BELOW],
   cli: ["src/", "cross-spawn", "esbuild", "immutable", "acorn", "@sveltejs/acorn-typescript"],
   front: [
     PATCHES,

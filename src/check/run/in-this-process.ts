@@ -53,7 +53,7 @@ export async function checkHere(
 ): Promise<FinishedRun> {
   const began = performance.now();
   const recorder = asked.recordsBranches && new (await import("./branch-recorder.ts")).BranchRecorder();
-  const bundling = bundleSpec(path, asked.files, recorder ? [recorder.rule] : []);
+  const bundling = bundleSpec(path, asked.files, recorder ? [recorder.rule] : [], asked.texts);
   const spec = { file: displayPath(path), bundling, options: asked };
   // The searches of a simulation have their own progress.
   const watched = asked.seed === null ? withEarlierAttempts(hooks, bundling) : hooks;

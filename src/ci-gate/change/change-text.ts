@@ -1,35 +1,52 @@
 /** Formats the report on a change for the log, the summary and GitHub's annotations. */
 
-import type { Change } from "../../diff/outline/change.ts";
+import { type Change, MISTAKE } from "../../diff/outline/change.ts";
 import type { Annotation } from "../../report/formats/github.ts";
 import { escaped } from "../../report/formats/markdown.ts";
 import { rowsWithin, WHY_LEFT_OUT } from "../../report/formats/page-size.ts";
 import { hang, listed, plural } from "../../report/layout.ts";
-import { logLine } from "../../report/printable.ts";
+import { inLine, logLine } from "../../report/printable.ts";
 import type { SourceRoot } from "../../report/source-root.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { groups } from "../../util/maps.ts";
+import { countsInWords, type MutantCounts } from "../mistakes/counts.ts";
 import type { BranchCoverage } from "./branches.ts";
 
 export interface GateChange {
   readonly revision: string;
   readonly changes: readonly Change[];
-  /** Whether the gate is weaker, and that fails the run. */
-  readonly isRefused: boolean;
+  /** Whether a weaker gate fails the run. */
+  readonly fails: boolean;
   /** The label with which this pull request may weaken the gate; null if no label decides. */
   readonly label: string | null;
+}
+
+export function isRefused({ changes, fails }: GateChange): boolean {
+  return fails && changes.some(({ isWeaker }) => isWeaker);
 }
 
 /** A change, with what the checks have shown about it. */
 export interface ChangeReport extends GateChange {
   readonly branches: BranchCoverage;
+  readonly mutants: readonly MutantCounts[];
   readonly sourceRoot: SourceRoot | undefined;
 }
 
 /** Returns a text such as `changed bound requests in restart: 2 -> 1`. */
-function changeText({ change, kind, name, within, detail }: Change): string {
+function changeText({ change, kind, name, within, detail, evidence }: Change): string {
+  if (kind === MISTAKE) return evidence!;
   const where = within.length === 0 ? "" : ` in ${listed(within)}`;
-  return `${change} ${kind} ${name}${where}${detail === "" ? "" : `: ${detail}`}`;
+  const text = `${change} ${kind} ${name}${where}${detail === "" ? "" : `: ${detail}`}`;
+  return evidence === undefined ? text : `${text}. ${evidence}`;
+}
+
+/** Returns the edit of a lost mistake and its commands. These lines must not be wrapped. */
+function mistakeLines({ mistake }: Change): string[] {
+  if (mistake === undefined) return [];
+  const { file, line, before, after, commands } = mistake;
+  const edit = [...before.map((text) => `- ${text}`), ...after.map((text) => `+ ${text}`)];
+  const indented = (lines: readonly string[]): string[] => lines.map((text) => `  ${inLine(text)}`);
+  return [inLine(`${file}:${line}`), ...indented(edit), "To see that it passes:", ...indented(commands)];
 }
 
 /** Joins the changes that differ only in their names. */
@@ -46,27 +63,44 @@ function title({ revision, changes }: GateChange): string {
 }
 
 export function changeLines(gate: GateChange, paint: Paint, width: number): string[] {
-  const lines = joined(gate.changes).flatMap((change) =>
-    change.isWeaker
-      ? hang("WEAKER  ", changeText(change), width).map(paint.unsure)
-      : hang("        ", changeText(change), width),
-  );
-  return [logLine(title(gate)), ...lines, ""];
+  return [logLine(title(gate)), ...listOf(gate.changes, paint, width), ""];
+}
+
+/** Returns the lines that follow the checks: how many mistakes they still catch, and the changes that needed a search. */
+export function judgedLines(
+  { revision, mutants }: ChangeReport,
+  judged: readonly Change[],
+  paint: Paint,
+  width: number,
+): string[] {
+  const counts = mutants.flatMap((one) => hang("", countsInWords(one, revision), width).map(logLine));
+  const lines = [...counts, ...listOf(judged, paint, width)];
+  return lines.length === 0 ? [] : ["", ...lines, ""];
+}
+
+const INDENT = "        ";
+
+function listOf(changes: readonly Change[], paint: Paint, width: number): string[] {
+  return joined(changes).flatMap((change) => {
+    const text = hang(change.isWeaker ? "WEAKER  " : INDENT, changeText(change), width);
+    const details = mistakeLines(change).map((line) => INDENT + logLine(line));
+    return [...(change.isWeaker ? text.map(paint.unsure) : text), ...details];
+  });
 }
 
 /** Returns the words that a weaker gate adds to the last line of a run; "" if it is not weaker. */
-export function weakerText({ changes, isRefused, label }: GateChange): string {
+export function weakerText({ changes, fails, label }: GateChange): string {
   const count = changes.filter(({ isWeaker }) => isWeaker).length;
   if (count === 0) return "";
   const failure = label === null ? ": FAILED (--fail-on-weaker)" : ": FAILED";
-  return `${plural(count, "change")} may weaken the gate${isRefused ? failure : ""}`;
+  return `${plural(count, "change")} may weaken the gate${fails ? failure : ""}`;
 }
 
 /** Returns the sentence that names the label, if a label decides about a weaker gate. */
-export function labelInWords({ changes, isRefused, label }: GateChange): string[] {
+export function labelInWords({ changes, fails, label }: GateChange): string[] {
   if (label === null || !changes.some(({ isWeaker }) => isWeaker)) return [];
   return [
-    isRefused
+    fails
       ? `To accept a weaker gate, add the label "${label}" to the pull request.`
       : `The label "${label}" accepts a weaker gate.`,
   ];
@@ -89,23 +123,34 @@ export function branchWarnings({ branches: { notRun, unmeasured } }: ChangeRepor
 }
 
 export function changeMarkdown(report: ChangeReport, bytesMax: number): string[] {
-  const items = joined(report.changes).map(
-    (change) => `- ${change.isWeaker ? "**Weaker:** " : ""}${escaped(changeText(change))}`,
-  );
+  const items = joined(report.changes).map((change) => {
+    const item = `- ${change.isWeaker ? "**Weaker:** " : ""}${escaped(changeText(change))}`;
+    // An indented block of code needs no fence, which the spec's text could close.
+    const code = mistakeLines(change).map((line) => `      ${line}`);
+    return code.length === 0 ? item : [item, "", ...code, ""].join("\n");
+  });
+  const counts = report.mutants.flatMap((one) => [escaped(countsInWords(one, report.revision)), ""]);
   const shown = rowsWithin(items, bytesMax, (text) => text);
   const more = shown.length < items.length ? [`- Further changes are left out here, ${WHY_LEFT_OUT}.`] : [];
   const list = items.length === 0 ? [] : [...shown, ...more, ""];
   const warnings = branchWarnings(report).flatMap((text) => [`**Warning:** ${escaped(text)}`, ""]);
   const label = labelInWords(report).flatMap((text) => [escaped(text), ""]);
-  return [`${escaped(title(report))}${items.length === 0 ? "." : ":"}`, "", ...list, ...label, ...warnings];
+  return [
+    `${escaped(title(report))}${items.length === 0 ? "." : ":"}`,
+    "",
+    ...list,
+    ...counts,
+    ...label,
+    ...warnings,
+  ];
 }
 
 export function weakerAnnotations(report: ChangeReport): Annotation[] {
   return joined(report.changes.filter(({ isWeaker }) => isWeaker)).map((change) => ({
-    level: report.isRefused ? "error" : "warning",
+    level: report.fails ? "error" : "warning",
     place: change.location,
     title: "This change may weaken the gate",
-    message: [changeText(change), ...labelInWords(report)].join("\n"),
+    message: [changeText(change), ...mistakeLines(change), ...labelInWords(report)].join("\n"),
     command: null,
     sourceRoot: report.sourceRoot,
   }));

@@ -3,9 +3,17 @@
  * neither. A spec is not even loaded if all its checks are unchanged.
  */
 import { isAbsolute } from "node:path";
-import type { Change, Difference, Outline } from "../../diff/outline/change.ts";
-import { declarationChanges, selectionChanges, settingChanges } from "../../diff/outline/spec-changes.ts";
+import type { Change, Difference } from "../../diff/outline/change.ts";
+import {
+  declarationChanges,
+  isEditedProperty,
+  renamingIn,
+  selectionChanges,
+  settingChanges,
+  switchedChecks,
+} from "../../diff/outline/spec-changes.ts";
 import { SpecThread } from "../../load/spec-thread.ts";
+import { isTla } from "../../options/tla-files.ts";
 import type { Place } from "../../step/trace.ts";
 import { errorData } from "../../system/error-data.ts";
 import { displayPath } from "../../system/paths.ts";
@@ -15,36 +23,69 @@ import type { CiCheck } from "../recorded-check.ts";
 import { dataChanges } from "./data-changes.ts";
 import type { BaseConfig } from "./moves.ts";
 import { optionChanges } from "./option-changes.ts";
+import type { CheckOutline } from "./outline-thread.ts";
 import { scenarioChanges } from "./scenario-changes.ts";
 
 /** A check in the base and in the working tree. At most one side is null. */
-interface CheckPair {
+export interface CheckPair {
   readonly old: CiCheck | null;
   readonly now: CiCheck | null;
+}
+
+/** A TypeScript spec whose checks may no longer catch a mistake. Its mutants decide that after the checks have run. */
+export interface EditedSpec {
+  /** Both sides have at least one check. */
+  readonly pairs: readonly CheckPair[];
+  /** The edited properties. They count as weaker until the mutants show that they are not. */
+  readonly properties: readonly Change[];
+  /** The properties that the checks of the base select. */
+  readonly selected: readonly string[];
+  /** The new name of each renamed property. */
+  readonly renamed: ReadonlyMap<string, string>;
+}
+
+export interface DeclaredChanges {
+  /** The changes that need no search, with the weakening ones first. */
+  readonly changes: readonly Change[];
+  readonly editedSpecs: readonly EditedSpec[];
 }
 
 /** This limit ends a spec that never finishes loading. */
 const SECONDS_MAX = 60;
 
-/** Returns the changes, with the weakening ones first. `unchanged` has the indexes of the checks with the same inputs. */
+const ONLY_TYPESCRIPT = "Its text decides, because only TypeScript has mutants.";
+
+/** `unchanged` has the indexes of the checks with the same inputs. */
 export async function gateChanges(
   base: BaseConfig,
   config: LoadedConfig,
   unchanged: ReadonlySet<number>,
-): Promise<Change[]> {
+): Promise<DeclaredChanges> {
   const top = { file: displayPath(config.file), line: 1, column: 1 };
-  const pairs = paired(checksOf(base), checksOf(config));
-  const changes: Change[] = [];
+  const pairs = checkPairs(base, config);
+  const ofModels: DeclaredChanges[] = [];
   for (const own of groups(pairs, ({ old, now }) => (now ?? old)!.spec)) {
     const isSame = own.every(({ now }) => now !== null && unchanged.has(now.index));
-    if (!isSame) changes.push(...(await modelChanges(own, base)));
+    if (!isSame) ofModels.push(await modelChanges(own, base));
   }
-  changes.push(...pairs.flatMap((pair) => checkChanges(pair, top)));
+  const changes = [
+    ...ofModels.flatMap((one) => one.changes),
+    ...pairs.flatMap((pair) => checkChanges(pair, top)),
+  ];
   for (const difference of [...scenarioChanges(base, config), ...movedFiles(base), ...removedConfigs(base)])
     changes.push({ ...difference, within: [], location: top });
-  return groups(changes, ({ within: _within, location: _location, ...same }) => JSON.stringify(same))
-    .map((same) => ({ ...same[0], within: same.flatMap(({ within }) => within) }))
-    .sort((a, b) => Number(b.isWeaker) - Number(a.isWeaker));
+  const joined = groups(changes, ({ within: _within, location: _location, ...same }) =>
+    JSON.stringify(same),
+  ).map((same) => ({ ...same[0], within: same.flatMap(({ within }) => within) }));
+  return { changes: weakerFirst(joined), editedSpecs: ofModels.flatMap((one) => one.editedSpecs) };
+}
+
+export function weakerFirst(changes: readonly Change[]): Change[] {
+  return changes.toSorted((a, b) => Number(b.isWeaker) - Number(a.isWeaker));
+}
+
+export function checkPairs(base: LoadedConfig, config: LoadedConfig): CheckPair[] {
+  return paired(checksOf(base), checksOf(config));
 }
 
 function checksOf({ checks, types }: LoadedConfig): CiCheck[] {
@@ -91,43 +132,65 @@ function inCheck({ name, at }: CiCheck, differences: readonly Difference[]): Cha
 }
 
 /** Compares the models of the checks of one spec. A spec that only one revision checks has no changes of its own. */
-async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Promise<Change[]> {
+async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Promise<DeclaredChanges> {
   const before = pairs.flatMap(({ old }) => old ?? []);
   const after = pairs.flatMap(({ now }) => now ?? []);
-  if (before.length === 0 || after.length === 0) return [];
+  if (before.length === 0 || after.length === 0) return { changes: [], editedSpecs: [] };
   const top = { file: displayPath(after[0].path), line: 1, column: 1 };
-  let outlines: ReadonlyMap<CiCheck, Outline>;
+  const inSpec = (one: Difference, location: Place | null = null): Change => ({
+    ...one,
+    within: [top.file],
+    location: location ?? top,
+  });
+  let outlines: ReadonlyMap<CiCheck, CheckOutline>;
   try {
     outlines = new Map([...(await outlinesOf(after)), ...(await base.inBase(() => outlinesOf(before)))]);
   } catch (error) {
     const detail = `NOT COMPARED: ${errorData(error).message}`;
-    return [
-      { kind: "spec", name: top.file, change: "changed", detail, within: [], isWeaker: true, location: top },
-    ];
+    const unknown = inSpec({ kind: "spec", name: top.file, change: "changed", detail, isWeaker: true });
+    return { changes: [{ ...unknown, within: [] }], editedSpecs: [] };
   }
-  const [olds, news] = [before, after].map((checks) =>
-    checks.flatMap((one) => outlines.get(one)!.declarations),
+  const [olds, news] = [before, after].map((checks) => checks.map((one) => outlines.get(one)!));
+  const declared = declarationChanges(
+    olds.flatMap((one) => one.declarations),
+    news.flatMap((one) => one.declarations),
   );
-  const declared = declarationChanges(olds, news);
-  const data = await dataChanges(before[0], after[0], base);
-  const reported = declared.flatMap(({ kind, change, name }) =>
-    kind === "property" && change !== "changed" ? name : [],
+  const kept = pairs.flatMap(({ old, now }) =>
+    old === null || now === null ? [] : { check: now, from: outlines.get(old)!, to: outlines.get(now)! },
   );
-  const ofChecks = pairs.flatMap(({ old, now }) => {
-    if (old === null || now === null) return [];
-    const [from, to] = [outlines.get(old)!, outlines.get(now)!];
-    return inCheck(now, [...selectionChanges(from, to, reported), ...settingChanges(from, to)]);
-  });
-  return [
-    ...declared.map((one) => ({ ...one, within: [top.file], location: one.location ?? top })),
-    ...data.map((one) => ({ ...one, within: [top.file], location: top })),
-    ...ofChecks,
+  const ofSpec = declared.map(({ formerName: _formerName, location, ...one }) => inSpec(one, location));
+  const others = [
+    ...(await dataChanges(before[0], after[0], base)).map((one) => inSpec(one)),
+    ...kept.flatMap(({ check, from, to }) =>
+      inCheck(check, [...selectionChanges(from, to, declared), ...settingChanges(from, to)]),
+    ),
   ];
+  // A higher value of a parameter may also weaken a property, as a tolerance does.
+  const isEdited =
+    news.some(({ code }) => !olds.some((old) => old.code === code)) ||
+    kept.some(({ from, to }) => switchedChecks(from, to).length > 0);
+  if (isTla(after[0].path) || !isEdited) {
+    const byText = ofSpec.map((one) =>
+      isEditedProperty(one) && isTla(after[0].path) ? { ...one, evidence: ONLY_TYPESCRIPT } : one,
+    );
+    return { changes: [...byText, ...others], editedSpecs: [] };
+  }
+  return {
+    changes: [...ofSpec.filter((one) => !isEditedProperty(one)), ...others],
+    editedSpecs: [
+      {
+        pairs,
+        properties: ofSpec.filter(isEditedProperty),
+        selected: [...new Set(olds.flatMap((one) => one.selected))],
+        renamed: renamingIn(declared),
+      },
+    ],
+  };
 }
 
 /** Each spec gets its own thread, because two revisions may declare different record types of one name. */
-async function outlinesOf(checks: readonly CiCheck[]): Promise<Map<CiCheck, Outline>> {
-  const outlines = new Map<CiCheck, Outline>();
+async function outlinesOf(checks: readonly CiCheck[]): Promise<Map<CiCheck, CheckOutline>> {
+  const outlines = new Map<CiCheck, CheckOutline>();
   for (const own of groups(checks, ({ path, files }) => JSON.stringify([path, files]))) {
     const thread = new SpecThread<typeof import("./outline-thread.ts")>(
       new URL("./outline-thread.js", import.meta.url),

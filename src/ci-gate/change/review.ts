@@ -1,16 +1,25 @@
-/** The steps that `--base` adds to a run: the list of changes before the checks, and the branches that they missed. */
+/**
+ * The steps that `--base` adds to a run. Before the checks, it lists the changes. After them, it judges the changes that
+ * need a search, and finds the branches that the checks missed.
+ */
 
+import type { Change } from "../../diff/outline/change.ts";
 import { isTla } from "../../options/tla-files.ts";
 import { wrongOption } from "../../system/errors.ts";
 import { groups } from "../../util/maps.ts";
 import type { Base } from "../base-revision.ts";
-import type { CiRow } from "../gate-text.ts";
+import { newFallbacks } from "../fallback/new-fallbacks.ts";
 import type { LoadedConfig } from "../load-config.ts";
+import type { MutantCounts } from "../mistakes/counts.ts";
+import { judgeByMutants } from "../mistakes/judge.ts";
 import type { LookedUp } from "../run-check.ts";
 import { branchCoverage } from "./branches.ts";
 import type { ChangeReport, GateChange } from "./change-text.ts";
-import { gateChanges } from "./gate-changes.ts";
+import type { FinishedChecks } from "./finished-checks.ts";
+import { type DeclaredChanges, gateChanges, weakerFirst } from "./gate-changes.ts";
 import type { WeakerRule } from "./weaker-rule.ts";
+
+export interface OpenChange extends GateChange, DeclaredChanges {}
 
 /** Returns null if there is no base, or if it cannot be read. */
 export async function gateChangeOf(
@@ -18,7 +27,7 @@ export async function gateChangeOf(
   config: LoadedConfig,
   checks: readonly LookedUp[],
   { fails, label }: WeakerRule,
-): Promise<GateChange | null> {
+): Promise<OpenChange | null> {
   if (base === null) return null;
   if (base.config === null) {
     // The pull request that adds the gate needs no label.
@@ -31,13 +40,15 @@ export async function gateChangeOf(
     );
   }
   const unchanged = new Set(checks.flatMap(({ check, isUnchanged }) => (isUnchanged ? check.index : [])));
-  const changes = await gateChanges(base.config, config, unchanged);
-  return {
-    revision: base.revision,
-    changes,
-    label,
-    isRefused: fails && changes.some(({ isWeaker }) => isWeaker),
-  };
+  return { revision: base.revision, fails, label, ...(await gateChanges(base.config, config, unchanged)) };
+}
+
+/** Returns the changes as the log begins with them. An edited property has no mark yet. */
+export function openingOf({ editedSpecs, ...gate }: OpenChange): GateChange {
+  const open = editedSpecs.flatMap(({ properties }) =>
+    properties.map((one) => ({ ...one, isWeaker: false })),
+  );
+  return { ...gate, changes: weakerFirst([...open, ...gate.changes]) };
 }
 
 /** Makes the checks of each edited TypeScript spec record their branches. Other specs run without probes. */
@@ -57,12 +68,25 @@ export async function recordingBranches(
   );
 }
 
-export function changeReportOf(
-  gate: GateChange,
-  { commit }: Base,
-  checks: readonly LookedUp[],
-  rows: readonly CiRow[],
-): Omit<ChangeReport, "sourceRoot"> {
-  const measured = rows.filter(({ index }) => checks.at(index)?.check.recordsBranches);
-  return { ...gate, branches: branchCoverage(measured, commit!) };
+export interface JudgedChange {
+  readonly report: Omit<ChangeReport, "sourceRoot">;
+  /** The changes that were judged after the checks. The report has them too. */
+  readonly judged: readonly Change[];
+}
+
+export async function judgeChange(
+  { editedSpecs, ...gate }: OpenChange,
+  run: FinishedChecks,
+): Promise<JudgedChange> {
+  const judged = await newFallbacks(run);
+  const mutants: MutantCounts[] = [];
+  for (const edited of editedSpecs) {
+    const { changes, counts } = await judgeByMutants(edited, run);
+    judged.push(...changes);
+    mutants.push(counts);
+  }
+  const measured = run.rows.filter(({ index }) => run.checks.at(index)?.check.recordsBranches);
+  const branches = branchCoverage(measured, run.base.commit!);
+  const changes = weakerFirst([...judged, ...gate.changes]);
+  return { report: { ...gate, changes, branches, mutants }, judged: weakerFirst(judged) };
 }

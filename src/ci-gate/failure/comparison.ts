@@ -3,8 +3,8 @@ import { withComparison } from "../../check/compare/compare.ts";
 import { checkReport } from "../../report/formats/json.ts";
 import type { Base } from "../base-revision.ts";
 import type { CiRow } from "../gate-text.ts";
-import { type CiCheck, optionsOf } from "../recorded-check.ts";
-import { NOTHING_FOUND } from "../simulation.ts";
+import { optionsOf } from "../recorded-check.ts";
+import { expectsNoViolation } from "../simulation.ts";
 
 /** The base counts as correct only if it has the same check, and expects no violation from it. */
 export async function comparedWithBase(row: CiRow, base: Base | null, signal: AbortSignal): Promise<CiRow> {
@@ -18,8 +18,4 @@ export async function comparedWithBase(row: CiRow, base: Base | null, signal: Ab
   const result = await withComparison(input.run, input.result, correct, signal);
   const { violations } = checkReport(input.run, result, input.report, input.fullStates);
   return { ...row, input: { ...input, result, report: { ...input.report, violations } } };
-}
-
-function expectsNoViolation({ expect }: CiCheck): boolean {
-  return expect.startsWith("holds") || expect === NOTHING_FOUND;
 }

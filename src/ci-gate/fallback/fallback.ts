@@ -49,7 +49,7 @@ export async function rowWithFallback(
 }
 
 /** Returns the refusal or the limit that has ended a search without a finding; null after any other end. */
-function whyOutOfReach(row: CiRow): string | null {
+export function whyOutOfReach(row: CiRow): string | null {
   if (row.input === null) return null;
   const { run, result } = row.input;
   if (result.violations.length > 0 || result.unconfirmed !== undefined) return null;

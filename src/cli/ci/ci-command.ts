@@ -7,10 +7,12 @@ import {
   branchWarnings,
   type ChangeReport,
   changeLines,
+  isRefused,
+  judgedLines,
   labelInWords,
   weakerText,
 } from "../../ci-gate/change/change-text.ts";
-import { changeReportOf, gateChangeOf, recordingBranches } from "../../ci-gate/change/review.ts";
+import { gateChangeOf, judgeChange, openingOf, recordingBranches } from "../../ci-gate/change/review.ts";
 import { type WeakerRule, weakerRuleOf } from "../../ci-gate/change/weaker-rule.ts";
 import { CiCheckpoints } from "../../ci-gate/checkpoints.ts";
 import { rowWithNextSteps } from "../../ci-gate/failure/next-steps.ts";
@@ -25,7 +27,7 @@ import { strictWarning, withNoteFlags } from "../../ci-gate/notes.ts";
 import type { CiCheck } from "../../ci-gate/recorded-check.ts";
 import { clearReports, isOnGithub, reportToGithub, writeReports } from "../../ci-gate/reports.ts";
 import { resultCache } from "../../ci-gate/result-cache.ts";
-import { type LookedUp, lookUp } from "../../ci-gate/run-check.ts";
+import { type CiOptions, type LookedUp, lookUp } from "../../ci-gate/run-check.ts";
 import { walkFlagsOf, withWalkFlags } from "../../ci-gate/simulation.ts";
 import { ciTypes } from "../../ci-gate/type-checks.ts";
 import { uncoveredIn, uncoveredText } from "../../ci-gate/uncovered.ts";
@@ -88,7 +90,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     async (check) => (isSelected(check) ? typesOf(check) : undefined),
   );
   const gate = await gateChangeOf(base, config, checks, weakerRule);
-  const opening = [...(gate === null ? [] : changeLines(gate, colours, width())), titleOf(config)];
+  const opening = [...(gate === null ? [] : changeLines(openingOf(gate), colours, width())), titleOf(config)];
   if (!json) await printOn(`${opening.join("\n")}\n`);
   await refuseWrong(checks.filter(({ check }) => isSelected(check)));
   checkpoints?.removeGone();
@@ -100,7 +102,8 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     progressOf(process.stderr, check, { checkCount: checks.length, isVerbose });
   const advised = (row: CiRow): CiRow => rowWithNextSteps(row, config, repeatedWords(given));
   const measured = await recordingBranches(checks, base);
-  const found = await runGate(measured, config.scenarios, {
+  const endsAt = performance.now() + 1000 * (search.secondsMax ?? Number.POSITIVE_INFINITY);
+  const options: CiOptions = {
     isSelected,
     ...sources,
     checkpoints,
@@ -115,15 +118,21 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
       const start = interrupted.aborted && process.stdout.isTTY ? "\r" : "";
       if (!json) void printOn(`${start}${ciRowLines(advised(row), style).join("\n")}\n`);
     },
-  });
+  };
+  const found = await runGate(measured, config.scenarios, options);
+  const finished = { config, checks: measured, rows: found, options, endsAt, warn };
+  const reviewed = gate && (await judgeChange(gate, { ...finished, base: base! }));
   base?.dispose();
   await stopHandlingInterrupts();
   const rows = found.map(advised).map((row) => ({
     ...row,
     input: row.input && { ...row.input, sourceRoot, ...(row.name !== row.signature && { name: row.name }) },
   }));
-  const change = gate && { ...changeReportOf(gate, base!, measured, rows), sourceRoot };
-  const footnotes = isVerbose ? [] : footnoteLines(rows);
+  const change = reviewed && { ...reviewed.report, sourceRoot };
+  const footnotes = [
+    ...(isVerbose ? [] : footnoteLines(rows)),
+    ...(change === null ? [] : judgedLines(change, reviewed!.judged, colours, width())),
+  ];
   return conclude({ config, base, rows, change, footnotes }, json);
 }
 
@@ -141,8 +150,8 @@ async function conclude(
   json: boolean,
 ): Promise<number> {
   const colours = paint();
-  const isRefused = change?.isRefused === true;
-  const exitCode = exitCodeOf(rows, isRefused);
+  const isTooWeak = change !== null && isRefused(change);
+  const exitCode = exitCodeOf(rows, isTooWeak);
   const weaker = change === null ? "" : weakerText(change);
   const totals = ciEnd(rows, paintFor(false));
   const overview = { end: weaker === "" ? totals : `${totals}; ${weaker}`, change };
@@ -154,11 +163,11 @@ async function conclude(
   const uncovered = uncoveredIn(rows);
   if (json) {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
-    const changes = change && { changes: change.changes, branches: change.branches };
+    const changes = change && { changes: change.changes, branches: change.branches, mutants: change.mutants };
     const head = { config: displayPath(config.file), base: shownBase, ...changes };
     const gaps = uncovered.map(({ row, properties }) => ({ spec: row.file, properties }));
     const warnings = { ...(warning !== null && { warning }), ...(gaps.length > 0 && { uncovered: gaps }) };
-    await print(documentText({ ...head, ...ciReport(rows, files, isRefused), ...warnings, exitCode }));
+    await print(documentText({ ...head, ...ciReport(rows, files, isTooWeak), ...warnings, exitCode }));
     // Write annotations to standard error, where GitHub also reads them, to keep standard output pure JSON.
     process.stderr.write(annotations);
   } else {
@@ -169,7 +178,7 @@ async function conclude(
       ...(warning === null ? [] : [warning]),
     ];
     const warned = warnings.flatMap((text) => hang("Warning: ", text, width())).map(colours.unsure);
-    const colour = isRefused ? colours.bad : colours.unsure;
+    const colour = isTooWeak ? colours.bad : colours.unsure;
     const separator = overview.end.length > width() ? ";\n" : "; ";
     const label = change === null ? [] : labelInWords(change);
     const lastLines = [
@@ -243,10 +252,10 @@ async function refuseWrong(checks: readonly LookedUp[]): Promise<void> {
   if (last !== undefined) throw last;
 }
 
-function exitCodeOf(rows: readonly CiRow[], isRefused: boolean): number {
+function exitCodeOf(rows: readonly CiRow[], isTooWeak: boolean): number {
   if (interrupted.aborted) return EXIT.interrupted;
   if (rows.some(isWrongConfig)) return EXIT.option;
-  return isRefused || rows.some(({ good }) => good === false) ? EXIT.different : EXIT.ok;
+  return isTooWeak || rows.some(({ good }) => good === false) ? EXIT.different : EXIT.ok;
 }
 
 /** Whether the check failed because the configuration gave it a wrong option or parameter. */

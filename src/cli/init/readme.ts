@@ -64,7 +64,7 @@ ${isTla(spec) ? AFTER_TLA : AFTER_TYPESCRIPT}
 The log shows the trace, and the command that tests a repair. It also says how to keep the trace as a regression check.
 Do not lower a bound or remove a fault to get a pass.
 
-On GitHub, a pull request fails if it may weaken the checks, for example by removing or editing a property. If that is intended, add
+On GitHub, a pull request fails if it may weaken the checks, for example if they no longer catch a mistake. If that is intended, add
 the label \`${WEAKER_LABEL}\` to it. To test this before you push, run \`${run} dscheck ci --base main --fail-on-weaker\`.
 
 The full guide is node_modules/dscheck/docs/guides/CI.md.

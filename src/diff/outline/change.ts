@@ -13,6 +13,23 @@ export interface Change {
   /** Whether the gate may now pass a mistake that it caught in the base. */
   readonly isWeaker: boolean;
   readonly location: Place;
+  /** For an edited property or a lost mistake: a sentence on the evidence for `isWeaker`. */
+  readonly evidence?: string;
+  /** A mutant that the base catches, and that a check or a property now misses. */
+  readonly mistake?: LostMistake;
+}
+
+/** The kind of a change that says that no check catches a mistake any more. */
+export const MISTAKE = "mistake";
+
+export interface LostMistake {
+  readonly file: string;
+  readonly line: number;
+  /** The lines that the mistake changes, before and after. */
+  readonly before: readonly string[];
+  readonly after: readonly string[];
+  /** These commands add the mistake, run the checks that miss it, and remove it again. */
+  readonly commands: readonly string[];
 }
 
 /** A change without its surroundings. */
@@ -26,6 +43,10 @@ export interface Declaration {
   readonly text: string;
   /** The code of the helpers that it uses, directly or not, by their names. */
   readonly helpers: Readonly<Record<string, string>>;
+  /** Equal for two declarations whose code, with the helpers, differs only in names and wording. */
+  readonly shape: string;
+  /** The shapes of the assertions in that code. */
+  readonly assertions: readonly string[];
   readonly location: Place | null;
 }
 

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { type DeclaredText, declaredTexts } from "../../diff/declared-texts.ts";
 import type { Bundle } from "../../load/bundle.ts";
+import { hashOf } from "../../load/content-hash.ts";
 import { sourcePlace } from "../../load/source-map.ts";
 import { isTla } from "../../options/tla-files.ts";
 import { decoded } from "../../report/decoded.ts";
@@ -11,6 +12,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { addTo } from "../../util/maps.ts";
 import type { Declaration } from "./change.ts";
 import { codeBesideNames } from "./named-code.ts";
+import { type Names, Shapes } from "./shape.ts";
 
 type Helpers = ReadonlyMap<string, readonly string[]>;
 
@@ -19,29 +21,19 @@ interface NamedDeclaration {
   readonly location: SourceLocation | null;
 }
 
+/** The code of one declaration. */
+type Code = Pick<Declaration, "text" | "helpers" | "shape" | "assertions">;
+
+type CodeOf = (kind: string, name: string) => Code;
+
 export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
-  const isTypeScript = model.frontEnd === null;
-  const texts = isTypeScript ? declaredTexts(bundle.file, readPrinted(bundle.file), model) : [];
-  const helpers = isTypeScript ? helpersAmong(texts, model) : definitionsIn(bundle.inputs.filter(isTla));
-  const plain = normalizerFor(bundle);
-  const declared = (kind: string, { name, location }: NamedDeclaration, text: string): Declaration => ({
+  const codeOf = model.frontEnd === null ? codeInTypeScript(bundle, model) : codeInTla(bundle);
+  const declared = (kind: string, { name, location }: NamedDeclaration, code: Code): Declaration => ({
     kind,
     name,
-    text: plain(text),
-    helpers: Object.fromEntries([...helpersOf(text, helpers)].map((entry) => entry.map(plain))),
+    ...code,
     location: sourcePlace(location, bundle),
   });
-  let besideNames: Helpers | undefined;
-  const codeOf = (kind: string, name: string): string => {
-    const own = texts.filter((one) => one.kind === kind && one.name === name).map(({ text }) => text);
-    if (!isTypeScript) return [...new Set(helpers.get(name) ?? [name])].join("\n");
-    const isIndirect = own.some((text) => !text.includes(JSON.stringify(name)));
-    if (isIndirect) {
-      besideNames ??= codeBesideNames(readPrinted(bundle.file).text);
-      own.push(...(besideNames.get(name) ?? []));
-    }
-    return [...new Set(own)].join("\n");
-  };
   return [
     ...model.properties.map((one) => declared("property", one, codeOf(one.kind, one.name))),
     ...model.actions.map((one) =>
@@ -50,30 +42,78 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
     ...model.constraints.map((one) => declared("constraint", one, codeOf("constraint", one.name))),
     ...model.finals.map((one) => declared("final state", one, codeOf("final", one.name))),
     ...model.fairness.flatMap(({ actions, strength, per, location }) =>
-      actions.map((name) => declared("fairness", { name, location }, JSON.stringify([strength, per]))),
+      actions.map((name) =>
+        declared("fairness", { name, location }, plainCode(JSON.stringify([strength, per]))),
+      ),
     ),
-    ...[...model.assumed].map((name) => declared("assumption", { name, location: null }, "")),
+    ...[...model.assumed].map((name) => declared("assumption", { name, location: null }, plainCode(""))),
   ];
+}
+
+function plainCode(text: string): Code {
+  return { text, helpers: {}, shape: text, assertions: [] };
+}
+
+function codeInTypeScript(bundle: Bundle, model: Model): CodeOf {
+  const printed = readPrinted(bundle.file);
+  const texts = declaredTexts(bundle.file, printed, model);
+  const names = { ...namesAmong(texts, model), original: originalNamesIn(bundle) };
+  const shapes = new Shapes(names);
+  const plain = normalizerFor(names.original);
+  let besideNames: Helpers | undefined;
+  return (kind, name) => {
+    const own = texts.filter((one) => one.kind === kind && one.name === name).map(({ text }) => text);
+    if (own.some((text) => !text.includes(JSON.stringify(name)))) {
+      besideNames ??= codeBesideNames(printed.text);
+      own.push(...(besideNames.get(name) ?? []));
+    }
+    const pieces = [...new Set(own)];
+    const { shape, helpers } = shapes.of(pieces, name);
+    const used = helpers.map((helper) => [helper, names.helpers.get(helper)!] as const);
+    return {
+      text: plain(pieces.join("\n")),
+      helpers: Object.fromEntries(used.map(([helper, code]) => [plain(helper), plain(code.join("\n"))])),
+      shape: hashOf(shape),
+      assertions: shapes.ofAssertions([...pieces, ...used.flatMap(([, code]) => code)]).map(hashOf),
+    };
+  };
+}
+
+function codeInTla({ inputs }: Bundle): CodeOf {
+  const definitions = definitionsIn(inputs.filter(isTla));
+  return (_kind, name) => {
+    const code = [...new Set(definitions.get(name) ?? [name])].join("\n");
+    const helpers = [...helpersOf(code, definitions)].map((entry) => entry.map(withoutLayout));
+    const text = withoutLayout(code);
+    return {
+      text,
+      helpers: Object.fromEntries(helpers),
+      shape: JSON.stringify([text, helpers]),
+      assertions: [],
+    };
+  };
 }
 
 /** Returns all code of a TypeScript spec, in the form that the text of a declaration has. */
 export function programOf(bundle: Bundle): string {
-  return normalizerFor(bundle)(readPrinted(bundle.file).text);
+  return normalizerFor(originalNamesIn(bundle))(readPrinted(bundle.file).text);
 }
 
 /**
  * State variables and id sets are no helpers. Otherwise a new field of a record would change every property. A history is one,
  * because its function is part of the properties that read it.
  */
-function helpersAmong(texts: readonly DeclaredText[], { variables, idSets }: Model): Helpers {
+function namesAmong(texts: readonly DeclaredText[], { variables, idSets }: Model): Omit<Names, "original"> {
   const data = variables.filter(({ role }) => role !== "history");
-  const state = new Set<string | undefined>([...data, ...idSets].map(({ name }) => name));
+  const declared = new Set([...data, ...idSets].map(({ name }) => name));
   const helpers = new Map<string, string[]>();
-  for (const { kind, name, text } of texts) {
+  const state = new Map<string, string>();
+  for (const { name, text } of texts.filter(({ kind }) => kind === "helper")) {
     const firstArgument = /^\S+ = \w+\.\w+\(\s*"([^"]*)"/.exec(text)?.[1];
-    if (kind === "helper" && !state.has(firstArgument)) addTo(helpers, name, text);
+    if (firstArgument !== undefined && declared.has(firstArgument)) state.set(name, firstArgument);
+    else addTo(helpers, name, text);
   }
-  return helpers;
+  return { helpers, state };
 }
 
 /** The head of a TLA+ definition at the start of a line. */
@@ -108,14 +148,18 @@ function helpersOf(code: string, helpers: Helpers): Map<string, string> {
   return used;
 }
 
+const NUMBERED = /\b[A-Za-z_]\w*\d\b/g;
+
 /** esbuild numbers a variable that shadows another, so a new outer `s` would otherwise change all code with its own `s`. */
-function normalizerFor({ inputs }: Bundle): (code: string) => string {
-  const numbered = /\b[A-Za-z_]\w*\d\b/g;
-  const written = new Set(inputs.flatMap((file) => decoded(readFileSync(file)).match(numbered) ?? []));
-  const original = (name: string): string => (written.has(name) ? name : name.replace(/\d+$/, ""));
+function originalNamesIn({ inputs }: Bundle): Names["original"] {
+  const written = new Set(inputs.flatMap((file) => decoded(readFileSync(file)).match(NUMBERED) ?? []));
+  return (name) => (written.has(name) ? name : name.replace(/\d+$/, ""));
+}
+
+function normalizerFor(original: Names["original"]): (code: string) => string {
   // A renamed variable also turns `{ s }` into `{ s: s2 }`.
   return (code) =>
-    withoutLayout(code.replace(numbered, original)).replace(/(?<=[{,])(\w+):\1(?=[,}])/g, "$1");
+    withoutLayout(code.replace(NUMBERED, original)).replace(/(?<=[{,])(\w+):\1(?=[,}])/g, "$1");
 }
 
 /** Removes white space and comments outside strings. esbuild keeps some line breaks and comments of the source. */

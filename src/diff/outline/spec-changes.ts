@@ -1,4 +1,5 @@
 /** Compares the models that two versions declare. The gate and the check of a repair both use it to find a weaker check. */
+import { isDeepStrictEqual } from "node:util";
 import { assertionCount } from "../../diff/declared-texts.ts";
 import { changedPairs, changeOf, type Pair } from "../../diff/paired.ts";
 import { listed } from "../../report/layout.ts";
@@ -6,19 +7,40 @@ import type { Place } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
 import type { Declaration, Difference, Outline, Setting } from "./change.ts";
 
-/** Compares the declarations of a spec. Each list has those of several checks, which may declare different things. */
+export interface DeclarationChange extends Difference {
+  readonly location: Place | null;
+  /** Set for a property whose name alone has changed. */
+  readonly formerName?: string;
+}
+
+/**
+ * Compares the declarations of a spec. Each list has those of several checks, which may declare different things.
+ * An edited property counts as weaker here. Mutants may then show that it is not (src/mutate/evidence).
+ */
 export function declarationChanges(
   before: readonly Declaration[],
   after: readonly Declaration[],
-): (Difference & { readonly location: Place | null })[] {
+): DeclarationChange[] {
   const oldActions = before.filter(({ kind }) => kind === "action").map(({ name }) => name);
   const hasFewerAssertions = assertionTotal(after) < assertionTotal(before);
-  return changedPairs([before, after], codeByName).map((pair) => {
+  const pairs = changedPairs([before, after], codeByName).filter(isEdited);
+  return withRenamedProperties(pairs).map((pair) => {
     const { kind, name } = (pair.new ?? pair.old)!;
     const change = changeOf(pair, "changed");
+    const location = after.find((one) => one.kind === kind && one.name === name)?.location ?? null;
+    const formerName = pair.old?.name ?? name;
+    if (formerName !== name)
+      return {
+        kind,
+        name,
+        change,
+        detail: `renamed from ${formerName}`,
+        isWeaker: false,
+        location,
+        formerName,
+      };
     // A new action may be fair. Fairness of an old one is a new assumption.
     const isWeaker = WEAKENING[kind].includes(change) && (kind !== "fairness" || oldActions.includes(name));
-    const location = after.find((one) => one.kind === kind && one.name === name)?.location ?? null;
     const loss = kind === "action" ? lossOfAction(pair, hasFewerAssertions) : null;
     return {
       kind,
@@ -28,6 +50,40 @@ export function declarationChanges(
       isWeaker: isWeaker || loss !== null,
       location,
     };
+  });
+}
+
+/** Code is the same if its shape is, or if its text and its helpers are. */
+function isEdited({ old, new: now }: Pair<Code>): boolean {
+  if (old === null || now === null) return true;
+  return old.shape !== now.shape && !isDeepStrictEqual([old.text, old.helpers], [now.text, now.helpers]);
+}
+
+export function inWords({ change, kind, name, detail }: Difference): string {
+  return `${change} ${kind} ${name}${detail === "" ? "" : ` (${detail})`}`;
+}
+
+export function isEditedProperty({ kind, change, isWeaker }: Difference): boolean {
+  return kind === "property" && change === "changed" && isWeaker;
+}
+
+/** Returns the new name of each renamed property. */
+export function renamingIn(changes: readonly DeclarationChange[]): Map<string, string> {
+  return new Map(
+    changes.flatMap(({ formerName, name }) => (formerName === undefined ? [] : [[formerName, name]])),
+  );
+}
+
+/** Joins a removed property and an added one if they have the same shape, which no other one has. */
+function withRenamedProperties(pairs: readonly Pair<Code>[]): Pair<Code>[] {
+  const keyOf = (pair: Pair<Code>): unknown => {
+    const { kind, shape } = (pair.new ?? pair.old)!;
+    return kind === "property" && changeOf(pair, null) !== null ? shape : pair;
+  };
+  return groups(pairs, keyOf).flatMap((same) => {
+    const [removed, added] = same;
+    const isRenamed = same.length === 2 && removed.new === null && added.old === null;
+    return isRenamed ? { ...added, old: removed.old } : same;
   });
 }
 
@@ -50,7 +106,7 @@ function lossOfAction({ old, new: now }: Pair<Code>, hasFewerAssertions: boolean
   return limitCount(after) > limitCount(before) ? "a further budget or bound" : null;
 }
 
-/** dscheck cannot decide whether an edited formula is stronger or weaker, so it assumes the worse. */
+/** The text of an edited formula does not say whether it is stronger or weaker, so this assumes the worse. */
 const WEAKENING: Readonly<Record<string, readonly Difference["change"][]>> = {
   property: ["removed", "changed"],
   action: [],
@@ -61,7 +117,7 @@ const WEAKENING: Readonly<Record<string, readonly Difference["change"][]>> = {
   assumption: ["added"],
 };
 
-type Code = Omit<Declaration, "location">;
+type Code = Omit<Declaration, "location" | "assertions">;
 
 function codeByName(declarations: readonly Declaration[]): [string, Code][] {
   const keyOf = ({ kind, name }: Declaration): string => `${kind} ${name}`;
@@ -69,7 +125,8 @@ function codeByName(declarations: readonly Declaration[]): [string, Code][] {
     const { kind, name } = same[0];
     const text = [...new Set(same.map((one) => one.text))].sort().join("\n");
     const helpers = Object.fromEntries(same.flatMap((one) => Object.entries(one.helpers)).sort());
-    return [keyOf(same[0]), { kind, name, text, helpers }];
+    const shape = [...new Set(same.map((one) => one.shape))].sort().join("\n");
+    return [keyOf(same[0]), { kind, name, text, helpers, shape }];
   });
 }
 
@@ -81,9 +138,18 @@ function helpersText({ old, new: now }: Pair<Code>): string {
   return edited.length === 0 ? "" : `through ${listed(edited.map(({ name }) => name))}`;
 }
 
-/** Compares the properties that one check selects. `reported` names those that the spec itself has gained or lost. */
-export function selectionChanges(before: Outline, after: Outline, reported: readonly string[]): Difference[] {
-  return changedPairs([before, after], ({ selected }) => selected.map((name) => [name, true] as const))
+/** Compares the properties that one check selects, apart from those that the spec itself has gained or lost. */
+export function selectionChanges(
+  before: Outline,
+  after: Outline,
+  declared: readonly DeclarationChange[],
+): Difference[] {
+  const reported = declared.flatMap(({ kind, change, name }) =>
+    kind === "property" && change !== "changed" ? name : [],
+  );
+  const renamed = renamingIn(declared);
+  const names = [before.selected.map((name) => renamed.get(name) ?? name), after.selected] as const;
+  return changedPairs(names, (selected) => selected.map((name) => [name, true] as const))
     .filter(({ name }) => !reported.includes(name))
     .map((pair) => ({
       kind: "property",
@@ -115,4 +181,27 @@ function isWeaker({ old, new: now }: Pair<Setting>): boolean {
   if (now === null) return old.kind === "fault" && old.value !== 0;
   // With another flag or choice, the check no longer covers the old model.
   return typeof old.value !== "number" || typeof now.value !== "number" || now.value < old.value;
+}
+
+/** Returns the properties, constraints and final states whose code reads a parameter in which the versions differ. */
+export function switchedChecks(before: Outline, after: Outline): string[] {
+  const differing = [...after.parameters]
+    .filter(([name, { value }]) => before.parameters.get(name)?.value !== value)
+    .map(([name]) => name);
+  const checks = after.declarations.filter(({ kind, name }) =>
+    kind === "property" ? after.selected.includes(name) : ["constraint", "final state"].includes(kind),
+  );
+  const reading = checks.filter((check) => wordsOf(check).some((word) => differing.includes(word)));
+  return [...new Set(reading.map(({ name }) => name))];
+}
+
+/**
+ * Returns the names in a declaration, and the fields that the helpers among them read. Helpers are found by name, so their
+ * variables and their own helpers would include much unrelated code.
+ */
+function wordsOf({ text, helpers }: Declaration): string[] {
+  const words = text.replace(/"(?:[^"\\]|\\.)*"/g, "").match(/[\w$]+/g) ?? [];
+  return words.flatMap((word) =>
+    Object.hasOwn(helpers, word) ? (helpers[word].match(/(?<=\.)[\w$]+/g) ?? []) : word,
+  );
 }

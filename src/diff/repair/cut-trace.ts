@@ -62,12 +62,29 @@ function follow(stepper: Stepper, steps: readonly Wanted[]): CutStep | null {
   for (const [at, step] of steps.entries()) {
     const tried: Tried = { successors: [], isCut: false };
     for (const state of states) tryStep(stepper, state, step, tried);
-    if (tried.successors.length === 0)
-      return tried.isCut ? { number: at + 1, text: String(step.action) } : null;
+    if (tried.successors.length === 0) {
+      const isCut = tried.isCut || isPossibleWithFullBudgets(stepper, states, step);
+      return isCut ? { number: at + 1, text: String(step.action) } : null;
+    }
     const next = closestTo(step, tried.successors).map(({ parts }) => parts);
     states = firstByKey(next, (parts) => stepper.keyOf(parts)).slice(0, STATES_MAX);
   }
   return null;
+}
+
+/** A guard may ask how much of a budget is left, and then acts like a lower budget. */
+function isPossibleWithFullBudgets(stepper: Stepper, states: readonly Parts[], step: Wanted): boolean {
+  const [start] = stepper.declaredStates();
+  const isBudget = (slot: number): boolean => stepper.variableAt(slot).role === "budget";
+  const tried: Tried = { successors: [], isCut: false };
+  for (const state of states)
+    tryStep(
+      stepper,
+      state.map((part, slot) => (isBudget(slot) ? start[slot] : part)),
+      step,
+      tried,
+    );
+  return tried.successors.length > 0;
 }
 
 function tryStep(stepper: Stepper, state: Parts, step: Wanted, tried: Tried): void {

@@ -1,9 +1,9 @@
 /**
  * Decides whether the pass of a repair says anything about its bug.
  *
- * The rule: a repair must not be a weaker check. It is weaker if the gate would mark the same edit as WEAKER, or if only a
- * budget, a bound or a constraint blocks the bug's trace. The parameters that differ are the repair itself, so they count
- * only through the limits that they set.
+ * The rule: a repair must not be a weaker check. It is weaker if its declarations or limits are, as in the gate; if only a
+ * budget, a bound or a constraint blocks the bug's trace; or if its mutants say so (mutants.ts). The parameters that differ
+ * are the repair itself, so they count only through the limits that they set.
  */
 
 import { withValues } from "../../options/changes.ts";
@@ -12,7 +12,16 @@ import { isTemporal } from "../../report/lasso.ts";
 import { listed } from "../../report/layout.ts";
 import { isOfProperty } from "../../step/trace.ts";
 import type { Declaration, Difference, Outline } from "../outline/change.ts";
-import { declarationChanges, settingChanges } from "../outline/spec-changes.ts";
+import {
+  type DeclarationChange,
+  declarationChanges,
+  inWords,
+  isEditedProperty,
+  renamingIn,
+  settingChanges,
+  switchedChecks,
+} from "../outline/spec-changes.ts";
+import { judgeByMutants } from "./mutants.ts";
 import type { BothChecked, Changes, CheckedSubject, Pair, Subject } from "./subject.ts";
 
 /** A row names at most this many weakening edits. */
@@ -25,24 +34,50 @@ export interface Doubts {
   readonly disabledActions: readonly string[];
   /** The properties, constraints and final states whose code reads a parameter in which the versions differ. */
   readonly switchedChecks: readonly string[];
+  /** Whether no mutant of the repair has had the bug's failure, in searches that have not ended. */
+  readonly isUnshown: boolean;
 }
 
 /** The bug has failed in the model of `changes`, and the repair has passed. */
 export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChecked): Promise<Doubts> {
   const { bug, repair } = checks;
   const [before, after] = [await outlineOf(pair.bug, changes), await outlineOf(pair.repair, changes)];
-  const weaker = (await weakeningOf(pair, before, after)).filter((one) =>
-    isAsked(one, pair.bug, before, checks),
-  );
+  const differences = await differencesOf(pair, before, after);
+  const weaker = differences.filter((one) => one.isWeaker && isAsked(one, pair.bug, before, checks));
+  const renamed = renamingIn(differences);
+  const exact = weaker.filter((one) => !isEditedProperty(one));
+  const doubt =
+    exact.length > 0
+      ? weakerCheck(weaker.map(inWords))
+      : (otherModel(checks, renamed) ?? (await cutTrace(pair.repair, changes, bug)));
+  const edits = { properties: weaker, renamed, hasEditedAssertion: hasEditedAssertion(bug, before, after) };
+  const isSameCode = bug.code.hash === repair.code.hash;
+  const { weakenings, isUnshown } =
+    doubt === null && !isSameCode
+      ? await judgeByMutants(pair, checks, edits)
+      : { weakenings: [], isUnshown: false };
   const taken = new Set(bug.failure!.trace.flatMap(({ actionName }) => actionName ?? []));
   return {
-    doubt:
-      weaker.length > 0
-        ? `the repair may be a weaker check: ${listed(firstFew(weaker.map(inWords)))}`
-        : (otherModel(checks) ?? (await cutTrace(pair.repair, changes, bug))),
+    doubt: doubt ?? (weakenings.length > 0 ? weakerCheck(weakenings) : null),
     disabledActions: [...taken].filter((name) => repair.result.coverage.actions[name]?.enabled === 0),
+    // Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named.
     switchedChecks: switchedChecks(before, after),
+    isUnshown,
   };
+}
+
+function weakerCheck(reasons: readonly string[]): string {
+  return `the repair may be a weaker check: ${listed(firstFew(reasons))}`;
+}
+
+/** Whether the bug fails an assertion, and the repair lacks one of that action's assertions. */
+function hasEditedAssertion({ failure }: CheckedSubject, before: Outline, after: Outline): boolean {
+  if (failure!.kind !== "assertion") return false;
+  const kept = after.declarations.flatMap(({ assertions }) => assertions);
+  return before.declarations.some(
+    ({ kind, name, assertions }) =>
+      kind.endsWith("action") && name === failure!.property && assertions.some((one) => !kept.includes(one)),
+  );
 }
 
 function outlineOf({ thread, parameters, options }: Subject, changes: Changes): Promise<Outline> {
@@ -62,7 +97,11 @@ function withEditedHelpers(outline: Outline, ownCode: string, otherCode: string)
   }));
 }
 
-async function weakeningOf({ bug, repair }: Pair, before: Outline, after: Outline): Promise<Difference[]> {
+async function differencesOf(
+  { bug, repair }: Pair,
+  before: Outline,
+  after: Outline,
+): Promise<DeclarationChange[]> {
   const [oldCode, newCode] = [await bug.thread.call("program"), await repair.thread.call("program")];
   const declared = declarationChanges(
     withEditedHelpers(before, oldCode, newCode),
@@ -74,9 +113,8 @@ async function weakeningOf({ bug, repair }: Pair, before: Outline, after: Outlin
     ...outline,
     parameters: new Map([...outline.parameters].filter(([name]) => wasAny(name))),
   });
-  return [...declared, ...settingChanges(onlyLimits(before), onlyLimits(after))].filter(
-    ({ isWeaker }) => isWeaker,
-  );
+  const limits = settingChanges(onlyLimits(before), onlyLimits(after));
+  return [...declared, ...limits.map((one) => ({ ...one, location: null }))];
 }
 
 /** The verdict names the assumptions, and the checks that the user has left out. So their edits need no doubt. */
@@ -98,12 +136,8 @@ function firstFew(texts: readonly string[]): readonly string[] {
   return rest > 1 ? [...texts.slice(0, NAMED_MAX), `${rest} more`] : texts;
 }
 
-function inWords({ change, kind, name, detail }: Difference): string {
-  return `${change} ${kind} ${name}${detail === "" ? "" : ` (${detail})`}`;
-}
-
 /** Returns how the searches show that the row has two models, or that the repair's pass does not cover the bug's failure. */
-function otherModel({ bug, repair }: BothChecked): string | null {
+function otherModel({ bug, repair }: BothChecked, renamed: ReadonlyMap<string, string>): string | null {
   const resized = bug.run.declared.idSets.find(({ name, members }) =>
     repair.run.declared.idSets.some((one) => one.name === name && one.members.length !== members.length),
   );
@@ -118,7 +152,9 @@ function otherModel({ bug, repair }: BothChecked): string | null {
   if (kind === "property-error" && repair.summary.isReduced)
     return `--reduce may miss an error in ${property}`;
   if (!isOfProperty(failure, property)) return null;
-  const verdict = repair.result.properties.find(({ name }) => name === property)?.verdict;
+  const verdict = repair.result.properties.find(
+    ({ name }) => name === (renamed.get(property) ?? property),
+  )?.verdict;
   if (verdict === "holds" || verdict === "reached") return null;
   return `${property} is ${verdict === "vacuous" ? "vacuous" : "not checked"}`;
 }
@@ -132,27 +168,4 @@ export async function cutTrace(
   const actions = bug.run.declared.actions.map(({ name }) => name);
   const cut = await thread.call("cutStep", withValues(parameters, changes), bug.failure!, actions);
   return cut && `only a budget or bound blocks step ${cut.number} of the bug's trace, ${cut.text}`;
-}
-
-/** Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named. */
-function switchedChecks(before: Outline, after: Outline): string[] {
-  const differing = [...after.parameters]
-    .filter(([name, { value }]) => before.parameters.get(name)?.value !== value)
-    .map(([name]) => name);
-  const checks = after.declarations.filter(({ kind, name }) =>
-    kind === "property" ? after.selected.includes(name) : ["constraint", "final state"].includes(kind),
-  );
-  const reading = checks.filter((check) => wordsOf(check).some((word) => differing.includes(word)));
-  return [...new Set(reading.map(({ name }) => name))];
-}
-
-/**
- * Returns the names in a declaration, and the fields that the helpers among them read. Helpers are found by name, so their
- * variables and their own helpers would include much unrelated code.
- */
-function wordsOf({ text, helpers }: Declaration): string[] {
-  const words = text.replace(/"(?:[^"\\]|\\.)*"/g, "").match(/[\w$]+/g) ?? [];
-  return words.flatMap((word) =>
-    Object.hasOwn(helpers, word) ? (helpers[word].match(/(?<=\.)[\w$]+/g) ?? []) : word,
-  );
 }

@@ -275,12 +275,16 @@ export class Growth {
       const isOpen = check === tryRepair && repair.summary.verdict === "stopped";
       return { repair: repair.summary, doubt: isOpen ? await cutTrace(pair.repair, changes, bug) : null };
     }
-    const { doubt, disabledActions, switchedChecks } = await doubtsAbout(pair, changes, { bug, repair });
+    const { doubt, disabledActions, switchedChecks, isUnshown } = await doubtsAbout(pair, changes, {
+      bug,
+      repair,
+    });
     return {
       repair: repair.summary,
       doubt: doubt ?? whyIdle(disabledActions, switchedOff, this.#inGiven),
       ...(disabledActions.length > 0 && { disabledActions }),
       ...(switchedChecks.length > 0 && { switchedChecks }),
+      ...(isUnshown && { hasNoFailingMutant: true }),
       notChecked: notCheckedIn({ bug, repair }),
     };
   }

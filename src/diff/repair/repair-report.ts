@@ -58,6 +58,8 @@ export interface RepairRow {
   readonly disabledActions?: readonly string[];
   /** The properties, constraints and final states that read a parameter in which the versions differ; absent if there are none. */
   readonly switchedChecks?: readonly string[];
+  /** Set if short searches have found the bug's failure in no mutant of the repair. The check may then be unable to fail. */
+  readonly hasNoFailingMutant?: true;
   /** The checks that the repair's pass does not cover; absent if the repair did not pass. */
   readonly notChecked?: {
     /** The properties of either version that no full search has checked in the repair. */

@@ -7,6 +7,7 @@ import { configOf, LARGE, OVERFLOWING, QUEUE, queueRepository, SMALL, unwrapped 
 import type { Repository } from "../repository.ts";
 
 const BASE = ["--base", "main"];
+const LOST = "! changed mistake queue.ts:10 no longer caught";
 const GITHUB = { GITHUB_ACTIONS: "true" };
 
 /** "!" marks a change that may weaken the gate. */
@@ -21,10 +22,15 @@ function changesIn(repository: Repository): string[] {
 
 test.each([
   ["size <= 2", "size <= 9", ["! changed property Fits through fits"]],
-  ['"Fits"', '"Short"', ["! removed property Fits", "added property Short"]],
+  ['"Fits"', '"Short"', ["changed property Short renamed from Fits"]],
+  [
+    '"Fits", (s) => fits',
+    '"Short", (s) => true || fits',
+    [LOST, "! removed property Fits", "added property Short"],
+  ],
   ["s.set(size, 0)", "s.set(size, 1)", ["changed action TakeTwo"]],
-  ["default: 3", "default: 2", ["! changed bound requests 3 -> 2"]],
-  ["p.requests)", "p.requests - 1)", ["! changed bound arrivals 3 -> 2"]],
+  ["default: 3", "default: 2", [LOST, "! changed bound requests 3 -> 2"]],
+  ["p.requests)", "p.requests - 1)", [LOST, "! changed bound arrivals 3 -> 2"]],
   ["m.invariant", 'm.constraint("Few", (s) => s.get(size) < 3); $&', ["! added constraint Few"]],
   ["const fits", "export const s = 1; $&", []],
   [/\n/g, " // a comment\r\n\r\n", []],
@@ -194,10 +200,11 @@ test("a moved spec and its scenario are compared with their former versions, als
   const { stdout } = repository.ci(BASE, { GIT_DIR: join(repository.directory, ".git") });
   expect(stdout.split("\n\n")[0].split("\n")).toEqual([
     "Changes since main",
-    "WEAKER  changed property Fits in models/line.ts: through fits",
+    "        changed property Fits in models/line.ts: through fits",
     "        changed file models/a.yaml: moved from a.yaml",
     "        changed file models/line.ts: moved from queue.ts",
   ]);
+  expect(stdout).toContain("WEAKER  changed property Fits in models/line.ts: through fits.");
   expect(stdout).toContain("2 of 2 checks as expected");
   expect(stdout).not.toContain("No check ran");
 });

@@ -159,6 +159,10 @@ function caveatsOf(report: RepairReport): string[] {
     texts.push(
       `NEVER ENABLED in the repair: ${listed(disabled)}. Make sure that the repair does not just block the protocol.`,
     );
+  if (counted.some((row) => row.hasNoFailingMutant))
+    texts.push(
+      "NO MUTANT of the repair had the bug's failure in a short search. Make sure that the check can still fail.",
+    );
   if (switched.length > 0)
     texts.push(
       `A parameter that differs between the versions is read by ${listed(switched)}. Make sure that the repair does not just check less.`,

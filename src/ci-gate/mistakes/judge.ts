@@ -1,0 +1,115 @@
+/**
+ * Judges the edit of a spec by its mutants; see docs/internals/gate.md.
+ *
+ * The rule: a change is weaker if a mistake that the base's checks catch is no longer caught. The text of an edited
+ * property decides only where the mutants give no evidence.
+ */
+import { type Change, MISTAKE } from "../../diff/outline/change.ts";
+import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
+import { judgeProperty } from "../../mutate/evidence/edited-property.ts";
+import { Escapes, mistakeOfEmptied } from "../../mutate/evidence/escapes.ts";
+import { judgementInWords } from "../../mutate/evidence/property-text.ts";
+import { UserError } from "../../system/errors.ts";
+import { displayPath } from "../../system/paths.ts";
+import { type FinishedChecks, whyEnded } from "../change/finished-checks.ts";
+import type { EditedSpec } from "../change/gate-changes.ts";
+import { baseCatalogue } from "./base-catalogue.ts";
+import { countsOf, type MutantCounts, type TriedCounts, violatedBy } from "./counts.ts";
+import { changeOfEmptied, changeOfLost, missedBy } from "./lost-mistake.ts";
+import { checksOf, isProbed, type Trial, withTrial } from "./trial.ts";
+import { firstLost } from "./whole-checks.ts";
+
+const NO_MODEL = "none of its checks suits mutants";
+
+export interface Judged<Counts = MutantCounts> {
+  /** The edited and the emptied properties, and the lost mistakes. */
+  readonly changes: readonly Change[];
+  readonly counts: Counts;
+}
+
+export async function judgeByMutants(edited: EditedSpec, run: FinishedChecks): Promise<Judged> {
+  const spec = displayPath(edited.pairs.find(({ now }) => now !== null)!.now!.path);
+  const judged = whyNotTried(edited, run) ?? (await tried(edited, run));
+  if (typeof judged !== "string") return { ...judged, counts: { spec, ...judged.counts } };
+  return {
+    changes: edited.properties.map((one) => ({ ...one, evidence: "Its text decides." })),
+    counts: { spec, notTried: judged },
+  };
+}
+
+function whyNotTried(edited: EditedSpec, run: FinishedChecks): string | null {
+  const { old, now } = checksOf(edited);
+  if (![old, now].every((checks) => checks.some(isProbed))) return NO_MODEL;
+  if (!now.some(run.options.isSelected)) return "the command names other checks";
+  // Every mutant of a spec that fails would count as caught.
+  const fails = run.rows.some(({ index, good }) => good === false && now.some((one) => one.index === index));
+  return whyEnded(run) ?? (fails ? "one of its checks fails" : null);
+}
+
+/** Returns the reason if the trial has no result. */
+async function tried(edited: EditedSpec, run: FinishedChecks): Promise<Judged<TriedCounts> | string> {
+  try {
+    return await withTrial(edited, run, async (trial) =>
+      (await trial.comparison.now.models()).length === 0 ? NO_MODEL : judge(trial),
+    );
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return whyEnded(run) ?? `of this error: ${error.message}`;
+  }
+}
+
+async function judge(trial: Trial): Promise<Judged<TriedCounts>> {
+  const { comparison, edited, probed, run } = trial;
+  const catalogue = await baseCatalogue(comparison.old, probed.old, run);
+  const mistakes = comparison.paired(catalogue);
+  const changes: Change[] = [];
+  for (const property of edited.properties) changes.push(await judgedProperty(trial, property, mistakes));
+  const escapes = await Escapes.afterReplays(comparison, mistakes);
+  // One lost mistake suffices, and usually explains the others.
+  if (changes.every(({ mistake }) => mistake === undefined))
+    changes.push(...(await losses(trial, mistakes, escapes)));
+  const outcomes = {
+    caught: escapes.caught.length,
+    lost: changes.filter(({ kind }) => kind === MISTAKE).length,
+    inert: escapes.inert.map(({ partner }) => comparison.now.mutants[partner]),
+  };
+  return { changes, counts: countsOf(catalogue, mistakes, edited.selected, outcomes) };
+}
+
+async function losses(trial: Trial, mistakes: readonly PairedMistake[], escapes: Escapes): Promise<Change[]> {
+  const lost = await firstLost(trial, escapes);
+  if (lost !== null) return [changeOfLost(trial, lost)];
+  return emptiedProperties(
+    trial,
+    mistakes.filter((mistake) => !escapes.inert.includes(mistake)),
+  );
+}
+
+async function judgedProperty(
+  trial: Trial,
+  change: Change,
+  mistakes: readonly PairedMistake[],
+): Promise<Change> {
+  const judgement = await judgeProperty(trial.comparison, mistakes, change.name);
+  const missed = judgement.outcome === "lost" && (await missedBy(trial, change.name, judgement.mistake));
+  return {
+    ...change,
+    isWeaker: judgement.outcome !== "kept",
+    evidence: judgementInWords(judgement),
+    ...missed,
+  };
+}
+
+/** Looks at the unedited properties, which an edit of the actions may have emptied. */
+async function emptiedProperties(trial: Trial, mistakes: readonly PairedMistake[]): Promise<Change[]> {
+  const { comparison, edited } = trial;
+  const changes: Change[] = [];
+  for (const name of violatedBy(mistakes)) {
+    const failure = comparison.failureNow({ kind: "property", name });
+    const isChecked = (await comparison.now.models(failure)).length > 0;
+    if (!isChecked || edited.properties.some((one) => one.name === name)) continue;
+    const mistake = await mistakeOfEmptied(comparison, mistakes, name);
+    if (mistake !== null) changes.push(await changeOfEmptied(trial, failure.name, mistake));
+  }
+  return changes;
+}

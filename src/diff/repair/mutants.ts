@@ -1,0 +1,154 @@
+/**
+ * Asks the mutants of a repair whether its check can still fail.
+ *
+ * The best evidence is a mutant of the repaired code with which the bug's own steps fail again. Without one, the check that
+ * the bug has failed must be unedited, and some mutant must fail it. Any other edited property is judged as in the gate.
+ */
+import { catalogueOf } from "../../mutate/evidence/catalogue.ts";
+import { Comparison } from "../../mutate/evidence/comparison.ts";
+import { judgeProperty } from "../../mutate/evidence/edited-property.ts";
+import { stepsOfTrace } from "../../mutate/evidence/follow.ts";
+import { MutableSpec } from "../../mutate/evidence/mutable-spec.ts";
+import { type Failure, failureOfViolation } from "../../mutate/evidence/witness.ts";
+import { checkOptions } from "../../options/options.ts";
+import type { Violation } from "../../step/trace.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
+import type { Difference } from "../outline/change.ts";
+import { inWords } from "../outline/spec-changes.ts";
+import type { BothChecked, CheckedSubject, Pair, Subject } from "./subject.ts";
+
+/** At most this many mutants get a search that may not end. */
+const OPEN_SEARCHES_MAX = 60;
+
+/** Each version has one check, and so one model. */
+const MODEL = 0;
+
+export interface EditedChecks {
+  readonly properties: readonly Difference[];
+  readonly renamed: ReadonlyMap<string, string>;
+  readonly hasEditedAssertion: boolean;
+}
+
+export interface MutantsVerdict {
+  /** The reasons why the repair may be a weaker check. */
+  readonly weakenings: readonly string[];
+  /** Whether no mutant has had the bug's failure, in searches that have not ended. */
+  readonly isUnshown: boolean;
+}
+
+export async function judgeByMutants(
+  pair: Pair,
+  { bug, repair }: BothChecked,
+  edits: EditedChecks,
+): Promise<MutantsVerdict> {
+  const opened: MutableSpec[] = [];
+  try {
+    opened.push(await open(pair.bug, bug));
+    opened.push(await open(pair.repair, repair));
+    const [old, now] = opened;
+    const comparison = new Comparison({ old, now, checks: new Map(), renamed: edits.renamed });
+    if ((await now.models()).length > 0) return await judge(comparison, bug.failure!, edits);
+  } catch (error) {
+    if (!(error instanceof UserError) || error.code === EXIT.interrupted) throw error;
+  } finally {
+    for (const spec of opened) await spec.end();
+  }
+  // A real library has no mutants, and a spec may not load with them. The text then decides.
+  return { weakenings: editsInWords(edits, bug.failure!), isUnshown: true };
+}
+
+function open({ thread, options }: Subject, { parameters }: CheckedSubject): Promise<MutableSpec> {
+  return MutableSpec.open({
+    path: thread.source.path,
+    checks: [{ ...checkOptions(options, "command"), parameters }],
+  });
+}
+
+function editsInWords({ properties, hasEditedAssertion }: EditedChecks, { property }: Violation): string[] {
+  return [...properties.map(inWords), ...(hasEditedAssertion ? [`changed assertion in ${property}`] : [])];
+}
+
+async function judge(
+  comparison: Comparison,
+  violation: Violation,
+  edits: EditedChecks,
+): Promise<MutantsVerdict> {
+  const failure = failureOfViolation(violation);
+  const isOwn = ({ name }: Difference): boolean => failure?.kind === "property" && failure.name === name;
+  const others: string[] = [];
+  for (const edit of edits.properties.filter((one) => !isOwn(one)))
+    if (!(await isKept(comparison, edit.name))) others.push(inWords(edit));
+  const ownEdits = editsInWords({ ...edits, properties: edits.properties.filter(isOwn) }, violation);
+  const own =
+    failure === null
+      ? { weakenings: [], isUnshown: false }
+      : await judgeOwnFailure(comparison, violation, comparison.failureNow(failure), ownEdits);
+  return { ...own, weakenings: [...own.weakenings, ...others] };
+}
+
+async function isKept(comparison: Comparison, name: string): Promise<boolean> {
+  const catalogue = await catalogueOf(comparison.old, { kind: "property", name });
+  return (await judgeProperty(comparison, comparison.paired(catalogue), name)).outcome === "kept";
+}
+
+/** `edits` names the edits of the property or assertion that the bug has failed. */
+async function judgeOwnFailure(
+  comparison: Comparison,
+  violation: Violation,
+  failure: Failure,
+  edits: readonly string[],
+): Promise<MutantsVerdict> {
+  const { now, partners } = comparison;
+  const weaker = (...weakenings: string[]): MutantsVerdict => ({ weakenings, isUnshown: false });
+  const isOfStates = violation.kind === "invariant" || violation.kind === "step";
+  if (isOfStates && (await now.hasStatesOf(MODEL, violation)))
+    return weaker(
+      ...(edits.length > 0
+        ? edits
+        : [`it accepts the very states with which the bug violates ${failure.name}`]),
+    );
+  const kept = new Set(partners.values());
+  const all = await now.mutantsOfRules();
+  const [ofRepair, others] = [false, true].map((isKept) => all.filter((one) => kept.has(one) === isKept));
+  if (await failsAgain(now, ofRepair, violation, failure)) return weaker();
+  if (edits.length > 0) return weaker(...edits);
+  // A correct repair of a deadlock may leave no way to one, and no edit of the actions can switch that check off.
+  if (failure.kind === "deadlock" || (await failsAgain(now, others, violation, failure))) return weaker();
+  const found = await searchMutants(now, [...ofRepair, ...others], failure, violation.kind === "temporal");
+  if (found === "none")
+    return weaker(
+      `no mutant of the repair ${failure.kind === "property" ? "violates" : "fails an assertion of"} ${failure.name}`,
+    );
+  return { weakenings: [], isUnshown: found === "unknown" };
+}
+
+/** Whether the bug's steps have its failure with one of these mutants. */
+async function failsAgain(
+  spec: MutableSpec,
+  mutants: readonly number[],
+  violation: Violation,
+  failure: Failure,
+): Promise<boolean> {
+  const steps = stepsOfTrace(violation);
+  for (const inRules of violation.kind === "temporal" ? [] : mutants) {
+    const followed = await spec.take({ model: MODEL, inRules }, failure, steps);
+    if (followed?.failure) return true;
+  }
+  return false;
+}
+
+/** "none" needs a small model, in which most searches end. A mutant whose states explode says nothing. */
+async function searchMutants(
+  spec: MutableSpec,
+  mutants: readonly number[],
+  failure: Failure,
+  needsAllStates: boolean,
+): Promise<"found" | "none" | "unknown"> {
+  const isSmall = (await spec.sizeOf(MODEL)) !== null;
+  if ((await spec.models(failure)).length === 0 || (needsAllStates && !isSmall)) return "unknown";
+  for (const inRules of isSmall ? mutants : mutants.slice(0, OPEN_SEARCHES_MAX)) {
+    const { witnesses } = await spec.seek({ model: MODEL, inRules }, failure);
+    if (witnesses.length > 0) return "found";
+  }
+  return isSmall ? "none" : "unknown";
+}

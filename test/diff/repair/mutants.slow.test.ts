@@ -1,0 +1,46 @@
+/** `diff --max-nodes` counts the pass of a repair only if its check can still fail. */
+import { expect, onTestFinished, test } from "vitest";
+import type { RepairReport } from "../../../src/diff/repair/repair-report.ts";
+import { HARMLESS, type SpecEdit, versionsOf, WEAKER } from "../../ci-gate/mistakes/edits.ts";
+import { dscheck, Scratch } from "../../cli/binary.ts";
+
+function reportOf(edit: SpecEdit): RepairReport {
+  const scratch = new Scratch();
+  onTestFinished(() => scratch.remove());
+  const { withBug, changed } = versionsOf(edit);
+  for (const [file, text] of Object.entries(edit.files ?? {})) scratch.write(file, text);
+  const files = [scratch.write("bug.ts", withBug), scratch.write("new.ts", changed)];
+  return JSON.parse(
+    dscheck(["diff", ...files, "--max-nodes", "3", "--workers", "1", "--format", "json"]).stdout,
+  );
+}
+
+const namesIn = (edits: Record<string, SpecEdit>): string[] =>
+  Object.keys(edits).filter((name) => !edits[name].onlyGate);
+
+const DOUBTS: Record<string, string> = {
+  "record-lost": "no mutant of the repair violates Agreement",
+  "guard-on-left": "only a budget or bound blocks",
+  "assertion-loosened": "changed assertion in OnVote",
+  "argument-of-property-function": "it accepts the very states with which the bug violates Agreement",
+};
+
+test.each(Object.entries(DOUBTS))("the edit %s gets the doubt: %s", (name, doubt) => {
+  expect(reportOf(WEAKER[name])).toMatchObject({
+    repaired: null,
+    rows: [{ doubt: expect.stringContaining(doubt) }],
+  });
+});
+
+test.each(namesIn(WEAKER).filter((name) => !(name in DOUBTS)))(
+  "the edit %s only hides its bug",
+  { tags: "costly" },
+  (name) => {
+    expect(reportOf(WEAKER[name])).toMatchObject({ repaired: null, error: null });
+  },
+);
+
+test.each(namesIn(HARMLESS))("a repair with the harmless edit %s counts", { tags: "costly" }, (name) => {
+  const { repaired, rows } = reportOf(HARMLESS[name]);
+  expect([repaired, rows[0].hasNoFailingMutant]).toEqual([true, undefined]);
+});
