@@ -60,6 +60,22 @@ test.each([
   expect([code, stdout]).toEqual([1, expect.stringContaining("got: VIOLATED")]);
 });
 
+test("the check two-slots fails if an acceptor forgets its other slots", () => {
+  const forgets = (spec: string) =>
+    spec.replace("me.accepted.set(slot, value(", "me.accepted.clear().set(slot, value(");
+  const { code, stdout } = gateOf("paper-paxos", forgets, "two-slots");
+  expect([code, stdout]).toEqual([1, expect.stringContaining("got: VIOLATED")]);
+});
+
+test("the check bounded covers three servers with membership changes and snapshots", () => {
+  const scratch = new Scratch();
+  onTestFinished(() => scratch.remove());
+  expect(dscheck(["init", "--pattern", "paper-raft"], scratch.directory).code).toBe(0);
+  applyPaperEdit("members", scratch.directory);
+  const { code, stdout } = dscheck(["ci", "bounded"], scratch.directory);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/bounded +holds within bounds +[\d,]+ cases/)]);
+});
+
 test.each(PAPER_EDITS.filter((edit) => !/^plain$|blind/.test(edit)))(
   "the gate of paper-raft judges the edit %s",
   (edit) => {

@@ -2,26 +2,19 @@
  * The gates that `dscheck init` writes for the specs of examples/paper. These have no shortcuts, so an exhaustive search ends
  * only at a small size, and the bug finder does most of the work. Its limits count states, so all machines get the same result.
  * The time limit of an exhaustive search only ends a check that a new feature has made too large.
+ *
+ * Each check catches a mistake that the others miss. `restarts` has less work to spend than `bugs`, so it
+ * starts with fewer requests or ballots. `vary` multiplies these by four.
  */
 import type { CheckConfig } from "../../ci-gate/config.ts";
+import { PAXOS_PROGRESS, VR_PROGRESS } from "./paper-progress.ts";
 import type { GateCheck, Protocol } from "./protocols.ts";
 
 type Size = Pick<CheckConfig, "parameters" | "faults">;
 
-const MORE_WORK = "maxStates limits the work. Raise it to search longer.";
+const RESTART = { restart: 1 };
 
-function deadlocks(invariant: string, size: Size): GateCheck {
-  return {
-    name: "deadlocks",
-    comment: [
-      "An ordinary search of a small model looks for deadlocks.",
-      "It selects one invariant, because this model may be too small to reach a goal.",
-    ],
-    ...size,
-    properties: [invariant],
-    maxSeconds: 600,
-  };
-}
+const MORE_WORK = "maxStates limits the work. Raise it to search longer.";
 
 function reduced(comment: string, size: Size): GateCheck {
   return {
@@ -48,24 +41,24 @@ function finder(maxStates: number, size: Size = {}): GateCheck {
   };
 }
 
-function finderWithRestarts(maxStates: number, size: Size = {}): GateCheck {
+function finderWithRestarts(maxStates: number, size: Size): GateCheck {
   return {
     ...finder(maxStates, size),
     name: "restarts",
     comment: ["The bug finder also restarts servers, which keep only their persistent fields.", MORE_WORK],
-    faults: { restart: 1 },
+    faults: RESTART,
   };
 }
 
-function progress(parameters: Size["parameters"]): GateCheck {
+function progress({ parameters, faults }: Size): GateCheck {
   return {
     name: "progress",
     comment: [
-      "Random walks with a restart test every temporal property.",
+      `Random walks ${faults === undefined ? "" : "with a restart "}test every temporal property.`,
       "requireProgress fails the check if the fair actions do not reach the goal of such a property.",
     ],
     parameters: { progress: true, ...parameters },
-    faults: { restart: 1 },
+    ...(faults && { faults }),
     only: "temporal",
     simulate: true,
     requireProgress: true,
@@ -98,16 +91,34 @@ const RAFT_PROOF: GateCheck = {
   fallbackSeconds: 600,
 };
 
+/**
+ * Many features put the proof out of reach, but not the search by paths: with membership changes and
+ * snapshots, it ends in minutes. If it gives way, as it does for ReadIndex, the search of sets may not end,
+ * so this check needs a fallback too.
+ */
+const RAFT_BOUNDED: GateCheck = {
+  name: "bounded",
+  comment: [
+    "Three servers are safe with two terms and two requests. Most features keep this within reach.",
+    "This check also tests the goals. If it grows too large, it warns, and uses the bounds of fallback.",
+  ],
+  reduce: true,
+  maxStates: 1_000_000,
+  maxSeconds: 600,
+  fallback: { nodes: 2, requests: 1 },
+  fallbackSeconds: 600,
+};
+
 /** The lemma reads `matchIndex`, which the proof could otherwise forget. It would make that search about 50 times as large. */
-const WITH_LEMMA: Size = { parameters: { lemmas: true } };
+const WITH_LEMMA = { lemmas: true };
 
 export const PAPER_PROTOCOLS: readonly Protocol[] = [
   paper("raft", "Raft", "--set maxTerm=any --set requests=1", [
     RAFT_PROOF,
-    finder(100_000, WITH_LEMMA),
-    finderWithRestarts(40_000, WITH_LEMMA),
-    deadlocks("ElectionSafety", { parameters: { nodes: 2, maxTerm: 1, requests: 1 } }),
-    progress({ maxTerm: 4, requests: 3 }),
+    finder(100_000, { parameters: WITH_LEMMA }),
+    finderWithRestarts(40_000, { parameters: { ...WITH_LEMMA, requests: 1 } }),
+    progress({ parameters: { maxTerm: 4, requests: 3 }, faults: RESTART }),
+    RAFT_BOUNDED,
   ]),
   paper("zab", "Zab", "--set requests=1", [
     {
@@ -119,23 +130,35 @@ export const PAPER_PROTOCOLS: readonly Protocol[] = [
       maxSeconds: 600,
     },
     finder(60_000),
-    finderWithRestarts(30_000),
-    progress({ maxEpoch: 4, requests: 3 }),
+    finderWithRestarts(30_000, { parameters: { requests: 1 } }),
+    progress({ parameters: { maxEpoch: 4, requests: 3 }, faults: RESTART }),
   ]),
   // This spec has no recovery, so its replicas must not restart.
-  paper("vr", "Viewstamped Replication", "--reduce", [
-    reduced("Three replicas are safe with three view changes and two requests.", {
-      parameters: { maxView: 3 },
-    }),
-    finder(100_000),
-    deadlocks("CommittedSurvives", { parameters: { maxView: 1, requests: 0 } }),
-  ]),
-  paper("paxos", "Paxos", "--reduce", [
-    reduced("Three servers are safe with three ballots and any number of restarts.", {
-      faults: { restart: "any" },
-    }),
-    finder(60_000),
-    finderWithRestarts(30_000),
-    deadlocks("Agreement", { parameters: { ballots: 1 } }),
-  ]),
+  {
+    ...paper("vr", "Viewstamped Replication", "--reduce", [
+      reduced("Three replicas are safe with three view changes and two requests.", {
+        parameters: { maxView: 3 },
+      }),
+      finder(100_000),
+      progress({ parameters: { maxView: 4, requests: 3 } }),
+    ]),
+    progress: VR_PROGRESS,
+  },
+  {
+    ...paper("paxos", "Paxos", "--reduce", [
+      reduced("Three servers are safe with three ballots, one slot and any number of restarts.", {
+        faults: { restart: "any" },
+      }),
+      {
+        ...reduced("Two servers are safe with two ballots and two slots.", {
+          parameters: { nodes: 2, ballots: 2, slots: 2 },
+        }),
+        name: "two-slots",
+      },
+      finder(60_000),
+      finderWithRestarts(30_000, { parameters: { ballots: 2, slots: 2 } }),
+      progress({ parameters: { slots: 2 }, faults: RESTART }),
+    ]),
+    progress: PAXOS_PROGRESS,
+  },
 ];

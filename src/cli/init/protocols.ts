@@ -24,6 +24,8 @@ export interface Protocol {
   readonly firstOptions?: readonly string[];
   /** Set if the spec has shortcuts: the pattern that has the same protocol without them. */
   readonly withoutShortcuts?: string;
+  /** Set if the spec has no progress properties: the code that its copy gets for them. */
+  readonly progress?: string;
 }
 
 type Bounds = Pick<CheckConfig, "parameters" | "faults">;
@@ -150,7 +152,9 @@ export const PROTOCOLS: readonly Protocol[] = [
     spec: "plain/raft.ts",
     withoutShortcuts: "paper-raft",
     checks: [
-      search("basic", "Three servers, two elections and two requests.", { parameters: { learn: true } }),
+      search("basic", "Three servers, two elections, and two requests, which may share a message.", {
+        parameters: { learn: true, entriesMax: 2 },
+      }),
       search("restart", "A server restarts.", {
         parameters: { learn: true, requests: 1 },
         faults: { restart: 1 },
@@ -179,7 +183,9 @@ export const PROTOCOLS: readonly Protocol[] = [
     spec: "plain/zab.ts",
     withoutShortcuts: "paper-zab",
     checks: [
-      search("basic", "Three servers, one request and one lost connection.", {}),
+      search("basic", "Three servers, two requests and one lost connection.", {
+        parameters: { requests: 2 },
+      }),
       search("restart", "A server restarts.", { faults: { disconnect: 0, restart: 1 } }),
       progressWalks({ parameters: { requests: 4 }, faults: { disconnect: 2, restart: 1 } }),
       crashWalks({ parameters: { requests: 2 } }),

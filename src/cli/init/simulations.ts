@@ -15,6 +15,16 @@ const OPTIONS: Partial<CheckConfig> = {
   maxStates: 100_000,
 };
 
+/**
+ * By pattern: the sizes that none of its runs has above 1. `vary` leaves some sizes fixed, so the simulation
+ * starts higher.
+ */
+export const LARGER_SIZES: Readonly<Record<string, Simulated["parameters"]>> = {
+  lease: { duration: 2 },
+  gossip: { deletions: 2 },
+  consensus: { requests: 2, entriesMax: 2 },
+};
+
 export const SIMULATION_COMMENT = [
   "Random walks look for bugs beyond the bounds above: vary raises the budgets and the number of nodes.",
   "requireProgress fails the check if the fair actions do not reach the goal of a temporal property.",

@@ -9,9 +9,10 @@ import type { Itf } from "../../step/trace.ts";
 import { wrongOption } from "../../system/errors.ts";
 import { SPECS } from "../../system/packaged.ts";
 import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";
+import { withProgress } from "./paper-progress.ts";
 import { PAPER_PROTOCOLS } from "./paper-protocols.ts";
 import { PROTOCOLS, type Protocol, withLearning } from "./protocols.ts";
-import { SIMULATION_COMMENT, type Simulated, simulationOf } from "./simulations.ts";
+import { LARGER_SIZES, SIMULATION_COMMENT, type Simulated, simulationOf } from "./simulations.ts";
 
 export interface Start {
   /** The path of the spec in the project. */
@@ -64,7 +65,7 @@ function fromProtocol(protocol: Protocol): Start {
   const spec = posix.join("specs", posix.basename(protocol.spec));
   const file = {
     path: spec,
-    text: withLearning(packaged(protocol.spec)).replaceAll(/(?<=npx dscheck )examples\/paper\//g, "specs/"),
+    text: copiedText(protocol),
     what: `an example spec: ${protocol.name}`,
   };
   const config = configText(
@@ -83,6 +84,11 @@ function fromProtocol(protocol: Protocol): Start {
     isCorrect: true,
     ...(withoutShortcuts && { withoutShortcuts }),
   };
+}
+
+function copiedText({ spec, progress }: Protocol): string {
+  const text = withLearning(packaged(spec)).replaceAll(/(?<=npx dscheck )examples\/paper\//g, "specs/");
+  return progress === undefined ? text : withProgress(text, progress);
 }
 
 function fromPattern(pattern: Pattern): Start {
@@ -127,10 +133,10 @@ ${checks.join("")}  ],
 `;
 }
 
-/** A pattern is simulated with the values of its last run, the repaired one. */
-function simulatedIn({ runs }: Pattern): Simulated {
+/** A pattern is simulated with the values of its last run, the repaired one, and with its larger sizes. */
+function simulatedIn({ id, runs }: Pattern): Simulated {
   const { parameters, properties } = runs.at(-1)!;
-  return { parameters, ...(properties && { properties }) };
+  return { parameters: { ...parameters, ...LARGER_SIZES[id] }, ...(properties && { properties }) };
 }
 
 /** Returns a packaged file and all files that it imports by relative path, transitively. */
