@@ -1,0 +1,44 @@
+/**
+ * The form of the seeded mistakes for the checks that `dscheck init` writes. All of them are model-written.
+ */
+
+/** Replaces a text that occurs exactly once in the file. */
+export type Edit = readonly [old: string, replacement: string];
+
+export interface Mistake {
+  readonly what: string;
+  /** The reason for which the check fails. */
+  readonly reason: RegExp;
+  readonly edits: readonly Edit[];
+  /** The path of the edited file in the project. The default is the spec. */
+  readonly file?: string;
+}
+
+/**
+ * Has a mistake for each check of a project, by the check's name. No other check of that project catches it.
+ */
+export type Mistakes = Readonly<Record<string, Mistake>>;
+
+function failingWith(reason: RegExp) {
+  return (what: string, ...edits: Edit[]): Mistake => ({ what, reason, edits });
+}
+
+export const unsafe = failingWith(/got: VIOLATED/);
+
+export const stuck = failingWith(/got: (VIOLATED|NO PROGRESS)/);
+
+/** Only a search tests the goals, so no simulation catches such a mistake. */
+export const missesGoal = failingWith(/got: UNREACHED/);
+
+export const disablesAction = failingWith(/never enabled/);
+
+/** A check that expects a violation, or an unreached goal, catches a spec that no longer shows it. */
+export const hidesBug = failingWith(/got: HOLDS/);
+
+export function withEdits(text: string, edits: readonly Edit[]): string {
+  return edits.reduce((edited, [old, replacement]) => {
+    const parts = edited.split(old);
+    if (parts.length !== 2) throw new Error(`the spec has this text ${parts.length - 1} times: ${old}`);
+    return parts.join(replacement);
+  }, text);
+}
