@@ -6,7 +6,7 @@
  */
 import { type Change, MISTAKE } from "../../diff/outline/change.ts";
 import type { PairedMistake } from "../../mutate/evidence/comparison.ts";
-import { judgeProperty } from "../../mutate/evidence/edited-property.ts";
+import { judgeProperties, type PropertyJudgement } from "../../mutate/evidence/edited-property.ts";
 import { Escapes, mistakeOfEmptied } from "../../mutate/evidence/escapes.ts";
 import { judgementInWords } from "../../mutate/evidence/property-text.ts";
 import { UserError } from "../../system/errors.ts";
@@ -62,8 +62,11 @@ async function judge(trial: Trial): Promise<Judged<TriedCounts>> {
   const { comparison, edited, probed, run } = trial;
   const catalogue = await baseCatalogue(comparison.old, probed.old, run);
   const mistakes = comparison.paired(catalogue);
+  const names = edited.properties.map(({ name }) => name);
+  const judgements = await judgeProperties(comparison, mistakes, names);
   const changes: Change[] = [];
-  for (const property of edited.properties) changes.push(await judgedProperty(trial, property, mistakes));
+  for (const one of edited.properties)
+    changes.push(await withJudgement(trial, one, judgements.get(one.name)!));
   const escapes = await Escapes.afterReplays(comparison, mistakes);
   // One lost mistake suffices, and usually explains the others.
   if (changes.every(({ mistake }) => mistake === undefined))
@@ -85,12 +88,7 @@ async function losses(trial: Trial, mistakes: readonly PairedMistake[], escapes:
   );
 }
 
-async function judgedProperty(
-  trial: Trial,
-  change: Change,
-  mistakes: readonly PairedMistake[],
-): Promise<Change> {
-  const judgement = await judgeProperty(trial.comparison, mistakes, change.name);
+async function withJudgement(trial: Trial, change: Change, judgement: PropertyJudgement): Promise<Change> {
   const missed = judgement.outcome === "lost" && (await missedBy(trial, change.name, judgement.mistake));
   return {
     ...change,

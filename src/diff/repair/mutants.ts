@@ -5,8 +5,8 @@
  * the bug has failed must be unedited, and some mutant must fail it. Any other edited property is judged as in the gate.
  */
 import { catalogueOf } from "../../mutate/evidence/catalogue.ts";
-import { Comparison } from "../../mutate/evidence/comparison.ts";
-import { judgeProperty } from "../../mutate/evidence/edited-property.ts";
+import { Comparison, type PairedMistake } from "../../mutate/evidence/comparison.ts";
+import { judgeProperties } from "../../mutate/evidence/edited-property.ts";
 import { stepsOfTrace } from "../../mutate/evidence/follow.ts";
 import { MutableSpec } from "../../mutate/evidence/mutable-spec.ts";
 import { type Failure, failureOfViolation } from "../../mutate/evidence/witness.ts";
@@ -75,9 +75,12 @@ async function judge(
 ): Promise<MutantsVerdict> {
   const failure = failureOfViolation(violation);
   const isOwn = ({ name }: Difference): boolean => failure?.kind === "property" && failure.name === name;
-  const others: string[] = [];
-  for (const edit of edits.properties.filter((one) => !isOwn(one)))
-    if (!(await isKept(comparison, edit.name))) others.push(inWords(edit));
+  const others = (
+    await weakerAmong(
+      comparison,
+      edits.properties.filter((one) => !isOwn(one)),
+    )
+  ).map(inWords);
   const ownEdits = editsInWords({ ...edits, properties: edits.properties.filter(isOwn) }, violation);
   const own =
     failure === null
@@ -86,9 +89,14 @@ async function judge(
   return { ...own, weakenings: [...own.weakenings, ...others] };
 }
 
-async function isKept(comparison: Comparison, name: string): Promise<boolean> {
-  const catalogue = await catalogueOf(comparison.old, { kind: "property", name });
-  return (await judgeProperty(comparison, comparison.paired(catalogue), name)).outcome === "kept";
+/** The old version has the bug, so each catalogue looks for only one property. */
+async function weakerAmong(comparison: Comparison, properties: readonly Difference[]): Promise<Difference[]> {
+  const names = properties.map(({ name }) => name);
+  const mistakes: PairedMistake[] = [];
+  for (const name of names)
+    mistakes.push(...comparison.paired(await catalogueOf(comparison.old, { kind: "property", name })));
+  const judgements = await judgeProperties(comparison, mistakes, names);
+  return properties.filter(({ name }) => judgements.get(name)!.outcome !== "kept");
 }
 
 /** `edits` names the edits of the property or assertion that the bug has failed. */

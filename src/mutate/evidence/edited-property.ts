@@ -1,9 +1,10 @@
 /**
- * Judges a property whose code has changed.
+ * Judges the properties whose code has changed.
  *
- * The rule: the property must still catch each mistake that it caught, and no later. Mutants are only a sample, so they must
+ * The rule: a property must still catch each mistake that it caught, and no later. Mutants are only a sample, so they must
  * also test the edit: without a condition that the edit removes or adds, a mistake must escape, or the correct spec must fail.
  */
+import { addTo } from "../../util/maps.ts";
 import type { PlacedMutant } from "../read-mutants.ts";
 import type { ModelWitness } from "./catalogue.ts";
 import { type Comparison, hasSteps, type PairedMistake } from "./comparison.ts";
@@ -26,15 +27,48 @@ interface Caught {
   readonly witness: ModelWitness;
 }
 
-export async function judgeProperty(
+/** The mistakes that one property catches in each version. */
+interface Kept {
+  readonly before: readonly Caught[];
+  readonly after: readonly Caught[];
+}
+
+/** Judges all edited properties together, because they may share a helper, which only one of them needs to test. */
+export async function judgeProperties(
+  comparison: Comparison,
+  mistakes: readonly PairedMistake[],
+  names: readonly string[],
+): Promise<Map<string, PropertyJudgement>> {
+  const judgements = new Map<string, PropertyJudgement>();
+  const kept = new Map<string, Kept>();
+  for (const name of names) {
+    const found = await mistakesKeptBy(comparison, mistakes, name);
+    if ("outcome" in found) judgements.set(name, found);
+    else kept.set(name, found);
+  }
+  const { old, now, partners } = comparison;
+  const caughtIn = (side: keyof Kept) => new Map([...kept].map(([name, one]) => [name, one[side]]));
+  const removed = await untestedConditions(old, caughtIn("before"), new Set(partners.keys()));
+  const added = await untestedConditions(now, caughtIn("after"), new Set(partners.values()));
+  for (const [name, { before }] of kept) {
+    const condition = removed.get(name) ?? added.get(name);
+    const version = removed.has(name) ? "old" : "new";
+    judgements.set(
+      name,
+      condition ? { outcome: "untested", condition, version } : { outcome: "kept", count: before.length },
+    );
+  }
+  return judgements;
+}
+
+async function mistakesKeptBy(
   comparison: Comparison,
   mistakes: readonly PairedMistake[],
   name: string,
-): Promise<PropertyJudgement> {
-  const failure: Failure = { kind: "property", name };
+): Promise<Kept | PropertyJudgement> {
   const [before, after]: Caught[][] = [[], []];
   for (const mistake of mistakes) {
-    const witness = mistake.witnesses.find((one) => isSameFailure(one, failure));
+    const witness = mistake.witnesses.find((one) => isSameFailure(one, { kind: "property", name }));
     if (witness === undefined) continue;
     const now = await witnessNow(comparison, mistake.partner, witness);
     if (now === "lost" && (await comparison.hasNoEffect(mistake))) continue;
@@ -42,13 +76,7 @@ export async function judgeProperty(
     before.push({ mutant: mistake.mutant, witness });
     after.push({ mutant: mistake.partner, witness: now });
   }
-  if (before.length === 0) return { outcome: "unviolated" };
-  const { old, now, partners } = comparison;
-  const removed = await untestedCondition(old, failure, before, new Set(partners.keys()));
-  if (removed !== null) return { outcome: "untested", condition: removed, version: "old" };
-  const added = await untestedCondition(now, failure, after, new Set(partners.values()));
-  if (added !== null) return { outcome: "untested", condition: added, version: "new" };
-  return { outcome: "kept", count: before.length };
+  return before.length === 0 ? { outcome: "unviolated" } : { before, after };
 }
 
 async function witnessNow(
@@ -64,19 +92,26 @@ async function witnessNow(
   return followed?.isWhole ? "later" : found;
 }
 
-/** Returns a condition of the property that has no partner, and whose removal neither the mistakes nor the spec notice. */
-async function untestedCondition(
+/** Returns, by property, a condition without a partner whose removal neither a mistake nor the correct spec shows. */
+async function untestedConditions(
   spec: MutableSpec,
-  failure: Failure,
-  caught: readonly Caught[],
+  caughtBy: ReadonlyMap<string, readonly Caught[]>,
   paired: ReadonlySet<number>,
-): Promise<PlacedMutant | null> {
-  for (const condition of await spec.mutantsOfProperty(failure.name)) {
-    const { operator } = spec.mutants[condition].mutant;
-    if (paired.has(condition) || (operator !== "condition" && operator !== "guard")) continue;
-    if (!(await isNoticed(spec, failure, caught, condition))) return spec.mutants[condition];
+): Promise<Map<string, PlacedMutant>> {
+  const users = new Map<number, string[]>();
+  for (const name of caughtBy.keys())
+    for (const at of await spec.mutantsOfProperty(name))
+      if (!paired.has(at) && ["condition", "guard"].includes(spec.mutants[at].mutant.operator))
+        addTo(users, at, name);
+  const untested = new Map<string, PlacedMutant>();
+  for (const [condition, names] of users) {
+    let isTested = names.every((name) => untested.has(name));
+    for (const name of names)
+      isTested ||= await isNoticed(spec, { kind: "property", name }, caughtBy.get(name)!, condition);
+    for (const name of isTested ? [] : names)
+      untested.set(name, untested.get(name) ?? spec.mutants[condition]);
   }
-  return null;
+  return untested;
 }
 
 async function isNoticed(
