@@ -175,7 +175,7 @@ function readSearchOptions(reader: OptionReader, main: MainOptions): SearchOptio
   const { properties, checkpoint, trustsSymmetry } = main;
   const isSimulated = main.seed !== null;
   const skipsIdle = reader.flag("skipIdle", false);
-  const reduces = reader.flag("reduce", false);
+  const reduces = reader.flag("reduce", false) && !isSimulated;
   const method = isSimulated ? "simulation" : reduces ? "reduce" : "levels";
   const statesMax = reader.count("maxStates", 1, Number.MAX_SAFE_INTEGER);
   const workers = reader.count("workers", 1, 1024);
@@ -211,6 +211,11 @@ export function withSelection(
   properties: readonly string[],
 ): RawOptions {
   return { ...others, properties };
+}
+
+/** Removes `--vary` from the options of a simulation, and the option that only applies to its neighbours. */
+export function withoutVary({ vary, reduce, ...others }: GivenOptions): GivenOptions {
+  return others;
 }
 
 /** Whether `--vary` also tries fewer faults. That only finds deadlocks, which would end a search for an expected violation. */

@@ -1,5 +1,7 @@
 /** Adds up the reports of the bug finder's tracks. */
+import type { ParameterValues } from "../bounds/declare.ts";
 import type { FinderCoverage, FinderMethod, UndelayedCoverage } from "../search/methods/simulation-result.ts";
+import type { WalkScope } from "../walks/batch.ts";
 import type { TrackReport } from "../walks/finder/order.ts";
 
 export class FinderTotals {
@@ -7,10 +9,13 @@ export class FinderTotals {
   foundBy: FinderMethod | undefined;
   /** For each batch: the last report of each track. */
   readonly #batches: Map<number, TrackReport>[] = [];
+  readonly #batchCounts = { basic: 0, full: 0 };
+  readonly #failingModels: ParameterValues[] = [];
 
-  /** Returns the number of the earlier batches. */
-  beginBatch(): number {
-    return this.#batches.push(new Map()) - 1;
+  /** Returns the number of the earlier batches of the same kind. */
+  beginBatch(isBasic: boolean): number {
+    this.#batches.push(new Map());
+    return this.#batchCounts[isBasic ? "basic" : "full"]++;
   }
 
   add(report: TrackReport): void {
@@ -18,8 +23,24 @@ export class FinderTotals {
   }
 
   /** Drops the counts of a batch with a failure. They depend on how far the other workers had come. */
-  dropBatch(): void {
-    this.#batches.at(-1)!.clear();
+  dropBatch(failingTrack: number): void {
+    const batch = this.#batches.at(-1)!;
+    this.#failingModels.push(batch.get(failingTrack)!.parameters);
+    batch.clear();
+  }
+
+  get hasRun(): boolean {
+    return this.#batches.length > 0;
+  }
+
+  /** Adds the values of the tracks' models to those that the walks have tried. */
+  withTriedValues(varied: WalkScope["varied"]): WalkScope["varied"] {
+    const models = [...this.#reports.map(({ parameters }) => parameters), ...this.#failingModels];
+    const merged = Object.entries(varied).map(([name, walked]) => {
+      const others = models.map((parameters) => Number(parameters[name] ?? 0)).toSorted((a, b) => a - b);
+      return [name, [...new Set([...walked, ...others])]];
+    });
+    return Object.fromEntries(merged);
   }
 
   get taken(): Set<string> {

@@ -2,7 +2,7 @@
 import type { WalkBatchKind } from "../search/methods/search-kind.ts";
 import { isTargeted } from "../spec/selection.ts";
 import type { Candidate, WalkReport } from "../walks/batch.ts";
-import { TRACKS_MAX } from "../walks/finder/order.ts";
+import { type FinderOrder, TRACKS_MAX } from "../walks/finder/order.ts";
 import { BatchEnds } from "./batch-ends.ts";
 import { confirm } from "./confirm.ts";
 import type { Outcome } from "./ending.ts";
@@ -16,14 +16,26 @@ export function canFind({ totals: { scope }, options }: SimulationState): boolea
   return scope.suitsFinder === true && (scope.checked.length > 0 || !isTargeted(options.search.properties));
 }
 
-/** Runs the finder until the time `until`, or for `workMax` steps. With `--continue`, it begins again after a failure. */
+/**
+ * Runs the finder until the time `until`, or for `workMax` steps. A check that expects a failure begins with the basic tracks
+ * alone, so that no other track takes their time, or finds another failure first.
+ */
 export async function findUntil(
   state: SimulationState,
   until: number,
   workMax: number | null = null,
 ): Promise<Outcome> {
+  const isBasicFirst = state.expectsFailure && !state.totals.finder.hasRun;
+  const basic = isBasicFirst ? await findAll(state, until, { workMax, isBasic: true }) : null;
+  return basic ?? findAll(state, until, { workMax, isBasic: false });
+}
+
+type Wanted = Pick<FinderOrder, "workMax" | "isBasic">;
+
+/** With `--continue`, the finder begins again after a failure. */
+async function findAll(state: SimulationState, until: number, wanted: Wanted): Promise<Outcome> {
   while (canFind(state) && state.unexpected === null && state.seconds < until) {
-    const { outcome, hasFailure } = await findOnce(state, until, workMax);
+    const { outcome, hasFailure } = await findOnce(state, until, wanted);
     if (outcome !== null || !hasFailure) return outcome;
   }
   return null;
@@ -32,11 +44,12 @@ export async function findUntil(
 async function findOnce(
   state: SimulationState,
   until: number,
-  workMax: number | null,
+  wanted: Wanted,
 ): Promise<{ readonly outcome: Outcome; readonly hasFailure: boolean }> {
   const { finder } = state.totals;
   const keepsIgnored = state.ignoreOff !== undefined;
-  const order = { workMax, round: finder.beginBatch(), claims: new SharedArrayBuffer(4 * TRACKS_MAX) };
+  const [claims, progress] = [new SharedArrayBuffer(4 * TRACKS_MAX), new SharedArrayBuffer(4 * TRACKS_MAX)];
+  const order = { ...wanted, round: finder.beginBatch(wanted.isBasic), claims, progress };
   const batch = { ...batchOf(state, { firstWalk: 0, statesMax: null, endsIfStale: false }), finder: order };
   const task: WalkBatchKind = { name: "walk-batch", batch, keepsIgnored };
   const ends = new BatchEnds();
@@ -49,7 +62,7 @@ async function findOnce(
   };
   const searched = await searchWith(state, { task }, until, { onWalks });
   const { first } = ends;
-  if (first !== null) finder.dropBatch();
+  if (first !== null) finder.dropBatch(first.walk % TRACKS_MAX);
   if (first === null || isUnexpected(state, first)) {
     state.unexpected = first;
     if (state.findings.suspect !== null) state.settleSuspect();

@@ -3,7 +3,7 @@
 import type { ParameterValues } from "../bounds/declare.ts";
 import { withValues } from "../options/changes.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import { withSelection } from "../options/options.ts";
+import { withoutVary, withSelection } from "../options/options.ts";
 import { type Key, keysText } from "../options/repeat-keys.ts";
 import type { Violation } from "../step/trace.ts";
 import { type Candidate, type Holding, holdingWith } from "../walks/batch.ts";
@@ -104,7 +104,7 @@ export class Findings {
 
   /** Records a stall or a warning that the guided search with `key` has found, with the options `searched`. */
   tolerate(violation: Violation, key: Key, searched: CheckedOptions, parameters: ParameterValues): void {
-    const { vary, ...given } = searched.given;
+    const given = withoutVary(searched.given);
     const repeating = {
       ...searched,
       given: { ...withSelection(given, [violation.property]), repeat: keysText([key]) },
@@ -158,7 +158,7 @@ export class Findings {
     // The number of a walk names the same walk only with the same options.
     if (this.suspects.some(({ key }) => "walk" in key))
       return { ...options, given: { ...options.given, repeat } };
-    const { vary, ...given } = options.given;
+    const given = withoutVary(options.given);
     return { ...withParameters(options, suspect?.parameters ?? {}), given: { ...given, repeat } };
   }
 }

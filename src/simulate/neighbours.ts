@@ -1,19 +1,20 @@
 /**
  * With `--vary`, exhaustive searches of the neighbours of the given parameters. A neighbour has one budget or bound raised
  * by one. Walks may miss a bug that needs a rare order of steps, even if the bug is that close. Further neighbours have
- * fewer faults, which could hide a deadlock.
+ * fewer faults, which could hide a deadlock. reduced-neighbours.ts has the searches with `--reduce`.
  */
 
 import type { CheckedOptions } from "../options/options.ts";
-import { withSelection } from "../options/options.ts";
+import { withoutVary, withSelection } from "../options/options.ts";
 import { type DepthKey, keysText } from "../options/repeat-keys.ts";
 import type { SearchedNeighbour } from "../search/methods/simulation-result.ts";
 import type { SearchResult } from "../search/result.ts";
 import { dispensable } from "../walks/dependencies/dependencies.ts";
 import { type Ending, endedBy, type Outcome } from "./ending.ts";
 import { withParameters } from "./findings.ts";
-import { record, searchWith } from "./one-search.ts";
+import { record, type SearchChanges, searchWith } from "./one-search.ts";
 import { isExhaustive } from "./outcome.ts";
+import { confirmReduced, searchReduced, usesReduce } from "./reduced-neighbours.ts";
 import type { Neighbour, Searched, SimulationState } from "./state.ts";
 
 /** The process may keep the memory of a finished search for a while, and later walks need room too. */
@@ -72,8 +73,7 @@ export async function searchNeighbours(
     for (const [at, neighbour] of open.entries()) {
       const weightLeft = open.slice(at).reduce((sum, one) => sum + weightOf(one), 0);
       const seconds = ((until - state.seconds) * weightOf(neighbour)) / weightLeft;
-      const hasMore = seconds > RETRY_FACTOR * neighbour.secondsHad || statesMax > neighbour.statesHad;
-      if (state.seconds >= until || !hasMore) continue;
+      if (state.seconds >= until || !comesFurther(neighbour, seconds, statesMax)) continue;
       neighbour.secondsHad = seconds;
       neighbour.statesHad = statesMax;
       const outcome = await searchNeighbour(state, neighbour, state.seconds + seconds);
@@ -82,6 +82,15 @@ export async function searchNeighbours(
     }
   }
   return null;
+}
+
+/** More states are of no use to a search that has run out of time. */
+function comesFurther(
+  { outcome, secondsHad, statesHad }: Neighbour,
+  seconds: number,
+  statesMax: number,
+): boolean {
+  return seconds > RETRY_FACTOR * secondsHad || (outcome === "states" && statesMax > statesHad);
 }
 
 /** Runs the search that a key names, and records its findings. */
@@ -98,12 +107,20 @@ async function searchNeighbour(
   const given = state.options;
   state.options = optionsOf(neighbour, given);
   state.neighbour = neighbour;
-  const searched = await searchKeepingFindings(state, until, weightOf(neighbour) * neighbour.statesHad);
+  const limits = {
+    memoryBytesMax: MEMORY_SHARE * given.search.memoryBytesMax,
+    statesMax: Number.isFinite(neighbour.statesHad)
+      ? Math.ceil(weightOf(neighbour) * neighbour.statesHad)
+      : null,
+  };
+  const reduced = usesReduce(state, neighbour) ? await searchReduced(state, neighbour, limits, until) : null;
+  const searched = reduced ?? (await searchKeepingFindings(state, limits, until));
   const { found } = searched;
   state.neighbour = null;
   state.noteHolding(searched);
   state.settleSuspect();
   noteOutcome(neighbour, found);
+  if (reduced !== null && found.violations.length > 0) return confirmReduced(state, reduced, given);
   if (neighbour.outcome === "failed" || found.stopped?.unended !== undefined) return endWith(state, searched);
   state.options = given;
   for (const { name, verdict } of found.properties)
@@ -128,18 +145,13 @@ function optionsOf(
 /** Searches until the time `until`, but takes more time if the limit falls between a finding and its trace. */
 async function searchKeepingFindings(
   state: SimulationState,
+  limits: SearchChanges,
   until: number,
-  statesMax: number,
 ): Promise<Searched> {
-  const { depthMax, memoryBytesMax } = state.options.search;
-  const key = { depth: depthMax! };
+  const key = { depth: state.options.search.depthMax! };
   const onFound = ([failure]: readonly string[]): void =>
     state.noteSuspect({ failure, key, parameters: {} }, "confirming");
-  const changes = {
-    memoryBytesMax: MEMORY_SHARE * memoryBytesMax,
-    statesMax: Number.isFinite(statesMax) ? Math.ceil(statesMax) : null,
-  };
-  const searched = await searchWith(state, changes, until, { onFound });
+  const searched = await searchWith(state, limits, until, { onFound });
   const { stopped, unconfirmed } = searched.found;
   if (unconfirmed === undefined || stopped?.by === "interrupt" || stopped?.unended !== undefined)
     return searched;
@@ -167,7 +179,7 @@ function outcomeOf(found: SearchResult): SearchedNeighbour["outcome"] {
 /** Records the search of a neighbour that ends the simulation. Its parameters stay. */
 function endWith(state: SimulationState, searched: Searched): Ending {
   const key = keyOf(searched.found, state.options);
-  const { vary, ...given } = state.options.given;
+  const given = withoutVary(state.options.given);
   state.options = { ...state.options, given: { ...given, repeat: keysText([key]) } };
   record(state, key, searched);
   return endedBy(searched);

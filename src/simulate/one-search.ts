@@ -52,7 +52,8 @@ export async function searchWith(
 }
 
 function planOfSearch({ asked }: Plan, { task }: SearchChanges): Plan {
-  if (task === undefined) return firstPlan({ ...asked, method: "levels" });
+  if (task === undefined)
+    return firstPlan({ ...asked, method: asked.method === "reduce" ? "reduce" : "levels" });
   // A guide names real states, and not their representatives.
   return firstPlan({ ...asked, method: "simulation", symmetry: asked.symmetry && task.name !== "guided" });
 }

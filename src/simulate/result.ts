@@ -128,7 +128,9 @@ function withoutViolations(result: SearchResult, hasNew: boolean): SearchResult 
 function combined(state: SimulationState, searched: SearchResult): SearchResult {
   const { findings, totals, ignoreOff } = state;
   const { violations, suspect, repeat } = findings;
-  const neighbours = state.neighbours.map(({ secondsHad, statesHad, properties, ...searched }) => searched);
+  const neighbours = state.neighbours.map(
+    ({ secondsHad, statesHad, refusesReduce, properties, ...searched }) => searched,
+  );
   const result = withViolations(
     findings.causes === null || searched.violations.length === 0
       ? searched

@@ -2,8 +2,8 @@
  * Alternates between walks, the bug finder and sampled levels. With a time limit, the first two get three quarters of the
  * time. Without one, only counts of states decide what runs next, so the result is the same on every machine.
  *
- * While a neighbour of `--vary` is not fully searched, walks get half of their time. Without a time limit, neighbours and the
- * finder have budgets that grow with the walks. They take no steps from the walks' budget.
+ * With `--vary`, both kinds of limit give the same order: a few walks, the neighbours, the finder, and then walks, neighbours
+ * and samples in turn. Without a time limit, neighbours and the finder take no steps from the walks' budget.
  */
 import type { Outcome } from "./ending.ts";
 import { canFind, confirmUnexpected, findUntil } from "./finder.ts";
@@ -31,23 +31,25 @@ const EARLY_STATES = 10_000;
 /** A search stores at least this many states in the time in which a walk takes one step. */
 const SEARCHED_PER_STEP = 10;
 
-/** With `--vary`, the bug finder starts after this many states of walks. These find the shallow bugs. */
+/** With `--vary`, this many states of walks come first. They find the shallow bugs. */
 const OPENING_STATES = 1000;
 
-/** With a time limit, each neighbour gets this many states before the finder starts. */
-const SMALL_NEIGHBOUR_STATES = 5000;
+/** Before the finder starts, each neighbour gets this many states, and all together at most this share of the cycle. */
+const FIRST_NEIGHBOURS = { states: 20_000, share: 0.3 } as const;
 
 /**
- * With `--vary`, the finder gets this share of a cycle. It gets less if the walks matter more: if they test temporal
- * properties, or if the check expects a failure. At a fixed size, it gets this share of the walks' time.
+ * The finder's part under each kind of limit. `time` is its share of a cycle or, at a fixed size, of the walks' time. `work` is its
+ * work for each state of the walks, which takes as long as about 10 units. So both give it four times as much as the walks, or as much.
+ * It gets the smaller part if the walks matter more, as when they test temporal properties, or if only nodes are varied.
  */
-const FINDER_SHARE = { varied: 0.85, besideWalks: 0.45, fixed: 0.5 } as const;
+const FINDER_SHARE = {
+  raised: { time: 0.67, work: 40 },
+  besideWalks: { time: 0.45, work: 10 },
+  fixed: { time: 0.5, work: 10 },
+} as const;
 
-/**
- * With `--max-states`: the finder's work for each state of the walks, and the least work that is worth its start. If limits are
- * raised, the finder has more sizes to cover. Otherwise it adds little to the cost of a check, such as a gate's.
- */
-const FINDER_WORK = { raised: 6, fixed: 1, min: 20_000 } as const;
+/** With a lower `--max-states`, the finder is not worth its start. If limits are raised, it has more sizes to cover. */
+const FINDER_STATES_MIN = { raised: 3334, fixed: 20_000 } as const;
 
 /** A library's model seems large if its walks have found this many views, and one for each so many steps. */
 const MANY_VIEWS = 1_000;
@@ -60,27 +62,30 @@ export async function alternate(state: SimulationState): Promise<Outcome> {
   return ending ?? confirmUnexpected(state);
 }
 
-/**
- * A seed names the walks, and a check may expect the failure that they or the neighbours find. So the finder leaves them most of the
- * time in such a check. Without a time limit, it comes after them all.
- */
-function expectsFailure({ options: { expect } }: SimulationState): boolean {
-  return expect !== null && ["violated", "deadlock", "no-progress"].includes(expect.outcome);
-}
-
+/** With `--vary`, no search gives a verdict, so the finder comes first. But a check may expect a failure that the walks find. */
 async function alternateByStates(state: SimulationState): Promise<Outcome> {
-  const early = openNeighbours(state).length > 0 ? await walkThenSearchNeighbours(state, EARLY_STATES) : null;
+  const isFinderFirst = state.options.varies === true && !state.expectsFailure;
+  const opening = isFinderFirst ? await open(state, state.secondsMax) : null;
+  const early =
+    opening ??
+    (isFinderFirst ? await findWithin(state, statesOfFinder(state, CYCLE_STATES)) : null) ??
+    (openNeighbours(state).length > 0 ? await walkThenSearchNeighbours(state, EARLY_STATES) : null);
   if (early !== null) return early;
   for (let states = CYCLE_STATES; hasWork(state); states *= WIDENING) {
+    const findsNow = state.canWalk && !state.expectsFailure && WIDENING * states <= state.statesMax;
+    const finderStates = isFinderFirst ? statesOfFinder(state, WIDENING * states) : states;
     const outcome =
       (await walkThenSearchNeighbours(state, states)) ??
       (wantsSample(state) ? await sampleLevels(state, state.width!, state.secondsMax) : null) ??
-      (state.canWalk && !expectsFailure(state) && WIDENING * states <= state.statesMax
-        ? await findWithin(state, states)
-        : null);
+      (findsNow ? await findWithin(state, finderStates) : null);
     if (outcome !== null) return outcome;
   }
-  return findWithin(state, state.totals.stateCount);
+  return isFinderFirst ? null : findWithin(state, state.totals.stateCount);
+}
+
+/** The finder's searches start from the beginning in each cycle. So one of the last cycles gets the whole budget. */
+function statesOfFinder({ statesMax }: SimulationState, statesOfCycle: number): number {
+  return WIDENING * statesOfCycle <= statesMax ? statesOfCycle : statesMax;
 }
 
 /** Gives the finder the work that goes with `states` states of walks, which may be infinitely many. */
@@ -89,12 +94,26 @@ async function findWithin(
   states: number,
   until = state.secondsMax,
 ): Promise<Outcome> {
-  const work = finderWorkFor(state, states);
-  return work < FINDER_WORK.min ? null : findUntil(state, until, Number.isFinite(work) ? work : null);
+  if (states < FINDER_STATES_MIN[state.raisesLimits ? "raised" : "fixed"]) return null;
+  return findUntil(state, until, Number.isFinite(states) ? states * shareOfFinder(state).work : null);
 }
 
-function finderWorkFor({ raisesLimits }: SimulationState, states: number): number {
-  return states * (raisesLimits ? FINDER_WORK.raised : FINDER_WORK.fixed);
+function shareOfFinder(state: SimulationState): { readonly time: number; readonly work: number } {
+  if (!state.options.varies) return FINDER_SHARE.fixed;
+  const needsWalks = state.totals.scope.temporal.length > 0;
+  return needsWalks || !state.raisesLimits ? FINDER_SHARE.besideWalks : FINDER_SHARE.raised;
+}
+
+/**
+ * Takes a few walks, and gives each neighbour its first search. One raised bound shows most bugs that a pass has missed.
+ * A check that expects a failure leaves the neighbours for later, because the walks must come first there.
+ */
+async function open(state: SimulationState, end: number): Promise<Outcome> {
+  const walked = await walkUntil(state, { until: end, untilStates: OPENING_STATES });
+  if (walked !== null) return walked;
+  if (state.expectsFailure || state.neighbours.some(({ statesHad }) => statesHad > 0)) return null;
+  const until = state.seconds + FIRST_NEIGHBOURS.share * (end - state.seconds);
+  return searchNeighbours(state, until, Math.min(FIRST_NEIGHBOURS.states, state.statesMax));
 }
 
 /** Walks until all walks have visited `states` states, or to the end of their budget if no search waits. */
@@ -125,38 +144,25 @@ async function alternateByTime(state: SimulationState): Promise<Outcome> {
   return null;
 }
 
-/** With `--vary`, no search gives a verdict, so the finder comes first. `end` is the end of the cycle. */
+/** `end` is the end of the cycle. */
 async function beginWithFinder(state: SimulationState, end: number): Promise<Outcome> {
   if (!state.options.varies || !mayHaveFinder(state)) return null;
-  const opening = await walkUntil(state, { until: end, untilStates: OPENING_STATES });
-  if (opening !== null) return opening;
-  const nearby = await searchSmallNeighbours(state, end);
-  if (nearby !== null) return nearby;
-  const needsWalks = state.totals.scope.temporal.length > 0 || expectsFailure(state);
-  const share = needsWalks ? FINDER_SHARE.besideWalks : FINDER_SHARE.varied;
-  return findWithin(state, state.statesMax, state.seconds + share * (end - state.seconds));
-}
-
-/**
- * A small neighbour takes a second, and may show a deadlock or an order of messages that the finder skips. A check that expects a
- * failure leaves this out, because the walks must come first there.
- */
-async function searchSmallNeighbours(state: SimulationState, end: number): Promise<Outcome> {
-  if (expectsFailure(state) || state.neighbours.some(({ statesHad }) => statesHad > 0)) return null;
-  const until = state.seconds + NEIGHBOUR_SHARE * (end - state.seconds);
-  return searchNeighbours(state, until, Math.min(SMALL_NEIGHBOUR_STATES, state.statesMax));
+  const opening = await open(state, end);
+  const { time } = state.expectsFailure ? FINDER_SHARE.besideWalks : shareOfFinder(state);
+  const until = state.seconds + time * (end - state.seconds);
+  return opening ?? findWithin(state, state.statesMax, until);
 }
 
 /** Whether the finder may get some of a limited time. Unlike `canFind`, this needs no walk. */
 function mayHaveFinder(state: SimulationState): boolean {
-  const isOtherExpected = expectsFailure(state) && state.options.expect!.outcome !== "violated";
+  const isOtherExpected = state.expectsFailure && state.options.expect!.outcome !== "violated";
   return !isOtherExpected && !isOnLibrary(state) && state.widest!.loadedInfo?.declared.notation === undefined;
 }
 
 /** Walks until the time `until`, unless they become stale. The finder takes the second part of that time. */
 async function walkAndFind(state: SimulationState, until: number, endsIfStale: boolean): Promise<Outcome> {
   if (state.options.varies || !mayHaveFinder(state)) return walkUntil(state, { until, endsIfStale });
-  const middle = until - FINDER_SHARE.fixed * (until - state.seconds);
+  const middle = until - FINDER_SHARE.fixed.time * (until - state.seconds);
   const outcome = await walkUntil(state, { until: middle, endsIfStale });
   if (outcome !== null || (endsIfStale && state.seconds < middle)) return outcome;
   return (await findWithin(state, state.statesMax, until)) ?? walkUntil(state, { until, endsIfStale });

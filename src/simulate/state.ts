@@ -39,6 +39,8 @@ export type Neighbour = { -readonly [Field in keyof SearchedNeighbour]: Searched
   /** The time and the budget of states that its last search was given; 0 before the first. */
   secondsHad: number;
   statesHad: number;
+  /** Set once `--reduce` has had no result for it. It then gets the ordinary search. */
+  refusesReduce?: true;
 } & NeighbourToSearch;
 
 export interface Failing extends Pick<FoundFailure, "name" | "stage"> {
@@ -120,6 +122,12 @@ export class SimulationState {
   /** The time limit of a search that starts now to confirm a failure. */
   get confirmUntil(): number {
     return Math.max(this.secondsMax, this.seconds + CONFIRM_SECONDS_MIN);
+  }
+
+  /** A seed names the walks, and a check may expect the failure that they, the neighbours or the bug finder find. */
+  get expectsFailure(): boolean {
+    const { expect } = this.options;
+    return expect !== null && ["violated", "deadlock", "no-progress"].includes(expect.outcome);
   }
 
   /** --max-states also limits the states that walks visit. */

@@ -103,7 +103,7 @@ export class WalkTotals {
       ...(finder && { finder }),
       ...(undivided.length > 0 && { undivided }),
       neverReached: goals.map(({ name }) => name),
-      ...(Object.keys(varied).length > 0 && { varied }),
+      ...(Object.keys(varied).length > 0 && { varied: this.finder.withTriedValues(varied) }),
       ...(fixed && { fixed }),
       ...(givenSizes && { givenSizes }),
     };

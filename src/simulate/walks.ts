@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { type CheckedOptions, dropsFaults } from "../options/options.ts";
 import type { WalkKey } from "../options/repeat-keys.ts";
 import type { WalkBatchKind } from "../search/methods/search-kind.ts";
-import { BATCH_STATES_MAX, type WalkBatch, type WalkReport } from "../walks/batch.ts";
+import { BATCH_STATES_MAX, type Candidate, type WalkBatch, type WalkReport } from "../walks/batch.ts";
 import type { Dependencies, VariedFailure } from "../walks/dependencies/dependencies.ts";
 import { mayHaveTurns } from "../walks/turns/turn-walks.ts";
 import { BatchEnds } from "./batch-ends.ts";
@@ -152,6 +152,20 @@ export async function explanationOf(
   });
   state.latest = latest;
   return reports.at(0)?.explanation ?? null;
+}
+
+/** Asks a worker for the shortest route that it finds along a trace. Returns null if it cannot follow the trace. */
+export async function candidateAlong(
+  state: SimulationState,
+  follows: VariedFailure,
+): Promise<Candidate | null> {
+  const batch = { ...batchOf(state, onlyWalk(0)), follows };
+  const task: WalkBatchKind = { name: "walk-batch", batch, keepsIgnored: state.ignoreOff !== undefined };
+  const candidates: Candidate[] = [];
+  await searchWith(state, { task, workers: 1 }, state.confirmUntil, {
+    onWalks: ({ candidate }: WalkReport) => candidate && candidates.push(candidate),
+  });
+  return candidates.at(-1) ?? null;
 }
 
 /** Takes walks, and confirms their failures. */

@@ -52,6 +52,8 @@ export interface WalkBatch {
   readonly dependencies?: Dependencies;
   /** If set, the batch takes no walks, but looks for a further dependency that explains this failure. */
   readonly explains?: VariedFailure;
+  /** If set, the batch takes no walks, but reports the route of this failure; see followed-trace.ts. */
+  readonly follows?: VariedFailure;
   /** If set, the batch runs the bug finder instead of the numbered walks; see finder/finder.ts. */
   readonly finder?: FinderOrder;
   /** The progress test takes this many times its usual steps, on as many times fewer walks. */

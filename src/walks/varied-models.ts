@@ -14,11 +14,16 @@ const NODE_COUNTS = [3, 4, 5, 7];
 const BUDGET_FACTOR = 4;
 const FAULT_FACTOR = 2;
 
+/** A wide model raises a budget or bound as if it were at least this, and at least its default. */
+const WIDE_BASE_MIN = 2;
+
 export interface VaryingOptions {
   /** The default is "nodes". */
   readonly choice?: VariedChoice | undefined;
   /** If set, there are only the models that `isTolerable` accepts. */
   readonly isForLiveness?: boolean;
+  /** If set, a small given value does not make the generous models smaller. */
+  readonly isWide?: boolean;
   readonly dependencies?: Dependencies | undefined;
 }
 
@@ -26,6 +31,7 @@ export class VariedModels extends ModelSpace {
   readonly dependencies: Dependencies;
   /** Whether the user has named the parameters. */
   readonly #areNamed: boolean;
+  readonly #isWide: boolean;
 
   constructor(spec: Spec, given: SizedModel, selected: PropertySelection, options: VaryingOptions = {}) {
     const { choice = "nodes", isForLiveness = false, dependencies = NO_DEPENDENCIES } = options;
@@ -36,6 +42,7 @@ export class VariedModels extends ModelSpace {
     });
     this.dependencies = dependencies;
     this.#areNamed = typeof choice !== "string";
+    this.#isWide = options.isWide === true;
   }
 
   /** Returns the models to walk on. Each size changes alone, and then all change together. */
@@ -49,6 +56,12 @@ export class VariedModels extends ModelSpace {
     if (usual.length < budgets.length) raised.push(this.#allRaised(this.given, budgets));
     if (budgets.length < this.limiting.length) raised.push(this.#allRaised(this.given, this.limiting));
     return firstByKey(raised, ({ parameters }) => JSON.stringify(parameters));
+  }
+
+  /** Returns the model in which only the faults are raised; null if no fault is on. */
+  withMoreFaults(): SizedModel | null {
+    const limited = this.faults.filter((name) => this.limiting.includes(name));
+    return this.faults.length === 0 ? null : this.#allRaised(this.given, limited);
   }
 
   #setsOnlyDeclaredLimits(name: string): boolean {
@@ -139,15 +152,18 @@ export class VariedModels extends ModelSpace {
     const { fault, max } =
       declared?.type === "integer" ? declared : { fault: true, max: Number.POSITIVE_INFINITY };
     const value = Number(sized.parameters[name]);
-    for (
-      let higher = Math.min(max, value * (fault ? FAULT_FACTOR : BUDGET_FACTOR));
-      higher > value;
-      higher--
-    ) {
+    const target = fault ? FAULT_FACTOR * value : BUDGET_FACTOR * this.#baseOf(name, value);
+    for (let higher = Math.min(max, target); higher > value; higher--) {
       const raised = this.with(sized, name, higher);
       if (raised !== null) return raised;
     }
     return sized;
+  }
+
+  #baseOf(name: string, value: number): number {
+    if (!this.#isWide || this.sizing.includes(name)) return value;
+    const usual = Number(this.spec.parameters[name].default);
+    return Math.max(value, WIDE_BASE_MIN, Number.isFinite(usual) ? usual : 0);
   }
 }
 

@@ -15,6 +15,7 @@ import { Coverage } from "./coverage.ts";
 import { explain } from "./dependencies/explain.ts";
 import { warningsOf } from "./failure-names.ts";
 import { Finder } from "./finder/finder.ts";
+import { reportRoutesOf } from "./followed-trace.ts";
 import { LiveSubject } from "./live/live-subject.ts";
 import { ModelSubject } from "./model-subject.ts";
 import { PlainSubject } from "./plain/plain-subject.ts";
@@ -28,6 +29,7 @@ import { WalkNumbers } from "./walk-numbers.ts";
 export function walkBatch(setup: WalkerSetup, batch: WalkBatch): void {
   if (batch.explains !== undefined)
     return setup.post({ ...emptyReport(), explanation: explain(setup, batch, batch.explains) });
+  if (batch.follows !== undefined) return reportRoutesOf(batch.follows, setup, batch);
   if (batch.finder !== undefined) return new Finder(setup, batch, batch.finder).run();
   const { driverHooks, frontEnd } = setup.given.model;
   if (driverHooks !== null) new Walker(setup, batch, new LiveSubject(setup, batch)).run();

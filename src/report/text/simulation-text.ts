@@ -187,7 +187,8 @@ export function gapsInWords({ neverTaken, neverReached, undivided }: WalkCoverag
 export function neighboursInWords({ simulation, violations, failure }: SearchResult): string[] {
   const { neighbours = [] } = simulation ?? {};
   const failed = neighbours.find(({ outcome }) => outcome === "failed");
-  if (failed !== undefined) return [`found by an exhaustive search with ${changesOf(failed)}`];
+  if (failed !== undefined)
+    return [`found by ${failed.isReduced ? "--reduce" : "an exhaustive search"} with ${changesOf(failed)}`];
   if (violations.length > 0 || failure !== null) return [];
   const line = (title: string, isComplete: boolean): string[] => {
     const chosen = neighbours.filter(({ outcome }) => (outcome === "complete") === isComplete);
@@ -204,9 +205,11 @@ export function changesOf({ parameter, value, others }: SearchedNeighbour): stri
 }
 
 function neighbourInWords(neighbour: SearchedNeighbour): string {
-  const { outcome, states, depth, waitingForFaults } = neighbour;
-  if (states === 0) return `${changesOf(neighbour)} (not begun)`;
+  const { outcome, states, depth, waitingForFaults, isReduced } = neighbour;
   const end = outcome === "interrupt" ? "an interrupt" : `--max-${outcome}`;
+  if (isReduced)
+    return `${changesOf(neighbour)} (by --reduce, ${outcome === "complete" ? "for safety only" : `until ${end}`})`;
+  if (states === 0) return `${changesOf(neighbour)} (not begun)`;
   const cut = outcome === "complete" ? "" : ` to depth ${grouped(depth)}, until ${end}`;
   const waiting = waitingForFaults
     ? `; a fault may hide a deadlock in ${grouped(waitingForFaults)} of them`

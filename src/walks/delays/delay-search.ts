@@ -28,6 +28,10 @@ export type DelayRules = {
    * symmetry: a broadcast reaches the nodes in the order of their ids, so symmetric states have different runs.
    */
   readonly isExact?: true;
+  /** Set if the messages that were left in flight make states differ. A node may have forgotten that it has sent them. */
+  readonly comparesMessages?: true;
+  /** The budgets that the search does not spend. It then comes further with the other kinds of event. */
+  readonly unspent?: readonly string[];
 } /** See macrosteps.ts. */ & (
   | ({ readonly order: "fixed" } & Deviations)
   /** See interleavings.ts. */
@@ -70,7 +74,7 @@ export class DelaySearch {
 
   /** No run has more than `depthMax` steps. */
   constructor(system: ModelSystem, rules: DelayRules, depthMax: number) {
-    this.stepping = new Stepping(system, rules.isExact === true);
+    this.stepping = new Stepping(system, rules.isExact === true, rules.unspent);
     this.#system = system;
     this.#rules = rules;
     this.#depthMax = depthMax;
@@ -152,7 +156,8 @@ export class DelaySearch {
     const identity = new StateIdentity(
       this.#system,
       this.#links,
-      (network) => rules.order === "any" || stepping.networksRead.has(network),
+      (network) =>
+        rules.order === "any" || rules.comparesMessages === true || stepping.networksRead.has(network),
     );
     this.#identity = identity;
     this.#networksReadCount = stepping.networksRead.size;

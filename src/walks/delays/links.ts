@@ -3,6 +3,7 @@ import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import type { Ids } from "../model-steps.ts";
 import type { ModelSystem } from "../model-system.ts";
 import type { Move } from "../system.ts";
+import { freeMovesOf } from "./free-steps.ts";
 
 export type Envelope = number;
 
@@ -12,6 +13,8 @@ const HEAD = -1;
 export class Links {
   readonly slots: readonly number[];
   readonly localMoves: readonly Move[];
+  /** By node; see free-steps.ts. */
+  readonly freeMoves: readonly (readonly Move[])[];
   readonly #system: ModelSystem;
   readonly #slotCount: number;
   /** By slot. */
@@ -25,6 +28,7 @@ export class Links {
     this.#slotCount = model.slotCount;
     this.slots = model.variables.flatMap(({ network, slots }) => (network === null ? [] : slots));
     this.localMoves = system.moves.filter((move) => slotOf(move) < 0);
+    this.freeMoves = freeMovesOf(this.localMoves, system.nodes);
     this.#isFifo = model.variables.flatMap(({ role, slots }) => slots.map(() => role === "channel"));
     this.#receivers = this.#isFifo.map(
       (_, slot) => system.moves.find((move) => slotOf(move) === slot)?.to ?? -1,

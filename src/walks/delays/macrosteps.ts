@@ -7,6 +7,12 @@
  * - A late arrival: a message that an earlier macrostep has left in flight starts a macrostep. Such messages do not make
  *   states differ, so this is much cheaper than a delay. But a state has only the messages of the first run to it.
  *
+ * Two further rules make a macrostep larger, so that a search comes further:
+ *
+ * - An eager macrostep continues with the free steps of its node (free-steps.ts), until they change nothing. So one macrostep
+ *   appends an entry, replicates it and commits it. A step that changes its node and sends, such as an election, ends without them.
+ * - With audiences, each other node hears either the whole macrostep or nothing of it. Unlike a cut, that costs nothing.
+ *
  * No message is ever removed, so every step is a real step. A message that would have no effect stays in flight too.
  *
  * An exact search follows every way to receive a message, also one without effect, and allows several faults in a macrostep.
@@ -15,8 +21,9 @@
  * Cf. Drăgoi and others, "Testing consensus implementations using communication closure", OOPSLA 2020.
  */
 import { changesVariable, type Effect, isEvent } from "../evaluations.ts";
-import type { Move } from "../system.ts";
+import { type Move, NO_NODE } from "../system.ts";
 import type { Expansion, OnSuccessor, Pending } from "./expansion.ts";
+import { freeEffectOf } from "./free-steps.ts";
 import type { Envelope, Links } from "./links.ts";
 import type { Stepping } from "./stepping.ts";
 
@@ -25,6 +32,8 @@ export interface Deviations {
   readonly delaysMax: number;
   readonly hasCuts: boolean;
   readonly hasLateArrivals: boolean;
+  readonly isEager?: true;
+  readonly hasAudiences?: true;
 }
 
 /** Some protocols never become quiet. After this many steps, the remaining envelopes wait for the next macrostep. */
@@ -36,6 +45,11 @@ const REFUSED_MAX = 12;
 /** A cut has one bit for each node, and all subsets of the receivers are tried. */
 const CUT_NODES_MAX = 30;
 const CUT_RECEIVERS_MAX = 7;
+
+const EVERY_NODE = -1;
+
+/** Free steps may undo each other. So an eager macrostep tries each of them at most this often. */
+const FREE_ROUNDS_MAX = 5;
 
 /** When an envelope has entered the queue: for the first time, after it was refused, or in an earlier macrostep. */
 const AGE = { fresh: 0, refused: 1, earlier: 2 } as const;
@@ -60,6 +74,13 @@ export class Macrosteps implements Expansion {
   #hasEvent = false;
   #hasFault = false;
   #isLate = false;
+  /** The nodes that hear everything, as bits. With audiences, a node is in neither set until the first message for it. */
+  #hearing = EVERY_NODE;
+  /** The moves with which the macrostep continues when it is quiet; none unless it is eager. */
+  #freeMoves: readonly Move[] = [];
+  /** The number of free moves that were tried, and that number at the last change of a variable. */
+  #triedCount = 0;
+  #changedAt = 0;
 
   /** `isCompared`: whether states differ if this link differs. A message without effect is then delivered all the same. */
   constructor(
@@ -79,14 +100,22 @@ export class Macrosteps implements Expansion {
     this.#onSuccessor = onSuccessor;
     this.#cutCount = cutCount;
     this.#cutOff = 0;
+    this.#triedCount = 0;
+    this.#changedAt = 0;
     this.#hasEvent = false;
     this.#hasFault = false;
     this.#isLate = false;
-    const depth = this.#deviations.hasLateArrivals ? this.#sendAhead() : 0;
+    const depth = this.#deviations.hasLateArrivals && !this.#deviations.isEager ? this.#sendAhead() : 0;
     let end = 0;
     for (const envelope of refused) end = this.#enqueue(end, envelope, AGE.earlier);
     this.#delayed = delayed;
-    for (const move of this.#links.localMoves) this.#take(depth, move, -1, 0, end);
+    for (const move of this.#links.localMoves) {
+      this.#hearing = this.#firstAudience(move.from);
+      if (this.#deviations.isEager) this.#freeMoves = this.#freeMovesAfter(depth, move);
+      this.#take(depth, move, -1, 0, end);
+    }
+    this.#hearing = EVERY_NODE;
+    this.#freeMoves = [];
     for (const envelope of delayed) {
       this.#delayed = delayed.filter((other) => other !== envelope);
       this.#deliver(depth, envelope, 0, end);
@@ -96,8 +125,21 @@ export class Macrosteps implements Expansion {
     for (const envelope of refused) this.#deliver(depth, envelope, 0, end);
     if (!this.#deviations.hasLateArrivals) return;
     this.#isLate = true;
-    for (const envelope of this.#links.envelopesIn(stepping.stateAt(0)))
-      if (!delayed.includes(envelope) && !refused.includes(envelope)) this.#deliver(depth, envelope, 0, end);
+    for (const envelope of this.#links.envelopesIn(stepping.stateAt(0))) {
+      if (delayed.includes(envelope) || refused.includes(envelope)) continue;
+      this.#hearing = this.#firstAudience(this.#links.receiverOf(envelope));
+      this.#deliver(depth, envelope, 0, end);
+    }
+  }
+
+  #firstAudience(actor: number): number {
+    return this.#deviations.hasAudiences && actor !== NO_NODE ? 1 << actor : EVERY_NODE;
+  }
+
+  #freeMovesAfter(depth: number, move: Move): readonly Move[] {
+    const { outcomes } = this.#stepping.evaluate(depth, move, -1);
+    const asks = outcomes.some(({ variables, sends }) => variables.length > 0 && sends.length > 0);
+    return asks || move.from === NO_NODE ? [] : this.#links.freeMoves[move.from];
   }
 
   /** Takes the local steps that only send, such as heartbeats, so that their messages can arrive late. Returns their number. */
@@ -130,7 +172,10 @@ export class Macrosteps implements Expansion {
     while (refusedCount < last - at && depth < MACROSTEP_STEPS_MAX) {
       const envelope = this.#queue[at];
       const age = this.#ages[at++];
-      if ((this.#cutOff >>> links.receiverOf(envelope)) & 1 || this.#isBehindDelay(envelope)) continue;
+      const receiver = links.receiverOf(envelope);
+      if ((this.#cutOff >>> receiver) & 1 || this.#isBehindDelay(envelope)) continue;
+      if (receiver >= 0 && ((this.#hearing >>> receiver) & 1) === 0)
+        return this.#decideHearing(depth, receiver, at - 1, last);
       if (age === AGE.fresh && this.#delayed.length < this.#deviations.delaysMax)
         this.#delay(depth, envelope, at, last);
       const outcome = this.#deliver(depth, envelope, at, last);
@@ -140,7 +185,36 @@ export class Macrosteps implements Expansion {
       refusedCount++;
     }
     this.#stepping.isTruncated ||= refusedCount < last - at;
-    this.#report(depth, at, last);
+    if (!this.#takeFreeStep(depth, at, last)) this.#report(depth, at, last);
+  }
+
+  /** Continues the macrostep twice: the receiver hears the rest of it, or nothing. */
+  #decideHearing(depth: number, receiver: number, first: number, end: number): void {
+    const bit = 1 << receiver;
+    this.#hearing |= bit;
+    this.#settle(depth, first, end);
+    this.#hearing &= ~bit;
+    this.#cutOff |= bit;
+    this.#settle(depth, first, end);
+    this.#cutOff &= ~bit;
+  }
+
+  /** Tries the free moves in turn, until a whole round of them has changed no variable. Returns whether one had a step. */
+  #takeFreeStep(depth: number, first: number, end: number): boolean {
+    const stepping = this.#stepping;
+    const moves = this.#freeMoves;
+    const triedBefore = this.#triedCount;
+    const triedMax = Math.min(this.#changedAt + moves.length, FREE_ROUNDS_MAX * moves.length);
+    let isTaken = false;
+    while (!isTaken && this.#triedCount < triedMax && stepping.allowsStep(depth)) {
+      const move = moves[this.#triedCount++ % moves.length];
+      if ((this.#cutOff >>> move.to) & 1) continue;
+      const effect = freeEffectOf(stepping.evaluate(depth, move, -1));
+      isTaken = effect !== null && stepping.apply(depth, effect) && stepping.check(depth, move, -1);
+      if (isTaken) this.#continueAfter(depth + 1, effect!, first, end);
+    }
+    this.#triedCount = triedBefore;
+    return isTaken;
   }
 
   #isBehindDelay(envelope: Envelope): boolean {
@@ -199,6 +273,13 @@ export class Macrosteps implements Expansion {
   #continueAfter(depth: number, effect: Effect, first: number, end: number): void {
     const hadEvent = this.#hasEvent;
     const hadFault = this.#hasFault;
+    const changedAt = this.#changedAt;
+    const stepping = this.#stepping;
+    if (
+      this.#freeMoves.length > 0 &&
+      changesVariable(effect, stepping.stateAt(depth - 1), stepping.stateAt(depth))
+    )
+      this.#changedAt = this.#triedCount;
     this.#hasEvent ||= isEvent(effect);
     this.#hasFault ||= effect.isFault;
     const { sends } = effect;
@@ -216,6 +297,7 @@ export class Macrosteps implements Expansion {
       this.#cut(depth, receivers, first, last);
     this.#hasEvent = hadEvent;
     this.#hasFault = hadFault;
+    this.#changedAt = changedAt;
   }
 
   /** Continues the macrostep once for each non-empty subset of the receivers. */

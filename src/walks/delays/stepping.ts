@@ -39,6 +39,7 @@ export class Stepping {
   /** By the ordinal of an action: the number of its steps. */
   readonly takenCounts: Float64Array;
   readonly #system: ModelSystem;
+  readonly #unspentSlots: readonly number[];
   /** Null in an exact search, because the cache has fingerprints. */
   readonly #passed: PassedStates | null;
   /** By depth: the state after so many steps, and the step that leads from it. */
@@ -49,7 +50,10 @@ export class Stepping {
   #depthMax = 0;
   #stepsEnd = 0;
 
-  constructor(system: ModelSystem, isExact: boolean) {
+  /** No step spends one of the budgets `unspent`. */
+  constructor(system: ModelSystem, isExact: boolean, unspent: readonly string[] = []) {
+    const budgets = system.engine.model.variables.filter(({ name }) => unspent.includes(name));
+    this.#unspentSlots = budgets.flatMap(({ slots }) => slots);
     this.isExact = isExact;
     this.#system = system;
     this.networksRead = new Set(system.networksReadAtStart);
@@ -89,6 +93,8 @@ export class Stepping {
 
   /** Makes the state at `depth + 1`. Returns false if the outcome is not possible. */
   apply(depth: number, effect: Effect): boolean {
+    if (effect.spendsBudget)
+      for (const slot of this.#unspentSlots) if (effect.variables.includes(slot)) return false;
     this.#areEvents[depth] = isEvent(effect);
     return this.#system.apply(this.#states[depth], effect, this.stateAt(depth + 1));
   }

@@ -61,6 +61,7 @@ export class DelayTrack implements Track {
     const undelayed = this.#undelayed();
     return {
       method: "delays",
+      parameters: this.#sized.parameters,
       walks: 0,
       steps: 0,
       states: stateCount,

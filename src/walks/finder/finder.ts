@@ -4,7 +4,7 @@
  *
  * Each track belongs to one worker, and works in slices. A slice has a rank: the first slices of all tracks come first, then
  * the second ones. The failure with the lowest rank counts. So if slices are measured in work and not in time, the result
- * does not depend on the number of workers.
+ * does not depend on the number of workers. With either kind of limit, a track that ends leaves its share to the others.
  */
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS, statsOf } from "../../engine/store/memory.ts";
@@ -14,16 +14,14 @@ import { Random } from "../random.ts";
 import { shrinkToRoutes } from "../routes.ts";
 import type { WalkerSetup } from "../subject.ts";
 import { WalkNumbers } from "../walk-numbers.ts";
+import { Ledger } from "./ledger.ts";
 import { type FinderOrder, TRACKS_MAX } from "./order.ts";
-import { findingWeightOf, workersOf } from "./shares.ts";
+import { workersOf } from "./shares.ts";
 import type { Track } from "./track.ts";
 import { Tracks } from "./tracks.ts";
 
 /** The size of a slice of a track with the weight 1. */
 const SLICE = { work: 500, ms: 15 } as const;
-
-/** With a time limit, the tracks of the first model get this many slices before the others begin. Most bugs show there. */
-const HEAD_START = 5;
 
 /** A worker may start late, or never if memory is scarce. After this time, the others take its tracks. */
 const CLAIM_ALL_MS = 5000;
@@ -32,6 +30,8 @@ interface Owned {
   readonly index: number;
   /** Null until the first slice. */
   track: Track | null;
+  /** Only a slice of the track itself sets this, although other tracks may fill its engine. */
+  hasEnded: boolean;
   sliceCount: number;
   /** The time of all slices so far. */
   ms: number;
@@ -49,7 +49,7 @@ export class Finder {
   readonly #tracks: Tracks;
   readonly #numbers: WalkNumbers;
   readonly #owned: Owned[] = [];
-  readonly #slicesMax: number;
+  readonly #ledger: Ledger;
 
   constructor(setup: WalkerSetup, batch: WalkBatch, order: FinderOrder) {
     this.#setup = setup;
@@ -58,7 +58,8 @@ export class Finder {
     this.#tracks = new Tracks(setup, batch, order);
     this.#numbers = new WalkNumbers(setup, batch);
     const workMax = order.workMax ?? Number.POSITIVE_INFINITY;
-    this.#slicesMax = Math.ceil(workMax / (SLICE.work * findingWeightOf(this.#tracks.shares)));
+    const works = this.#tracks.shares.map(({ weight }) => SLICE.work * weight);
+    this.#ledger = new Ledger(order.progress, works, workMax);
   }
 
   run(): void {
@@ -72,9 +73,16 @@ export class Finder {
       if (performance.now() > claimAllAt || (this.#next() === null && worker === 0)) this.#claim(() => true);
       const owned = this.#next();
       if (owned === null) break;
-      found = this.#runSlice(owned) ?? found;
+      if (this.#ledger.allows(owned.sliceCount) === "unknown") this.#awaitOtherTracks();
+      else found = this.#runSlice(owned) ?? found;
     }
     if (found?.rank === this.#numbers.firstFailed) this.#shrink(found);
+  }
+
+  /** The worker of a track that lags may never have started. */
+  #awaitOtherTracks(): void {
+    this.#claim(() => true);
+    this.#ledger.wait();
   }
 
   #claim(isWanted: (index: number) => boolean): void {
@@ -82,14 +90,7 @@ export class Finder {
     // Pairs with the same exchange in the other workers, so that only one of them gets the track.
     for (const index of this.#tracks.shares.keys())
       if (isWanted(index) && Atomics.exchange(claims, index, 1) === 0)
-        this.#owned.push(this.#notBegun(index));
-  }
-
-  #notBegun(index: number): Owned {
-    const { shares } = this.#tracks;
-    const waits = this.#order.workMax === null && shares[index].sized !== shares[0].sized;
-    const sliceCount = waits ? HEAD_START : 0;
-    return { index, track: null, sliceCount, ms: sliceCount * shares[index].weight * SLICE.ms };
+        this.#owned.push({ index, track: null, hasEnded: false, sliceCount: 0, ms: 0 });
   }
 
   /** With a time limit, the first failure ends all work. */
@@ -100,11 +101,9 @@ export class Finder {
 
   /** Returns the track whose next slice has the lowest rank; null if no further slice can matter. */
   #next(): Owned | null {
-    const open = this.#owned.filter(
-      ({ track, sliceCount }) => !track?.hasEnded && sliceCount < this.#slicesMax,
-    );
-    const [first] = open.toSorted((a, b) => rankOf(a) - rankOf(b));
-    return first !== undefined && rankOf(first) < this.#numbers.firstFailed ? first : null;
+    const [first] = this.#owned.filter(({ hasEnded }) => !hasEnded).toSorted((a, b) => rankOf(a) - rankOf(b));
+    if (first === undefined || this.#ledger.allows(first.sliceCount) === "no") return null;
+    return rankOf(first) < this.#numbers.firstFailed ? first : null;
   }
 
   #runSlice(owned: Owned): Found | null {
@@ -122,6 +121,8 @@ export class Finder {
     let failing: Reproduced | null = null;
     while (failing === null && !track.hasEnded && !isSpent() && !this.#isOver()) failing = track.advance();
     owned.ms += performance.now() - began;
+    owned.hasEnded = track.hasEnded;
+    this.#ledger.note(owned.index, owned.sliceCount, owned.hasEnded);
     statsOf(this.#setup.memory, this.#setup.worker)[STATS.generated] += track.work - workBefore;
     this.#setup.post({ ...emptyReport(), track: { track: owned.index, ...track.report() } });
     if (failing === null) return null;

@@ -1,4 +1,5 @@
 /** The plain data that the main thread and the workers exchange for a batch of the bug finder. */
+import type { ParameterValues } from "../../bounds/declare.ts";
 import type { FinderMethod, UndelayedCoverage } from "../../search/methods/simulation-result.ts";
 
 /** A batch has at most this many tracks. */
@@ -10,8 +11,15 @@ export interface FinderOrder {
    * result is then the same for any number of workers. If this is null, the batch ends at its time limit.
    */
   readonly workMax: number | null;
-  /** The number of the earlier batches. Each batch takes other walks. */
+  /** The number of the earlier batches of its kind. Each batch takes other walks. */
   readonly round: number;
+  /**
+   * Set if the batch has only the basic tracks, on the models of the ordinary walks, and ends no track for being stale.
+   * These tracks never change, because a seed names their failure, and a check may expect it.
+   */
+  readonly isBasic: boolean;
+  /** An Int32 for each track; see ledger.ts. */
+  readonly progress: SharedArrayBuffer;
   /** An Int32 for each track: 1 once a worker has claimed it. */
   readonly claims: SharedArrayBuffer;
 }
@@ -19,6 +27,8 @@ export interface FinderOrder {
 /** The coverage of one track since the batch began. It replaces the track's earlier report. */
 export interface TrackReport {
   readonly track: number;
+  /** The parameters of the track's model. */
+  readonly parameters: ParameterValues;
   readonly method: FinderMethod;
   readonly walks: number;
   /** The steps of walks, and the states that a search has stored. */

@@ -2,6 +2,7 @@
 
 import type { SizedModel } from "../../bounds/declare.ts";
 import type { DelayRules } from "../delays/delay-search.ts";
+import { budgetsToLeaveOut } from "./subsets.ts";
 
 export interface Share {
   readonly sized: SizedModel;
@@ -14,6 +15,8 @@ export interface Share {
 const UNDELAYED = { order: "fixed", delaysMax: 0, hasCuts: false, hasLateArrivals: false } as const;
 const LATE = { ...UNDELAYED, hasLateArrivals: true };
 const CUTS = { ...LATE, hasCuts: true };
+const EAGER = { ...UNDELAYED, isEager: true } as const;
+const AUDIENCES = { ...EAGER, hasAudiences: true } as const;
 
 type Row = readonly [rules: DelayRules | null, weight: number];
 
@@ -42,6 +45,25 @@ const OTHER: readonly Row[] = [
 ];
 const LARGER: readonly Row[] = [[null, 1]];
 
+/** The further tracks of the smallest usual cluster, and those of each subset of its budgets. */
+const FURTHER: readonly Row[] = [
+  [EAGER, 2],
+  [AUDIENCES, 5],
+];
+const OF_SUBSET = [
+  [LATE, 1],
+  [AUDIENCES, 1],
+] as const;
+
+/**
+ * A node that has crashed may have forgotten the messages that it has sent, so they must make states differ. Only a model
+ * with small budgets can afford that.
+ */
+const OF_FAULTS = {
+  rules: { ...AUDIENCES, hasLateArrivals: true, comparesMessages: true },
+  weight: 20,
+} as const;
+
 /** The only track whose coverage the report claims. */
 const EXACT = { rules: { ...UNDELAYED, isBySize: true, isExact: true }, weight: 3 } as const;
 
@@ -69,6 +91,20 @@ export function sharesOf(models: readonly SizedModel[]): Share[] {
   });
 }
 
+/** Adds the tracks that a basic batch lacks. In `faulty`, only the faults are raised; it is null if there is no such model. */
+export function withFurtherTracks(
+  shares: readonly Share[],
+  faulty: SizedModel | null,
+  seed: number,
+): Share[] {
+  const { sized } = shares[0];
+  const ofSubsets = budgetsToLeaveOut(sized.model, seed).flatMap((unspent) =>
+    OF_SUBSET.map(([rules, weight]): Row => [{ ...rules, unspent }, weight]),
+  );
+  const further = [...FURTHER, ...ofSubsets].map(([rules, weight]) => ({ sized, rules, weight }));
+  return [...further, ...shares, ...(faulty === null ? [] : [{ ...OF_FAULTS, sized: faulty }])];
+}
+
 /** Splits the walks into more tracks, until every worker can have one. */
 export function spread(shares: readonly Share[], workers: number): Share[] {
   const weightMax = totalWeightOf(shares) / workers;
@@ -81,11 +117,6 @@ export function spread(shares: readonly Share[], workers: number): Share[] {
 /** Adds the exact search of the first model. It comes last, because the index of a track selects its walks. */
 export function withExactSearch(shares: readonly Share[]): Share[] {
   return [...shares, { ...EXACT, sized: shares[0].sized }];
-}
-
-/** Returns the weight among which a limit on work is divided. The exact search gets its work in addition. */
-export function findingWeightOf(shares: readonly Share[]): number {
-  return totalWeightOf(shares.filter(({ rules }) => !rules?.isExact));
 }
 
 function totalWeightOf(shares: readonly Share[]): number {

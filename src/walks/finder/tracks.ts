@@ -12,7 +12,7 @@ import { depthOfWalks, type WalkerSetup } from "../subject.ts";
 import { VariedModels } from "../varied-models.ts";
 import { DelayTrack } from "./delay-track.ts";
 import { type FinderOrder, TRACKS_MAX } from "./order.ts";
-import { type Share, sharesOf, spread, withExactSearch } from "./shares.ts";
+import { type Share, sharesOf, spread, withExactSearch, withFurtherTracks } from "./shares.ts";
 import type { Track } from "./track.ts";
 import { WalkTrack } from "./walk-track.ts";
 
@@ -40,8 +40,12 @@ export class Tracks {
     this.#setup = setup;
     this.#batch = batch;
     this.#order = order;
-    this.space = varies ? new VariedModels(spec, given, options.properties, { choice, dependencies }) : null;
-    const shares = sharesOf(this.space?.generous() ?? [given]);
+    const varying = { choice, dependencies, isWide: !order.isBasic };
+    this.space = varies ? new VariedModels(spec, given, options.properties, varying) : null;
+    const basic = sharesOf(this.space?.generous() ?? [given]);
+    const shares = order.isBasic
+      ? basic
+      : withFurtherTracks(basic, this.space?.withMoreFaults() ?? null, batch.seed);
     const finding = spread(shares, order.workMax === null ? options.workers : PLANNED_WORKERS);
     this.shares = withExactSearch(finding.slice(0, TRACKS_MAX - 1));
   }
@@ -53,7 +57,7 @@ export class Tracks {
     if (rules === null) {
       const seed = new Random(this.#batch.seed, this.#order.round * TRACKS_MAX + index).salt();
       const newSystem = (old: ModelSystem | null): ModelSystem => this.newSystem(sized, old);
-      return new WalkTrack(sized, { seed, depthMax, newSystem, mustStop });
+      return new WalkTrack(sized, { seed, depthMax, newSystem, mustStop, endsIfStale: !this.#order.isBasic });
     }
     const searchCount = this.shares.filter((share) => share.rules !== null).length;
     const bytesMax = (STATES_SHARE * options.memoryBytesMax) / searchCount;

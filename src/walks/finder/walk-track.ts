@@ -6,6 +6,7 @@ import { FILL_BETWEEN_WALKS } from "../model-subject.ts";
 import type { ModelSystem } from "../model-system.ts";
 import { takePacedWalk } from "../paced/paced-walk.ts";
 import { Random } from "../random.ts";
+import { Novelty } from "./novelty.ts";
 import type { TrackReport } from "./order.ts";
 import type { Track } from "./track.ts";
 
@@ -18,6 +19,8 @@ export interface WalkSetting {
   /** Reuses the memory of `old`, if that is given. */
   readonly newSystem: (old: ModelSystem | null) => ModelSystem;
   readonly mustStop: () => boolean;
+  /** Whether the track ends once its walks only repeat states. */
+  readonly endsIfStale: boolean;
 }
 
 export class WalkTrack implements Track {
@@ -25,6 +28,7 @@ export class WalkTrack implements Track {
   readonly #setting: WalkSetting;
   readonly #taken = new Set<string>();
   readonly #reached = new Set<string>();
+  readonly #novelty = new Novelty();
   #system: ModelSystem;
   #walkCount = 0;
   #stepCount = 0;
@@ -41,7 +45,7 @@ export class WalkTrack implements Track {
 
   /** The constraints of a model may exclude all its initial states. */
   get hasEnded(): boolean {
-    return this.#system.starts.length === 0;
+    return this.#system.starts.length === 0 || (this.#setting.endsIfStale && this.#novelty.isStale);
   }
 
   advance(): Reproduced | null {
@@ -52,6 +56,7 @@ export class WalkTrack implements Track {
     const path = takePacedWalk(system, new Random(seed, this.#walkCount++), depthMax, mustStop);
     this.#stepCount += path.steps.length;
     for (const { offer } of path.steps) this.#taken.add(offer.move.words[0]);
+    this.#novelty.note([system.starts[path.start], ...path.steps.map(({ to }) => to)]);
     for (const goal of system.reached) this.#reached.add(goal);
     return path.failure === null ? null : { sized: this.#sized, system, path };
   }
@@ -59,6 +64,7 @@ export class WalkTrack implements Track {
   report(): Omit<TrackReport, "track"> {
     return {
       method: "paced-walks",
+      parameters: this.#sized.parameters,
       walks: this.#walkCount,
       steps: this.#stepCount,
       states: 0,

@@ -1,0 +1,19 @@
+/**
+ * The steps that a node takes by itself in an eager macrostep, such as a heartbeat or a rise of its commit index. A step is free
+ * if it is no event and no choice: its action has only ids as arguments, and one outcome.
+ */
+import { type Effect, type Evaluation, isEvent } from "../evaluations.ts";
+import type { Move } from "../system.ts";
+
+/** Returns, by node, the local moves that may have free steps. */
+export function freeMovesOf(localMoves: readonly Move[], nodes: readonly string[]): Move[][] {
+  const moves = localMoves.filter(
+    ({ role, words }) => role === "local" && words.slice(1).every((word) => nodes.includes(word)),
+  );
+  return nodes.map((_, node) => moves.filter(({ from }) => from === node));
+}
+
+/** Returns null unless the evaluation is that of a free step. */
+export function freeEffectOf({ outcomes }: Evaluation): Effect | null {
+  return outcomes.length === 1 && !isEvent(outcomes[0]) ? outcomes[0] : null;
+}

@@ -1,0 +1,60 @@
+/** Follows the steps of a trace in a system. A step may match loosely: by its action and its ids. */
+import type { AttemptedStep, Violation } from "../step/trace.ts";
+import { firstByKey } from "../util/maps.ts";
+import type { Ids } from "./model-steps.ts";
+import type { ModelSystem } from "./model-system.ts";
+import type { Move, Path } from "./system.ts";
+
+/** Several messages or outcomes may match a step. At most this many paths continue. */
+const PATHS_MAX = 2000;
+
+/** Returns the paths that match the trace. They end early if one of them fails. */
+export function pathsAlong(system: ModelSystem, { trace, failedStep }: Violation): Path<Ids>[] {
+  let paths = system.startFailures.map((name, start): Path<Ids> => ({ start, steps: [], failure: name }));
+  for (const step of [...trace.slice(1), ...(failedStep ? [failedStep] : [])]) {
+    if (paths.some((path) => path.failure !== null)) break;
+    const moves = system.moves.filter((move) => matches(move, step, system.nodes));
+    paths = firstByKey(paths, (path) => endOf(system, path).join())
+      .slice(0, PATHS_MAX)
+      .flatMap((path) => continuations(system, path, moves));
+  }
+  return paths;
+}
+
+/** Returns null if the steps lead to no failure. */
+export function failingPathAlong(system: ModelSystem, violation: Violation): Path<Ids> | null {
+  for (const path of pathsAlong(system, violation)) {
+    const failure = path.failure ?? system.checkEnd(endOf(system, path));
+    if (failure !== null) return { ...path, failure };
+  }
+  return null;
+}
+
+function matches({ words: [name, ...given] }: Move, step: AttemptedStep, nodes: readonly string[]): boolean {
+  if (name !== step.actionName) return false;
+  const words = String(step.action).split(/\W+/);
+  const places = given.filter((word) => nodes.includes(word)).map((id) => words.indexOf(id));
+  // The step must name the move's ids in the same order. It names an id only once if a message has no sender.
+  return [...new Set(places)].every((place, at, all) => place > (all[at - 1] ?? -1));
+}
+
+function endOf({ starts }: ModelSystem, { start, steps }: Path<Ids>): Ids {
+  return steps.at(-1)?.to ?? starts[start];
+}
+
+function continuations(system: ModelSystem, path: Path<Ids>, moves: readonly Move[]): Path<Ids>[] {
+  const state = endOf(system, path);
+  system.makeRoom();
+  return moves
+    .flatMap((move) => system.offersOf(state, move))
+    .flatMap((offer) => system.steps(state, offer))
+    .flatMap((step) => {
+      const checked = system.check(state, step);
+      if (checked === "outside") return [];
+      return {
+        ...path,
+        steps: [...path.steps, step],
+        failure: checked === "inside" ? null : checked.failure,
+      };
+    });
+}
