@@ -2,11 +2,12 @@
 /**
  * Measures which bugs of find/bugs.js a strategy finds, how soon, and with how long a trace. Build first.
  *
- *   node bench/find.js [--paper | --deep | --liveness | --tla CHECKOUTS] [--repaired] [--only REGEXP] [--seeds 1] [--seconds 60] [--workers 2]
+ *   node bench/find.js [--paper | --passes | --deep | --liveness | --tla CHECKOUTS] [--repaired] [--only REGEXP] [--seeds 1] [--seconds 60] [--workers 2]
  *                      [--strategies simulate,uniform,exhaustive] [--against REVISION]
  *
  * `--paper` takes the mistakes of find/paper, and runs `--simulate --vary` at the default size. With
  * `--strategies simulate,tlc`, it takes the five that PaperRaft.tla has too.
+ * `--passes` takes the checks of find/passes.js, which pass with a mistake, and adds `--simulate --vary --max-states 20000`.
  * `--deep` takes the short list of deep bugs, and `--liveness` those of find/liveness.js. `--repaired` removes the
  * defects, and fails if a violation or "no progress" is found.
  * `--tla` takes the public specs of find/tla/cases.js from a directory that holds each repository as OWNER/NAME. Its
@@ -23,6 +24,7 @@ import { LARGE_LIVENESS_BUGS, LIVENESS_BUGS } from "./find/liveness.js";
 import { MISTAKES } from "./find/paper/mistakes.js";
 import { varyIn } from "./find/paper/strategy.js";
 import { TLA_SIZES, tlcOnPaper } from "./find/paper/tla.js";
+import { PASSES, withSpecOf } from "./find/passes.js";
 import { TLA_CASES } from "./find/tla/cases.js";
 import { simulateIn, tlc } from "./find/tla/strategies.js";
 import { BenchError, measuredRun } from "./measured-run.js";
@@ -45,6 +47,7 @@ const UNIFORM = join(ROOT, "node_modules/.cache/dscheck-uniform.mjs");
 const { values: options } = parseArgs({
   options: {
     paper: { type: "boolean" },
+    passes: { type: "boolean" },
     deep: { type: "boolean" },
     liveness: { type: "boolean" },
     tla: { type: "string" },
@@ -244,6 +247,29 @@ async function compareOnPaper() {
   await compare(cases, known, (tree) => varyIn(tree, setting));
 }
 
+/** @type {(tree: string) => Strategy<import("./find/passes.js").Pass>} */
+function varyAfterPassIn(tree) {
+  return (pass, seed) =>
+    withSpecOf(pass, (path) =>
+      run(
+        [
+          ...["bin/dscheck.js", path, ...pass.words, "--simulate", "--vary", "--max-states", "20000"],
+          ...["--seed", String(seed), "--workers", options.workers, "--types", "off", "--format", "json"],
+        ],
+        tree,
+      ),
+    );
+}
+
+async function compareAfterPasses() {
+  if (options.paper || options.deep || options.liveness || options.repaired || options.tla !== undefined)
+    throw new BenchError(
+      "--passes has its own bugs; remove --paper, --deep, --liveness, --repaired and --tla",
+    );
+  const cases = PASSES.filter(({ name }) => new RegExp(options.only).test(name));
+  await compare(cases, { simulate: () => varyAfterPassIn(ROOT) }, varyAfterPassIn);
+}
+
 async function compareOnTypeScript() {
   if (options.liveness && options.strategies.split(",").includes("uniform"))
     throw new BenchError(
@@ -266,5 +292,6 @@ async function compareOnTypeScript() {
   await compare(selectedBugs(), known, (tree) => checkIn(tree, true));
 }
 
-if (options.paper) await compareOnPaper();
+if (options.passes) await compareAfterPasses();
+else if (options.paper) await compareOnPaper();
 else await (options.tla === undefined ? compareOnTypeScript() : compareOnTla(options.tla));

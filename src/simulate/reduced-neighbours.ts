@@ -15,7 +15,7 @@ import type { Neighbour, Searched, SimulationState } from "./state.ts";
 import { candidateAlong } from "./walks.ts";
 
 /** A set takes far longer than a state, so a search gets only this share of its budget of states. */
-const SETS_SHARE = { bounded: 0.5, anyRounds: 0.15 } as const;
+const SETS_SHARE = { bounded: 0.5, anyRounds: 0.125 } as const;
 
 /**
  * Any number of rounds selects `--reduce`, as in a plain check, unless the ordinary search may find what the check looks for:

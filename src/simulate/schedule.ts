@@ -43,7 +43,7 @@ const FIRST_NEIGHBOURS = { states: 20_000, share: 0.3 } as const;
  * It gets the smaller part if the walks matter more, as when they test temporal properties, or if only nodes are varied.
  */
 const FINDER_SHARE = {
-  raised: { time: 0.67, work: 40 },
+  raised: { time: 0.7, work: 40 },
   besideWalks: { time: 0.45, work: 10 },
   fixed: { time: 0.5, work: 10 },
 } as const;

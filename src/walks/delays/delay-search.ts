@@ -15,6 +15,7 @@ import { type Expansion, NOTHING_PENDING, type Pending } from "./expansion.ts";
 import { Interleavings } from "./interleavings.ts";
 import { Links } from "./links.ts";
 import { type Deviations, Macrosteps } from "./macrosteps.ts";
+import { NewValues } from "./new-values.ts";
 import { SeenStates } from "./seen-states.ts";
 import { StateIdentity } from "./state-identity.ts";
 import { type QueuedState, StateQueue } from "./state-queue.ts";
@@ -30,6 +31,8 @@ export type DelayRules = {
   readonly isExact?: true;
   /** Set if the messages that were left in flight make states differ. A node may have forgotten that it has sent them. */
   readonly comparesMessages?: true;
+  /** Set if the search prefers states with new values; see new-values.ts. */
+  readonly prefersNewValues?: true;
   /** The budgets that the search does not spend. It then comes further with the other kinds of event. */
   readonly unspent?: readonly string[];
 } /** See macrosteps.ts. */ & (
@@ -67,6 +70,7 @@ export class DelaySearch {
   readonly #rules: DelayRules;
   readonly #depthMax: number;
   readonly #links: Links;
+  #newValues: NewValues | null = null;
   #identity!: StateIdentity;
   #expansion!: Expansion;
   #progress!: Progress;
@@ -141,8 +145,9 @@ export class DelaySearch {
     stepping.begin(this.#depthMax - parent.depth);
     this.#expansion.expand(parent, (depth, { cutCount, delayed, refused }, isLate) => {
       const events = eventsAfter(parent.events, stepping, depth, isLate);
-      const added =
-        costs.transition + cutCount - parent.cutCount + costOfEvents(events, parent.events.length, costs);
+      const ofEvents = costOfEvents(events, parent.events.length, costs);
+      const ofValues = this.#newValues?.costOf(stepping.stateAt(depth)) ?? 0;
+      const added = costs.transition + cutCount - parent.cutCount + ofEvents + ofValues;
       const number = this.#progress.storedCount;
       const child = { number, depth: parent.depth + depth, events, cutCount, delayed, refused };
       this.#store(stepping.stateAt(depth), child, this.#progress.cost + added, parent.number, choice++);
@@ -160,6 +165,7 @@ export class DelaySearch {
         rules.order === "any" || rules.comparesMessages === true || stepping.networksRead.has(network),
     );
     this.#identity = identity;
+    this.#newValues = rules.prefersNewValues ? new NewValues(this.#system) : null;
     this.#networksReadCount = stepping.networksRead.size;
     this.#expansion =
       rules.order === "any"

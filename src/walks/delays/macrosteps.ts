@@ -33,7 +33,8 @@ export interface Deviations {
   readonly hasCuts: boolean;
   readonly hasLateArrivals: boolean;
   readonly isEager?: true;
-  readonly hasAudiences?: true;
+  /** "pairs": at most one other node hears a macrostep with free steps, and all nodes hear any other macrostep. */
+  readonly audiences?: "any" | "pairs";
 }
 
 /** Some protocols never become quiet. After this many steps, the remaining envelopes wait for the next macrostep. */
@@ -47,6 +48,7 @@ const CUT_NODES_MAX = 30;
 const CUT_RECEIVERS_MAX = 7;
 
 const EVERY_NODE = -1;
+const EVERY_CUT_NODE = 2 ** CUT_NODES_MAX - 1;
 
 /** Free steps may undo each other. So an eager macrostep tries each of them at most this often. */
 const FREE_ROUNDS_MAX = 5;
@@ -110,8 +112,8 @@ export class Macrosteps implements Expansion {
     for (const envelope of refused) end = this.#enqueue(end, envelope, AGE.earlier);
     this.#delayed = delayed;
     for (const move of this.#links.localMoves) {
-      this.#hearing = this.#firstAudience(move.from);
       if (this.#deviations.isEager) this.#freeMoves = this.#freeMovesAfter(depth, move);
+      this.#hearing = this.#firstAudience(move.from);
       this.#take(depth, move, -1, 0, end);
     }
     this.#hearing = EVERY_NODE;
@@ -133,7 +135,9 @@ export class Macrosteps implements Expansion {
   }
 
   #firstAudience(actor: number): number {
-    return this.#deviations.hasAudiences && actor !== NO_NODE ? 1 << actor : EVERY_NODE;
+    const { audiences } = this.#deviations;
+    const hasAudience = audiences === "any" || (audiences === "pairs" && this.#freeMoves.length > 0);
+    return hasAudience && actor !== NO_NODE ? 1 << actor : EVERY_NODE;
   }
 
   #freeMovesAfter(depth: number, move: Move): readonly Move[] {
@@ -191,12 +195,14 @@ export class Macrosteps implements Expansion {
   /** Continues the macrostep twice: the receiver hears the rest of it, or nothing. */
   #decideHearing(depth: number, receiver: number, first: number, end: number): void {
     const bit = 1 << receiver;
+    const cutOff = this.#cutOff;
     this.#hearing |= bit;
+    if (this.#deviations.audiences === "pairs") this.#cutOff = ~this.#hearing & EVERY_CUT_NODE;
     this.#settle(depth, first, end);
     this.#hearing &= ~bit;
-    this.#cutOff |= bit;
+    this.#cutOff = cutOff | bit;
     this.#settle(depth, first, end);
-    this.#cutOff &= ~bit;
+    this.#cutOff = cutOff;
   }
 
   /** Tries the free moves in turn, until a whole round of them has changed no variable. Returns whether one had a step. */

@@ -16,11 +16,12 @@ const UNDELAYED = { order: "fixed", delaysMax: 0, hasCuts: false, hasLateArrival
 const LATE = { ...UNDELAYED, hasLateArrivals: true };
 const CUTS = { ...LATE, hasCuts: true };
 const EAGER = { ...UNDELAYED, isEager: true } as const;
-const AUDIENCES = { ...EAGER, hasAudiences: true } as const;
+const AUDIENCES = { ...EAGER, audiences: "any" } as const;
+const PAIRS = { ...EAGER, audiences: "pairs" } as const;
 
 type Row = readonly [rules: DelayRules | null, weight: number];
 
-/** The tracks of the smallest usual cluster, where most bugs show, and show soonest. */
+/** The basic tracks of the smallest usual cluster, where most bugs show, and show soonest. */
 export const SMALL_CLUSTER_TRACKS: readonly Row[] = [
   [LATE, 14],
   [{ ...UNDELAYED, isBySize: true }, 3],
@@ -32,11 +33,41 @@ export const SMALL_CLUSTER_TRACKS: readonly Row[] = [
   [null, 10],
 ];
 
-/** With five nodes, a quorum needs the answers of two others. That shows bugs in the counting of answers. */
-const FIVE: readonly Row[] = [
-  [CUTS, 3],
-  [null, 11],
-];
+/** The tracks of the smallest usual cluster, and those of five nodes, where a quorum needs the answers of two others. */
+interface Rows {
+  readonly small: readonly Row[];
+  readonly five: readonly Row[];
+}
+
+/** Never change these tracks; see `FinderOrder.isBasic`. */
+const BASIC: Rows = {
+  small: SMALL_CLUSTER_TRACKS,
+  five: [
+    [CUTS, 3],
+    [null, 11],
+  ],
+};
+
+const FULL: Rows = {
+  small: [
+    [EAGER, 1],
+    [PAIRS, 18],
+    [AUDIENCES, 3],
+    [LATE, 9],
+    [{ ...UNDELAYED, isBySize: true }, 2],
+    [CUTS, 3],
+    [{ ...UNDELAYED, delaysMax: 1, hasCuts: true }, 1],
+    [{ order: "any", delaysMax: 0 }, 1],
+    [{ order: "any", delaysMax: 1 }, 1],
+    [{ order: "any", delaysMax: 2 }, 1],
+    [null, 9],
+  ],
+  five: [
+    [{ ...PAIRS, prefersNewValues: true }, 14],
+    [CUTS, 1],
+    [null, 11],
+  ],
+};
 
 /** Few bugs need an even number of nodes, as some of membership changes do. Hardly any need more than five. */
 const OTHER: readonly Row[] = [
@@ -45,14 +76,10 @@ const OTHER: readonly Row[] = [
 ];
 const LARGER: readonly Row[] = [[null, 1]];
 
-/** The further tracks of the smallest usual cluster, and those of each subset of its budgets. */
-const FURTHER: readonly Row[] = [
-  [EAGER, 2],
-  [AUDIENCES, 5],
-];
+/** The tracks of each subset of the budgets. */
 const OF_SUBSET = [
   [LATE, 1],
-  [AUDIENCES, 1],
+  [PAIRS, 1],
 ] as const;
 
 /**
@@ -79,30 +106,26 @@ function clusterSizeOf({ model }: SizedModel): number {
  * `models` begins with the given size. The tracks of one model follow each other in the result, so that one worker gets
  * them, and they share their evaluations.
  */
-export function sharesOf(models: readonly SizedModel[]): Share[] {
+export function sharesOf(models: readonly SizedModel[], isBasic: boolean): Share[] {
+  const table = isBasic ? BASIC : FULL;
   const ofSize = (size: number): SizedModel | undefined => models.find((one) => clusterSizeOf(one) === size);
   const small = ofSize(SMALL_SIZE) ?? models[0];
   const others = models.filter((sized) => sized !== small);
   return [small, ...others].flatMap((sized) => {
     const isLarge = sized === ofSize(FIVE_SIZE) || sized === models[0];
     const rest = clusterSizeOf(sized) > FIVE_SIZE ? LARGER : OTHER;
-    const rows = sized === small ? SMALL_CLUSTER_TRACKS : isLarge ? FIVE : rest;
+    const rows = sized === small ? table.small : isLarge ? table.five : rest;
     return rows.map(([rules, weight]) => ({ sized, rules, weight }));
   });
 }
 
-/** Adds the tracks that a basic batch lacks. In `faulty`, only the faults are raised; it is null if there is no such model. */
-export function withFurtherTracks(
-  shares: readonly Share[],
-  faulty: SizedModel | null,
-  seed: number,
-): Share[] {
+/** Adds the tracks that spend or raise only some budgets. In `faulty`, only the faults are raised; it is null if there is no such model. */
+export function withSubsets(shares: readonly Share[], faulty: SizedModel | null, seed: number): Share[] {
   const { sized } = shares[0];
   const ofSubsets = budgetsToLeaveOut(sized.model, seed).flatMap((unspent) =>
-    OF_SUBSET.map(([rules, weight]): Row => [{ ...rules, unspent }, weight]),
+    OF_SUBSET.map(([rules, weight]) => ({ sized, rules: { ...rules, unspent }, weight })),
   );
-  const further = [...FURTHER, ...ofSubsets].map(([rules, weight]) => ({ sized, rules, weight }));
-  return [...further, ...shares, ...(faulty === null ? [] : [{ ...OF_FAULTS, sized: faulty }])];
+  return [...ofSubsets, ...shares, ...(faulty === null ? [] : [{ ...OF_FAULTS, sized: faulty }])];
 }
 
 /** Splits the walks into more tracks, until every worker can have one. */

@@ -12,7 +12,7 @@ import { depthOfWalks, type WalkerSetup } from "../subject.ts";
 import { VariedModels } from "../varied-models.ts";
 import { DelayTrack } from "./delay-track.ts";
 import { type FinderOrder, TRACKS_MAX } from "./order.ts";
-import { type Share, sharesOf, spread, withExactSearch, withFurtherTracks } from "./shares.ts";
+import { type Share, sharesOf, spread, withExactSearch, withSubsets } from "./shares.ts";
 import type { Track } from "./track.ts";
 import { WalkTrack } from "./walk-track.ts";
 
@@ -42,10 +42,10 @@ export class Tracks {
     this.#order = order;
     const varying = { choice, dependencies, isWide: !order.isBasic };
     this.space = varies ? new VariedModels(spec, given, options.properties, varying) : null;
-    const basic = sharesOf(this.space?.generous() ?? [given]);
+    const whole = sharesOf(this.space?.generous() ?? [given], order.isBasic);
     const shares = order.isBasic
-      ? basic
-      : withFurtherTracks(basic, this.space?.withMoreFaults() ?? null, batch.seed);
+      ? whole
+      : withSubsets(whole, this.space?.withMoreFaults() ?? null, batch.seed);
     const finding = spread(shares, order.workMax === null ? options.workers : PLANNED_WORKERS);
     this.shares = withExactSearch(finding.slice(0, TRACKS_MAX - 1));
   }
