@@ -114,7 +114,9 @@ export class Macrosteps implements Expansion {
     for (const move of this.#links.localMoves) {
       if (this.#deviations.isEager) this.#freeMoves = this.#freeMovesAfter(depth, move);
       this.#hearing = this.#firstAudience(move.from);
+      if (this.#namesPair(depth, move)) this.#pairWith(move.to);
       this.#take(depth, move, -1, 0, end);
+      this.#cutOff = 0;
     }
     this.#hearing = EVERY_NODE;
     this.#freeMoves = [];
@@ -138,6 +140,18 @@ export class Macrosteps implements Expansion {
     const { audiences } = this.#deviations;
     const hasAudience = audiences === "any" || (audiences === "pairs" && this.#freeMoves.length > 0);
     return hasAudience && actor !== NO_NODE ? 1 << actor : EVERY_NODE;
+  }
+
+  /** Whether a free step is meant for one other node. Any other pair has a macrostep that begins with its own step. */
+  #namesPair(depth: number, move: Move): boolean {
+    if (this.#deviations.audiences !== "pairs" || this.#freeMoves.length === 0 || move.to === move.from)
+      return false;
+    return freeEffectOf(this.#stepping.evaluate(depth, move, -1)) !== null;
+  }
+
+  #pairWith(node: number): void {
+    this.#hearing |= 1 << node;
+    this.#cutOff = ~this.#hearing & EVERY_CUT_NODE;
   }
 
   #freeMovesAfter(depth: number, move: Move): readonly Move[] {
@@ -196,8 +210,8 @@ export class Macrosteps implements Expansion {
   #decideHearing(depth: number, receiver: number, first: number, end: number): void {
     const bit = 1 << receiver;
     const cutOff = this.#cutOff;
-    this.#hearing |= bit;
-    if (this.#deviations.audiences === "pairs") this.#cutOff = ~this.#hearing & EVERY_CUT_NODE;
+    if (this.#deviations.audiences === "pairs") this.#pairWith(receiver);
+    else this.#hearing |= bit;
     this.#settle(depth, first, end);
     this.#hearing &= ~bit;
     this.#cutOff = cutOff | bit;

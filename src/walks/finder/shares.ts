@@ -63,7 +63,7 @@ const FULL: Rows = {
     [null, 9],
   ],
   five: [
-    [{ ...PAIRS, prefersNewValues: true }, 14],
+    [{ ...PAIRS, prefersNewValues: true }, 15],
     [CUTS, 1],
     [null, 11],
   ],
