@@ -106,7 +106,8 @@ export async function confirmReduced(
   const raised = state.options;
   state.options = given;
   const candidate = await candidateAlong(state, { violation, parameters });
-  if (candidate !== null) return confirm(state, suspectOf(candidate, state.ignoreOff !== undefined));
+  const confirmed = candidate && (await confirm(state, suspectOf(candidate, state.ignoreOff !== undefined)));
+  if (confirmed !== null) return confirmed;
   const { deadlock, expect, ...others } = fitting("reduce", raised.given);
   state.options = { ...withParameters(raised, parameters), given: { ...others, reduce: true } };
   return endedBy(searched);

@@ -88,7 +88,7 @@ const OF_SUBSET = [
  */
 const OF_FAULTS = {
   rules: { ...AUDIENCES, hasLateArrivals: true, comparesMessages: true },
-  weight: 20,
+  weight: 28,
 } as const;
 
 /** The only track whose coverage the report claims. */

@@ -57,7 +57,7 @@ export class Tracks {
     if (rules === null) {
       const seed = new Random(this.#batch.seed, this.#order.round * TRACKS_MAX + index).salt();
       const newSystem = (old: ModelSystem | null): ModelSystem => this.newSystem(sized, old);
-      return new WalkTrack(sized, { seed, depthMax, newSystem, mustStop, endsIfStale: !this.#order.isBasic });
+      return new WalkTrack(sized, { seed, depthMax, newSystem, mustStop, isBasic: this.#order.isBasic });
     }
     const searchCount = this.shares.filter((share) => share.rules !== null).length;
     const bytesMax = (STATES_SHARE * options.memoryBytesMax) / searchCount;

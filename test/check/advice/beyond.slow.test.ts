@@ -68,6 +68,12 @@ describe("the advice after a pass", () => {
       `${COMMAND} --set steps=3 --no-deadlock --simulate --vary`,
     ],
     [
+      "a pass by --reduce",
+      { parameters: STEPS, limit: "p.steps" },
+      "--reduce",
+      `${COMMAND} --no-deadlock --reduce --simulate --vary`,
+    ],
+    [
       "a fault that it refuses",
       {
         parameters: fault("flood") + fault("reset"),

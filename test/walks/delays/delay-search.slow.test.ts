@@ -166,3 +166,70 @@ test("a message without effect is delivered if a property reads its network, or 
   expect(searched(quietAfterCalls(0), BY_SIZE).failure).toBe("Fine");
   expect(searched(quietAfterCalls(2), BY_SIZE).search.eventsCovered).toBe(-1);
 });
+
+/** The first node takes requests, and copies their number to another node at any time. It may also tick. */
+function replicating(isBad: (own: number, second: number, third: number) => boolean = () => false) {
+  return modelOf((m) => {
+    const nodes = m.orderedIds("node", 3);
+    const [first, second, third] = nodes.members;
+    const value = m.perNode("value", nodes, 0);
+    const net = m.network<{ from: typeof first; to: typeof first; number: number }>("net", nodes, {
+      kind: "set",
+    });
+    const [requests, ticks] = [m.budget("requests", 2), m.budget("ticks", 1)];
+    m.action(
+      "Request",
+      { i: nodes },
+      (s, { i }) => i === first && s.spend(requests).update(value, i, (n) => n + 1),
+    );
+    m.action("Copy", { from: nodes, to: nodes }, (s, { from, to }) => {
+      return from === first && to !== first && s.send(net, { from, to, number: s.get(value, from) });
+    });
+    m.action("Tick", (s) => s.spend(ticks));
+    m.receive("Store", net, (s, { to, number }) => s.set(value, to, number));
+    m.invariant("Good", (s) => !isBad(s.get(value, first), s.get(value, second), s.get(value, third)));
+  });
+}
+
+const EAGER = { ...PLAIN, isEager: true } as const;
+
+// After k requests, each other node has one of k + 1 numbers: 1 + 4 + 9 states, with and without the tick.
+test.each<[string, DelayRules, number]>([
+  ["all budgets", PLAIN, 28],
+  ["an unspent budget", { ...PLAIN, unspent: ["ticks"] }, 14],
+  ["eager macrosteps, which leave all nodes with one number", EAGER, 6],
+  ["any audiences", { ...EAGER, audiences: "any" }, 28],
+  ["audiences of two nodes", { ...EAGER, audiences: "pairs" }, 28],
+  ["a preference for new values", { ...EAGER, audiences: "pairs", prefersNewValues: true }, 28],
+])("a search with %s has the known number of states", (_, rules, count) => {
+  expect(searched(replicating(), rules).search.stateCount).toBe(count);
+});
+
+test("only an audience lets an eager search leave one node behind", () => {
+  const model = replicating((_, second, third) => second === 2 && third === 0);
+  expect(searched(model, EAGER).failure).toBeNull();
+  expect(searched(model, { ...EAGER, audiences: "pairs" }).failure).toBe("Good");
+});
+
+test("a message that its sender has forgotten arrives late only if messages make states differ", () => {
+  const model = modelOf((m) => {
+    const nodes = m.orderedIds("node", 2);
+    const [from, to] = nodes.members;
+    const value = m.perNode("value", nodes, 0);
+    const net = m.network<{ from: typeof from; to: typeof from; number: number }>("net", nodes, {
+      kind: "set",
+    });
+    const [sends, crashes] = [m.budget("sends", 1), m.budget("crashes", 1)];
+    m.action("Send", { i: nodes, number: [1, 2] }, (s, { i, number }) => {
+      const mayStart = i === from && s.left(crashes) === 1;
+      return mayStart && s.spend(sends).set(value, i, 1).send(net, { from, to, number });
+    });
+    m.action("Crash", (s) => s.spend(crashes).set(value, from, 0));
+    m.receive("Hear", net, (s, { number }) => s.set(value, to, s.left(crashes) === 0 ? number : 9));
+    m.invariant("Good", (s) => s.get(value, to) !== 2);
+  });
+  const late = { ...PLAIN, hasLateArrivals: true } as const;
+  const rules = { ...late, audiences: "any", isEager: true } as const;
+  expect(searched(model, { ...rules, comparesMessages: true }).actions).toEqual(["Send", "Crash", "Hear"]);
+  expect(searched(model, rules).failure).toBeNull();
+});

@@ -30,6 +30,17 @@ test.each([{}, { maxSeconds: 20 }])("the finder does not replace the neighbours,
   );
 });
 
+test("a small given budget does not keep the finder from the sizes of the default", async () => {
+  const { parameters, simulation } = await checked(LOCK, { ...VARIED, set: { tries: 1 } });
+  expect(parameters.tries).toBe(6);
+  expect(simulation?.varied).toEqual({ tries: [1, 4, 8] });
+});
+
+test("a check that expects a failure gets those sizes too", async () => {
+  const { violations } = await checked(LOCK, { ...VARIED, set: { tries: 1 }, expect: "violated:Closed" });
+  expect(violations.map(({ property }) => property)).toEqual(["Closed"]);
+});
+
 test("a check that expects a failure keeps its neighbours, and gets the finder after them", async () => {
   const { simulation, violations } = await checked(LOCK, { ...VARIED, expect: "violated:Closed" });
   expect(simulation?.neighbours).toMatchObject([{ parameter: "tries", outcome: "complete" }]);

@@ -1,0 +1,54 @@
+/** `--reduce --simulate --vary` searches the neighbours with `--reduce`. */
+import { afterAll, expect, test } from "vitest";
+import { dscheck, Scratch } from "../cli/binary.ts";
+import { checked } from "../support/check.ts";
+import { LOCK_TEXT } from "../walks/finder/lock.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+const LOCK = scratch.write("lock.ts", LOCK_TEXT);
+const REDUCED = { simulate: true, vary: true, reduce: true, deadlock: false, types: "off" } as const;
+
+function printed(file: string, words: string): string {
+  const common = ["--no-deadlock", "--simulate", "--vary", "--workers", "1", "--types", "off"];
+  return dscheck([file, ...words.split(" "), ...common]).stdout.replace(/\s+/g, " ");
+}
+
+test("the failure of a neighbour gets a key, which repeats it without --reduce", async () => {
+  const set = { tries: 2, length: 3 };
+  const { simulation, violations, parameters, command } = await checked(LOCK, {
+    ...REDUCED,
+    set,
+    maxStates: 3000,
+    maxDepth: 5,
+  });
+  expect(simulation?.neighbours).toMatchObject([{ parameter: "tries", outcome: "failed", isReduced: true }]);
+  expect([parameters.tries, violations[0].trace.length - 1]).toEqual([3, 6]);
+  expect(command).not.toMatch(/--reduce|--vary/);
+  const again = { simulate: true, repeat: simulation!.repeat!, deadlock: false, types: "off" } as const;
+  expect((await checked(LOCK, { ...again, set: { tries: 3, length: 3 } })).violations).toEqual(violations);
+});
+
+test("the report says which neighbours --reduce has searched to their end", () => {
+  expect(printed(LOCK, "--set tries=1 --set length=9 --reduce --max-states 3000")).toContain(
+    " searched completely: tries=2 (by --reduce, for safety only)",
+  );
+  expect(printed(LOCK, "--set tries=6 --set length=9 --reduce --max-states 4")).toContain(
+    "not searched completely: tries=7 (by --reduce, until --max-states)",
+  );
+});
+
+test("any number of rounds selects --reduce for the neighbours, unless the check expects a failure", async () => {
+  const options = { simulate: true, vary: true, maxStates: 50, types: "off" } as const;
+  const set = { nodes: 2, maxTerm: "any", requests: 1 };
+  const neighboursWith = async (more: { expect?: "violated" }) =>
+    (await checked("examples/paper/raft.ts", { ...options, set, ...more })).simulation?.neighbours;
+  expect(await neighboursWith({})).toMatchObject([{ parameter: "requests", isReduced: true }]);
+  expect((await neighboursWith({ expect: "violated" }))?.[0]).not.toHaveProperty("isReduced");
+});
+
+test("without --vary, a simulation refuses --reduce", () => {
+  const { code, stderr } = dscheck([LOCK, "--simulate", "--reduce"]);
+  expect([code, stderr]).toEqual([151, expect.stringContaining("select different searches")]);
+});
