@@ -105,7 +105,8 @@ export async function confirmReduced(
   const { parameters } = searched.loadedInfo!;
   const raised = state.options;
   state.options = given;
-  const candidate = await candidateAlong(state, { violation, parameters });
+  const fitsWalk = violation.trace.length <= given.search.depthMax!;
+  const candidate = fitsWalk ? await candidateAlong(state, { violation, parameters }) : null;
   const confirmed = candidate && (await confirm(state, suspectOf(candidate, state.ignoreOff !== undefined)));
   if (confirmed !== null) return confirmed;
   const { deadlock, expect, ...others } = fitting("reduce", raised.given);

@@ -10,7 +10,7 @@ import { emptyReport } from "../../src/walks/batch.ts";
 import { result } from "../report/results.ts";
 
 const neighbours = ["huge", "small"].map((parameter) => ({ parameter, value: 2 }));
-const loadedInfo = { parameters: {}, neighbours } as unknown as RunInfo;
+const loadedInfo = { parameters: {}, declared: {}, neighbours } as unknown as RunInfo;
 const HOLDS = result({ verdict: "holds-within" });
 const CUT = result({ verdict: "stopped", stopped: { by: "states", message: "", growing: "" } });
 
@@ -56,10 +56,13 @@ test.each([
 test.each([
   [500, "walks 500, huge 500, small 500"],
   [20_000, "walks 1000, huge 20000, small 20000, finder 800000, walks 19000"],
-  [300_000, "walks 1000, huge 20000, small 20000, finder 12000000, walks 9000, huge 300000, walks 290000"],
+  [
+    300_000,
+    "walks 1000, huge 20000, small 20000, finder 12000000, walks 9000, huge 300000, walks 90000, walks 200000",
+  ],
   [
     500_000,
-    "walks 1000, huge 20000, small 20000, finder 4000000, walks 9000, huge 100000, walks 90000, finder 20000000, walks 300000, huge 500000, walks 100000",
+    "walks 1000, huge 20000, small 20000, finder 4000000, walks 9000, huge 100000, walks 90000, huge 500000, finder 20000000, walks 300000, walks 100000",
   ],
 ])("with %i states, the neighbours come first, and then the finder", async (states, order) => {
   const { rounds } = await simulated(states, {}, true);

@@ -16,18 +16,23 @@ function printed(file: string, words: string): string {
 }
 
 test("the failure of a neighbour gets a key, which repeats it without --reduce", async () => {
-  const set = { tries: 2, length: 3 };
+  const set = { tries: 3, length: 4 };
   const { simulation, violations, parameters, command } = await checked(LOCK, {
     ...REDUCED,
     set,
-    maxStates: 3000,
-    maxDepth: 5,
+    maxStates: 20_000,
   });
   expect(simulation?.neighbours).toMatchObject([{ parameter: "tries", outcome: "failed", isReduced: true }]);
-  expect([parameters.tries, violations[0].trace.length - 1]).toEqual([3, 6]);
+  expect([parameters.tries, violations[0].trace.length - 1]).toEqual([4, 8]);
   expect(command).not.toMatch(/--reduce|--vary/);
   const again = { simulate: true, repeat: simulation!.repeat!, deadlock: false, types: "off" } as const;
-  expect((await checked(LOCK, { ...again, set: { tries: 3, length: 3 } })).violations).toEqual(violations);
+  expect((await checked(LOCK, { ...again, set: { tries: 4, length: 4 } })).violations).toEqual(violations);
+});
+
+test("a trace that is too long for a walk is reported with the command of its search", () => {
+  const report = printed(LOCK, "--set tries=2 --set length=3 --reduce --max-states 3000 --max-depth 5");
+  expect(report).toContain("VIOLATED: invariant Closed after 6 steps");
+  expect(report).toMatch(/Command npx dscheck \S*lock.ts --set tries=3 --set length=3 --reduce /);
 });
 
 test("the report says which neighbours --reduce has searched to their end", () => {
