@@ -6,11 +6,12 @@ import { FILL_BETWEEN_WALKS } from "../model-subject.ts";
 import type { ModelSystem } from "../model-system.ts";
 import { takePacedWalk } from "../paced/paced-walk.ts";
 import { Random } from "../random.ts";
+import { Novelty } from "./novelty.ts";
 import type { TrackReport } from "./order.ts";
 import type { Track } from "./track.ts";
 
-/** A step of a walk takes about as long as this many steps of the search with few delays. */
-const WORK_PER_STEP = 5;
+/** A step of a walk takes about as long as 8 steps of the search with few delays. The basic tracks must keep their ranks. */
+const WORK_PER_STEP = { basic: 5, full: 8 } as const;
 
 export interface WalkSetting {
   readonly seed: number;
@@ -18,6 +19,8 @@ export interface WalkSetting {
   /** Reuses the memory of `old`, if that is given. */
   readonly newSystem: (old: ModelSystem | null) => ModelSystem;
   readonly mustStop: () => boolean;
+  /** See `FinderOrder`. Any other track ends once its walks only repeat states. */
+  readonly isBasic: boolean;
 }
 
 export class WalkTrack implements Track {
@@ -25,6 +28,7 @@ export class WalkTrack implements Track {
   readonly #setting: WalkSetting;
   readonly #taken = new Set<string>();
   readonly #reached = new Set<string>();
+  readonly #novelty = new Novelty();
   #system: ModelSystem;
   #walkCount = 0;
   #stepCount = 0;
@@ -36,12 +40,12 @@ export class WalkTrack implements Track {
   }
 
   get work(): number {
-    return WORK_PER_STEP * (this.#stepCount + this.#walkCount);
+    return WORK_PER_STEP[this.#setting.isBasic ? "basic" : "full"] * (this.#stepCount + this.#walkCount);
   }
 
   /** The constraints of a model may exclude all its initial states. */
   get hasEnded(): boolean {
-    return this.#system.starts.length === 0;
+    return this.#system.starts.length === 0 || (!this.#setting.isBasic && this.#novelty.isStale);
   }
 
   advance(): Reproduced | null {
@@ -52,6 +56,7 @@ export class WalkTrack implements Track {
     const path = takePacedWalk(system, new Random(seed, this.#walkCount++), depthMax, mustStop);
     this.#stepCount += path.steps.length;
     for (const { offer } of path.steps) this.#taken.add(offer.move.words[0]);
+    this.#novelty.note([system.starts[path.start], ...path.steps.map(({ to }) => to)]);
     for (const goal of system.reached) this.#reached.add(goal);
     return path.failure === null ? null : { sized: this.#sized, system, path };
   }
@@ -59,6 +64,7 @@ export class WalkTrack implements Track {
   report(): Omit<TrackReport, "track"> {
     return {
       method: "paced-walks",
+      parameters: this.#sized.parameters,
       walks: this.#walkCount,
       steps: this.#stepCount,
       states: 0,
