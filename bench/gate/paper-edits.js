@@ -16,7 +16,7 @@ export const PAPER_EDITS = ["plain", ...readdirSync(FOLDER).map((file) => file.r
 export const isMistake = (edit) => edit.includes(".");
 
 /**
- * Edits specs/raft.ts in a project that is in no git repository.
+ * Edits specs/raft.ts in a project that is the root of its git repository, or is in none.
  * @param {string} edit
  * @param {string} project
  */
