@@ -184,7 +184,9 @@ class MutantFinder {
       if (!isCovered && operands.every(isBoolean)) this.#addCondition(node);
       for (const [at, operand] of operands.entries()) {
         // Keep a last operand that is not boolean: in `isLeader && s.set(...)`, it is the state that is returned.
-        if (!isCovered && at > 0 && at === operands.length - 1 && !isBoolean(operand)) continue;
+        // An arithmetic one is a tie-breaker, as in `a.term - b.term || a.id - b.id`.
+        const isResult = !isBoolean(operand) && operand.type !== "BinaryExpression";
+        if (!isCovered && at > 0 && at === operands.length - 1 && isResult) continue;
         const ends = operands.map((one) => this.#withParentheses(one));
         const from = at === 0 ? node.start : ends[at - 1].end;
         const to = at === 0 ? ends[1].start : ends[at].end;

@@ -2,9 +2,8 @@
  * Judges the properties whose code has changed.
  *
  * The rule: a property must still catch each mistake that it caught, and no later. Mutants are only a sample, so they must
- * also test the edit: without a condition that the edit removes or adds, a mistake must escape, or the correct spec must fail.
+ * also test the edit: if the code that it removes or adds is mutated, a mistake must escape, or the correct spec must fail.
  */
-import { addTo } from "../../util/maps.ts";
 import type { PlacedMutant } from "../read-mutants.ts";
 import type { ModelWitness } from "./catalogue.ts";
 import { type Comparison, hasSteps, type PairedMistake } from "./comparison.ts";
@@ -18,8 +17,8 @@ export type PropertyJudgement =
   | { readonly outcome: "unviolated" }
   /** No search finds the failure any more, or the steps that showed it no longer do. */
   | { readonly outcome: "lost" | "later"; readonly mistake: PairedMistake }
-  /** No mistake depends on this condition, which only one version has. */
-  | { readonly outcome: "untested"; readonly condition: PlacedMutant; readonly version: "old" | "new" };
+  /** No mistake depends on this code, which the property has in only one version. */
+  | { readonly outcome: "untested"; readonly code: PlacedMutant; readonly version: "old" | "new" };
 
 /** A mutant of one version's rules, and a way in which it fails there. */
 interface Caught {
@@ -46,16 +45,18 @@ export async function judgeProperties(
     if ("outcome" in found) judgements.set(name, found);
     else kept.set(name, found);
   }
-  const { old, now, partners } = comparison;
-  const caughtIn = (side: keyof Kept) => new Map([...kept].map(([name, one]) => [name, one[side]]));
-  const removed = await untestedConditions(old, caughtIn("before"), new Set(partners.keys()));
-  const added = await untestedConditions(now, caughtIn("after"), new Set(partners.values()));
+  const edits = new Map<string, EditedCode>();
+  for (const name of kept.keys()) edits.set(name, await editedCodeOf(comparison, name));
+  const testsOf = (caught: keyof Kept, mutants: keyof EditedCode): PropertyTest[] =>
+    [...kept].map(([name, one]) => ({ name, caught: one[caught], mutants: edits.get(name)![mutants] }));
+  const removed = await untestedCode(comparison.old, testsOf("before", "removed"));
+  const added = await untestedCode(comparison.now, testsOf("after", "added"));
   for (const [name, { before }] of kept) {
-    const condition = removed.get(name) ?? added.get(name);
+    const code = removed.get(name) ?? added.get(name);
     const version = removed.has(name) ? "old" : "new";
     judgements.set(
       name,
-      condition ? { outcome: "untested", condition, version } : { outcome: "kept", count: before.length },
+      code ? { outcome: "untested", code, version } : { outcome: "kept", count: before.length },
     );
   }
   return judgements;
@@ -92,24 +93,45 @@ async function witnessNow(
   return followed?.isWhole ? "later" : found;
 }
 
-/** Returns, by property, a condition without a partner whose removal neither a mistake nor the correct spec shows. */
-async function untestedConditions(
+/** The mutants of the code that a property runs in only one version. */
+interface EditedCode {
+  readonly removed: readonly number[];
+  /** Only conditions, because the other mutants of new code have their counterparts among the removed ones. */
+  readonly added: readonly number[];
+}
+
+/** A helper counts as removed if the property no longer calls it, even if the rules still do. */
+async function editedCodeOf({ old, now, partners }: Comparison, name: string): Promise<EditedCode> {
+  const [before, after] = [await old.mutantsOfProperty(name), await now.mutantsOfProperty(name)];
+  const kept = new Set(before.map((at) => partners.get(at)));
+  const isCondition = (at: number): boolean =>
+    ["condition", "guard"].includes(now.mutants[at].mutant.operator);
+  return {
+    removed: before.filter((at) => !after.includes(partners.get(at) ?? -1)),
+    added: after.filter((at) => !kept.has(at) && isCondition(at)),
+  };
+}
+
+interface PropertyTest {
+  readonly name: string;
+  readonly caught: readonly Caught[];
+  /** The mutants of the property's own code that must be noticed. */
+  readonly mutants: readonly number[];
+}
+
+/** Returns, by property, a mutant of its code that neither a mistake nor the correct spec notices, in any of these properties. */
+async function untestedCode(
   spec: MutableSpec,
-  caughtBy: ReadonlyMap<string, readonly Caught[]>,
-  paired: ReadonlySet<number>,
+  tests: readonly PropertyTest[],
 ): Promise<Map<string, PlacedMutant>> {
-  const users = new Map<number, string[]>();
-  for (const name of caughtBy.keys())
-    for (const at of await spec.mutantsOfProperty(name))
-      if (!paired.has(at) && ["condition", "guard"].includes(spec.mutants[at].mutant.operator))
-        addTo(users, at, name);
   const untested = new Map<string, PlacedMutant>();
-  for (const [condition, names] of users) {
-    let isTested = names.every((name) => untested.has(name));
-    for (const name of names)
-      isTested ||= await isNoticed(spec, { kind: "property", name }, caughtBy.get(name)!, condition);
-    for (const name of isTested ? [] : names)
-      untested.set(name, untested.get(name) ?? spec.mutants[condition]);
+  for (const mutant of new Set(tests.flatMap(({ mutants }) => mutants))) {
+    const users = tests.filter(({ mutants }) => mutants.includes(mutant));
+    const open = users.filter(({ name }) => !untested.has(name));
+    let isTested = open.length === 0;
+    for (const { name, caught } of users)
+      isTested ||= await isNoticed(spec, { kind: "property", name }, caught, mutant);
+    for (const { name } of isTested ? [] : open) untested.set(name, spec.mutants[mutant]);
   }
   return untested;
 }

@@ -2,7 +2,7 @@
  * Finds the same mutant in two versions of a spec. Layout, comments and files do not matter, and names matter only to
  * tell equal code apart. A mutant of edited code has no partner.
  */
-import { tokensOf } from "../../sanitizer/lint/syntax.ts";
+import { type Token, tokensOf } from "../../sanitizer/lint/syntax.ts";
 import { addTo } from "../../util/maps.ts";
 import type { PlacedMutant } from "../read-mutants.ts";
 
@@ -15,6 +15,8 @@ interface Traits {
   readonly edit: string;
   /** The same, with numbers in place of the names of variables. */
   readonly shape: string;
+  /** The operators and the last field of each operand. They stay if `s.get(server, i)` becomes the argument of a helper. */
+  readonly outline: string | null;
   /** The tokens just before the expression, which tell the `true` of one field from that of another. */
   readonly lead: string;
   readonly isDistinctive: boolean;
@@ -29,6 +31,7 @@ const KEYS: readonly ((traits: Traits) => readonly string[] | null)[] = [
   ({ edit, isDistinctive }) => (isDistinctive ? [edit] : null),
   ({ shape, lead, isDistinctive }) => (isDistinctive ? [shape, lead] : null),
   ({ shape, isDistinctive }) => (isDistinctive ? [shape] : null),
+  ({ outline }) => (outline === null ? null : [outline]),
 ];
 
 /** Returns the index of the new mutant by that of the old one. */
@@ -68,12 +71,14 @@ function groupedBy(
 
 function traitsOf({ source, mutant: { operator, start, end, text, owner } }: PlacedMutant): Traits {
   const [original, replacement] = [source.slice(start, end), text].map(wordsOf);
+  const outlines = [source.slice(start, end), text].map(outlineOf);
   const words = [operator, ...original, "becomes", ...replacement];
   const lead = /(?:[\w$]+["']?\s*[(:=,]|[\w$]+)?\s*$/.exec(source.slice(Math.max(0, start - 60), start))![0];
   return {
     owner,
     edit: words.join(" "),
     shape: withNumberedNames(words).join(" "),
+    outline: outlines[0].length < TOKENS_MIN ? null : JSON.stringify([operator, outlines]),
     lead: lead.replaceAll(/[\s"']/g, ""),
     isDistinctive: original.length >= TOKENS_MIN,
   };
@@ -91,6 +96,26 @@ function wordsOf(code: string): string[] {
     const isField = [".", "?."].includes(tokens[at - 1]?.label) || tokens[at + 1]?.label === ":";
     return isField ? String(value) : `$${value}`;
   });
+}
+
+function outlineOf(code: string): string[] {
+  const tokens = tokensOf(code);
+  return tokens.flatMap(({ label, value }, at) => {
+    if (OPTIONAL.has(label) || label === ".") return [];
+    const isInner = tokens[at - 1]?.label !== "." || [".", "("].includes(tokens[at + 1]?.label);
+    const isCalled = tokens[at + 1]?.label === "(" && !closesReceiver(tokens, at + 1);
+    return label === "name" && isInner && !isCalled ? [] : String(value ?? label);
+  });
+}
+
+/** Whether a field is read from the result of the call whose parenthesis opens at `open`. */
+function closesReceiver(tokens: readonly Token[], open: number): boolean {
+  let depth = 0;
+  const close = tokens.findIndex(({ label }, at) => {
+    if (at >= open) depth += Number(label === "(") - Number(label === ")");
+    return at >= open && depth === 0;
+  });
+  return tokens[close + 1]?.label === ".";
 }
 
 function withNumberedNames(words: readonly string[]): string[] {

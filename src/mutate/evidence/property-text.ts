@@ -14,9 +14,10 @@ export function judgementInWords(judgement: PropertyJudgement): string {
     case "later":
       return "It now accepts the steps with which it caught a mistake, and catches that mistake only in other runs.";
     case "untested": {
-      const { line } = mutantTextOf(judgement.condition);
-      const condition = judgement.version === "old" ? `removed from line ${line}` : `added in line ${line}`;
-      return `Its text decides, because no mutant tests the condition that was ${condition}.`;
+      const { line } = mutantTextOf(judgement.code);
+      const code =
+        judgement.version === "old" ? `line ${line} of the old version` : `the new code in line ${line}`;
+      return `Its text decides, because no mutant fully tests ${code}.`;
     }
     default:
       return judgement satisfies never;

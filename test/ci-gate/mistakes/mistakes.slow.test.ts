@@ -86,7 +86,7 @@ test.each([
   ["size < 3", false, "It still catches all"],
   ["size <= 9", true, "It no longer catches a mistake"],
   ["size <= 3", true, "It now accepts the steps with which it caught a mistake"],
-  ["size <= 2 || size === 77", true, "no mutant tests the condition that was added in line 2"],
+  ["size <= 2 || size === 77", true, "no mutant fully tests the new code in line 2"],
 ])(
   "the property %s in place of size <= 2 is weaker: %s",
   { tags: "costly" },
@@ -102,7 +102,21 @@ test.each([
 
 test("a removed condition that no mutant tests is weaker", () => {
   const { weaker } = reportOf(changedFrom(QUEUE.replace("size <= 2", "size <= 2 && size > -5"), QUEUE));
-  expect(weaker).toMatchObject([{ name: "Fits", evidence: expect.stringContaining("removed from line 2") }]);
+  expect(weaker).toMatchObject([
+    { name: "Fits", evidence: expect.stringContaining("line 2 of the old version") },
+  ]);
+});
+
+test("a property that stops calling a helper of the rules loses that helper's untested code", {
+  tags: "costly",
+}, () => {
+  const sharing = QUEUE.replace("const fits", "const order = (a, b) => a - b || a * b - 77;\n$&")
+    .replace("s.get(size) >= 2", "order(s.get(size), 2) > -99 && s.get(size) >= 2")
+    .replace("size <= 2", "order(size, 2) <= 0");
+  const { weaker } = reportOf(changedFrom(sharing, sharing.replace("order(size, 2) <= 0", "size - 2 <= 0")));
+  expect(weaker).toMatchObject([
+    { name: "Fits", evidence: expect.stringContaining("line 2 of the old version") },
+  ]);
 });
 
 test("the text decides about a property that no mutant violates, unless only its names change", () => {

@@ -25,6 +25,14 @@ test("names and layout do not matter", () => {
   ).toEqual(["f me.term = g self\n.term"]);
 });
 
+test("a comparison keeps its partner if its operand becomes an argument", () => {
+  const [before, after] = ["s.get(server, i)", "me"].map(
+    (me) => `const f = () => ${me}.votes.size >= nodes.majority;`,
+  );
+  expect(pairsOf(before, after)).toHaveLength(3);
+  expect(pairsOf(before, after.replace(">=", ">"))).toEqual([]);
+});
+
 test("another field is other code", () => {
   expect(pairsOf("const f = (me) => me.term + 1;", "const f = (me) => me.index + 1;")).toEqual([]);
 });
