@@ -38,6 +38,8 @@ export interface EditedSpec {
   readonly pairs: readonly CheckPair[];
   /** The edited properties. They count as weaker until the mutants show that they are not. */
   readonly properties: readonly Change[];
+  /** The names of those that are only rearranged. */
+  readonly rearranged: readonly string[];
   /** The properties that the checks of the base select. */
   readonly selected: readonly string[];
   /** The new name of each renamed property. */
@@ -158,7 +160,9 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
   const kept = pairs.flatMap(({ old, now }) =>
     old === null || now === null ? [] : { check: now, from: outlines.get(old)!, to: outlines.get(now)! },
   );
-  const ofSpec = declared.map(({ formerName: _formerName, location, ...one }) => inSpec(one, location));
+  const ofSpec = declared.map(({ formerName: _formerName, isRearranged: _isRearranged, location, ...one }) =>
+    inSpec(one, location),
+  );
   const others = [
     ...(await dataChanges(before[0], after[0], base)).map((one) => inSpec(one)),
     ...kept.flatMap(({ check, from, to }) =>
@@ -181,6 +185,9 @@ async function modelChanges(pairs: readonly CheckPair[], base: BaseConfig): Prom
       {
         pairs,
         properties: ofSpec.filter(isEditedProperty),
+        rearranged: declared
+          .filter((one) => isEditedProperty(one) && one.isRearranged)
+          .map(({ name }) => name),
         selected: [...new Set(olds.flatMap((one) => one.selected))],
         renamed: renamingIn(declared),
       },

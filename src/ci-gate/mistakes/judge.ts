@@ -31,10 +31,15 @@ export async function judgeByMutants(edited: EditedSpec, run: FinishedChecks): P
   const spec = displayPath(edited.pairs.find(({ now }) => now !== null)!.now!.path);
   const judged = whyNotTried(edited, run) ?? (await tried(edited, run));
   if (typeof judged !== "string") return { ...judged, counts: { spec, ...judged.counts } };
-  return {
-    changes: edited.properties.map((one) => ({ ...one, evidence: "Its text decides." })),
-    counts: { spec, notTried: judged },
-  };
+  const byText = edited.properties.map((one) => ({ ...one, evidence: "Its text decides." }));
+  const unfinished = judged === whyEnded(run) ? [notCompared(spec, judged)] : [];
+  return { changes: [...byText, ...unfinished], counts: { spec, notTried: judged } };
+}
+
+/** A slow machine must not let a weaker gate pass. */
+function notCompared(file: string, why: string): Change {
+  const common = { kind: "spec", name: file, change: "changed", within: [], isWeaker: true } as const;
+  return { ...common, detail: `NOT COMPARED: ${why}`, location: { file, line: 1, column: 1 } };
 }
 
 function whyNotTried(edited: EditedSpec, run: FinishedChecks): string | null {
@@ -63,7 +68,7 @@ async function judge(trial: Trial): Promise<Judged<TriedCounts>> {
   const catalogue = await baseCatalogue(comparison.old, probed.old, run);
   const mistakes = comparison.paired(catalogue);
   const names = edited.properties.map(({ name }) => name);
-  const judgements = await judgeProperties(comparison, mistakes, names);
+  const judgements = await judgeProperties(comparison, mistakes, { names, rearranged: edited.rearranged });
   const changes: Change[] = [];
   for (const one of edited.properties)
     changes.push(await withJudgement(trial, one, judgements.get(one.name)!));

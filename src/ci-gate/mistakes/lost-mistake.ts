@@ -1,6 +1,6 @@
 /** Describes a lost mistake, and writes the patch that its commands apply. */
 import { mkdirSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join, relative, resolve } from "node:path";
 import { type Change, type LostMistake, MISTAKE } from "../../diff/outline/change.ts";
 import { attempt } from "../../io/files.ts";
 import { pathInRepository, repositoryRoot } from "../../io/git.ts";
@@ -10,7 +10,7 @@ import { mutantTextOf, patchOf } from "../../mutate/evidence/mutant-text.ts";
 import type { Failure } from "../../mutate/evidence/witness.ts";
 import { listed } from "../../report/layout.ts";
 import { writeWhole } from "../../search/system/whole-file.ts";
-import { displayPath, isSamePath, realPath } from "../../system/paths.ts";
+import { displayPath, isSamePath, pathInside, realPath } from "../../system/paths.ts";
 import { shellCommand, shellWord } from "../../system/shell.ts";
 import { CONFIG_FILES } from "../load-config.ts";
 import { wordsOf } from "../recorded-check.ts";
@@ -22,6 +22,8 @@ export function changeOfLost(trial: Trial, { mistake, check }: Lost): Change {
   const isDefault = CONFIG_FILES.some((name) => isSamePath(config.file, resolve(name)));
   const lost = lostMistake(trial, mistake, isDefault ? ["ci"] : ["ci", "--config", displayPath(config.file)]);
   const failures = listed(mistake.witnesses.map(failureInWords));
+  const hasCounts = trial.probed.now.some(({ counts }) => counts !== undefined);
+  const counted = hasCounts ? " Now it may only change the expected counts." : "";
   return {
     kind: MISTAKE,
     name: `${lost.file}:${lost.line}`,
@@ -29,7 +31,7 @@ export function changeOfLost(trial: Trial, { mistake, check }: Lost): Change {
     detail: "no longer caught",
     ...placeOf(trial, mistake),
     isWeaker: true,
-    evidence: `No check catches this mistake any more. In ${base.revision}, it fails the check ${check.name}, and has ${failures}.`,
+    evidence: `No check catches this mistake any more. In ${base.revision}, it fails the check ${check.name}, and has ${failures}.${counted}`,
     mistake: lost,
   };
 }
@@ -85,15 +87,23 @@ function lostMistake(
 ): LostMistake {
   const { directory, reportDirectory } = run.config;
   const placed = comparison.now.mutants[partner];
-  const patch = patchOf(placed, pathInRepository(placed.path, realPath(repositoryRoot(directory)!)));
+  const root = realPath(repositoryRoot(directory)!);
+  const patch = patchOf(placed, pathInRepository(placed.path, root));
   const file = join(reportDirectory, "mistakes", `${hashOf(patch).slice(0, 8)}.patch`);
   attempt(`cannot write reports to ${displayPath(reportDirectory)}`, () => {
     mkdirSync(dirname(file), { recursive: true });
     writeWhole(file, patch);
   });
-  const name = shellWord(displayPath(file));
+  // Git skips a file outside its working directory without a word.
+  const [git, name] =
+    pathInside(realPath(process.cwd()), realPath(placed.path)) === null
+      ? [
+          `git -C ${shellWord(relative(realPath(process.cwd()), root))}`,
+          shellWord(pathInRepository(file, root)),
+        ]
+      : ["git", shellWord(displayPath(file))];
   return {
     ...mutantTextOf(placed),
-    commands: [`git apply ${name}`, shellCommand(words), `git apply --reverse ${name}`],
+    commands: [`${git} apply ${name}`, shellCommand(words), `${git} apply --reverse ${name}`],
   };
 }

@@ -45,6 +45,8 @@ export interface Declaration {
   readonly helpers: Readonly<Record<string, string>>;
   /** Equal for two declarations whose code, with the helpers, differs only in names and wording. */
   readonly shape: string;
+  /** Equal for two declarations whose code is only rearranged. */
+  readonly operations: string;
   /** The shapes of the assertions in that code. */
   readonly assertions: readonly string[];
   readonly location: Place | null;

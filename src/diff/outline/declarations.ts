@@ -22,7 +22,7 @@ interface NamedDeclaration {
 }
 
 /** The code of one declaration. */
-type Code = Pick<Declaration, "text" | "helpers" | "shape" | "assertions">;
+type Code = Pick<Declaration, "text" | "helpers" | "shape" | "operations" | "assertions">;
 
 type CodeOf = (kind: string, name: string) => Code;
 
@@ -51,7 +51,7 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
 }
 
 function plainCode(text: string): Code {
-  return { text, helpers: {}, shape: text, assertions: [] };
+  return { text, helpers: {}, shape: text, operations: text, assertions: [] };
 }
 
 function codeInTypeScript(bundle: Bundle, model: Model): CodeOf {
@@ -68,12 +68,13 @@ function codeInTypeScript(bundle: Bundle, model: Model): CodeOf {
       own.push(...(besideNames.get(name) ?? []));
     }
     const pieces = [...new Set(own)];
-    const { shape, helpers } = shapes.of(pieces, name);
+    const { shape, operations, helpers } = shapes.of(pieces, name);
     const used = helpers.map((helper) => [helper, names.helpers.get(helper)!] as const);
     return {
       text: plain(pieces.join("\n")),
       helpers: Object.fromEntries(used.map(([helper, code]) => [plain(helper), plain(code.join("\n"))])),
       shape: hashOf(shape),
+      operations: hashOf(JSON.stringify(operations)),
       assertions: shapes.ofAssertions([...pieces, ...used.flatMap(([, code]) => code)]).map(hashOf),
     };
   };
@@ -85,12 +86,7 @@ function codeInTla({ inputs }: Bundle): CodeOf {
     const code = [...new Set(definitions.get(name) ?? [name])].join("\n");
     const helpers = [...helpersOf(code, definitions)].map((entry) => entry.map(withoutLayout));
     const text = withoutLayout(code);
-    return {
-      text,
-      helpers: Object.fromEntries(helpers),
-      shape: JSON.stringify([text, helpers]),
-      assertions: [],
-    };
+    return { ...plainCode(JSON.stringify([text, helpers])), text, helpers: Object.fromEntries(helpers) };
   };
 }
 

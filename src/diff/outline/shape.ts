@@ -1,9 +1,12 @@
 /**
  * The shape of a declaration is its code and that of its helpers, without the names of variables and functions. So a
  * renaming leaves the shape equal. A state variable keeps the name under which the model declares it.
+ *
+ * Its operations are the operators, constants, fields and branches of that code, in no order. They stay equal if code is
+ * only rearranged, as when an expression becomes a function.
  */
 import { ParsedModule } from "../../sanitizer/lint/parsed-module.ts";
-import { type Node, tokensOf } from "../../sanitizer/lint/syntax.ts";
+import { type Node, type NodeOf, tokensOf } from "../../sanitizer/lint/syntax.ts";
 import { cached } from "../../util/maps.ts";
 
 export interface Names {
@@ -17,12 +20,21 @@ export interface Names {
 
 export interface Shape {
   readonly shape: string;
+  readonly operations: readonly string[];
   /** The helpers that the code uses, directly or not. */
   readonly helpers: readonly string[];
 }
 
-/** Returns the text for a name that a piece of code uses, but does not declare. */
-type NameText = (name: string) => string;
+/** Collects the shape of one declaration. */
+interface Writer {
+  /** Returns the text for a name that a piece of code uses, but does not declare. */
+  readonly nameText: (name: string) => string;
+  readonly operations: string[];
+}
+
+/** These nodes only connect operations. */
+const SCAFFOLD =
+  /^(Program|(Expression|Block|Return)Statement|Variable(Declaration|Declarator)|Function(Declaration|Expression)|(ArrowFunction|Call|Member)Expression)$/;
 
 const OMITTED_FIELDS = new Set(["start", "end", "range", "raw", "shorthand"]);
 
@@ -38,11 +50,14 @@ export class Shapes {
     this.#names = names;
   }
 
-  /** `pieces` have the code of one declaration, whose own `name` is left out. */
+  /** `pieces` have the code of one declaration. Its own `name` is left out, if it is a literal of that code. */
   of(pieces: readonly string[], name: string): Shape {
-    return this.#withHelpers((nameText) =>
-      pieces.map((piece) => this.#textOf(piece, nameText).replace(JSON.stringify(name), "")),
-    );
+    const literal = JSON.stringify(name);
+    const computed = pieces.some((piece) => piece.includes(literal)) ? [] : [name];
+    return this.#withHelpers((writer) => [
+      ...pieces.map((piece) => this.#textOf(piece, writer).replace(literal, "")),
+      ...computed,
+    ]);
   }
 
   /** Returns the shape of the condition of each call of `assert`. */
@@ -52,33 +67,39 @@ export class Shapes {
       module.nodes.flatMap((node) => {
         if (node.type !== "CallExpression" || node.arguments.length === 0) return [];
         if (!/\bassert\d*\)?$/.test(module.textOf(node.callee))) return [];
-        return this.#withHelpers((nameText) => [serialized(module, node.arguments[0], nameText)]).shape;
+        return this.#withHelpers((writer) => [serialized(module, node.arguments[0], writer)]).shape;
       }),
     );
   }
 
-  #withHelpers(write: (nameText: NameText) => string[]): Shape {
+  #withHelpers(write: (writer: Writer) => string[]): Shape {
     const { helpers, state, original } = this.#names;
     const used: string[] = [];
-    const nameText: NameText = (name) => {
-      if (!helpers.has(name)) return state.has(name) ? `state ${state.get(name)}` : original(name);
-      if (!used.includes(name)) used.push(name);
-      return `helper ${used.indexOf(name)}`;
+    const operations: string[] = [];
+    const nameText = (name: string): string => {
+      if (helpers.has(name)) {
+        if (!used.includes(name)) used.push(name);
+        return `helper ${used.indexOf(name)}`;
+      }
+      operations.push(state.has(name) ? `state ${state.get(name)}` : original(name));
+      return operations.at(-1)!;
     };
-    const texts = write(nameText);
+    const writer = { nameText, operations };
+    const texts = write(writer);
     // The list grows while it is read.
-    for (const name of used) texts.push(...helpers.get(name)!.map((piece) => this.#textOf(piece, nameText)));
-    return { shape: texts.join("\n"), helpers: used };
+    for (const name of used) texts.push(...helpers.get(name)!.map((piece) => this.#textOf(piece, writer)));
+    return { shape: texts.join("\n"), operations: operations.sort(), helpers: used };
   }
 
-  #textOf(piece: string, nameText: NameText): string {
+  #textOf(piece: string, writer: Writer): string {
     const module = this.#parse(piece);
-    if (typeof module !== "string") return serialized(module, module.program, nameText);
+    if (typeof module !== "string") return serialized(module, module.program, writer);
     const words = tokensOf(piece).map(({ label, value }) =>
       label === "name"
-        ? `${this.#names.original(String(value))} ${nameText(String(value))}`
+        ? `${this.#names.original(String(value))} ${writer.nameText(String(value))}`
         : (value ?? label),
     );
+    writer.operations.push(words.join(" "));
     return words.join(" ");
   }
 
@@ -94,19 +115,34 @@ export class Shapes {
   }
 }
 
-function serialized(module: ParsedModule, root: Node, nameText: NameText): string {
+function serialized(module: ParsedModule, root: Node, { nameText, operations }: Writer): string {
   const locals: object[] = [];
+  const textOf = (identifier: NodeOf<"Identifier">): string => {
+    const variable = module.variableOf(identifier);
+    if (variable === null) {
+      if (module.globalNameOf(identifier) !== null) return nameText(identifier.name);
+      operations.push(`field ${identifier.name}`);
+      return operations.at(-1)!;
+    }
+    if (!locals.includes(variable)) locals.push(variable);
+    return `local ${locals.indexOf(variable)}`;
+  };
   return JSON.stringify(root, (field, part) => {
     if (OMITTED_FIELDS.has(field)) return undefined;
     if (typeof part === "bigint") return `${part}n`;
     if (field === "arguments") return withoutWording(module, part);
-    if (part?.type !== "Identifier") return part;
-    const variable = module.variableOf(part);
-    if (variable === null)
-      return module.globalNameOf(part) === null ? `field ${part.name}` : nameText(part.name);
-    if (!locals.includes(variable)) locals.push(variable);
-    return `local ${locals.indexOf(variable)}`;
+    if (part?.type === "Identifier") return textOf(part);
+    if (typeof part?.type === "string") operations.push(...operationOf(part));
+    return part;
   });
+}
+
+function operationOf(node: Node): string[] {
+  // The piece of a helper that is a variable has the form of an assignment.
+  if (SCAFFOLD.test(node.type) || (node.type === "AssignmentExpression" && node.start === 0)) return [];
+  if (node.type === "Literal") return [`constant ${node.raw}`];
+  if (node.type === "TemplateElement") return [`text ${node.value.raw}`];
+  return ["operator" in node ? `${node.type} ${node.operator}` : node.type];
 }
 
 /** Removes the wording from the options of a declaration, which is a call at the top of its piece. */

@@ -11,11 +11,13 @@ export interface DeclarationChange extends Difference {
   readonly location: Place | null;
   /** Set for a property whose name alone has changed. */
   readonly formerName?: string;
+  /** Set for an edited declaration that has the same operations, in another arrangement. */
+  readonly isRearranged?: true;
 }
 
 /**
  * Compares the declarations of a spec. Each list has those of several checks, which may declare different things.
- * An edited property counts as weaker here. Mutants may then show that it is not (src/mutate/evidence).
+ * An edited property counts as weaker here. If it is only rearranged, mutants may show that it is not (src/mutate/evidence).
  */
 export function declarationChanges(
   before: readonly Declaration[],
@@ -49,6 +51,7 @@ export function declarationChanges(
       detail: loss ?? helpersText(pair),
       isWeaker: isWeaker || loss !== null,
       location,
+      ...(pair.old?.operations === pair.new?.operations && { isRearranged: true as const }),
     };
   });
 }
@@ -123,10 +126,11 @@ function codeByName(declarations: readonly Declaration[]): [string, Code][] {
   const keyOf = ({ kind, name }: Declaration): string => `${kind} ${name}`;
   return groups(declarations, keyOf).map((same) => {
     const { kind, name } = same[0];
-    const text = [...new Set(same.map((one) => one.text))].sort().join("\n");
+    const [text, shape, operations] = (["text", "shape", "operations"] as const).map((field) =>
+      [...new Set(same.map((one) => one[field]))].sort().join("\n"),
+    );
     const helpers = Object.fromEntries(same.flatMap((one) => Object.entries(one.helpers)).sort());
-    const shape = [...new Set(same.map((one) => one.shape))].sort().join("\n");
-    return [keyOf(same[0]), { kind, name, text, helpers, shape }];
+    return [keyOf(same[0]), { kind, name, text, helpers, shape, operations }];
   });
 }
 

@@ -34,7 +34,7 @@ export interface Doubts {
   readonly disabledActions: readonly string[];
   /** The properties, constraints and final states whose code reads a parameter in which the versions differ. */
   readonly switchedChecks: readonly string[];
-  /** Whether no mutant of the repair has had the bug's failure, in searches that have not ended. */
+  /** Whether no mutant of the repair has had the bug's failure, although the pass counts. */
   readonly isUnshown: boolean;
 }
 
@@ -45,12 +45,17 @@ export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChec
   const differences = await differencesOf(pair, before, after);
   const weaker = differences.filter((one) => one.isWeaker && isAsked(one, pair.bug, before, checks));
   const renamed = renamingIn(differences);
-  const exact = weaker.filter((one) => !isEditedProperty(one));
+  const certain = [
+    ...weaker.filter((one) => !(isEditedProperty(one) && one.isRearranged)).map(inWords),
+    ...(!weaker.some(({ kind }) => kind === "action") && hasEditedAssertion(bug, before, after)
+      ? [`changed assertion in ${bug.failure!.property}`]
+      : []),
+  ];
   const doubt =
-    exact.length > 0
-      ? weakerCheck(weaker.map(inWords))
+    certain.length > 0
+      ? weakerCheck(certain)
       : (otherModel(checks, renamed) ?? (await cutTrace(pair.repair, changes, bug)));
-  const edits = { properties: weaker, renamed, hasEditedAssertion: hasEditedAssertion(bug, before, after) };
+  const edits = { properties: weaker, renamed, readsHistory: readsHistory(bug, before) };
   const isSameCode = bug.code.hash === repair.code.hash;
   const { weakenings, isUnshown } =
     doubt === null && !isSameCode
@@ -68,6 +73,11 @@ export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChec
 
 function weakerCheck(reasons: readonly string[]): string {
   return `the repair may be a weaker check: ${listed(firstFew(reasons))}`;
+}
+
+function readsHistory({ failure }: CheckedSubject, { declarations }: Outline): boolean {
+  const own = declarations.filter(({ kind, name }) => kind === "property" && name === failure!.property);
+  return own.some(({ helpers }) => Object.values(helpers).some((code) => code.includes(".history(")));
 }
 
 /** Whether the bug fails an assertion, and the repair lacks one of that action's assertions. */

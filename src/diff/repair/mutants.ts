@@ -1,8 +1,8 @@
 /**
  * Asks the mutants of a repair whether its check can still fail.
  *
- * The best evidence is a mutant of the repaired code with which the bug's own steps fail again. Without one, the check that
- * the bug has failed must be unedited, and some mutant must fail it. Any other edited property is judged as in the gate.
+ * The best evidence is a mutant of the repaired code with which the bug's own steps fail again. Without one, the property
+ * that the bug has failed must be unedited, and some mutant must fail it. Any other rearranged property is judged as in the gate.
  */
 import { catalogueOf } from "../../mutate/evidence/catalogue.ts";
 import { Comparison, type PairedMistake } from "../../mutate/evidence/comparison.ts";
@@ -24,15 +24,17 @@ const OPEN_SEARCHES_MAX = 60;
 const MODEL = 0;
 
 export interface EditedChecks {
+  /** The edited properties. All are only rearranged. */
   readonly properties: readonly Difference[];
   readonly renamed: ReadonlyMap<string, string>;
-  readonly hasEditedAssertion: boolean;
+  /** Whether the bug's property reads a history. */
+  readonly readsHistory: boolean;
 }
 
 export interface MutantsVerdict {
   /** The reasons why the repair may be a weaker check. */
   readonly weakenings: readonly string[];
-  /** Whether no mutant has had the bug's failure, in searches that have not ended. */
+  /** Whether no mutant has had the bug's failure, although the pass counts. */
   readonly isUnshown: boolean;
 }
 
@@ -54,7 +56,7 @@ export async function judgeByMutants(
     for (const spec of opened) await spec.end();
   }
   // A real library has no mutants, and a spec may not load with them. The text then decides.
-  return { weakenings: editsInWords(edits, bug.failure!), isUnshown: true };
+  return { weakenings: edits.properties.map(inWords), isUnshown: true };
 }
 
 function open({ thread, options }: Subject, { parameters }: CheckedSubject): Promise<MutableSpec> {
@@ -64,10 +66,6 @@ function open({ thread, options }: Subject, { parameters }: CheckedSubject): Pro
   });
 }
 
-function editsInWords({ properties, hasEditedAssertion }: EditedChecks, { property }: Violation): string[] {
-  return [...properties.map(inWords), ...(hasEditedAssertion ? [`changed assertion in ${property}`] : [])];
-}
-
 async function judge(
   comparison: Comparison,
   violation: Violation,
@@ -75,18 +73,14 @@ async function judge(
 ): Promise<MutantsVerdict> {
   const failure = failureOfViolation(violation);
   const isOwn = ({ name }: Difference): boolean => failure?.kind === "property" && failure.name === name;
-  const others = (
-    await weakerAmong(
-      comparison,
-      edits.properties.filter((one) => !isOwn(one)),
-    )
-  ).map(inWords);
-  const ownEdits = editsInWords({ ...edits, properties: edits.properties.filter(isOwn) }, violation);
+  const others = edits.properties.filter((one) => !isOwn(one));
+  const weakerOthers = await weakerAmong(comparison, others);
+  const ownEdits = { ...edits, properties: edits.properties.filter(isOwn) };
   const own =
     failure === null
       ? { weakenings: [], isUnshown: false }
       : await judgeOwnFailure(comparison, violation, comparison.failureNow(failure), ownEdits);
-  return { ...own, weakenings: [...own.weakenings, ...others] };
+  return { ...own, weakenings: [...own.weakenings, ...weakerOthers.map(inWords)] };
 }
 
 /** The old version has the bug, so each catalogue looks for only one property. */
@@ -95,39 +89,36 @@ async function weakerAmong(comparison: Comparison, properties: readonly Differen
   const mistakes: PairedMistake[] = [];
   for (const name of names)
     mistakes.push(...comparison.paired(await catalogueOf(comparison.old, { kind: "property", name })));
-  const judgements = await judgeProperties(comparison, mistakes, names);
+  const judgements = await judgeProperties(comparison, mistakes, { names, rearranged: names });
   return properties.filter(({ name }) => judgements.get(name)!.outcome !== "kept");
 }
 
-/** `edits` names the edits of the property or assertion that the bug has failed. */
+/** `properties` has the bug's property, if it is edited. */
 async function judgeOwnFailure(
-  comparison: Comparison,
+  { now, partners }: Comparison,
   violation: Violation,
   failure: Failure,
-  edits: readonly string[],
+  { properties, readsHistory }: EditedChecks,
 ): Promise<MutantsVerdict> {
-  const { now, partners } = comparison;
   const weaker = (...weakenings: string[]): MutantsVerdict => ({ weakenings, isUnshown: false });
   const isOfStates = violation.kind === "invariant" || violation.kind === "step";
   if (isOfStates && (await now.hasStatesOf(MODEL, violation)))
-    return weaker(
-      ...(edits.length > 0
-        ? edits
-        : [`it accepts the very states with which the bug violates ${failure.name}`]),
-    );
+    return weaker(`it accepts the very states with which the bug violates ${failure.name}`);
   const kept = new Set(partners.values());
   const all = await now.mutantsOfRules();
   const [ofRepair, others] = [false, true].map((isKept) => all.filter((one) => kept.has(one) === isKept));
   if (await failsAgain(now, ofRepair, violation, failure)) return weaker();
-  if (edits.length > 0) return weaker(...edits);
+  if (properties.length > 0) return weaker(...properties.map(inWords));
   // A correct repair of a deadlock may leave no way to one, and no edit of the actions can switch that check off.
   if (failure.kind === "deadlock" || (await failsAgain(now, others, violation, failure))) return weaker();
   const found = await searchMutants(now, [...ofRepair, ...others], failure, violation.kind === "temporal");
-  if (found === "none")
-    return weaker(
-      `no mutant of the repair ${failure.kind === "property" ? "violates" : "fails an assertion of"} ${failure.name}`,
-    );
-  return { weakenings: [], isUnshown: found === "unknown" };
+  // No mutant puts deleted code back. Such a repair lets the bug's steps run, and changes the protocol's own state.
+  const mayBeDeletion = async (): Promise<boolean> =>
+    !readsHistory &&
+    (await now.take({ model: MODEL, inRules: null }, failure, stepsOfTrace(violation)))?.skipped.length === 0;
+  if (found !== "none" || (await mayBeDeletion())) return { weakenings: [], isUnshown: found !== "found" };
+  const verb = failure.kind === "property" ? "violates" : "fails an assertion of";
+  return weaker(`no mutant of the repair ${verb} ${failure.name}`);
 }
 
 /** Whether the bug's steps have its failure with one of these mutants. */

@@ -1,8 +1,10 @@
 /**
  * Judges the properties whose code has changed.
  *
- * The rule: a property must still catch each mistake that it caught, and no later. Mutants are only a sample, so they must
- * also test the edit: if the code that it removes or adds is mutated, a mistake must escape, or the correct spec must fail.
+ * The rule: a property must still catch each mistake that it caught, and no later. But mutants are only a sample of the
+ * mistakes, so they give no evidence that another formula is as strong: a new exemption may hide only a bug of this very
+ * change. They clear a property only if it is rearranged, and if they test that rearrangement: for each mutant of the
+ * removed or added code, a mistake must escape, or the correct spec must fail.
  */
 import type { PlacedMutant } from "../read-mutants.ts";
 import type { ModelWitness } from "./catalogue.ts";
@@ -11,8 +13,8 @@ import type { MutableSpec } from "./mutable-spec.ts";
 import { type Failure, isSameFailure } from "./witness.ts";
 
 export type PropertyJudgement =
-  /** The property still catches this many mistakes, and they test the edit. */
-  | { readonly outcome: "kept"; readonly count: number }
+  /** The property still catches this many mistakes. If it is "kept", they also test the edit. */
+  | { readonly outcome: "kept" | "rewritten"; readonly count: number }
   /** No mistake of the catalogue that the new version can have violates the old property. */
   | { readonly outcome: "unviolated" }
   /** No search finds the failure any more, or the steps that showed it no longer do. */
@@ -36,14 +38,15 @@ interface Kept {
 export async function judgeProperties(
   comparison: Comparison,
   mistakes: readonly PairedMistake[],
-  names: readonly string[],
+  { names, rearranged }: { readonly names: readonly string[]; readonly rearranged: readonly string[] },
 ): Promise<Map<string, PropertyJudgement>> {
   const judgements = new Map<string, PropertyJudgement>();
   const kept = new Map<string, Kept>();
   for (const name of names) {
     const found = await mistakesKeptBy(comparison, mistakes, name);
     if ("outcome" in found) judgements.set(name, found);
-    else kept.set(name, found);
+    else if (rearranged.includes(name)) kept.set(name, found);
+    else judgements.set(name, { outcome: "rewritten", count: found.before.length });
   }
   const edits = new Map<string, EditedCode>();
   for (const name of kept.keys()) edits.set(name, await editedCodeOf(comparison, name));
@@ -90,7 +93,7 @@ async function witnessNow(
   if (followed?.failure) return { ...witness, ...failure, model: followed.model };
   const { found } = await comparison.search(mutant, witness, failure);
   if (found === null) return "lost";
-  return followed?.isWhole ? "later" : found;
+  return followed?.skipped.length === 0 ? "later" : found;
 }
 
 /** The mutants of the code that a property runs in only one version. */

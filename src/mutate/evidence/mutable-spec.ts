@@ -104,8 +104,8 @@ export class MutableSpec {
     return this.#ask((thread) => thread.call("take", probe, wanted, steps));
   }
 
-  async isInert(probe: Probe, steps: readonly WitnessStep[]): Promise<boolean> {
-    return (await this.#ask((thread) => thread.call("isInert", probe, steps))) === true;
+  takeUnaffected(probe: Probe, steps: readonly WitnessStep[]): Promise<Followed | null> {
+    return this.#ask((thread) => thread.call("takeUnaffected", probe, steps));
   }
 
   async hasStatesOf(model: number, violation: Violation): Promise<boolean> {

@@ -87,11 +87,11 @@ export function take(probe: Probe, wanted: Wanted, steps: readonly WitnessStep[]
   return probing(probe, (probed) => follow(probed.system(wanted, []), wanted, steps));
 }
 
-/** Whether all steps are possible, and the mutant runs in them without changing any state. */
-export function isInert(probe: Probe, steps: readonly WitnessStep[]): boolean {
+/** Takes steps in which the mutant runs without changing any state. Returns null if it does not run, or changes one. */
+export function takeUnaffected(probe: Probe, steps: readonly WitnessStep[]): Followed | null {
   const original = take({ ...probe, inRules: null }, "first", steps);
   const mutated = take(probe, "first", steps);
-  return switches.hasMutantRun && original?.isWhole === true && original.hash === mutated?.hash;
+  return switches.hasMutantRun && original?.hash === mutated?.hash ? original : null;
 }
 
 /** Whether the spec without a mutant passes through exactly the states of another version's trace. */

@@ -6,9 +6,11 @@ import { mutantTextOf } from "./mutant-text.ts";
 export function judgementInWords(judgement: PropertyJudgement): string {
   switch (judgement.outcome) {
     case "kept":
-      return `It still catches ${judgement.count === 1 ? "its mistake" : `all ${plural(judgement.count, "mistake")}`}.`;
+      return `It is only rearranged, and still catches ${allMistakes(judgement.count)}.`;
+    case "rewritten":
+      return `It still catches ${allMistakes(judgement.count)}. But its text decides, because mutants cannot show that another formula is as strong.`;
     case "unviolated":
-      return "Its text decides, because no mutant violates it.";
+      return "Its text decides, because no mutant of the unedited rules violates it.";
     case "lost":
       return "It no longer catches a mistake that it caught.";
     case "later":
@@ -22,4 +24,8 @@ export function judgementInWords(judgement: PropertyJudgement): string {
     default:
       return judgement satisfies never;
   }
+}
+
+function allMistakes(count: number): string {
+  return count === 1 ? "its mistake" : `all ${plural(count, "mistake")}`;
 }

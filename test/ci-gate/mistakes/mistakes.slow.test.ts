@@ -83,10 +83,10 @@ test("a property that catches nothing any more is weaker, even if another one ca
 });
 
 test.each([
-  ["size < 3", false, "It still catches all"],
+  ["((n) => n <= 2)(size)", false, "It is only rearranged, and still catches all"],
+  ["size < 3", true, "mutants cannot show that another formula is as strong"],
   ["size <= 9", true, "It no longer catches a mistake"],
   ["size <= 3", true, "It now accepts the steps with which it caught a mistake"],
-  ["size <= 2 || size === 77", true, "no mutant fully tests the new code in line 2"],
 ])(
   "the property %s in place of size <= 2 is weaker: %s",
   { tags: "costly" },
@@ -100,23 +100,46 @@ test.each([
   },
 );
 
-test("a removed condition that no mutant tests is weaker", () => {
-  const { weaker } = reportOf(changedFrom(QUEUE.replace("size <= 2", "size <= 2 && size > -5"), QUEUE));
+test("an exemption that hides a bug of the same change is weaker", () => {
+  const exempted = QUEUE.replace("m.invariant", 'm.action("Flood", (s) => s.set(size, 77)); $&').replace(
+    "size <= 2",
+    "size === 77 || size <= 2",
+  );
+  const { verdict, weaker } = reportOf(changedFrom(QUEUE, exempted));
+  expect([verdict, weaker[0].name]).toEqual(["weaker", "Fits"]);
+});
+
+test("a rearrangement of conditions that no mutant tests is weaker", { tags: "costly" }, () => {
+  const [before, after] = [
+    "size <= 2 && (size > -5 || size < -9)",
+    "(size <= 2 && size > -5) || size < -9",
+  ].map((formula) => QUEUE.replace("size <= 2", formula));
+  const { weaker } = reportOf(changedFrom(before, after));
   expect(weaker).toMatchObject([
-    { name: "Fits", evidence: expect.stringContaining("line 2 of the old version") },
+    { name: "Fits", evidence: expect.stringContaining("no mutant fully tests line 2") },
   ]);
 });
 
-test("a property that stops calling a helper of the rules loses that helper's untested code", {
-  tags: "costly",
-}, () => {
-  const sharing = QUEUE.replace("const fits", "const order = (a, b) => a - b || a * b - 77;\n$&")
-    .replace("s.get(size) >= 2", "order(s.get(size), 2) > -99 && s.get(size) >= 2")
-    .replace("size <= 2", "order(size, 2) <= 0");
-  const { weaker } = reportOf(changedFrom(sharing, sharing.replace("order(size, 2) <= 0", "size - 2 <= 0")));
-  expect(weaker).toMatchObject([
-    { name: "Fits", evidence: expect.stringContaining("line 2 of the old version") },
-  ]);
+test("a property with a computed name is not renamed", { tags: "costly" }, () => {
+  const [before, after] = [3, 4].map((limit) =>
+    QUEUE.replace(
+      "m.invariant",
+      `for (const n of [${limit}]) m.invariant("Below" + n, (s) => s.get(size) < n); $&`,
+    ),
+  );
+  expect(reportOf(changedFrom(before, after)).weaker).toMatchObject([{ name: "Below3", change: "removed" }]);
+});
+
+test("a second guard makes the mutants of the first one harmless", { tags: "costly" }, () => {
+  const guarded = QUEUE.replace("      return s.set", "      if (!(s.get(size) < 2)) return;\n$&");
+  expect(reportOf(changedFrom(QUEUE, guarded))).toMatchObject({ verdict: "as-expected" });
+});
+
+test("a comparison that gets no time is weaker", { tags: "costly" }, () => {
+  const repository = changedFrom(RECORDING, FORGETTING);
+  repository.ci(["--cache", scratch.directory]);
+  const { weaker } = reportOf(repository, "--max-seconds", "0.5");
+  expect(weaker).toMatchObject([{ detail: "NOT COMPARED: --max-seconds 0.5 was reached" }]);
 });
 
 test("the text decides about a property that no mutant violates, unless only its names change", () => {
@@ -127,7 +150,7 @@ test("the text decides about a property that no mutant violates, unless only its
     );
   const edited = reportOf(changedFrom(withOwn("isNear", 50), withOwn("isNear", 60)));
   expect(edited.weaker).toMatchObject([
-    { name: "Far", evidence: "Its text decides, because no mutant violates it." },
+    { name: "Far", evidence: "Its text decides, because no mutant of the unedited rules violates it." },
   ]);
   expect(edited.mutants).toMatchObject([{ uncovered: expect.arrayContaining(["Far"]) }]);
   expect(reportOf(changedFrom(withOwn("isNear", 50), withOwn("isClose", 50))).changes).toEqual([]);

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import type { RepairReport } from "../../../src/diff/repair/repair-report.ts";
 import { HARMLESS, type SpecEdit, versionsOf, WEAKER } from "../../ci-gate/mistakes/edits.ts";
-import { dscheck, Scratch } from "../../cli/binary.ts";
+import { dscheck, Scratch, specText } from "../../cli/binary.ts";
 
 function reportOf(edit: SpecEdit): RepairReport {
   const scratch = new Scratch();
@@ -43,4 +43,31 @@ test.each(namesIn(WEAKER).filter((name) => !(name in DOUBTS)))(
 test.each(namesIn(HARMLESS))("a repair with the harmless edit %s counts", { tags: "costly" }, (name) => {
   const { repaired, rows } = reportOf(HARMLESS[name]);
   expect([repaired, rows[0].hasNoFailingMutant]).toEqual([true, undefined]);
+});
+
+test("an exemption in the bug's property is no repair, although a mutant of its flag fails", {
+  tags: "costly",
+}, () => {
+  const edit = [
+    ["const elections", 'const isBusy = m.cell("isBusy", false);\nconst elections'],
+    ['.set(server, i, me.set("done", true))', '.set(isBusy, true).set(server, i, me.set("done", true))'],
+    ["s.get(decisions).every", "s.get(isBusy) || s.get(decisions).every"],
+  ] as const;
+  expect(reportOf({ bug: "lowQuorum", edit }).rows).toMatchObject([
+    { doubt: expect.stringContaining("changed property Agreement") },
+  ]);
+});
+
+test("a repair that only deletes code counts, and the report says that no mutant has failed", () => {
+  const scratch = new Scratch();
+  onTestFinished(() => scratch.remove());
+  const [bug, repair] = [".set(lost, true)", ""].map((mistake, at) => {
+    const model = `const lost = m.cell("lost", false);
+      m.action("Crash", (s) => s.set(on, !s.get(on))${mistake});
+      m.invariant("Kept", (s) => !s.get(lost));`;
+    const parameters = 'nodes: integer({ default: 1, meaning: "nodes" })';
+    return scratch.write(`${at}.ts`, specText({ model, parameters }));
+  });
+  const { code, stdout } = dscheck(["diff", bug, repair, "--max-nodes", "1", "--workers", "1"]);
+  expect([code, stdout]).toEqual([0, expect.stringMatching(/NO\s+MUTANT/)]);
 });
