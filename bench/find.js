@@ -2,12 +2,13 @@
 /**
  * Measures which bugs of find/bugs.js a strategy finds, how soon, and with how long a trace. Build first.
  *
- *   node bench/find.js [--paper | --passes | --deep | --liveness | --tla CHECKOUTS] [--repaired] [--only REGEXP] [--seeds 1] [--seconds 60] [--workers 2]
+ *   node bench/find.js [--paper | --passes | --deep | --liveness | --tla CHECKOUTS] [--repaired]
+ *                      [--only REGEXP] [--seeds 1] [--seconds 60] [--workers 2]
  *                      [--strategies simulate,uniform,exhaustive] [--against REVISION]
  *
  * `--paper` takes the mistakes of find/paper, and runs `--simulate --vary` at the default size. With
  * `--strategies simulate,tlc`, it takes the five that PaperRaft.tla has too.
- * `--passes` takes the checks of find/passes.js, which pass with a mistake, and adds `--simulate --vary --max-states 20000`.
+ * `--passes` adds `--simulate --vary --max-states 20000` to the checks of find/passes.js.
  * `--deep` takes the short list of deep bugs, and `--liveness` those of find/liveness.js. `--repaired` removes the
  * defects, and fails if a violation or "no progress" is found.
  * `--tla` takes the public specs of find/tla/cases.js from a directory that holds each repository as OWNER/NAME. Its

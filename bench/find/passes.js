@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * The mistakes of `bench/find.js --passes`. Each has a check that passes although the spec is wrong, and needs no further
- * fault to show. The sizes are model-labelled.
+ * The mistakes of `bench/find.js --passes`. Each has a check that passes although the spec is wrong, and
+ * needs no further fault to show. The sizes are model-labelled.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

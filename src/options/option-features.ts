@@ -2,7 +2,9 @@
 import type { Features } from "./combinations/features.ts";
 import { type Caller, FEATURE_ROWS, labelOf } from "./option-table.ts";
 
-/** With `--simulate --vary`, `--reduce` is no mode of its own. It only selects the search of the neighbours. */
+/**
+ * With `--simulate --vary`, `--reduce` is no mode of its own. It only selects the search of the neighbours.
+ */
 export function reducesNeighbours({ reduce, simulate, vary }: { readonly [name: string]: unknown }): boolean {
   return reduce === true && simulate === true && vary !== undefined && vary !== false;
 }

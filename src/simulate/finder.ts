@@ -17,8 +17,8 @@ export function canFind({ totals: { scope }, options }: SimulationState): boolea
 }
 
 /**
- * Runs the finder until the time `until`, or for `workMax` steps. A check that expects a failure begins with the basic tracks
- * alone, so that no other track takes their time, or finds another failure first.
+ * Runs the finder until the time `until`, or for `workMax` steps. A check that expects a failure begins with
+ * the basic tracks alone, so that no other track takes their time, or finds another failure first.
  */
 export async function findUntil(
   state: SimulationState,

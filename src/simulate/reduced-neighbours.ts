@@ -1,6 +1,7 @@
 /**
- * Searches a neighbour with `--reduce`. If the given model has needed that option for its pass, the ordinary search of a
- * larger one stays near its start. A neighbour that `--reduce` refuses gets the ordinary search all the same.
+ * Searches a neighbour with `--reduce`. If the given model has needed that option for its pass, the ordinary
+ * search of a larger one stays near its start. A neighbour that `--reduce` refuses gets the ordinary search
+ * all the same.
  */
 import { fitting } from "../options/changes.ts";
 import { reducesNeighbours } from "../options/option-features.ts";
@@ -18,8 +19,9 @@ import { candidateAlong } from "./walks.ts";
 const SETS_SHARE = { bounded: 0.5, anyRounds: 0.125 } as const;
 
 /**
- * Any number of rounds selects `--reduce`, as in a plain check, unless the ordinary search may find what the check looks for:
- * a temporal or an expected failure. The neighbours with fewer faults are there for deadlocks, which `--reduce` does not check.
+ * Any number of rounds selects `--reduce`, as in a plain check, unless the ordinary search may find what the
+ * check looks for: a temporal or an expected failure. The neighbours with fewer faults are there for
+ * deadlocks, which `--reduce` does not check.
  */
 export function usesReduce(state: SimulationState, { others, refusesReduce }: Neighbour): boolean {
   if (others !== undefined || refusesReduce) return false;
@@ -31,7 +33,10 @@ function hasAnyRounds({ widest }: SimulationState): boolean {
   return widest!.loadedInfo?.unlimitedRounds !== undefined;
 }
 
-/** Searches the neighbour that the state's options describe. Returns null if `--reduce` refuses it, or meets an error. */
+/**
+ * Searches the neighbour that the state's options describe. Returns null if `--reduce` refuses it, or meets
+ * an error.
+ */
 export async function searchReduced(
   state: SimulationState,
   neighbour: Neighbour,
@@ -68,7 +73,10 @@ function withReducedSearch(options: CheckedOptions): CheckedOptions {
   };
 }
 
-/** Takes more time if the limit falls between a finding and its trace. No key repeats a finding without a trace, so none is announced. */
+/**
+ * Takes more time if the limit falls between a finding and its trace. No key repeats a finding without a
+ * trace, so none is announced.
+ */
 async function searchUntilTrace(
   state: SimulationState,
   limits: SearchChanges,
@@ -86,15 +94,18 @@ function nullIfRefused(error: unknown): null {
   throw error;
 }
 
-/** The ordinary search reports an error of the spec with a key that repeats it. An error of dscheck itself must not be hidden. */
+/**
+ * The ordinary search reports an error of the spec with a key that repeats it. An error of dscheck itself
+ * must not be hidden.
+ */
 function hasResult({ found: { violations, failure, unconfirmed, stopped } }: Searched): boolean {
   if (violations.length > 0 || failure?.kind === "internal") return true;
   return failure === null && unconfirmed === undefined && stopped?.unended === undefined;
 }
 
 /**
- * Treats the trace like that of a walk, so that it is shrunk and gets a key. `given` has the options of the simulation.
- * If no walk can follow the trace, it is reported as it is, with the command of its search.
+ * Treats the trace like that of a walk, so that it is shrunk and gets a key. `given` has the options of the
+ * simulation. If no walk can follow the trace, it is reported as it is, with the command of its search.
  */
 export async function confirmReduced(
   state: SimulationState,

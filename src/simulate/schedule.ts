@@ -2,8 +2,9 @@
  * Alternates between walks, the bug finder and sampled levels. With a time limit, the first two get three quarters of the
  * time. Without one, only counts of states decide what runs next, so the result is the same on every machine.
  *
- * With `--vary`, both kinds of limit give the same order: a few walks, the neighbours, the finder, and then walks, neighbours
- * and samples in turn. Without a time limit, neighbours and the finder take no steps from the walks' budget.
+ * With `--vary`, both kinds of limit give the same order: a few walks, the neighbours, the finder, and then
+ * walks, neighbours and samples in turn. Without a time limit, neighbours and the finder take no steps from
+ * the walks' budget.
  */
 import type { Outcome } from "./ending.ts";
 import { canFind, confirmUnexpected, findUntil } from "./finder.ts";
@@ -34,13 +35,17 @@ const SEARCHED_PER_STEP = 10;
 /** With `--vary`, this many states of walks come first. They find the shallow bugs. */
 const OPENING_STATES = 1000;
 
-/** Before the finder starts, each neighbour gets this many states, and all together at most this share of the cycle. */
+/**
+ * Before the finder starts, each neighbour gets this many states, and all together at most this share of the
+ * cycle.
+ */
 const FIRST_NEIGHBOURS = { states: 20_000, share: 0.3 } as const;
 
 /**
- * The finder's part under each kind of limit. `time` is its share of a cycle or, at a fixed size, of the walks' time. `work` is its
- * work for each state of the walks, which takes as long as about 10 units. So both give it four times as much as the walks, or as much.
- * It gets the smaller part if the walks matter more, as when they test temporal properties, or if only nodes are varied.
+ * The finder's part under each kind of limit. `time` is its share of a cycle or, at a fixed size, of the
+ * walks' time. `work` is its work for each state of the walks, which takes as long as about 10 units. So both
+ * give it four times as much as the walks, or as much. It gets the smaller part if the walks matter more, as
+ * when they test temporal properties, or if only nodes are varied.
  */
 const FINDER_SHARE = {
   raised: { time: 0.7, work: 40 },
@@ -48,7 +53,10 @@ const FINDER_SHARE = {
   fixed: { time: 0.5, work: 10 },
 } as const;
 
-/** With a lower `--max-states`, the finder is not worth its start. If limits are raised, it has more sizes to cover. */
+/**
+ * With a lower `--max-states`, the finder is not worth its start. If limits are raised, it has more sizes to
+ * cover.
+ */
 const FINDER_STATES_MIN = { raised: 3334, fixed: 20_000 } as const;
 
 /** A library's model seems large if its walks have found this many views, and one for each so many steps. */
@@ -62,13 +70,14 @@ export async function alternate(state: SimulationState): Promise<Outcome> {
   return ending ?? confirmUnexpected(state);
 }
 
-/** With `--vary`, no search gives a verdict, so the finder comes first. But a check may expect a failure that the walks find. */
+/**
+ * With `--vary`, no search gives a verdict, so the finder comes first. But a check may expect a failure that
+ * the walks find.
+ */
 async function alternateByStates(state: SimulationState): Promise<Outcome> {
   const isFinderFirst = state.options.varies === true && !state.expectsFailure;
-  const opening = isFinderFirst ? await open(state, state.secondsMax) : null;
   const early =
-    opening ??
-    (isFinderFirst ? await findWithin(state, statesOfFinder(state, CYCLE_STATES)) : null) ??
+    (isFinderFirst ? await openAndFind(state) : null) ??
     (openNeighbours(state).length > 0 ? await walkThenSearchNeighbours(state, EARLY_STATES) : null);
   if (early !== null) return early;
   for (let states = CYCLE_STATES; hasWork(state); states *= WIDENING) {
@@ -83,7 +92,14 @@ async function alternateByStates(state: SimulationState): Promise<Outcome> {
   return isFinderFirst ? null : findWithin(state, state.totals.stateCount);
 }
 
-/** The finder's searches start from the beginning in each cycle. So one of the last cycles gets the whole budget. */
+async function openAndFind(state: SimulationState): Promise<Outcome> {
+  return (await open(state, state.secondsMax)) ?? findWithin(state, statesOfFinder(state, CYCLE_STATES));
+}
+
+/**
+ * The finder's searches start from the beginning in each cycle. So one of the last cycles gets the whole
+ * budget.
+ */
 function statesOfFinder({ statesMax }: SimulationState, statesOfCycle: number): number {
   return WIDENING * statesOfCycle <= statesMax ? statesOfCycle : statesMax;
 }
@@ -105,8 +121,9 @@ function shareOfFinder(state: SimulationState): { readonly time: number; readonl
 }
 
 /**
- * Takes a few walks, and gives each neighbour its first search. One raised bound shows most bugs that a pass has missed.
- * A check that expects a failure leaves the neighbours for later, because the walks must come first there.
+ * Takes a few walks, and gives each neighbour its first search. One raised bound shows most bugs that a pass
+ * has missed. A check that expects a failure leaves the neighbours for later, because the walks must come
+ * first there.
  */
 async function open(state: SimulationState, end: number): Promise<Outcome> {
   const walked = await walkUntil(state, { until: end, untilStates: OPENING_STATES });

@@ -124,7 +124,10 @@ export class SimulationState {
     return Math.max(this.secondsMax, this.seconds + CONFIRM_SECONDS_MIN);
   }
 
-  /** A seed names the walks, and a check may expect the failure that they, the neighbours or the bug finder find. */
+  /**
+   * A seed names the walks, and a check may expect the failure that they, the neighbours or the bug finder
+   * find.
+   */
   get expectsFailure(): boolean {
     const { expect } = this.options;
     return expect !== null && ["violated", "deadlock", "no-progress"].includes(expect.outcome);

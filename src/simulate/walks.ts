@@ -154,7 +154,10 @@ export async function explanationOf(
   return reports.at(0)?.explanation ?? null;
 }
 
-/** Asks a worker for the shortest route that it finds along a trace. Returns null if it cannot follow the trace. */
+/**
+ * Asks a worker for the shortest route that it finds along a trace. Returns null if it cannot follow the
+ * trace.
+ */
 export async function candidateAlong(
   state: SimulationState,
   follows: VariedFailure,

@@ -1,4 +1,7 @@
-/** Turns the trace of another search into a route, as if a walk had taken it. A worker does this instead of a batch of walks. */
+/**
+ * Turns the trace of another search into a route, as if a walk had taken it. A worker does this instead of a
+ * batch of walks.
+ */
 import type { SizedModel } from "../bounds/declare.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL } from "../engine/store/memory.ts";

@@ -53,6 +53,11 @@ test("any number of rounds selects --reduce for the neighbours, unless the check
   expect((await neighboursWith({ expect: "violated" }))?.[0]).not.toHaveProperty("isReduced");
 });
 
+test("the command after a pass by --reduce keeps that option", () => {
+  const { stdout } = dscheck([LOCK, "--reduce", "--workers", "1", "--types", "off"]);
+  expect(stdout).toMatch(/npx dscheck \S*lock.ts --no-deadlock --reduce --simulate --vary\n/);
+});
+
 test("without --vary, a simulation refuses --reduce", () => {
   const { code, stderr } = dscheck([LOCK, "--simulate", "--reduce"]);
   expect([code, stderr]).toEqual([151, expect.stringContaining("select different searches")]);

@@ -207,8 +207,8 @@ export function changesOf({ parameter, value, others }: SearchedNeighbour): stri
 function neighbourInWords(neighbour: SearchedNeighbour): string {
   const { outcome, states, depth, waitingForFaults, isReduced } = neighbour;
   const end = outcome === "interrupt" ? "an interrupt" : `--max-${outcome}`;
-  if (isReduced)
-    return `${changesOf(neighbour)} (by --reduce, ${outcome === "complete" ? "for safety only" : `until ${end}`})`;
+  const extent = outcome === "complete" ? "for safety only" : `until ${end}`;
+  if (isReduced) return `${changesOf(neighbour)} (by --reduce, ${extent})`;
   if (states === 0) return `${changesOf(neighbour)} (not begun)`;
   const cut = outcome === "complete" ? "" : ` to depth ${grouped(depth)}, until ${end}`;
   const waiting = waitingForFaults

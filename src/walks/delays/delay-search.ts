@@ -29,7 +29,10 @@ export type DelayRules = {
    * symmetry: a broadcast reaches the nodes in the order of their ids, so symmetric states have different runs.
    */
   readonly isExact?: true;
-  /** Set if the messages that were left in flight make states differ. A node may have forgotten that it has sent them. */
+  /**
+   * Set if the messages that were left in flight make states differ. A node may have forgotten that it has
+   * sent them.
+   */
   readonly comparesMessages?: true;
   /** Set if the search prefers states with new values; see new-values.ts. */
   readonly prefersNewValues?: true;

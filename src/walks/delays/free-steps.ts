@@ -1,6 +1,7 @@
 /**
- * The steps that a node takes by itself in an eager macrostep, such as a heartbeat or a rise of its commit index. A step is free
- * if it is no event and no choice: its action has only ids as arguments, and one outcome.
+ * The steps that a node takes by itself in an eager macrostep, such as a heartbeat or a rise of its commit
+ * index. A step is free if it is no event and no choice: its action has only ids as arguments, and one
+ * outcome.
  */
 import { type Effect, type Evaluation, isEvent } from "../evaluations.ts";
 import type { Move } from "../system.ts";

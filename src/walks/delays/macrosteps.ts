@@ -9,9 +9,11 @@
  *
  * Two further rules make a macrostep larger, so that a search comes further:
  *
- * - An eager macrostep continues with the free steps of its node (free-steps.ts), until they change nothing. So one macrostep
- *   appends an entry, replicates it and commits it. A step that changes its node and sends, such as an election, ends without them.
- * - With audiences, each other node hears either the whole macrostep or nothing of it. Unlike a cut, that costs nothing.
+ * - An eager macrostep continues with the free steps of its node (free-steps.ts), until they change nothing.
+ *   So one macrostep appends an entry, replicates it and commits it. A step that changes its node and sends,
+ *   such as an election, ends without them.
+ * - With audiences, each other node hears either the whole macrostep or nothing of it. Unlike a cut, that
+ *   costs nothing.
  *
  * No message is ever removed, so every step is a real step. A message that would have no effect stays in flight too.
  *
@@ -33,7 +35,10 @@ export interface Deviations {
   readonly hasCuts: boolean;
   readonly hasLateArrivals: boolean;
   readonly isEager?: true;
-  /** "pairs": at most one other node hears a macrostep with free steps, and all nodes hear any other macrostep. */
+  /**
+   * "pairs": at most one other node hears a macrostep with free steps, and all nodes hear any other
+   * macrostep.
+   */
   readonly audiences?: "any" | "pairs";
 }
 
@@ -76,7 +81,10 @@ export class Macrosteps implements Expansion {
   #hasEvent = false;
   #hasFault = false;
   #isLate = false;
-  /** The nodes that hear everything, as bits. With audiences, a node is in neither set until the first message for it. */
+  /**
+   * The nodes that hear everything, as bits. With audiences, a node is in neither set until the first message
+   * for it.
+   */
   #hearing = EVERY_NODE;
   /** The moves with which the macrostep continues when it is quiet; none unless it is eager. */
   #freeMoves: readonly Move[] = [];
@@ -142,7 +150,10 @@ export class Macrosteps implements Expansion {
     return hasAudience && actor !== NO_NODE ? 1 << actor : EVERY_NODE;
   }
 
-  /** Whether a free step is meant for one other node. Any other pair has a macrostep that begins with its own step. */
+  /**
+   * Whether a free step is meant for one other node. Any other pair has a macrostep that begins with its own
+   * step.
+   */
   #namesPair(depth: number, move: Move): boolean {
     if (this.#deviations.audiences !== "pairs" || this.#freeMoves.length === 0 || move.to === move.from)
       return false;
@@ -219,7 +230,10 @@ export class Macrosteps implements Expansion {
     this.#cutOff = cutOff;
   }
 
-  /** Tries the free moves in turn, until a whole round of them has changed no variable. Returns whether one had a step. */
+  /**
+   * Tries the free moves in turn, until a whole round of them has changed no variable. Returns whether one
+   * had a step.
+   */
   #takeFreeStep(depth: number, first: number, end: number): boolean {
     const stepping = this.#stepping;
     const moves = this.#freeMoves;

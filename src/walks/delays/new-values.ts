@@ -1,6 +1,6 @@
 /**
- * Makes a search prefer the states in which a variable has a new value, or two variables have a new pair of values. Most states
- * only combine known pairs in a further way. Cf. Lipovetzky, Geffner, "Best-first width search", AAAI 2017.
+ * Makes a search prefer the states in which a variable has a new value, or two variables have a new pair of
+ * values. Most states only combine known pairs in a further way.
  */
 import { avalanche } from "../../engine/parts/words.ts";
 import type { Ids } from "../model-steps.ts";
@@ -10,7 +10,9 @@ import { Fingerprint } from "./fingerprint.ts";
 /** The further cost of a state that has only a new pair, and of one that has none. */
 const COST = { newValue: 0, newPair: 6, known: 12 } as const;
 
-/** A slot forms pairs only with this many of the slots before it, so that a model with many slots stays fast. */
+/**
+ * A slot forms pairs only with this many of the slots before it, so that a model with many slots stays fast.
+ */
 const PARTNERS_MAX = 16;
 
 /** The bits of the table of values and pairs. A collision only makes a state seem known. */

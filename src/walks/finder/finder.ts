@@ -4,7 +4,8 @@
  *
  * Each track belongs to one worker, and works in slices. A slice has a rank: the first slices of all tracks come first, then
  * the second ones. The failure with the lowest rank counts. So if slices are measured in work and not in time, the result
- * does not depend on the number of workers. With either kind of limit, a track that ends leaves its share to the others.
+ * does not depend on the number of workers. With either kind of limit, a track that ends leaves its share to
+ * the others.
  */
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS, statsOf } from "../../engine/store/memory.ts";
@@ -73,8 +74,8 @@ export class Finder {
       if (performance.now() > claimAllAt || (this.#next() === null && worker === 0)) this.#claim(() => true);
       const owned = this.#next();
       if (owned === null) break;
-      if (this.#ledger.allows(owned.sliceCount) === "unknown") this.#awaitOtherTracks();
-      else found = this.#runSlice(owned) ?? found;
+      if (this.#ledger.allows(owned.sliceCount) === "yes") found = this.#runSlice(owned) ?? found;
+      else this.#awaitOtherTracks();
     }
     if (found?.rank === this.#numbers.firstFailed) this.#shrink(found);
   }

@@ -1,9 +1,10 @@
 /**
- * Decides how many slices the tracks get under a limit on work. A round has one slice of each track that has not ended, and it
- * runs if the earlier rounds have left some work. So the work of a track that ends goes to the others.
+ * Decides how many slices the tracks get under a limit on work. A round has one slice of each track that has
+ * not ended, and it runs if the earlier rounds have left some work. So the work of a track that ends goes to
+ * the others.
  *
- * The answer depends only on the rounds in which tracks end, and so not on the workers. Near the limit, a worker that is ahead
- * must wait until the other tracks have reported those rounds.
+ * The answer depends only on the rounds in which tracks end, and so not on the workers. Near the limit, a
+ * worker that is ahead must wait until the other tracks have reported those rounds.
  */
 
 const WAIT_MS = 2;
@@ -14,7 +15,10 @@ export class Ledger {
   readonly #works: readonly number[];
   readonly #workMax: number;
 
-  /** `works` has the work of one slice of each track. `progress` is shared by all workers, and begins with zeros. */
+  /**
+   * `works` has the work of one slice of each track. `progress` is shared by all workers, and begins with
+   * zeros.
+   */
   constructor(progress: SharedArrayBuffer, works: readonly number[], workMax: number) {
     this.#progress = new Int32Array(progress);
     this.#works = works;

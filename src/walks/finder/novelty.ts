@@ -1,4 +1,7 @@
-/** Tells when the walks of one track have become stale: they hardly ever reach a state that they have not visited. */
+/**
+ * Tells when the walks of one track have become stale: they hardly ever reach a state that they have not
+ * visited.
+ */
 import { avalanche } from "../../engine/parts/words.ts";
 import type { Ids } from "../model-steps.ts";
 

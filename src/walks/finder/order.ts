@@ -14,8 +14,8 @@ export interface FinderOrder {
   /** The number of the earlier batches of its kind. Each batch takes other walks. */
   readonly round: number;
   /**
-   * Set if the batch has only the basic tracks, on the models of the ordinary walks, and ends no track for being stale.
-   * These tracks never change, because a seed names their failure, and a check may expect it.
+   * Set if the batch has only the basic tracks, on the models of the ordinary walks, and ends no track for
+   * being stale. These tracks never change, because a seed names their failure, and a check may expect it.
    */
   readonly isBasic: boolean;
   /** An Int32 for each track; see ledger.ts. */

@@ -33,7 +33,10 @@ export const SMALL_CLUSTER_TRACKS: readonly Row[] = [
   [null, 10],
 ];
 
-/** The tracks of the smallest usual cluster, and those of five nodes, where a quorum needs the answers of two others. */
+/**
+ * The tracks of the smallest usual cluster, and those of five nodes, where a quorum needs the answers of two
+ * others.
+ */
 interface Rows {
   readonly small: readonly Row[];
   readonly five: readonly Row[];
@@ -83,8 +86,8 @@ const OF_SUBSET = [
 ] as const;
 
 /**
- * A node that has crashed may have forgotten the messages that it has sent, so they must make states differ. Only a model
- * with small budgets can afford that.
+ * A node that has crashed may have forgotten the messages that it has sent, so they must make states differ.
+ * Only a model with small budgets can afford that.
  */
 const OF_FAULTS = {
   rules: { ...AUDIENCES, hasLateArrivals: true, comparesMessages: true },
@@ -119,7 +122,10 @@ export function sharesOf(models: readonly SizedModel[], isBasic: boolean): Share
   });
 }
 
-/** Adds the tracks that spend or raise only some budgets. In `faulty`, only the faults are raised; it is null if there is no such model. */
+/**
+ * Adds the tracks that spend or raise only some budgets. In `faulty`, only the faults are raised; it is null
+ * if there is no such model.
+ */
 export function withSubsets(shares: readonly Share[], faulty: SizedModel | null, seed: number): Share[] {
   const { sized } = shares[0];
   const ofSubsets = budgetsToLeaveOut(sized.model, seed).flatMap((unspent) =>

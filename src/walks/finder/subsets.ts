@@ -1,6 +1,7 @@
 /**
- * Chooses the budgets that some searches leave unspent. A search raises all kinds of event together, so each further kind
- * multiplies its states, although a bug needs only a few kinds. Cf. Groce and others, "Swarm testing", ISSTA 2012.
+ * Chooses the budgets that some searches leave unspent. A search raises all kinds of event together, so each
+ * further kind multiplies its states, although a bug needs only a few kinds. Cf. Groce and others, "Swarm
+ * testing", ISSTA 2012.
  */
 import type { Model } from "../../spec/model/model.ts";
 import { Random } from "../random.ts";
@@ -8,7 +9,9 @@ import { Random } from "../random.ts";
 /** With more budgets than this, the subsets are drawn, and each has half of the budgets. */
 const SUBSETS_MAX = 4;
 
-/** Returns lists of names. A search that lacks an essential budget, such as that of elections, ends at once. */
+/**
+ * Returns lists of names. A search that lacks an essential budget, such as that of elections, ends at once.
+ */
 export function budgetsToLeaveOut({ variables }: Model, seed: number): string[][] {
   const names = variables.filter(({ role, limit }) => role === "budget" && limit > 0).map(({ name }) => name);
   if (names.length < 2) return [];

@@ -10,7 +10,10 @@ import { Novelty } from "./novelty.ts";
 import type { TrackReport } from "./order.ts";
 import type { Track } from "./track.ts";
 
-/** A step of a walk takes about as long as 8 steps of the search with few delays. The basic tracks must keep their ranks. */
+/**
+ * A step of a walk takes about as long as 8 steps of the search with few delays. The basic tracks must keep
+ * their ranks.
+ */
 const WORK_PER_STEP = { basic: 5, full: 8 } as const;
 
 export interface WalkSetting {

@@ -68,10 +68,10 @@ describe("the advice after a pass", () => {
       `${COMMAND} --set steps=3 --no-deadlock --simulate --vary`,
     ],
     [
-      "a pass by --reduce",
+      "a pass for which --reduce has used the ordinary search",
       { parameters: STEPS, limit: "p.steps" },
       "--reduce",
-      `${COMMAND} --no-deadlock --reduce --simulate --vary`,
+      `${COMMAND} --no-deadlock --simulate --vary`,
     ],
     [
       "a fault that it refuses",
