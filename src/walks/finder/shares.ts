@@ -33,13 +33,13 @@ export const SMALL_CLUSTER_TRACKS: readonly Row[] = [
   [null, 10],
 ];
 
-/**
- * The tracks of the smallest usual cluster, and those of five nodes, where a quorum needs the answers of two
- * others.
- */
 interface Rows {
+  /** The smallest usual cluster. */
   readonly small: readonly Row[];
+  /** With five nodes, a quorum needs the answers of two others. That shows bugs in counting answers. */
   readonly five: readonly Row[];
+  /** Few bugs need an even number of nodes, as some of membership changes do. */
+  readonly other: readonly Row[];
 }
 
 /** Never change these tracks; see `FinderOrder.isBasic`. */
@@ -48,6 +48,10 @@ const BASIC: Rows = {
   five: [
     [CUTS, 3],
     [null, 11],
+  ],
+  other: [
+    [UNDELAYED, 1],
+    [null, 4],
   ],
 };
 
@@ -70,13 +74,13 @@ const FULL: Rows = {
     [CUTS, 1],
     [null, 11],
   ],
+  other: [
+    [UNDELAYED, 4],
+    [null, 2],
+  ],
 };
 
-/** Few bugs need an even number of nodes, as some of membership changes do. Hardly any need more than five. */
-const OTHER: readonly Row[] = [
-  [UNDELAYED, 1],
-  [null, 4],
-];
+/** Hardly any bug needs more than five nodes. */
 const LARGER: readonly Row[] = [[null, 1]];
 
 /** The tracks of each subset of the budgets. */
@@ -116,7 +120,7 @@ export function sharesOf(models: readonly SizedModel[], isBasic: boolean): Share
   const others = models.filter((sized) => sized !== small);
   return [small, ...others].flatMap((sized) => {
     const isLarge = sized === ofSize(FIVE_SIZE) || sized === models[0];
-    const rest = clusterSizeOf(sized) > FIVE_SIZE ? LARGER : OTHER;
+    const rest = clusterSizeOf(sized) > FIVE_SIZE ? LARGER : table.other;
     const rows = sized === small ? table.small : isLarge ? table.five : rest;
     return rows.map(([rules, weight]) => ({ sized, rules, weight }));
   });
