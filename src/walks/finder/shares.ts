@@ -75,8 +75,8 @@ const FULL: Rows = {
     [null, 11],
   ],
   other: [
-    [UNDELAYED, 4],
-    [null, 2],
+    [UNDELAYED, 7],
+    [null, 1],
   ],
 };
 
@@ -85,7 +85,7 @@ const LARGER: readonly Row[] = [[null, 1]];
 
 /** The tracks of each subset of the budgets. */
 const OF_SUBSET = [
-  [LATE, 1],
+  [LATE, 5],
   [PAIRS, 1],
 ] as const;
 
@@ -95,7 +95,7 @@ const OF_SUBSET = [
  */
 const OF_FAULTS = {
   rules: { ...AUDIENCES, hasLateArrivals: true, comparesMessages: true },
-  weight: 28,
+  weight: 32,
 } as const;
 
 /** The only track whose coverage the report claims. */
