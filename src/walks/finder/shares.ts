@@ -33,10 +33,13 @@ export const SMALL_CLUSTER_TRACKS: readonly Row[] = [
   [null, 10],
 ];
 
-/** The tracks of the smallest usual cluster, and those of five nodes, where a quorum needs the answers of two others. */
 interface Rows {
+  /** The smallest usual cluster. */
   readonly small: readonly Row[];
+  /** With five nodes, a quorum needs the answers of two others. That shows bugs in counting answers. */
   readonly five: readonly Row[];
+  /** Few bugs need an even number of nodes, as some of membership changes do. */
+  readonly other: readonly Row[];
 }
 
 /** Never change these tracks; see `FinderOrder.isBasic`. */
@@ -45,6 +48,10 @@ const BASIC: Rows = {
   five: [
     [CUTS, 3],
     [null, 11],
+  ],
+  other: [
+    [UNDELAYED, 1],
+    [null, 4],
   ],
 };
 
@@ -67,28 +74,28 @@ const FULL: Rows = {
     [CUTS, 1],
     [null, 11],
   ],
+  other: [
+    [UNDELAYED, 7],
+    [null, 1],
+  ],
 };
 
-/** Few bugs need an even number of nodes, as some of membership changes do. Hardly any need more than five. */
-const OTHER: readonly Row[] = [
-  [UNDELAYED, 1],
-  [null, 4],
-];
+/** Hardly any bug needs more than five nodes. */
 const LARGER: readonly Row[] = [[null, 1]];
 
 /** The tracks of each subset of the budgets. */
 const OF_SUBSET = [
-  [LATE, 1],
+  [LATE, 5],
   [PAIRS, 1],
 ] as const;
 
 /**
- * A node that has crashed may have forgotten the messages that it has sent, so they must make states differ. Only a model
- * with small budgets can afford that.
+ * A node that has crashed may have forgotten the messages that it has sent, so they must make states differ.
+ * Only a model with small budgets can afford that.
  */
 const OF_FAULTS = {
   rules: { ...AUDIENCES, hasLateArrivals: true, comparesMessages: true },
-  weight: 28,
+  weight: 32,
 } as const;
 
 /** The only track whose coverage the report claims. */
@@ -113,13 +120,16 @@ export function sharesOf(models: readonly SizedModel[], isBasic: boolean): Share
   const others = models.filter((sized) => sized !== small);
   return [small, ...others].flatMap((sized) => {
     const isLarge = sized === ofSize(FIVE_SIZE) || sized === models[0];
-    const rest = clusterSizeOf(sized) > FIVE_SIZE ? LARGER : OTHER;
+    const rest = clusterSizeOf(sized) > FIVE_SIZE ? LARGER : table.other;
     const rows = sized === small ? table.small : isLarge ? table.five : rest;
     return rows.map(([rules, weight]) => ({ sized, rules, weight }));
   });
 }
 
-/** Adds the tracks that spend or raise only some budgets. In `faulty`, only the faults are raised; it is null if there is no such model. */
+/**
+ * Adds the tracks that spend or raise only some budgets. In `faulty`, only the faults are raised; it is null
+ * if there is no such model.
+ */
 export function withSubsets(shares: readonly Share[], faulty: SizedModel | null, seed: number): Share[] {
   const { sized } = shares[0];
   const ofSubsets = budgetsToLeaveOut(sized.model, seed).flatMap((unspent) =>
