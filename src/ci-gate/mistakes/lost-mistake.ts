@@ -22,7 +22,7 @@ export function changeOfLost(trial: Trial, { mistake, check }: Lost): Change {
   const isDefault = CONFIG_FILES.some((name) => isSamePath(config.file, resolve(name)));
   const lost = lostMistake(trial, mistake, isDefault ? ["ci"] : ["ci", "--config", displayPath(config.file)]);
   const failures = listed(mistake.witnesses.map(failureInWords));
-  const hasCounts = trial.probed.now.some(({ counts }) => counts !== undefined);
+  const hasCounts = trial.probed.now.some(({ counts = {} }) => Object.keys(counts).length > 0);
   const counted = hasCounts ? " Now it may only change the expected counts." : "";
   return {
     kind: MISTAKE,
