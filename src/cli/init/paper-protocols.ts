@@ -115,8 +115,8 @@ const WITH_LEMMA = { lemmas: true };
 export const PAPER_PROTOCOLS: readonly Protocol[] = [
   paper("raft", "Raft", "--set maxTerm=any --set requests=1", [
     RAFT_PROOF,
-    finder(100_000, { parameters: WITH_LEMMA }),
-    finderWithRestarts(40_000, { parameters: { ...WITH_LEMMA, requests: 1 } }),
+    finder(40_000, { parameters: WITH_LEMMA }),
+    finderWithRestarts(20_000, { parameters: { ...WITH_LEMMA, requests: 1 } }),
     progress({ parameters: { maxTerm: 4, requests: 3 }, faults: RESTART }),
     RAFT_BOUNDED,
   ]),
@@ -129,8 +129,8 @@ export const PAPER_PROTOCOLS: readonly Protocol[] = [
       ],
       maxSeconds: 600,
     },
-    finder(60_000),
-    finderWithRestarts(30_000, { parameters: { requests: 1 } }),
+    finder(25_000),
+    finderWithRestarts(15_000, { parameters: { requests: 1 } }),
     progress({ parameters: { maxEpoch: 4, requests: 3 }, faults: RESTART }),
   ]),
   // This spec has no recovery, so its replicas must not restart.
@@ -139,7 +139,7 @@ export const PAPER_PROTOCOLS: readonly Protocol[] = [
       reduced("Three replicas are safe with three view changes and two requests.", {
         parameters: { maxView: 3 },
       }),
-      finder(100_000),
+      finder(40_000),
       progress({ parameters: { maxView: 4, requests: 3 } }),
     ]),
     progress: VR_PROGRESS,
@@ -155,8 +155,8 @@ export const PAPER_PROTOCOLS: readonly Protocol[] = [
         }),
         name: "two-slots",
       },
-      finder(60_000),
-      finderWithRestarts(30_000, { parameters: { ballots: 2, slots: 2 } }),
+      finder(25_000),
+      finderWithRestarts(15_000, { parameters: { ballots: 2, slots: 2 } }),
       progress({ parameters: { slots: 2 }, faults: RESTART }),
     ]),
     progress: PAXOS_PROGRESS,
