@@ -17,7 +17,8 @@ import { memoryNeeds, type Outcomes, wipeMemory } from "../search/worker.ts";
 import { EvaluationError, messageOf, RuleError, SpecError } from "../spec/errors.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import { Switches } from "./switches.ts";
+import { specScope } from "../util/spec-scope.ts";
+import { MutantSwitches } from "./switches.ts";
 
 export interface MutantSpec {
   /** The spec's path as shown to the user. */
@@ -46,17 +47,20 @@ export interface Searched extends Pick<Outcomes, "levels" | "actions" | "propert
 /** The maximum memory for a search. The same memory is wiped and reused for each mutant. */
 const MEMORY_BYTES = 2 ** 30;
 
+// The switch of the mutants is a global.
+specScope.retireThread();
+
 let spec: LoadedFile;
 let setup: MutantSpec;
 let control: Int32Array;
 let memory: SharedMemory;
-let switches: Switches;
+let switches: MutantSwitches;
 
 /** Loads the spec. The parent thread can stop a search by writing to `controlWords`. */
 export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): Promise<void> {
   setup = given;
   control = new Int32Array(controlWords);
-  switches = new Switches(given.mutantCount);
+  switches = new MutantSwitches(given.mutantCount);
   spec = await openSpec(given.file, openBundle(given.bundle));
 }
 

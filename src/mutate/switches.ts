@@ -1,12 +1,11 @@
 /**
  * Activates the mutants of a switched module (switched-source.ts), and records which functions of the spec run their code.
  * A mutant of the rules is active only in them, so a property that calls a mutated helper still runs the original code.
- * The switch is a global, so a thread has one instance, and is not reused afterwards.
+ * The switch is a global, so a thread has one instance, and must be retired.
  */
 import { type FunctionKind, watchCalls } from "../engine/evaluation/call-frame.ts";
 import { callBegins, callEnds } from "../search/spec-calls.ts";
 import { cached } from "../util/maps.ts";
-import { specScope } from "../util/spec-scope.ts";
 import { EXECUTED, SWITCH } from "./switched-source.ts";
 
 /** The indexes of the active mutants. */
@@ -18,7 +17,7 @@ export interface ActiveMutants {
 
 const RULES: ReadonlySet<FunctionKind | undefined> = new Set(["action", "change"] as const);
 
-export class Switches {
+export class MutantSwitches {
   /** The EXECUTED flags of each mutant. */
   readonly executed: Uint8Array;
   /** By the name of a function that is no rule, such as a property: the mutants whose code it has run. */
@@ -31,7 +30,6 @@ export class Switches {
 
   constructor(mutantCount: number) {
     this.executed = new Uint8Array(mutantCount);
-    specScope.retireThread();
     watchCalls({
       begins: (kind, name) => {
         this.#running.push({ kind, name });

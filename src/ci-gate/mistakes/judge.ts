@@ -21,13 +21,13 @@ import { firstLost } from "./whole-checks.ts";
 
 const NO_MODEL = "none of its checks suits mutants";
 
-export interface Judged<Counts = MutantCounts> {
+export interface JudgedEdit<Counts = MutantCounts> {
   /** The edited and the emptied properties, and the lost mistakes. */
   readonly changes: readonly Change[];
   readonly counts: Counts;
 }
 
-export async function judgeByMutants(edited: EditedSpec, run: FinishedChecks): Promise<Judged> {
+export async function judgeByMutants(edited: EditedSpec, run: FinishedChecks): Promise<JudgedEdit> {
   const spec = displayPath(edited.pairs.find(({ now }) => now !== null)!.now!.path);
   const judged = whyNotTried(edited, run) ?? (await tried(edited, run));
   if (typeof judged !== "string") return { ...judged, counts: { spec, ...judged.counts } };
@@ -52,7 +52,7 @@ function whyNotTried(edited: EditedSpec, run: FinishedChecks): string | null {
 }
 
 /** Returns the reason if the trial has no result. */
-async function tried(edited: EditedSpec, run: FinishedChecks): Promise<Judged<TriedCounts> | string> {
+async function tried(edited: EditedSpec, run: FinishedChecks): Promise<JudgedEdit<TriedCounts> | string> {
   try {
     return await withTrial(edited, run, async (trial) =>
       (await trial.comparison.now.models()).length === 0 ? NO_MODEL : judge(trial),
@@ -63,7 +63,7 @@ async function tried(edited: EditedSpec, run: FinishedChecks): Promise<Judged<Tr
   }
 }
 
-async function judge(trial: Trial): Promise<Judged<TriedCounts>> {
+async function judge(trial: Trial): Promise<JudgedEdit<TriedCounts>> {
   const { comparison, edited, probed, run } = trial;
   const catalogue = await baseCatalogue(comparison.old, probed.old, run);
   const mistakes = comparison.paired(catalogue);

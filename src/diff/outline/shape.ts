@@ -26,7 +26,7 @@ export interface Shape {
 }
 
 /** Collects the shape of one declaration. */
-interface Writer {
+interface ShapeWriter {
   /** Returns the text for a name that a piece of code uses, but does not declare. */
   readonly nameText: (name: string) => string;
   readonly operations: string[];
@@ -72,7 +72,7 @@ export class Shapes {
     );
   }
 
-  #withHelpers(write: (writer: Writer) => string[]): Shape {
+  #withHelpers(write: (writer: ShapeWriter) => string[]): Shape {
     const { helpers, state, original } = this.#names;
     const used: string[] = [];
     const operations: string[] = [];
@@ -91,7 +91,7 @@ export class Shapes {
     return { shape: texts.join("\n"), operations: operations.sort(), helpers: used };
   }
 
-  #textOf(piece: string, writer: Writer): string {
+  #textOf(piece: string, writer: ShapeWriter): string {
     const module = this.#parse(piece);
     if (typeof module !== "string") return serialized(module, module.program, writer);
     const words = tokensOf(piece).map(({ label, value }) =>
@@ -115,7 +115,7 @@ export class Shapes {
   }
 }
 
-function serialized(module: ParsedModule, root: Node, { nameText, operations }: Writer): string {
+function serialized(module: ParsedModule, root: Node, { nameText, operations }: ShapeWriter): string {
   const locals: object[] = [];
   const textOf = (identifier: NodeOf<"Identifier">): string => {
     const variable = module.variableOf(identifier);

@@ -50,7 +50,7 @@ export async function catalogueOf(
   return { mistakes, triedCount: tried.length };
 }
 
-interface Scope {
+interface SearchPlan {
   /** For each model: the mutants that get a whole search in it. */
   readonly searchedWhole: ReadonlyMap<number, readonly number[]>;
   readonly wanted: Wanted;
@@ -61,7 +61,7 @@ interface Scope {
 async function witnessesOf(
   spec: MutableSpec,
   mutant: number,
-  { searchedWhole, wanted, own }: Scope,
+  { searchedWhole, wanted, own }: SearchPlan,
 ): Promise<ModelWitness[]> {
   const found: ModelWitness[] = [];
   const isNew = (witness: Witness): boolean => ![...own, ...found].some((one) => isSameFailure(one, witness));

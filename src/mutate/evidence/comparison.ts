@@ -2,7 +2,7 @@
 import type { Catalogue, Mistake, ModelWitness } from "./catalogue.ts";
 import type { MutableSpec } from "./mutable-spec.ts";
 import { pairedMutants } from "./pairing.ts";
-import type { Failure, Followed, Sought, Wanted, WitnessStep } from "./witness.ts";
+import type { Failure, Sought, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
 
 /** A search in the new version gets this many times the work that has found the failure in the old one. */
 const EFFORT = 5;
@@ -58,7 +58,7 @@ export class Comparison {
     mutant: number,
     witness: ModelWitness & { readonly steps: readonly WitnessStep[] },
     wanted: Wanted,
-  ): Promise<(Followed & { readonly model: number }) | null> {
+  ): Promise<(TakenSteps & { readonly model: number }) | null> {
     let first = null;
     for (const model of await this.modelsFor(witness, wanted)) {
       const followed = await this.now.take({ model, inRules: mutant }, wanted, witness.steps);

@@ -9,7 +9,7 @@ import type { Ids } from "../../walks/model-steps.ts";
 import type { ModelSystem } from "../../walks/model-system.ts";
 import { lastState, type Move, type Path } from "../../walks/system.ts";
 import { failureOf } from "./probed-model.ts";
-import { type Followed, isWanted, type Wanted, type WitnessStep } from "./witness.ts";
+import { isWanted, type TakenSteps, type Wanted, type WitnessStep } from "./witness.ts";
 
 /** Several messages or outcomes may match a step. At most this many paths continue. */
 const PATHS_MAX = 200;
@@ -30,7 +30,7 @@ export function stepsOfTrace({ trace, failedStep }: Violation): WitnessStep[] {
   }));
 }
 
-export function follow(system: ModelSystem, wanted: Wanted, steps: readonly WitnessStep[]): Followed {
+export function follow(system: ModelSystem, wanted: Wanted, steps: readonly WitnessStep[]): TakenSteps {
   const named = new Set(steps.map(({ action }) => action));
   let paths = system.startFailures.map((failure, start): Path<Ids> => ({ start, steps: [], failure }));
   const skipped: number[] = [];

@@ -7,9 +7,9 @@ import { displayPath } from "../../system/paths.ts";
 import { cached, firstByKey } from "../../util/maps.ts";
 import { type Mutants, type PlacedMutant, readMutants } from "../read-mutants.ts";
 import { EXECUTED } from "../switched-source.ts";
-import type { Limit, ModelSize, Probe, Usage } from "./probe-thread.ts";
+import type { Limit, ModelSize, MutatedModel, Usage } from "./probe-thread.ts";
 import type { ModelSettings } from "./probed-model.ts";
-import type { Followed, Sought, Wanted, WitnessStep } from "./witness.ts";
+import type { Sought, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
 
 /** A model with at most this many states is small: a mutant can get an ordinary search. */
 const SMALL_STATES_MAX = 20_000;
@@ -88,23 +88,23 @@ export class MutableSpec {
   }
 
   /** Searches all states of a small model. In a large one, it takes a few runs, with `effort` times the least work. */
-  async seek(probe: Probe, wanted: Wanted, effort = 1): Promise<Sought> {
+  async seek(probe: MutatedModel, wanted: Wanted, effort = 1): Promise<Sought> {
     const size = await this.sizeOf(probe.model);
     if (size === null) return this.sample(probe, wanted, effort);
     return this.#sought(probe, wanted, { statesMax: GROWTH.factor * size.stateCount + GROWTH.added });
   }
 
   /** Takes a few runs, whatever the size of the model is. */
-  sample(probe: Probe, wanted: Wanted, effort = 1): Promise<Sought> {
+  sample(probe: MutatedModel, wanted: Wanted, effort = 1): Promise<Sought> {
     return this.#sought(probe, wanted, { stepsMax: effort * STEPS });
   }
 
   /** Resolves to null if the mutant hangs, or breaks a rule of the language. */
-  take(probe: Probe, wanted: Wanted, steps: readonly WitnessStep[]): Promise<Followed | null> {
+  take(probe: MutatedModel, wanted: Wanted, steps: readonly WitnessStep[]): Promise<TakenSteps | null> {
     return this.#ask((thread) => thread.call("take", probe, wanted, steps));
   }
 
-  takeUnaffected(probe: Probe, steps: readonly WitnessStep[]): Promise<Followed | null> {
+  takeUnaffected(probe: MutatedModel, steps: readonly WitnessStep[]): Promise<TakenSteps | null> {
     return this.#ask((thread) => thread.call("takeUnaffected", probe, steps));
   }
 
@@ -117,7 +117,7 @@ export class MutableSpec {
     this.#read.bundle.dispose();
   }
 
-  async #sought(probe: Probe, wanted: Wanted, limit: Limit): Promise<Sought> {
+  async #sought(probe: MutatedModel, wanted: Wanted, limit: Limit): Promise<Sought> {
     const sought = await this.#ask((thread) => thread.call("seek", probe, wanted, limit));
     return sought ?? { witnesses: [], isComplete: false };
   }

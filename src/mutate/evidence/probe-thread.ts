@@ -8,12 +8,13 @@ import type { CheckedOptions } from "../../options/options.ts";
 import { mute } from "../../sanitizer/patches/spec-console.ts";
 import { EvaluationError, RuleError, SpecError } from "../../spec/errors.ts";
 import type { Violation } from "../../step/trace.ts";
+import { specScope } from "../../util/spec-scope.ts";
 import { pathOf } from "../../walks/lowering/similar-paths.ts";
-import { type ActiveMutants, Switches } from "../switches.ts";
+import { type ActiveMutants, MutantSwitches } from "../switches.ts";
 import { follow } from "./follow.ts";
 import { type ModelSettings, ProbedModel, settingsOf } from "./probed-model.ts";
 import { hasSeenAll, searchStates, soughtByStates, soughtBySteps } from "./quick-search.ts";
-import type { Followed, Sought, Wanted, WitnessStep } from "./witness.ts";
+import type { Sought, TakenSteps, Wanted, WitnessStep } from "./witness.ts";
 
 export interface SwitchedSpec {
   /** The spec's path as shown to the user. */
@@ -25,7 +26,7 @@ export interface SwitchedSpec {
 }
 
 /** A model is named by the index of its check. */
-export interface Probe extends ActiveMutants {
+export interface MutatedModel extends ActiveMutants {
   readonly model: number;
 }
 
@@ -47,13 +48,16 @@ export interface Usage {
   readonly executedBy: ReadonlyMap<string, ReadonlySet<number>>;
 }
 
-let switches: Switches;
+// The switch of the mutants is a global.
+specScope.retireThread();
+
+let switches: MutantSwitches;
 let models: readonly (ProbedModel | null)[];
 
 /** Returns the model of each check; null if mutants cannot be tried in it. */
 export async function load(spec: SwitchedSpec): Promise<(ModelSettings | null)[]> {
   mute(true);
-  switches = new Switches(spec.mutantCount);
+  switches = new MutantSwitches(spec.mutantCount);
   const loaded = await openSpec(spec.file, openBundle(spec.bundle));
   const all = spec.checks.map((options) => settingsOf(loaded, options));
   models = all.map((settings) => settings && new ProbedModel(loaded, settings));
@@ -75,7 +79,7 @@ export function usage(): Usage {
   return { executed: switches.executed, executedBy: switches.executedBy };
 }
 
-export function seek(probe: Probe, wanted: Wanted, limit: Limit): Sought | null {
+export function seek(probe: MutatedModel, wanted: Wanted, limit: Limit): Sought | null {
   return probing(probe, (probed) =>
     "statesMax" in limit
       ? soughtByStates(probed, wanted, limit.statesMax)
@@ -83,12 +87,12 @@ export function seek(probe: Probe, wanted: Wanted, limit: Limit): Sought | null 
   );
 }
 
-export function take(probe: Probe, wanted: Wanted, steps: readonly WitnessStep[]): Followed | null {
+export function take(probe: MutatedModel, wanted: Wanted, steps: readonly WitnessStep[]): TakenSteps | null {
   return probing(probe, (probed) => follow(probed.system(wanted, []), wanted, steps));
 }
 
 /** Takes steps in which the mutant runs without changing any state. Returns null if it does not run, or changes one. */
-export function takeUnaffected(probe: Probe, steps: readonly WitnessStep[]): Followed | null {
+export function takeUnaffected(probe: MutatedModel, steps: readonly WitnessStep[]): TakenSteps | null {
   const original = take({ ...probe, inRules: null }, "first", steps);
   const mutated = take(probe, "first", steps);
   return switches.hasMutantRun && original?.hash === mutated?.hash ? original : null;
@@ -100,7 +104,7 @@ export function hasStatesOf(model: number, violation: Violation): boolean | null
 }
 
 /** Returns null if the mutant breaks a rule of the language, or makes a value grow without limit. */
-function probing<Result>(probe: Probe, work: (probed: ProbedModel) => Result): Result | null {
+function probing<Result>(probe: MutatedModel, work: (probed: ProbedModel) => Result): Result | null {
   switches.activate(probe);
   try {
     return work(models[probe.model]!);

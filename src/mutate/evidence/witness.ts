@@ -33,7 +33,7 @@ export interface Sought {
 }
 
 /** The result of taking the steps of a witness. */
-export interface Followed {
+export interface TakenSteps {
   /** Null if nothing fails. */
   readonly failure: Failure | null;
   /** The indexes of the steps that were not possible. */
