@@ -112,14 +112,17 @@ const HEARTBEAT: Mistakes = {
     "p.checkOwner && ",
     "(p.checkOwner || clock.time(s) <= 4) && ",
   ]),
-  "bug-2": hidesBug("the clock stops before a long timeout", ["ticks: 2 * p.timeout", "ticks: 3"]),
+  "bug-2": hidesBug("the owner is always checked from the fourth tick on", [
+    "p.checkOwner && ",
+    "(p.checkOwner || clock.time(s) >= 4) && ",
+  ]),
   correct: missesGoal("the scheduler counts only one attempt", [
     ".update(attempts, (n) => n + 1)",
     ".set(attempts, 1)",
   ]),
-  walks: unsafe("the owner is not checked while three workers run", [
+  walks: unsafe("the owner is checked only in the first two attempts", [
     "p.checkOwner && ",
-    "p.checkOwner && workers.count((one) => s.get(isWorking, one)) < 3 && ",
+    "p.checkOwner && s.get(attempts) <= 2 && ",
   ]),
 };
 
@@ -156,7 +159,8 @@ const SNAPSHOT: Mistakes = {
 };
 
 const DEGRADATION: Mistakes = {
-  "bug-1": hidesBug("any error excuses a failure", [
+  // The shop of this check also misses two goals. They show once the expected violation is gone.
+  "bug-1": missesGoal("any error excuses a failure", [
     "|| !s.get(request).errors.isSubset(OPTIONAL)",
     "|| !s.get(request).errors.isEmpty()",
   ]),
