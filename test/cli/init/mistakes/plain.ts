@@ -14,9 +14,9 @@ const RAFT: Mistakes = {
     `const log = me.log.push(me.currentTerm, me.currentTerm);
       return commitAndSend(s.spend(requests).spend(requests), i, me.set("log", log));`,
   ]),
-  duplication: missesGoal("a leader takes the size of a batch for the capacity of its log", [
+  duplication: missesGoal("a leader drops a request once its log has the size of a batch", [
     REQUEST,
-    `if (me.log.size >= p.entriesMax) return;\n      ${REQUEST}`,
+    `if (me.log.size >= p.entriesMax) return s.spend(requests);\n      ${REQUEST}`,
   ]),
   progress: stuck("the quorum of a commit is too large for five servers", [
     COMMIT_QUORUM,

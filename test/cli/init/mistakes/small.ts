@@ -205,9 +205,9 @@ const CONSENSUS: Mistakes = {
 };
 
 const BYZANTINE: Mistakes = {
-  bug: hidesBug("only one faulty node votes", [
-    "byzantineQuorum(honest, p.faulty, twoThirds)",
-    "byzantineQuorum(honest, 1, twoThirds)",
+  bug: hidesBug("too many faulty nodes excuse a disagreement", [
+    "=> !differ(s.get(node, i).decision, ",
+    "=> 3 * p.faulty >= p.nodes || !differ(s.get(node, i).decision, ",
   ]),
   correct: missesGoal("a node decides only in the first round", [
     "if (s.get(node, i).decision !== null || ",
