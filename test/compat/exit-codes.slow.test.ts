@@ -257,10 +257,32 @@ export default defineConfig({
   },
 ];
 
+const FORGETS_RECORD = specText({
+  parameters: 'nodes: integer({ default: 1, meaning: "nodes" })',
+  model: `const count = m.history("count", 0, (n) => Math.min(n + 1, 2));
+    m.action("Grant", (s) => s.set(on, true).record(count, 1));
+    m.invariant("Once", (s) => s.get(count) < 2);`,
+});
+
+const SINCE_0_9_0: readonly Difference[] = [
+  {
+    subject: "a repair that only stops recording a history",
+    files: { "bug.ts": FORGETS_RECORD, "repair.ts": FORGETS_RECORD.replace(".record(count, 1)", "") },
+    command: DIFF,
+    before: 0,
+    now: 152,
+    prints: "weaker check",
+  },
+];
+
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
-for (const [release, differences] of Object.entries({ "0.7.0": SINCE_0_7_0, "0.8.0": SINCE_0_8_0 }))
+for (const [release, differences] of Object.entries({
+  "0.7.0": SINCE_0_7_0,
+  "0.8.0": SINCE_0_8_0,
+  "0.9.0": SINCE_0_9_0,
+}))
   for (const { subject, files, command, before, now, prints, isSkipped } of differences)
     test.skipIf(isSkipped)(`${subject} gives ${now}, where ${release} gave ${before}`, () => {
       for (const [name, text] of Object.entries(files)) scratch.write(name, text);
