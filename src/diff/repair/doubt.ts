@@ -55,7 +55,9 @@ export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChec
     certain.length > 0
       ? weakerCheck(certain)
       : (otherModel(checks, renamed) ?? (await cutTrace(pair.repair, changes, bug)));
-  const edits = { properties: weaker, renamed, readsHistory: readsHistory(bug, before) };
+  // Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named.
+  const switched = switchedChecks(before, after);
+  const edits = { properties: weaker, renamed, switched, readsHistory: readsHistory(bug, before) };
   const isSameCode = bug.code.hash === repair.code.hash;
   const { weakenings, isUnshown } =
     doubt === null && !isSameCode
@@ -65,8 +67,7 @@ export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChec
   return {
     doubt: doubt ?? (weakenings.length > 0 ? weakerCheck(weakenings) : null),
     disabledActions: [...taken].filter((name) => repair.result.coverage.actions[name]?.enabled === 0),
-    // Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named.
-    switchedChecks: switchedChecks(before, after),
+    switchedChecks: switched,
     isUnshown,
   };
 }

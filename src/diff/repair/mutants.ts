@@ -27,6 +27,8 @@ export interface EditedChecks {
   /** The edited properties. All are only rearranged. */
   readonly properties: readonly Difference[];
   readonly renamed: ReadonlyMap<string, string>;
+  /** The checks that read a parameter in which the versions differ. The verdict only names them. */
+  readonly switched: readonly string[];
   /** Whether the bug's property reads a history. */
   readonly readsHistory: boolean;
 }
@@ -98,11 +100,11 @@ async function judgeOwnFailure(
   { now, partners }: Comparison,
   violation: Violation,
   failure: Failure,
-  { properties, readsHistory }: EditedChecks,
+  { properties, switched, readsHistory }: EditedChecks,
 ): Promise<MutantsVerdict> {
   const weaker = (...weakenings: string[]): MutantsVerdict => ({ weakenings, isUnshown: false });
   const isOfStates = violation.kind === "invariant" || violation.kind === "step";
-  if (isOfStates && (await now.hasStatesOf(MODEL, violation)))
+  if (isOfStates && !switched.includes(failure.name) && (await now.hasStatesOf(MODEL, violation)))
     return weaker(`it accepts the very states with which the bug violates ${failure.name}`);
   const kept = new Set(partners.values());
   const all = await now.mutantsOfRules();
@@ -115,7 +117,7 @@ async function judgeOwnFailure(
   // No mutant puts deleted code back. Such a repair lets the bug's steps run, and changes the protocol's own state.
   const mayBeDeletion = async (): Promise<boolean> =>
     !readsHistory &&
-    (await now.take({ model: MODEL, inRules: null }, failure, stepsOfTrace(violation)))?.skipped.length === 0;
+    (await now.take({ model: MODEL, inRules: null }, failure, stepsOfTrace(violation)))?.isWhole === true;
   if (found !== "none" || (await mayBeDeletion())) return { weakenings: [], isUnshown: found !== "found" };
   const verb = failure.kind === "property" ? "violates" : "fails an assertion of";
   return weaker(`no mutant of the repair ${verb} ${failure.name}`);

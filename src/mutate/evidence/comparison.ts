@@ -70,17 +70,13 @@ export class Comparison {
 
   /**
    * Whether a mutant is no mistake any more: its code still runs in the steps of each witness, but has no effect. A feature may
-   * do that, for example with a second guard. A weaker model blocks a step that was possible, or hides the effect.
+   * do that, for example by sending only one entry in a message. A weaker model blocks a step instead, or hides the effect.
    */
   async hasNoEffect({ partner: inRules, witnesses }: PairedMistake): Promise<boolean> {
     const traced = witnesses.filter(hasSteps);
     for (const witness of traced) {
       const [model] = await this.modelsFor(witness, "first");
-      const now = await this.now.takeUnaffected({ model, inRules }, witness.steps);
-      if (now === null) return false;
-      // The correct old spec refuses the steps that only the mutant has made possible.
-      const old = await this.old.take({ model: witness.model, inRules: null }, "first", witness.steps);
-      if (now.skipped.some((at) => !old?.skipped.includes(at))) return false;
+      if (!(await this.now.isInert({ model, inRules }, witness.steps))) return false;
     }
     return traced.length > 0;
   }

@@ -93,7 +93,7 @@ async function witnessNow(
   if (followed?.failure) return { ...witness, ...failure, model: followed.model };
   const { found } = await comparison.search(mutant, witness, failure);
   if (found === null) return "lost";
-  return followed?.skipped.length === 0 ? "later" : found;
+  return followed?.isWhole ? "later" : found;
 }
 
 /** The mutants of the code that a property runs in only one version. */

@@ -33,18 +33,18 @@ export function stepsOfTrace({ trace, failedStep }: Violation): WitnessStep[] {
 export function follow(system: ModelSystem, wanted: Wanted, steps: readonly WitnessStep[]): TakenSteps {
   const named = new Set(steps.map(({ action }) => action));
   let paths = system.startFailures.map((failure, start): Path<Ids> => ({ start, steps: [], failure }));
-  const skipped: number[] = [];
+  let isWhole = true;
   let hash = 0;
   for (let at = 0; ; at++) {
     const ended = at < steps.length ? paths : paths.map((path) => withEndChecked(system, path));
     const failures = ended.flatMap((path) => failureOf(system, path) ?? []);
     const failure = failures.find((one) => isWanted(wanted, one)) ?? null;
-    if (failure !== null || at === steps.length) return { failure, skipped, hash };
+    if (failure !== null || at === steps.length) return { failure, isWhole, hash };
     const step = steps[at];
     const moves = movesFor(system, step, named);
     const open = paths.filter((path) => path.failure === null);
     const next = open.flatMap((path) => continuations(system, path, moves, step));
-    if (next.length === 0) skipped.push(at);
+    isWhole &&= next.length > 0;
     const distinct = firstByKey(next, (path) => `${path.failure} ${lastState(system, path).join()}`);
     paths = next.length === 0 ? open : distinct.slice(0, PATHS_MAX);
     for (const path of paths) hash = withState(hash, system, lastState(system, path));

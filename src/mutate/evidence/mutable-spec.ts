@@ -104,8 +104,8 @@ export class MutableSpec {
     return this.#ask((thread) => thread.call("take", probe, wanted, steps));
   }
 
-  takeUnaffected(probe: MutatedModel, steps: readonly WitnessStep[]): Promise<TakenSteps | null> {
-    return this.#ask((thread) => thread.call("takeUnaffected", probe, steps));
+  async isInert(probe: MutatedModel, steps: readonly WitnessStep[]): Promise<boolean> {
+    return (await this.#ask((thread) => thread.call("isInert", probe, steps))) === true;
   }
 
   async hasStatesOf(model: number, violation: Violation): Promise<boolean> {

@@ -91,11 +91,11 @@ export function take(probe: MutatedModel, wanted: Wanted, steps: readonly Witnes
   return probing(probe, (probed) => follow(probed.system(wanted, []), wanted, steps));
 }
 
-/** Takes steps in which the mutant runs without changing any state. Returns null if it does not run, or changes one. */
-export function takeUnaffected(probe: MutatedModel, steps: readonly WitnessStep[]): TakenSteps | null {
+/** Whether all steps are possible, and the mutant runs in them without changing any state. */
+export function isInert(probe: MutatedModel, steps: readonly WitnessStep[]): boolean {
   const original = take({ ...probe, inRules: null }, "first", steps);
   const mutated = take(probe, "first", steps);
-  return switches.hasMutantRun && original?.hash === mutated?.hash ? original : null;
+  return switches.hasMutantRun && original?.isWhole === true && original.hash === mutated?.hash;
 }
 
 /** Whether the spec without a mutant passes through exactly the states of another version's trace. */

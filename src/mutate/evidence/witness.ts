@@ -36,8 +36,8 @@ export interface Sought {
 export interface TakenSteps {
   /** Null if nothing fails. */
   readonly failure: Failure | null;
-  /** The indexes of the steps that were not possible. */
-  readonly skipped: readonly number[];
+  /** Whether each step up to the failure, or to the end, was possible. */
+  readonly isWhole: boolean;
   /** A hash of all states on the way. */
   readonly hash: number;
 }

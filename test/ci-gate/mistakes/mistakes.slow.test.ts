@@ -130,11 +130,6 @@ test("a property with a computed name is not renamed", { tags: "costly" }, () =>
   expect(reportOf(changedFrom(before, after)).weaker).toMatchObject([{ name: "Below3", change: "removed" }]);
 });
 
-test("a second guard makes the mutants of the first one harmless", { tags: "costly" }, () => {
-  const guarded = QUEUE.replace("      return s.set", "      if (!(s.get(size) < 2)) return;\n$&");
-  expect(reportOf(changedFrom(QUEUE, guarded))).toMatchObject({ verdict: "as-expected" });
-});
-
 test("a comparison that gets no time is weaker", { tags: "costly" }, () => {
   const repository = changedFrom(RECORDING, FORGETTING);
   repository.ci(["--cache", scratch.directory]);
