@@ -1,6 +1,14 @@
 /** Says in sentences how a step of a counterexample differs in a correct version of the spec (check/compare). */
 
-import type { Comparison, EffectDifference, Itf, Obstacle, TraceMessage, TraceStep } from "../step/trace.ts";
+import type {
+  Comparison,
+  EffectDifference,
+  Itf,
+  Obstacle,
+  StepChange,
+  TraceMessage,
+  TraceStep,
+} from "../step/trace.ts";
 import { format, formatMessage, listItems, recordFields, same, setMembers } from "./itf.ts";
 import { stepName } from "./notation.ts";
 
@@ -13,12 +21,16 @@ export function comparisonSentences(comparison: Comparison, trace: readonly Trac
   if ("failure" in comparison) return [`The comparison with another version failed: ${comparison.failure}.`];
   if ("sharedWith" in comparison)
     return [`This failure does not need the variant's change: ${comparison.sharedWith} has it too.`];
-  const { version, step, effects, obstacle, keptSince } = comparison;
+  const { version, step, effects, obstacle, keptSince, prevented } = comparison;
   const opening = `Step ${step}, ${stepName(trace[step])}, is the first that differs from ${version}.`;
   // A fault that would change nothing does not happen.
   if (effects.length === 0 && trace[step].fault)
     return [opening, "In that version, this fault changes nothing or cannot happen."];
-  if (effects.length === 0) return [opening, `That version cannot take this step${obstacleText(obstacle)}.`];
+  if (effects.length === 0)
+    return [
+      opening,
+      `That version cannot take this step${obstacleText(obstacle) || preventedText(prevented)}.`,
+    ];
   const all = effects.map(effectSentence);
   const stated = all.filter(
     (_, at) => at === 0 || all.slice(0, at + 1).join(" ").length <= EFFECTS_LENGTH_MAX,
@@ -32,6 +44,12 @@ function obstacleText(obstacle: Obstacle | undefined): string {
   if (obstacle === undefined) return "";
   const values = `${format(obstacle.enabling)} instead of ${format(obstacle.value)}`;
   return values.length > VALUE_LENGTH_MAX ? "" : `, but could if ${obstacle.what} were still ${values}`;
+}
+
+function preventedText(prevented: StepChange | undefined): string {
+  if (prevented === undefined) return "";
+  const { path, before, after } = prevented;
+  return `, so it ${changeText(path, before, before)}; this one ${changeText("it", before, after)}`;
 }
 
 function effectSentence(effect: EffectDifference): string {

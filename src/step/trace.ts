@@ -190,20 +190,34 @@ export interface Obstacle extends Pick<ReadValue, "what" | "value"> {
   readonly enabling: Itf;
 }
 
+/** `undefined` stands for a missing map entry or list item. */
+export interface StepChange {
+  readonly path: string;
+  readonly before: Itf | undefined;
+  readonly after: Itf | undefined;
+}
+
 /** The first step of a trace that differs in a correct version. Without `effects`, that version cannot take the step. */
 export interface FirstDifference {
   readonly step: number;
   readonly effects: readonly EffectDifference[];
   readonly obstacle?: Obstacle;
+  /** Set if only the correct version writes a value here, and reads it in a later step of the trace. */
+  readonly omitsNeededWrite?: true;
 }
 
 /**
  * The result of replaying a trace on a correct `version`, such as "the spec with bug=none", or why the replay failed.
  * `keptSince` is the step that wrote the value of the first effect, if the failing version keeps that value.
+ * `prevented` is a change that the failure needs, if the correct version cannot take the step.
  * `sharedWith` names a version without the variant's change that fails in the same way.
  */
 export type Comparison =
-  | (FirstDifference & { readonly version: string; readonly keptSince?: number })
+  | (FirstDifference & {
+      readonly version: string;
+      readonly keptSince?: number;
+      readonly prevented?: StepChange;
+    })
   | { readonly sharedWith: string }
   | { readonly failure: string };
 

@@ -6,14 +6,14 @@
 
 import { SpecThread } from "../../load/spec-thread.ts";
 import { isTla } from "../../options/tla-files.ts";
-import { changesOf } from "../../report/changes.ts";
-import { same } from "../../report/itf.ts";
+import { changesOf, isSetChange } from "../../report/changes.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { Comparison, EffectDifference, TraceStep, Violation } from "../../step/trace.ts";
+import type { Comparison, EffectDifference, StepChange, TraceStep, Violation } from "../../step/trace.ts";
 import { errorData } from "../../system/error-data.ts";
 import { EXIT } from "../../system/errors.ts";
 import type { CorrectVersion } from "./compare-thread.ts";
+import { isOmittedWrite, overlap } from "./step-effects.ts";
 
 /** A replay takes a fraction of a second. The limit ends a version that never returns. */
 const SECONDS_MAX = 10;
@@ -35,10 +35,11 @@ export async function withComparison(
   return { ...result, violations: violations.map((one, at) => explained(one, kept[at] ?? null)) };
 }
 
-/** Whether a comparison names a step that is not among the causes of the failure, and differs in no value that it read. */
+/** Whether a comparison names a step that is no cause of the failure, and differs in no needed value. */
 function isInnocent(comparison: Comparison | null, { trace, reads, causes = [] }: Violation): boolean {
   if (comparison === null || !("step" in comparison)) return false;
   // A step that omits a write is no cause.
+  if (comparison.omitsNeededWrite) return false;
   const paths = comparison.effects.flatMap((effect) => ("path" in effect ? effect.path : []));
   if (paths.some((path) => reads.some(({ what }) => overlap(path, what)))) return false;
   return !trace[comparison.step].relevant && !causes.some(({ step }) => step === comparison.step);
@@ -92,13 +93,14 @@ function explained(violation: Violation, comparison: Comparison | null): Violati
   const trace = violation.trace.map((one) =>
     one.step > 0 && marked.includes(one.step) ? { ...one, relevant: true } : one,
   );
-  return { ...violation, comparison: { ...comparison, ...(keptSince > 0 && { keptSince }) }, trace };
+  const prevented = effects.length === 0 ? neededChange(step, violation) : undefined;
+  const details = { ...(keptSince > 0 && { keptSince }), ...(prevented && { prevented }) };
+  return { ...violation, comparison: { ...comparison, ...details }, trace };
 }
 
 /** If the failing version leaves a value unchanged, returns the last of the `earlier` steps that changed it. Else returns 0. */
 function writerOfKept(effect: EffectDifference, earlier: readonly TraceStep[]): number {
-  if (!("path" in effect) || effect.before === undefined || effect.actual === undefined) return 0;
-  if (!same(effect.before, effect.actual)) return 0;
+  if (!("path" in effect) || effect.before === undefined || !isOmittedWrite(effect)) return 0;
   const writer = earlier.findLast(
     ({ state }, at) =>
       at > 0 && changesOf(earlier[at - 1].state, state).some(({ path }) => overlap(path, effect.path)),
@@ -106,8 +108,11 @@ function writerOfKept(effect: EffectDifference, earlier: readonly TraceStep[]): 
   return writer?.step ?? 0;
 }
 
-/** Whether two paths are equal, or one leads into the other. */
-function overlap(one: string, other: string): boolean {
-  const [outer, inner] = one.length < other.length ? [one, other] : [other, one];
-  return inner === outer || inner.startsWith(`${outer}.`) || inner.startsWith(`${outer}[`);
+/** Returns a change of the step that the failure read, or else one that a later cause needed. */
+function neededChange(step: number, { trace, reads, causes = [] }: Violation): StepChange | undefined {
+  const changes = changesOf(trace[step - 1].state, trace[step].state).flatMap((change) =>
+    isSetChange(change) ? [] : [change],
+  );
+  const needed = [...reads, ...causes.filter((cause) => cause.step === step && cause.message === undefined)];
+  return needed.flatMap(({ what }) => changes.filter(({ path }) => overlap(path, what))).at(0);
 }

@@ -13,6 +13,7 @@ import { messagesFor } from "../../engine/evaluation/instances.ts";
 import { droppedFrom, type IgnoringLink, ignoringLinks } from "../../engine/ignore/ignored.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { shownAt } from "../../step/evaluate.ts";
 import { actionText, argumentsOf, messageToItf } from "../../step/step-text.ts";
 import { type Expansion, type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
 import type {
@@ -25,8 +26,8 @@ import type {
 import { messagesOf } from "../../step/trace-step.ts";
 import { firstByKey } from "../../util/maps.ts";
 import { inFlight, type Omission, omissionsIn, type Traffic, trafficDifferences } from "./message-effects.ts";
-import { obstacleOf } from "./obstacle.ts";
-import { agree, agreeAsMessages, valueDifferences } from "./step-effects.ts";
+import { instancesOf, obstacleOf, readsOf } from "./obstacle.ts";
+import { agree, agreeAsMessages, isOmittedWrite, overlap, valueDifferences } from "./step-effects.ts";
 
 /** A replay with a supposed value follows at most this many outcomes of a step. */
 const SUPPOSED_STATES_MAX = 8;
@@ -95,10 +96,8 @@ export function firstDifference(correct: Model, trace: readonly TraceStep[]): Fi
         step.received.some((message) => agreeAsMessages(message, omission.sent));
       const [nearest] = outcomes.sort((a, b) => a.effects.length - b.effects.length);
       const sending = firstOmission(omitted.filter(isReceived));
-      return (
-        sending ??
-        (nearest ? { step: step.step, effects: nearest.effects } : disabledStep(stepper, path, trace))
-      );
+      if (sending !== null) return sending;
+      return nearest ? differingStep(stepper, nearest, step.step, trace) : disabledStep(stepper, path, trace);
     }
     const [fullest] = equal.toSorted((a, b) => a.omissions.length - b.omissions.length);
     omitted.push(...fullest.omissions.map((omission) => ({ step: step.step, omission })));
@@ -112,6 +111,38 @@ export function firstDifference(correct: Model, trace: readonly TraceStep[]): Fi
 
 function firstOmission([first]: readonly OmissionAt[]): FirstDifference | null {
   return first === undefined ? null : { step: first.step, effects: [first.omission] };
+}
+
+function differingStep(
+  stepper: Stepper,
+  { parts, effects }: Outcome,
+  step: number,
+  trace: readonly TraceStep[],
+): FirstDifference {
+  const omitted = effects.flatMap((one) => ("path" in one && isOmittedWrite(one) ? one.path : []));
+  const isNeeded = omitted.length > 0 && readsAny(stepper, omitted, parts, trace.slice(step + 1));
+  return { step, effects, ...(isNeeded && { omitsNeededWrite: true }) };
+}
+
+/** Whether the correct version reads one of the paths while it tries the steps, whatever they do. */
+function readsAny(
+  stepper: Stepper,
+  paths: readonly string[],
+  start: Parts,
+  steps: readonly TraceStep[],
+): boolean {
+  let parts = start;
+  for (const step of steps) {
+    const made = successorsLike(stepper, [parts], step)?.at(0);
+    const instances = made ? [made.instance] : instancesOf(stepper, step);
+    const read = readsOf(stepper, parts, instances).map((one) =>
+      shownAt(stepper, parts, one.slot, one.field),
+    );
+    if (read.some(({ what }) => paths.some((path) => overlap(path, what)))) return true;
+    if (made === undefined) return false;
+    parts = made.parts;
+  }
+  return false;
 }
 
 /** `path` has the states before the disabled step. */
@@ -158,12 +189,10 @@ function successorsLike(stepper: Stepper, states: readonly Parts[], step: TraceS
   return successors.length === 0 && expansions.some(isPrevented) ? null : successors;
 }
 
-export function expansionsOf(stepper: Stepper, parts: Parts, { actionName }: TraceStep): Expansion[] {
-  return stepper.instances
-    .filter(({ action }) => action.name === actionName)
-    .flatMap((instance) =>
-      messagesFor(instance, readerOf(parts)).map((message) => stepper.expandBy(instance, message, parts)),
-    );
+export function expansionsOf(stepper: Stepper, parts: Parts, step: TraceStep): Expansion[] {
+  return instancesOf(stepper, step).flatMap((instance) =>
+    messagesFor(instance, readerOf(parts)).map((message) => stepper.expandBy(instance, message, parts)),
+  );
 }
 
 function outcomeOf(replay: Replay, made: Successor, before: ItfState, step: TraceStep): Outcome {

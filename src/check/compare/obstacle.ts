@@ -1,6 +1,6 @@
 /** Explains why a correct version cannot take a step, by undoing earlier writes as step/causes.ts does. */
 import { evaluateAction, supposing } from "../../engine/evaluation/evaluate-spec.ts";
-import { messagesFor } from "../../engine/evaluation/instances.ts";
+import { type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
 import { partsOf, type Read, Recorder, SHAPE } from "../../engine/evaluation/observe.ts";
 import { withItem } from "../../step/causes.ts";
 import { shownAt, writerOf } from "../../step/evaluate.ts";
@@ -20,7 +20,7 @@ export function obstacleOf(
 ): Obstacle | null {
   const last = path.at(-1)!;
   // An action returns soon after it has read the value that disables it, so try the latest reads first.
-  for (const read of readsOf(stepper, last, step).reverse()) {
+  for (const read of readsOf(stepper, last, instancesOf(stepper, step)).reverse()) {
     const writer = writerOf(stepper, path, path.length - 1, read);
     if (writer === 0) continue;
     const earlier = path[writer - 1];
@@ -33,9 +33,13 @@ export function obstacleOf(
   return null;
 }
 
-function readsOf(stepper: Stepper, parts: Parts, step: TraceStep): Read[] {
+export function instancesOf({ instances }: Stepper, { actionName }: TraceStep): Instance[] {
+  return instances.filter(({ action }) => action.name === actionName);
+}
+
+export function readsOf(stepper: Stepper, parts: Parts, instances: readonly Instance[]): Read[] {
   const reads: Read[] = [];
-  for (const instance of stepper.instances.filter(({ action }) => action.name === step.actionName))
+  for (const instance of instances)
     for (const message of messagesFor(instance, readerOf(parts))) {
       const recorder = new Recorder();
       evaluateAction(instance, message, partsOf(readerOf(parts)), recorder);

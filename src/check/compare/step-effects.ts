@@ -13,6 +13,8 @@ import {
 } from "../../report/itf.ts";
 import type { EffectDifference, Itf, TraceMessage } from "../../step/trace.ts";
 
+type ValueDifference = Extract<EffectDifference, { path: string }>;
+
 /** Returns whether two values are equal, apart from record fields that one version adds. */
 export function agree(one: Itf, other: Itf): boolean {
   if (same(one, other)) return true;
@@ -61,6 +63,17 @@ export function valueDifferences(
   return [...keys, ...unmatched(correctKeys, keys, same)].flatMap((key) =>
     valueDifferences(partPath(path, key), ...versions.map((value) => entryOf(value, key))),
   );
+}
+
+/** Whether the failing version leaves a value unchanged that the correct version writes. */
+export function isOmittedWrite({ before, actual }: ValueDifference): boolean {
+  return before === undefined || actual === undefined ? before === actual : same(before, actual);
+}
+
+/** Whether two paths are equal, or one leads into the other. */
+export function overlap(one: string, other: string): boolean {
+  const [outer, inner] = one.length < other.length ? [one, other] : [other, one];
+  return inner === outer || inner.startsWith(`${outer}.`) || inner.startsWith(`${outer}[`);
 }
 
 /** Pairs the messages that only one version sends, by their receivers. */

@@ -53,12 +53,20 @@ function modelWith(changes: Partial<typeof USUAL>): Model {
   return defineSpec({ name: "account", model }).instantiate({});
 }
 
+function firstSteps(model: Model, count: number): TraceStep[] {
+  const stepper = new Stepper(model);
+  let [parts] = stepper.initialStates();
+  const trace = [traceStep(stepper, 0, null, parts)];
+  for (let step = 1; step <= count; step++) {
+    const [made] = stepper.expand(parts).successors;
+    parts = made.parts;
+    trace.push(traceStep(stepper, step, made, parts));
+  }
+  return trace;
+}
+
 function usualTrace(): TraceStep[] {
-  const stepper = new Stepper(modelWith({}));
-  const [start] = stepper.initialStates();
-  const [send] = stepper.expand(start).successors;
-  const [add] = stepper.expand(send.parts).successors;
-  return [null, send, add].map((made, at) => traceStep(stepper, at, made, made?.parts ?? start));
+  return firstSteps(modelWith({}), 2);
 }
 
 test.each([
@@ -129,13 +137,26 @@ test("no value is proposed with which the earlier steps would have been impossib
         m.action("Change", (s) => s.get(leads) && (!isCareful || s.get(term) === 0) && s.set(changed, true));
       },
     }).instantiate({});
-  const stepper = new Stepper(leading(false));
-  let [parts] = stepper.initialStates();
-  const trace = [traceStep(stepper, 0, null, parts)];
-  for (const step of [1, 2, 3]) {
-    const [made] = stepper.expand(parts).successors;
-    parts = made.parts;
-    trace.push(traceStep(stepper, step, made, parts));
-  }
-  expect(firstDifference(leading(true), trace)).toEqual({ step: 3, effects: [] });
+  expect(firstDifference(leading(true), firstSteps(leading(false), 3))).toEqual({ step: 3, effects: [] });
+});
+
+test.each([
+  ["Grant", true],
+  ["Ignore", undefined],
+])("an omitted write is needed only if a later step reads it: %s", (last, isNeeded) => {
+  const voting = (remembers: boolean): Model =>
+    defineSpec({
+      name: "voting",
+      model(m) {
+        const [phase, voted] = ["phase", "voted"].map((name) => m.cell(name, 0));
+        m.action("Vote", (s) => s.get(phase) === 0 && s.set(phase, 1).set(voted, Number(remembers)));
+        m.action("Wait", (s) => s.get(phase) === 1 && s.set(phase, 2));
+        m.action(
+          last,
+          (s) => s.get(phase) === 2 && (last === "Ignore" || s.get(voted) === 0) && s.set(phase, 3),
+        );
+      },
+    }).instantiate({});
+  const difference = firstDifference(voting(true), firstSteps(voting(false), 3))!;
+  expect([difference.step, difference.omitsNeededWrite]).toEqual([1, isNeeded]);
 });

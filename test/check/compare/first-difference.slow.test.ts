@@ -177,6 +177,39 @@ export default defineSpec({ name: "store", parameters: {}, model(m) {
   );
 });
 
+test("ci --base names a step that omits a write which only an action reads", () => {
+  const text = (voted: number): string => `import { defineSpec } from "dscheck";
+export default defineSpec({ name: "voter", parameters: {}, model(m) {
+  const nodes = m.orderedIds("node", 1);
+  const net = m.network("net", nodes, { kind: "fifo" });
+  const [asked, voted, grants] = ["asked", "voted", "grants"].map((name) => m.cell(name, 0));
+  m.action("Ask", { i: nodes }, (s, { i }) => s.get(asked) === 0 && s.set(asked, 1)
+    .send(net, { type: "First", from: i, to: i }).send(net, { type: "Second", from: i, to: i }));
+  m.receive("OnFirst", net, "First", (s) => s.set(voted, ${voted}));
+  m.receive("OnSecond", net, "Second", (s) => (s.get(voted) === 0 ? s.set(grants, 1) : s));
+  m.final("Done", (s) => s.get(asked) === 1);
+  m.invariant("OneVote", (s) => s.get(grants) === 0);
+} });
+`;
+  expect(changedProject(text(1), text(0))("--base", "HEAD")).toContain(
+    "That version sets voted to 1; this one keeps it at 0.",
+  );
+});
+
+test("a step that the correct version cannot take is given with both values", () => {
+  const text = (needed: number): string => `import { defineSpec } from "dscheck";
+export default defineSpec({ name: "log", parameters: {}, model(m) {
+  const [copies, committed] = ["copies", "committed"].map((name) => m.cell(name, 0));
+  m.action("Copy", {}, (s) => s.get(copies) < 2 && s.set(copies, s.get(copies) + 1));
+  m.action("Commit", {}, (s) => s.get(copies) >= ${needed} && s.set(committed, 1));
+  m.invariant("Stored", (s) => s.get(committed) === 0 || s.get(copies) === 2);
+} });
+`;
+  expect(changedProject(text(2), text(1))("--base", "HEAD")).toContain(
+    "That version cannot take this step, so it keeps committed at 0; this one sets it to 1.",
+  );
+});
+
 const RAFT = readFileSync(new URL("../../../specs/plain/raft.ts", import.meta.url), "utf8");
 
 test("ci --base compares a spec that learns which messages to ignore", { tags: "costly" }, () => {
