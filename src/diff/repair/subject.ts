@@ -73,8 +73,8 @@ export function withoutReduce(subject: Subject): Subject {
 
 /** Runs an exhaustive search. `reduces` adds `--reduce` to the options. */
 export function searchSubject(subject: Subject, changes: Changes, reduces: boolean): Promise<CheckedSubject> {
-  // The reduced search has one worker, checks no deadlock, and replaces --skip-idle.
-  const { workers, deadlock, skipIdle, ...common } = subject.options;
+  // The reduced search checks no deadlock, and replaces --skip-idle.
+  const { deadlock, skipIdle, ...common } = subject.options;
   const options = reduces ? { ...common, reduce: true } : subject.options;
   return check({ ...subject, parameters: withValues(subject.parameters, changes), options });
 }

@@ -18,6 +18,7 @@ import type { WorkerProgram } from "../../search/worker.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { holdingObservations, type Observation, observe } from "../../spec/notes.ts";
+import { assert } from "../../util/assert.ts";
 import { engineMemory } from "../../walks/model-subject.ts";
 import { keepMessages } from "../../walks/model-system.ts";
 import { guidedProgram, hashesAlong, systemFor, traceReporter } from "../traces.ts";
@@ -127,6 +128,7 @@ export class PathsProgram {
     const search = this.#search;
     const ending = search?.agenda.ending ?? null;
     const stop = ending === null ? control[CONTROL.interrupt] : STOP.none;
+    assert(ending !== null || stop !== STOP.none, "a search without an ending was stopped");
     // The search of sets may need less memory.
     if (stop === STOP.memory)
       throw this.#objection({ because: "it reached --max-memory", isFinal: true, isLimit: true });

@@ -40,5 +40,6 @@ export function workOnCases({ agenda, board, solve, mustStop, onProgress }: Team
     if (!(error instanceof Stopped)) throw error;
   }
   readResults();
-  if (agenda.ending !== null) board.close();
+  // The first worker soon clears the request to stop, to finish its traces. A slower worker would then wait forever.
+  board.close();
 }
