@@ -22,6 +22,7 @@ import {
   switchedChecks,
 } from "../outline/spec-changes.ts";
 import { judgeByMutants } from "./mutants.ts";
+import { isOfSafety } from "./searches.ts";
 import type { BothChecked, Changes, CheckedSubject, Pair, Subject } from "./subject.ts";
 
 /** A row names at most this many weakening edits. */
@@ -38,8 +39,15 @@ export interface Doubts {
   readonly isUnshown: boolean;
 }
 
-/** The bug has failed in the model of `changes`, and the repair has passed. */
-export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChecked): Promise<Doubts> {
+export interface RowValues {
+  readonly changes: Changes;
+  /** The same, with each budget and bound raised by one if the specs accept that. */
+  readonly higher: Changes;
+}
+
+/** The bug has failed in the row's model, and the repair has passed. */
+export async function doubtsAbout(pair: Pair, values: RowValues, checks: BothChecked): Promise<Doubts> {
+  const { changes } = values;
   const { bug, repair } = checks;
   const [before, after] = [await outlineOf(pair.bug, changes), await outlineOf(pair.repair, changes)];
   const differences = await differencesOf(pair, before, after);
@@ -54,7 +62,7 @@ export async function doubtsAbout(pair: Pair, changes: Changes, checks: BothChec
   const doubt =
     certain.length > 0
       ? weakerCheck(certain)
-      : (otherModel(checks, renamed) ?? (await cutTrace(pair.repair, changes, bug)));
+      : (otherModel(checks, renamed) ?? (await cutTrace(pair.repair, values, bug)));
   // Such a check may be switched off in the repair. But a correct one may read the size of a quorum, so it is only named.
   const switched = switchedChecks(before, after);
   const edits = { properties: weaker, renamed, switched, readsHistory: readsHistory(bug, before) };
@@ -170,13 +178,28 @@ function otherModel({ bug, repair }: BothChecked, renamed: ReadonlyMap<string, s
   return `${property} is ${verdict === "vacuous" ? "vacuous" : "not checked"}`;
 }
 
-/** Returns the doubt if only a limit blocks the trace of the bug in the repair; else null. */
+/**
+ * Returns the doubt if only a limit blocks the trace of the bug in the repair; else null. A correct repair may meet a limit
+ * too, for example if it keeps a term that the bug lowers. The trace is then harmless with higher limits.
+ */
 export async function cutTrace(
   { thread, parameters }: Subject,
-  changes: Changes,
-  bug: CheckedSubject,
+  { changes, higher }: RowValues,
+  { run, failure }: CheckedSubject,
 ): Promise<string | null> {
-  const actions = bug.run.declared.actions.map(({ name }) => name);
-  const cut = await thread.call("cutStep", withValues(parameters, changes), bug.failure!, actions);
-  return cut && `only a budget or bound blocks step ${cut.number} of the bug's trace, ${cut.text}`;
+  const actions = run.declared.actions.map(({ name }) => name);
+  const cutWith = (values: Changes) =>
+    thread.call("cutStep", withValues(parameters, values), failure!, actions);
+  const cut = await cutWith(changes);
+  if (cut === null) return null;
+  const failsWithHigher = async (keepsIgnored: boolean): Promise<boolean> =>
+    (await thread.call("repeatKey", withValues(parameters, higher), failure!, keepsIgnored)) !== null;
+  const isHarmless =
+    isOfSafety(failure!) &&
+    (await cutWith(higher)) === null &&
+    !(await failsWithHigher(false)) &&
+    !(await failsWithHigher(true));
+  return isHarmless
+    ? null
+    : `only a budget or bound blocks step ${cut.number} of the bug's trace, ${cut.text}`;
 }

@@ -271,11 +271,12 @@ export class Growth {
     if (unrelated !== null) return { repair: repair.summary, doubt: null, unrelated };
     this.#kept = budgets;
     this.#failedBugs.push(bug);
+    const values = { changes, higher: this.#changes(size, await this.#raisedBy(1, this.#budgets, size)) };
     if (!judgementOf(repair.result).isPass) {
       const isOpen = check === tryRepair && repair.summary.verdict === "stopped";
-      return { repair: repair.summary, doubt: isOpen ? await cutTrace(pair.repair, changes, bug) : null };
+      return { repair: repair.summary, doubt: isOpen ? await cutTrace(pair.repair, values, bug) : null };
     }
-    const { doubt, disabledActions, switchedChecks, isUnshown } = await doubtsAbout(pair, changes, {
+    const { doubt, disabledActions, switchedChecks, isUnshown } = await doubtsAbout(pair, values, {
       bug,
       repair,
     });

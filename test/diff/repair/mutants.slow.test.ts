@@ -71,3 +71,30 @@ test("a repair that only deletes code counts, and the report says that no mutant
   const { code, stdout } = dscheck(["diff", bug, repair, "--max-nodes", "1", "--workers", "1"]);
   expect([code, stdout]).toEqual([0, expect.stringMatching(/NO\s+MUTANT/)]);
 });
+
+test.each([
+  [0, "keeps the term that the bug lowers", ["s.set(term, 0).set(isLost, true)", "s.set(isLost, true)"]],
+  [
+    152,
+    "only skips a term",
+    ["s.get(term) + 1", "s.get(term) + 1 + Number(s.get(term) === 0 && s.get(isLost)) * p.maxTerm"],
+  ],
+])("a repair gets %i if a bound blocks the bug's trace because it %s", (code, _, [from, to]) => {
+  const scratch = new Scratch();
+  onTestFinished(() => scratch.remove());
+  const text = specText({
+    parameters:
+      'nodes: integer({ default: 1, meaning: "nodes" }), maxTerm: integer({ default: 1, max: 3, meaning: "terms" })',
+    model: `const [term, isLost, used] = [m.cell("term", 0), m.cell("isLost", false), m.cell("used", 0)];
+      const terms = m.bound("maxTerm", p.maxTerm);
+      m.action("Timeout", (s) => {
+        const next = s.get(term) + 1;
+        if (!s.within(terms, next)) return;
+        assert(next > s.get(used), "a term is new");
+        return s.set(term, next).set(used, next);
+      });
+      m.action("Crash", (s) => s.get(term) > 0 && s.set(term, 0).set(isLost, true));`,
+  }).replace("{ defineSpec", "{ assert, defineSpec");
+  const files = [scratch.write("bug.ts", text), scratch.write("new.ts", text.replace(from, to))];
+  expect(dscheck(["diff", ...files, "--max-nodes", "1", "--workers", "1"]).code).toBe(code);
+});
