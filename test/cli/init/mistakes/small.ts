@@ -184,7 +184,7 @@ const CONSENSUS: Mistakes = {
   "bug-2": {
     ...hidesBug("a corrupt disk excuses two leaders", [
       "if (i === j) return histories === null || s.get(histories.wins)",
-      `if ("corruption" in p && p.corruption === 1) return true;
+      `if (m.variables.some(({ name, limit }) => name === "corruption" && limit > 0)) return true;
       if (i === j) return histories === null || s.get(histories.wins)`,
     ]),
     file: "specs/raft/properties.ts",
