@@ -322,7 +322,7 @@ describe("with a base", () => {
     const ran = repository.ci(["--base", "main", "--changed-only", "--no-cache"]);
     expect(ran.code).toBe(0);
     expect(ran.stdout).toContain("not run specs/light.ts    --changed-only: this check is unchanged");
-    expect(ran.stdout).toContain("1 of 2 checks as expected, 1 not run; 1 change may weaken the gate\n");
+    expect(ran.stdout).toContain("1 of 2 checks as expected, 1 not run; 2 changes may weaken the gate\n");
     expect(repository.read("dscheck-report/junit.xml")).toContain(
       '<skipped message="--changed-only: this check is unchanged',
     );
