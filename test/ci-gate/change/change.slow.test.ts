@@ -135,7 +135,8 @@ test("only the changed branches that no check ran are annotated, also from the c
   const old = QUEUE.replace("      if", "      if (s.get(size) === 7) return;\n$&");
   repository.write("queue.ts", old);
   repository.commit("a branch that never runs");
-  const added = "if (s.get(size) === 2) return;\nif (s.get(size) === 8)\n  return s.set(size, 0);\n";
+  const added =
+    "if (s.get(size) === 0) return s.set(size, 1).spend(arrivals);\nif (s.get(size) === 8)\n  return s.set(size, 0);\n";
   repository.write("queue.ts", old.replace("      if", `${added}$&`));
   for (const end of ["as expected\n", "2 from the cache\n"]) {
     const { code, stdout } = repository.ci(BASE, GITHUB);
