@@ -1,4 +1,4 @@
-/** The package's main export: the API for writing specs, and `assertHolds`, `check` and `replay` for tests. */
+/** The package's main export: the API for writing specs, and the functions for tests, such as `assertHolds`. */
 import "./sanitizer/patches/index.ts";
 import "./driver/implementation.ts";
 
@@ -26,6 +26,17 @@ export {
 } from "./drive/map.ts";
 export { driverHello } from "./driver/implementation.ts";
 export { same } from "./engine/identity/same.ts";
+export {
+  assertFollows,
+  type Followed,
+  type FollowOptions,
+  type PassingStep,
+  type PassingTrace,
+  type PassingTraces,
+  type PlainState,
+  passingTraces,
+  type TraceOptions,
+} from "./passing-traces.ts";
 export { type Replay, type ReplayedStep, type ReplayOptions, type ReplayStep, replay } from "./replay.ts";
 export { byzantineQuorum } from "./spec/byzantine.ts";
 export * from "./spec/index.ts";

@@ -1,5 +1,6 @@
 /** The types of a log map. A map says which step of the spec each log event is, and which values it shows. */
 import type { Map as ImmutableMap, Record as ImmutableRecord, Set as ImmutableSet, List } from "immutable";
+import type { MessageOf, VariablesOf } from "../spec/declared-types.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import type { StandardFaultName } from "../spec/faults/index.ts";
 import type { ParameterValues } from "../spec/parameters.ts";
@@ -36,17 +37,11 @@ type ShownVariable<V> =
           ? ByName<ByName<ShownItems<M>>>
           : never;
 
-/** The variables that the `model` function of a spec returns. */
-type VariablesOf<S> = S extends Spec<infer _P, infer Variables> ? Variables : unknown;
-
 /** A pattern for a state of the spec `S`, by variable name. */
 export type ShownState<S> =
   VariablesOf<S> extends object
     ? { readonly [Name in keyof VariablesOf<S>]?: ShownVariable<VariablesOf<S>[Name]> }
     : ByName<unknown>;
-
-type MessageIn<V> = V extends Network<infer M> ? M : never;
-type MessageOf<S> = VariablesOf<S> extends object ? MessageIn<VariablesOf<S>[keyof VariablesOf<S>]> : unknown;
 
 /** An event that is a step of the spec. */
 interface StepRule<S, Event> {

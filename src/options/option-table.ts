@@ -391,6 +391,11 @@ const COMMAND_OPTIONS = {
     value: "FILE",
     help: "also write the state graph for Graphviz (at most 2,000 states; symmetry is not used)",
   },
+  walks: {
+    of: ["check"],
+    value: "N",
+    help: "with --simulate: also write N passing walks beside the files of --report itf and --report script, for tests of your code",
+  },
   format: {
     of: COMMANDS.filter((command) => command !== "init" && command !== "repl"),
     value: "text|json",

@@ -46,7 +46,7 @@ export function statesOf<State>(system: System<State>, guide: string): State[] {
 }
 
 /** Returns null if the system lacks the guide's initial state. Does not check the steps. */
-function pathOfGuide<State>(system: System<State>, guide: string): Path<State> | null {
+export function pathOfGuide<State>(system: System<State>, guide: string): Path<State> | null {
   const [[start], ...steps] = guide
     .split(".")
     .map((word) => word.split("-").map((one) => Number.parseInt(one, BASE)));

@@ -19,6 +19,40 @@ const report = await check("node_modules/dscheck/specs/raft.ts", { nodes: 3 });
 console.log(report.verdict, report.exitCode);
 `;
 
+/** A test file with one test that passes and one that fails, for a runner that has a global or exported `test`. */
+const TRACE_TESTS = `
+const follows = (extra) =>
+  assertFollows("node_modules/dscheck/examples/backup/spec.ts", {
+    start: () => ({ written: 0 }),
+    step: async (primary, { action }) => (primary.written += action === "Write" ? extra : 0),
+    read: ({ written }) => ({ written: new Map([["p1", written]]) }),
+    walks: 10,
+  });
+test("right", () => follows(1));
+test("wrong", () => follows(2));
+`;
+
+const RUNNERS = [
+  {
+    file: "node.test.mjs",
+    imports: 'import { test } from "node:test"; import { assertFollows } from "dscheck";',
+    command: ["node", "--test", "--test-reporter=tap"],
+    summary: "# pass 1\n# fail 1",
+  },
+  {
+    file: "vitest.test.mjs",
+    imports: 'import { test } from "vitest"; import { assertFollows } from "dscheck";',
+    command: ["npx", "--no-install", "vitest", "run", "--no-color", "--testTimeout=60000"],
+    summary: "1 failed | 1 passed",
+  },
+  {
+    file: "jest.test.cjs",
+    imports: 'const { assertFollows } = require("dscheck");',
+    command: ["npx", "--no-install", "jest", "--no-colors", "--testTimeout=60000"],
+    summary: "1 failed, 1 passed",
+  },
+];
+
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
@@ -92,6 +126,20 @@ describe.each([
       stdout: "holds-within 0\n",
       stderr: "",
     });
+  });
+
+  test.runIf(source === packed)("assertFollows passes and fails in node:test, Vitest and Jest", () => {
+    expect(ran(project, "npm", "install", ...QUIET, "jest@30.5.2", "vitest@4.1.12")).toMatchObject({
+      code: 0,
+    });
+    for (const { file, imports, command, summary } of RUNNERS) {
+      scratch.write(join(way, file), imports + TRACE_TESTS);
+      const { stdout, stderr } = ran(project, command[0], ...command.slice(1), file);
+      expect(stdout + stderr).toContain(
+        "After step 1, Write(p1): written[p1] is 2 in the code, but 1 in the spec",
+      );
+      expect(stdout + stderr).toContain(summary);
+    }
   });
 
   test("the project that init writes works as init says, and is accepted by the compiler", () => {

@@ -54,13 +54,16 @@ const imports = [...sources, ...specs].flatMap((file) => importsOf(file, read(fi
 type Layer = keyof typeof MAY_IMPORT;
 
 function layerOf(file: string): Layer | null {
-  if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
+  if (FRONT.includes(file)) return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
   if (file.startsWith("specs/")) return "specs";
   const folder = /^src\/([\w-]+)\//.exec(file)?.[1];
   return folder !== undefined && Object.hasOwn(MAY_IMPORT, folder) ? (folder as Layer) : null;
 }
+
+/** The exports of the package. */
+const FRONT = ["src/index.ts", "src/check.ts", "src/replay.ts", "src/passing-traces.ts"];
 
 /** Numbers alone, for all that reads and writes what is stored. */
 const FORMATS = "src/formats.ts";
@@ -185,6 +188,7 @@ const MAY_IMPORT = {
   check: [...CHECK_AND_BELOW, "src/tla/"],
   drive: ["src/drive/", "src/driver/", "src/io/", ...CHECK_AND_BELOW],
   graph: ["src/graph/", "src/io/files.ts", ...CHECK_AND_BELOW],
+  "trace-tests": ["src/trace-tests/", "src/io/files.ts", ...CHECK_AND_BELOW],
   "minimal-faults": ["src/minimal-faults/", ...CHECK_AND_BELOW],
   spark: ["src/spark/", ...CHECK_AND_BELOW],
   io: ["src/io/", ...CHECK_AND_BELOW, "yargs", "yargs/helpers", "yaml"],
@@ -197,8 +201,8 @@ const MAY_IMPORT = {
     ...RESULTS,
     "src/spec/",
     "src/step/trace.ts",
-    "src/check.ts",
-    "src/replay.ts",
+    ...FRONT,
+    "src/trace-tests/",
     "src/ci-gate/config.ts",
     "src/cli/bugs/patterns.ts",
     "src/cli/bugs/registry.ts",
@@ -225,6 +229,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/diff/",
   "src/driver/",
   "src/explore/server.ts",
+  "src/trace-tests/follow/",
   "src/mutate/read-mutants.ts",
   "src/sanitizer/printed.ts",
   "src/sanitizer/runtime/",

@@ -62,7 +62,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "allow-note",
   ],
   "Real systems": ["real", "driver", "unseen", "merge", "skew"],
-  "Random walks": ["simulate", "vary", "require-progress", "known", "seed", "effort", "repeat"],
+  "Random walks": ["simulate", "vary", "require-progress", "known", "seed", "effort", "repeat", "walks"],
   "Reductions and their audit": [
     "no-symmetry",
     "no-split",

@@ -38,6 +38,7 @@ export type Option =
   | "vary"
   | "requireProgress"
   | "known"
+  | "walks"
   | "repeat"
   | "properties"
   | "skipProperties"

@@ -92,6 +92,7 @@ const OF_ACTION: Readonly<Record<keyof ActionDefinition, Row>> = {
   location: ACCEPTED,
   members: { refuses: "a split variable" },
   seenArguments: SEES,
+  isHindered: ACCEPTED,
   withoutFaults: { refuses: "a fault that stops a node or cuts a link" },
 };
 

@@ -1,5 +1,5 @@
 /**
- * A counterexample in the Informal Trace Format (Apalache ADR-015, https://apalache-mc.org/docs/adr/015adr-trace.html),
+ * A counterexample or a walk in the Informal Trace Format (Apalache ADR-015, https://apalache-mc.org/docs/adr/015adr-trace.html),
  * with the two `mbt::` variables that Quint adds for model-based testing.
  *
  * ITF has no null, no fractions and no field names that begin with #, and writes every integer as {"#bigint": "1"}. So
@@ -14,7 +14,22 @@ import type { RunInfo } from "../run-info.ts";
 
 /** Returns the file's text. It has no date or host name, so the same counterexample always gives the same text. */
 export function itfTrace(run: RunInfo, violation: Violation): string {
-  const { trace, ending } = violation;
+  const { trace, ending, property, instance, kind } = violation;
+  const outcome = { status: "violation", property: property + instance, name: property, kind };
+  return itfFile(run, trace, outcome, ending);
+}
+
+/** Like `itfTrace`, for a trace that violates nothing. Quint gives such a trace the same status. */
+export function itfOfWalk(run: RunInfo, trace: readonly TraceStep[]): string {
+  return itfFile(run, trace, { status: "ok" }, undefined);
+}
+
+function itfFile(
+  run: RunInfo,
+  trace: readonly TraceStep[],
+  outcome: Readonly<Record<string, string>>,
+  ending: Violation["ending"],
+): string {
   const vars = Object.keys(trace[0]?.state ?? {});
   const picks = [...new Set(trace.flatMap((step) => Object.keys(step.arguments)))];
   const document = {
@@ -27,10 +42,7 @@ export function itfTrace(run: RunInfo, violation: Violation): string {
         Object.entries(run.files ?? {}).map(([name, paths]) => [name, [paths].flat().join("\n")]),
       ),
       description: `Created by dscheck ${run.version}: ${run.command}`,
-      status: "violation",
-      property: violation.property + violation.instance,
-      name: violation.property,
-      kind: violation.kind,
+      ...outcome,
       // ITF's `params` would need extra fields in the first state, but parsers expect the same fields in every state.
       parameters: Object.entries(run.parameters)
         .map(([name, value]) => `${name}=${value}`)

@@ -83,16 +83,16 @@ export async function reportFiles(
   if (violations.length === 0) return [{ file, text: null }];
   const files: ReportFile[] = [];
   for (const [at, violation] of violations.entries()) {
-    const name = earlier + at === 0 ? file : numbered(file, earlier + at + 1);
+    const name = earlier + at === 0 ? file : withSuffix(file, String(earlier + at + 1));
     files.push({ file: name, text: await kind.write(input, violation, specFrom(name)) });
   }
   return files;
 }
 
-/** `out/trace.itf.json` becomes `out/trace-2.itf.json`. */
-function numbered(file: string, number: number): string {
+/** With the suffix 2, `out/trace.itf.json` becomes `out/trace-2.itf.json`. */
+export function withSuffix(file: string, suffix: string): string {
   const name = file.slice(file.search(/[^/\\]*$/));
   const dot = name.indexOf(".", 1);
   const at = file.length - name.length + (dot < 0 ? name.length : dot);
-  return `${file.slice(0, at)}-${number}${file.slice(at)}`;
+  return `${file.slice(0, at)}-${suffix}${file.slice(at)}`;
 }

@@ -15,7 +15,7 @@
 import { isCollection, isKeyed, isList, isRecord } from "immutable";
 import { RuleError } from "../errors.ts";
 import type { ActionDefinition } from "../model/definitions.ts";
-import { type Operation, type Outcome, State } from "../state/state.ts";
+import { type Operation, type Outcome, State, type StateView } from "../state/state.ts";
 import { SENDING } from "../state/state-variable.ts";
 import type { Addressed } from "../state/variables.ts";
 import { type Id, isId } from "../values/ids.ts";
@@ -40,7 +40,7 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
   const ends = endsOf(environment.context);
   const isNode = (id: unknown): id is Id => isId(id) && environment.context.nodes.has(id);
   const isEnd = (id: unknown): id is Id => isId(id) && ends.some((set) => set.has(id));
-  const getsThrough = (s: State, message: Addressed): boolean => {
+  const getsThrough = (s: StateView, message: Addressed): boolean => {
     const { from, to } = message;
     if (!environment.cuts || from === to) return true;
     if (!isEnd(from))
@@ -49,16 +49,20 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
       );
     return !environment.isCut(s, from, to);
   };
-  const isApart = (s: State, nodes: readonly Id[]): boolean =>
+  const isApart = (s: StateView, nodes: readonly Id[]): boolean =>
     environment.cuts && nodes.some((i) => nodes.some((j) => i !== j && environment.isCut(s, i, j)));
+  const isHindered = (s: StateView, argument: unknown, actors: readonly Id[]): boolean =>
+    actors.some((actor) => isNode(actor) && !environment.runs(s, actor)) ||
+    isApart(s, actors) ||
+    (action.receive !== null && !getsThrough(s, argument as Addressed));
   return {
     ...action,
     withoutFaults: action.run,
+    isHindered: (s, argument) =>
+      isHindered(s, argument, actorsOf(action, argument, isEnd, environment.stops)),
     run: (s, argument) => {
       const actors = actorsOf(action, argument, isEnd, environment.stops);
-      if (actors.some((actor) => isNode(actor) && !environment.runs(s, actor))) return undefined;
-      if (isApart(s, actors)) return undefined;
-      if (action.receive !== null && !getsThrough(s, argument as Addressed)) return undefined;
+      if (isHindered(s, argument, actors)) return undefined;
       const before = { ...environment.asked };
       const { made: outcome, read } = State.readsOf(s, () => {
         // The reads that compute a range count as reads of the step.

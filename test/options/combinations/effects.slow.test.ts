@@ -88,6 +88,7 @@ const EVIDENCE: Readonly<Record<Option | Exclude<CommandMode, "check" | "tlc" | 
   vary: { inSearch: ({ options }) => options.varies === true },
   requireProgress: { inSearch: ({ options }) => options.requiresProgress === true },
   known: { inSearch: ({ options }) => options.known?.join() === "Safe" },
+  walks: prints(/wrote .*trace-walk-N/),
   repeat: mentions('"width":4321'),
   continue: { inSearch: ({ search }) => search.keepGoing },
   audit: { inSearch: ({ search }) => search.audit === "full" },

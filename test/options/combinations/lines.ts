@@ -41,6 +41,7 @@ export const WORDS: Readonly<Record<CommandMode | Option, readonly string[]>> = 
   vary: ["--vary"],
   requireProgress: ["--require-progress"],
   known: ["--known", "Safe"],
+  walks: ["--walks", "2", "--report", `itf=${inDirectory("trace.itf.json")}`],
   repeat: ["--repeat", "s4321"],
   continue: ["--continue"],
   audit: ["--audit", "full"],
@@ -74,7 +75,8 @@ export function isWorded(name: string): name is Worded {
 /** Adds the mode that an option needs, unless the features already have it. */
 function withNeeded(features: readonly Worded[]): Worded[] {
   const has = (...names: Worded[]): boolean => names.some((name) => features.includes(name));
-  if (has("vary", "requireProgress", "known", "repeat") && !has("simulate")) return [...features, "simulate"];
+  if (has("vary", "requireProgress", "known", "walks", "repeat") && !has("simulate"))
+    return [...features, "simulate"];
   if (has("checkpointMinutes", "resume") && !has("checkpoint", "disk")) return [...features, "checkpoint"];
   return [...features];
 }

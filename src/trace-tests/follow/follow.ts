@@ -1,0 +1,86 @@
+/** Implements `assertFollows()`. */
+import { wrongOption } from "../../system/errors.ts";
+import type { Followed, FollowOptions } from "../api.ts";
+import { requestOf } from "../request.ts";
+import { type TraceSource, withTraceSource } from "../trace-source.ts";
+import type { ItfTrace } from "../transferred.ts";
+import { CodeUnderTest, type Mismatch } from "./code-under-test.ts";
+import { mismatchText, type ShrinkResult } from "./mismatch-text.ts";
+import { shown } from "./shown.ts";
+import { TraceShrinker } from "./shrink.ts";
+
+const REQUIRED_FUNCTIONS = ["start", "step", "read"] as const;
+const OPTIONAL_FUNCTIONS = ["sent", "stop"] as const;
+
+/** See walks/guide.ts. */
+const KEY = /^[0-9a-z]+(\.[0-9a-z]+(-[0-9a-z]+){0,2})*$/;
+
+/** `call` has the stack of the user's call. */
+export function followTraces(spec: string | URL, options: FollowOptions, call: Error): Promise<Followed> {
+  const ownNames = [...REQUIRED_FUNCTIONS, ...OPTIONAL_FUNCTIONS, "repeat"];
+  const request = requestOf("assertFollows", spec, options, ownNames);
+  checkOwnOptions(options);
+  return withTraceSource(request, async (source) => {
+    const code = new CodeUnderTest(options);
+    let [traceCount, stepCount] = [0, 0];
+    for await (const trace of tracesToRun(source, options.repeat)) {
+      const mismatch = await code.mismatchIn(trace);
+      if (mismatch !== null) throw await errorOf(source, code, mismatch, call);
+      traceCount++;
+      stepCount += trace.events.length;
+    }
+    if (stepCount === 0)
+      throw wrongOption("assertFollows() took no step, because the spec enables none; raise its budgets");
+    if (!code.hasCompared)
+      throw wrongOption("assertFollows() compared no value; let read return some variables of the spec");
+    return { traceCount, stepCount, missed: source.missed };
+  });
+}
+
+function checkOwnOptions(options: FollowOptions): void {
+  const given = OPTIONAL_FUNCTIONS.filter((name) => options[name] !== undefined);
+  for (const name of [...REQUIRED_FUNCTIONS, ...given])
+    if (typeof options[name] !== "function")
+      throw wrongOption(`${name}: expected a function, got ${shown(options[name])}`);
+  const { repeat } = options;
+  if (repeat !== undefined && (typeof repeat !== "string" || !KEY.test(repeat)))
+    throw wrongOption(
+      `repeat: ${shown(repeat)} is not a key; copy the key from the message of a failed test`,
+    );
+}
+
+/** The usual traces follow the repeated one, so that a forgotten key does not weaken the test. */
+async function* tracesToRun(source: TraceSource, repeat: string | undefined): AsyncGenerator<ItfTrace> {
+  const repeated = repeat === undefined ? null : await source.traceOf(repeat);
+  if (repeated !== null) yield repeated;
+  yield* source.traces();
+}
+
+async function errorOf(
+  source: TraceSource,
+  code: CodeUnderTest,
+  first: Mismatch,
+  call: Error,
+): Promise<Error> {
+  const { mismatch, result } = await shrunk(source, code, first);
+  const { deviation } = mismatch;
+  const error = new Error(
+    mismatchText(mismatch, result),
+    "thrown" in deviation ? { cause: deviation.thrown } : {},
+  );
+  error.stack = [String(error), ...(call.stack?.split("\n").slice(1) ?? [])].join("\n");
+  return error;
+}
+
+async function shrunk(
+  source: TraceSource,
+  code: CodeUnderTest,
+  first: Mismatch,
+): Promise<{ mismatch: Mismatch; result: ShrinkResult }> {
+  if ((await code.mismatchIn(first.trace)) === null)
+    return { mismatch: first, result: { kind: "not repeated" } };
+  const shrinker = new TraceShrinker(source, code, first);
+  await shrinker.shrink();
+  const kind = shrinker.isCutShort ? "cut short" : "shrunk";
+  return { mismatch: shrinker.best, result: { kind, fromStepCount: first.trace.events.length } };
+}

@@ -1,0 +1,85 @@
+/**
+ * The paths of a test: numbered walks, and then paths for the actions and goals that those have missed. They depend only
+ * on the model and the settings. A path is valid until the next one is asked for, because the engine may then be emptied.
+ */
+import type { SearchOptions } from "../../search/options.ts";
+import { wipeMemory } from "../../search/worker.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { Ids } from "../../walks/model-steps.ts";
+import { engineMemory, FILL_BETWEEN_WALKS } from "../../walks/model-subject.ts";
+import { keepMessages, ModelSystem } from "../../walks/model-system.ts";
+import { Random } from "../../walks/random.ts";
+import { depthOfWalks } from "../../walks/subject.ts";
+import type { Path } from "../../walks/system.ts";
+import type { Missed } from "../api.ts";
+import type { WalkSettings } from "../transferred.ts";
+import { coveringPaths } from "./covering-search.ts";
+import { Targets } from "./targets.ts";
+import { testWalk } from "./test-walk.ts";
+import { TestedSystem } from "./tested-system.ts";
+
+/** If a target is too deep for the search, walks up to this number look for it. */
+const COVERING_WALKS = 1000;
+
+export class PassingPaths {
+  readonly #model: Model;
+  readonly #options: SearchOptions;
+  readonly #settings: WalkSettings;
+  #system: TestedSystem;
+
+  constructor(model: Model, options: SearchOptions, settings: WalkSettings) {
+    // The code gets stale messages too, and must ignore them as the spec does.
+    keepMessages(model, true);
+    this.#model = model;
+    this.#options = { ...options, workers: 1, depthMax: settings.depthMax };
+    this.#settings = settings;
+    this.#system = this.#newSystem(engineMemory(model, this.#options, 1));
+  }
+
+  /** The system of the last path. */
+  get system(): TestedSystem {
+    return this.#system;
+  }
+
+  /** Returns a system with room for a further path. */
+  roomySystem(): TestedSystem {
+    const { engine, fillAtStart } = this.#system.walked;
+    if (engine.parts.fill - fillAtStart >= FILL_BETWEEN_WALKS) {
+      wipeMemory(engine.memory);
+      this.#system = this.#newSystem(engine.memory);
+    }
+    return this.#system;
+  }
+
+  /** The caller must stop at a path that has a failure. */
+  *all(): Generator<Path<Ids>, Missed> {
+    const { walkCount } = this.#settings;
+    const targets = new Targets(this.#system);
+    for (let number = 0; number < walkCount; number++) {
+      const path = this.#walk(number);
+      targets.notePath(this.#system, path);
+      yield path;
+    }
+    if (!targets.areCovered) yield* coveringPaths(this.roomySystem(), targets, depthOfWalks(this.#options));
+    for (let number = walkCount; number < COVERING_WALKS && !targets.areCovered; number++) {
+      const path = this.#walk(number);
+      if (path.failure !== null || targets.notePath(this.#system, path)) yield path;
+    }
+    return targets.missed;
+  }
+
+  #walk(number: number): Path<Ids> {
+    return testWalk(this.roomySystem(), new Random(this.#settings.seed, number), depthOfWalks(this.#options));
+  }
+
+  #newSystem(memory: ModelSystem["engine"]["memory"]): TestedSystem {
+    const { properties } = this.#options;
+    const walked = new ModelSystem(this.#model, memory, {
+      properties,
+      deadlock: false,
+      known: [],
+      isOnlyWalked: true,
+    });
+    return new TestedSystem(walked, this.#settings.triedActions);
+  }
+}

@@ -1,0 +1,111 @@
+/**
+ * A model with the steps that a search omits because they change nothing, but that code must get right: stuttering steps,
+ * such as the second delivery of a vote, and the disabled steps of `tryDisabled`. Both are called idle here.
+ *
+ * The idle steps of an offer follow its other steps, so those keep their numbers.
+ */
+import { BEYOND } from "../../engine/evaluation/decision-tree.ts";
+import { look } from "../../engine/evaluation/evaluate-spec.ts";
+import { ROW } from "../../engine/evaluation/evaluation-tree.ts";
+import type { Instance } from "../../engine/evaluation/instances.ts";
+import { equalWords } from "../../engine/parts/words.ts";
+import type { Ids } from "../../walks/model-steps.ts";
+import type { ModelSystem } from "../../walks/model-system.ts";
+import type { Checked, Move, Offer, Step, System } from "../../walks/system.ts";
+
+/** Returns the node that takes a move, as far as its arguments show. */
+export function actorOf({ role, from, to }: Move): number {
+  return role === "delivery" ? to : from;
+}
+
+interface DisabledStep extends Step<Ids> {
+  readonly isDisabled: true;
+}
+
+export function isDisabled(step: Step<Ids>): boolean {
+  return "isDisabled" in step;
+}
+
+export class TestedSystem implements System<Ids> {
+  /** The same model without the idle steps. */
+  readonly walked: ModelSystem;
+  readonly nodes: readonly string[];
+  readonly moves: readonly Move[];
+  readonly starts: readonly Ids[];
+  readonly #triedActions: ReadonlySet<string>;
+
+  constructor(walked: ModelSystem, triedActions: readonly string[]) {
+    this.walked = walked;
+    this.nodes = walked.nodes;
+    this.moves = walked.moves;
+    this.starts = walked.starts;
+    this.#triedActions = new Set(triedActions);
+  }
+
+  offersOf(state: Ids, move: Move): readonly Offer[] {
+    return this.walked.offersOf(state, move);
+  }
+
+  offers(state: Ids): Offer[] {
+    return this.walked.offers(state);
+  }
+
+  steps(state: Ids, offer: Offer): readonly Step<Ids>[] {
+    const steps = [...this.walked.steps(state, offer)];
+    // A step that stays in its state has failed. `check` reports it.
+    if (steps.at(-1)?.to === state) return steps;
+    const idle = { offer, to: state, node: actorOf(offer.move), spendsBudget: false, threw: false };
+    const { outcomes } = this.walked.evaluations.of(state, offer.move, offer.message);
+    if (outcomes.length === 0 && this.#isRefusedByGuard(state, offer)) {
+      const disabled: DisabledStep = { ...idle, outcome: 0, isFault: false, isDisabled: true };
+      return [disabled];
+    }
+    if (outcomes.length === steps.length) return steps;
+    const after = new Int32Array(state.length);
+    for (const effect of outcomes)
+      if (this.walked.apply(state, effect, after) && equalWords(state, 0, after, state.length))
+        steps.push({ ...idle, outcome: steps.length, isFault: effect.isFault, effect });
+    return steps;
+  }
+
+  check(from: Ids, step: Step<Ids>): Checked {
+    const isStuttering = step.to === from && step.effect !== undefined;
+    return isStuttering || isDisabled(step) ? "inside" : this.walked.check(from, step);
+  }
+
+  /** A trace may end anywhere, so a deadlock is no failure. */
+  checkEnd(): null {
+    return null;
+  }
+
+  instanceOf({ move }: Offer): Instance {
+    return this.walked.engine.transitions.instances[move.ordinal];
+  }
+
+  /** Returns the message of an offer, or null. */
+  messageOf(offer: Offer): unknown {
+    const { parts } = this.walked.engine;
+    return offer.message < 0 ? null : parts.message(parts.kindAt[this.instanceOf(offer).slot], offer.message);
+  }
+
+  /** Whether only the action's own guard disables an offer. The user's code knows no bound, budget or outage. */
+  #isRefusedByGuard(state: Ids, offer: Offer): boolean {
+    const instance = this.instanceOf(offer);
+    const { name, isHindered } = instance.action;
+    if (!this.#triedActions.has(name) || this.#mayBeLimited(state, offer)) return false;
+    const argument = this.messageOf(offer) ?? instance.bound;
+    const partAt = this.walked.engine.values.whole(state);
+    return isHindered === undefined || !look(partAt, (s) => isHindered(s, argument));
+  }
+
+  /** Whether the evaluation has hit a bound, or has read a budget. */
+  #mayBeLimited(state: Ids, offer: Offer): boolean {
+    const { transitions } = this.walked.engine;
+    const row = transitions.evaluate(this.instanceOf(offer), offer.message, state);
+    const { rows } = transitions.trees;
+    const reads = rows.subarray(row + ROW.reads, row + ROW.reads + rows[row + ROW.readCount]);
+    const isBudget = (read: number): boolean =>
+      transitions.isBudget[(read & (BEYOND - 1)) % state.length] === 1;
+    return rows[row + ROW.boundsHit] !== 0 || reads.some(isBudget);
+  }
+}

@@ -1,0 +1,50 @@
+/**
+ * The data that passes between the test's thread and the spec's. Values are in ITF, which tells sets from lists. Steps
+ * share their equal parts, and a message between threads keeps that sharing.
+ */
+import type { CheckedOptions } from "../options/options.ts";
+import type { Itf, ItfState } from "../step/trace.ts";
+import type { Missed } from "./api.ts";
+
+/** The settings that choose the traces of a model. */
+export interface WalkSettings {
+  readonly walkCount: number;
+  readonly seed: number;
+  readonly depthMax: number;
+  readonly triedActions: readonly string[];
+}
+
+export interface TraceRequest {
+  readonly spec: string;
+  /** The parameters and files of the spec, and the properties that traces must satisfy. */
+  readonly options: CheckedOptions;
+  readonly settings: WalkSettings;
+}
+
+/** A step without its state; see `PassingStep`. */
+export interface ItfEvent {
+  readonly action: string;
+  readonly text: string;
+  readonly node: string | null;
+  readonly arguments: Readonly<Record<string, Itf>>;
+  readonly received: readonly Itf[];
+  readonly sent: readonly Itf[];
+  readonly lost: readonly Itf[];
+  readonly doubled: readonly Itf[];
+  readonly isFault: boolean;
+  readonly isDisabled: boolean;
+}
+
+export interface ItfTrace {
+  /** The path as a guide; see walks/guide.ts. */
+  readonly key: string;
+  readonly events: readonly ItfEvent[];
+  /** The initial state, and the state after each event. A step that changes nothing repeats the same object. */
+  readonly states: readonly ItfState[];
+}
+
+export interface TraceBatch {
+  readonly traces: readonly ItfTrace[];
+  /** Null until the last batch. */
+  readonly missed: Missed | null;
+}

@@ -1,0 +1,221 @@
+/** `passingTraces()`: the form of its steps, what they cover, and what it refuses. */
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { ROOT } from "../cli/binary.ts";
+import { BACKUP, COUNTER, passingTraces, replay, scratch, specWith, VOTES } from "./specs.ts";
+
+async function stepsOf(...call: Parameters<typeof passingTraces>) {
+  return (await passingTraces(...call)).traces.flatMap(({ steps }) => steps);
+}
+
+test("a step has its action, arguments, messages and state as plain data", async () => {
+  const { traces, missed } = await passingTraces(BACKUP, { walks: 1, parameters: { writes: 1 } });
+  const [write, store] = traces[0].steps;
+  const copies = ["b1", "b2"].map((to) => ({ from: "p1", to, number: 1 }));
+  const initial = {
+    written: { p1: 0 },
+    confirmed: { p1: 0 },
+    acked: { p1: { b1: 0, b2: 0 } },
+    stored: { b1: 0, b2: 0 },
+    copies: [],
+    acks: [],
+    writes: 1,
+  };
+  expect(traces[0].initial).toEqual(initial);
+  expect(write).toEqual({
+    action: "Write",
+    text: "Write(p1)",
+    node: "p1",
+    arguments: { i: "p1" },
+    received: [],
+    sent: copies,
+    lost: [],
+    doubled: [],
+    isFault: false,
+    isDisabled: false,
+    state: { ...initial, written: { p1: 1 }, copies, writes: 0 },
+  });
+  const message = { from: "p1", to: store.node, number: 1 };
+  expect(store).toMatchObject({ action: "Store", arguments: { message }, received: [message] });
+  expect(missed).toEqual({ actions: [], goals: [] });
+});
+
+test("collections and records become arrays and objects, and only the states are frozen", async () => {
+  const spec = specWith(`
+    const Row = Record({ tags: Set(["b", "a"]), byPair: Map([[List([1, 2]), null]]), gone: undefined }, "Row");
+    const rows = m.cell("rows", List());
+    m.action("Add", {}, { n: (s) => [s.get(rows).size + 7] }, (s) => s.get(rows).isEmpty() && s.set(rows, List([Row()])));`);
+  const [step] = await stepsOf(spec, { walks: 1 });
+  expect(step.arguments).toEqual({ n: 7 });
+  expect(step.state).toStrictEqual({
+    rows: [{ tags: ["a", "b"], byPair: { "[1,2]": null }, gone: undefined }],
+  });
+  expect([step.state.rows, step.arguments].map(Object.isFrozen)).toEqual([true, false]);
+});
+
+test("the same seed gives the same traces, and more walks only add to them", async () => {
+  const keysOf = async (options: object) =>
+    (await passingTraces(BACKUP, options)).traces.map(({ key }) => key);
+  const keys = await keysOf({ walks: 5 });
+  expect((await keysOf({ walks: 9, seed: 1 })).slice(0, 5)).toEqual(keys);
+  expect(await keysOf({ walks: 5, seed: 2 })).not.toEqual(keys);
+});
+
+test("a replay of the steps gives the same states", async () => {
+  const [{ steps }] = (await passingTraces(BACKUP, { walks: 1 })).traces;
+  const { trace } = await replay(BACKUP, { steps: steps.map(({ text }) => text) });
+  const stored = steps.map(({ state }) => ({ "#map": Object.entries(state.stored as object) }));
+  expect(trace.slice(1).map(({ state }) => state.stored)).toEqual(stored);
+});
+
+test("a fault of the network names the message that it has lost or doubled", async () => {
+  const steps = await stepsOf(BACKUP, { walks: 40, faults: { loss: 1, duplication: 1 } });
+  const faults = steps.filter(({ isFault }) => isFault);
+  const shapes = faults.map(
+    ({ sent, received, lost, doubled }) => `${[sent, received, lost, doubled].map((list) => list.length)}`,
+  );
+  expect(new Set(shapes)).toEqual(new Set(["0,0,1,0", "0,0,0,1"]));
+});
+
+describe("steps that change nothing", () => {
+  test("a message is sent and delivered again, also if m.ignore drops it", async () => {
+    const ignored = "m.ignore(net, votes, (counted, { from }) => counted.has(from));";
+    const { traces } = await passingTraces(specWith(VOTES + ignored), { walks: 10 });
+    const most = (text: string) =>
+      Math.max(...traces.map(({ steps }) => steps.filter((step) => step.text === text).length));
+    expect(most("Count(n2->n1)")).toBeGreaterThan(1);
+    expect(most("Vote(n2)")).toBeGreaterThan(1);
+    for (const { action, sent } of traces.flatMap(({ steps }) => steps))
+      expect(sent).toHaveLength(action === "Vote" ? 1 : 0);
+  });
+
+  test("only the listed actions are tried, and only where their guard disables them", async () => {
+    const steps = await stepsOf(specWith(COUNTER), { walks: 20, tryDisabled: ["Down"] });
+    const tried = steps
+      .filter(({ isDisabled }) => isDisabled)
+      .map(({ action, state }) => `${action} at ${state.count}`);
+    expect(new Set(tried)).toEqual(new Set(["Down at 0"]));
+  });
+
+  test("a bound, a budget or a node that is down is no reason to try an action", async () => {
+    const spec = specWith(`
+      const nodes = m.scalarset("node", 2);
+      const count = m.perNode("count", nodes, 0, { persistent: true });
+      const [top, spare] = [m.bound("top", 1), m.budget("spare", 1)];
+      const rise = (s, i) => s.set(count, i, s.get(count, i) + 1);
+      m.action("Bounded", { i: nodes }, (s, { i }) => s.within(top, s.get(count, i) + 1) && rise(s, i));
+      m.action("Spending", { i: nodes }, (s, { i }) => rise(s, i).spend(spare));
+      m.action("Asking", { i: nodes }, (s, { i }) => s.left(spare) > 0 && rise(s, i).spend(spare));
+      m.action("Never", { i: nodes }, () => undefined);
+      m.faults(nodes, { crash: 1 });`);
+    const { traces, missed } = await passingTraces(spec, {
+      walks: 60,
+      tryDisabled: ["Bounded", "Spending", "Asking", "Never"],
+    });
+    const tried = traces.flatMap(({ steps }) =>
+      steps.flatMap(({ action, node, isDisabled }, at) => {
+        const isDown = steps.slice(0, at).some((earlier) => earlier.isFault && earlier.node === node);
+        return isDisabled ? `${action}${isDown ? " while down" : ""}` : [];
+      }),
+    );
+    expect(new Set(tried)).toEqual(new Set(["Never"]));
+    expect(missed.actions).toEqual(["Never"]);
+  });
+});
+
+describe("coverage", () => {
+  /** A walk hardly ever enters the right four digits, because it cannot take one back. */
+  const LOCK = `
+    const digits = m.cell("digits", "");
+    m.action("Press", { digit: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9] }, (s, { digit }) => s.get(digits).length < 4 && s.set(digits, s.get(digits) + digit));
+    m.action("Open", (s) => s.get(digits) === "4711" && s.set(digits, "open"));
+    m.action("Jam", (s) => s.get(digits) === "never" && s.set(digits, "jammed"));
+    m.reachable("Zeros", (s) => s.get(digits) === "0000");
+    m.reachable("Jammed", (s) => s.get(digits) === "jammed");`;
+
+  test("a search adds a shortest trace for a rare action or goal, and the others are named", async () => {
+    const { traces, missed } = await passingTraces(specWith(LOCK), { walks: 2 });
+    const added = traces.slice(2).map(({ steps }) => [steps.length, steps.at(-1)!.state.digits]);
+    expect(added).toEqual([
+      [4, "0000"],
+      [5, "open"],
+    ]);
+    expect(missed).toEqual({ actions: ["Jam"], goals: ["Jammed"] });
+  });
+
+  test("no trace exceeds maxDepth", async () => {
+    const spec = specWith(`${COUNTER} m.reachable("Nine", (s) => s.get(count) === 9);`);
+    const { traces, missed } = await passingTraces(spec, { walks: 5, maxDepth: 8 });
+    expect(Math.max(...traces.map(({ steps }) => steps.length))).toBe(8);
+    expect(missed.goals).toEqual(["Nine"]);
+  });
+
+  test("a goal outside the constraints is missed", async () => {
+    const spec = specWith(
+      `${COUNTER} m.constraint("Low", (s) => s.get(count) < 3); m.reachable("Three", (s) => s.get(count) === 3);`,
+    );
+    expect((await passingTraces(spec, { walks: 5, maxDepth: 6 })).missed.goals).toEqual(["Three"]);
+  });
+});
+
+test("a TLA+ spec has traces too", async () => {
+  scratch.write("Turns.cfg", "INIT Init NEXT Next\n");
+  const spec = scratch.write(
+    "Turns.tla",
+    `---- MODULE Turns ----
+EXTENDS Naturals
+VARIABLE turns
+Init == turns = [p \\in {"a", "b"} |-> 0]
+Take(p) == turns[p] < 1 /\\ turns' = [turns EXCEPT ![p] = 1]
+Next == \\E p \\in {"a", "b"} : Take(p)
+====`,
+  );
+  const steps = await stepsOf(spec, { walks: 1 });
+  expect(steps.map((step) => [step.action, step.arguments.p]).sort()).toEqual([
+    ["Take", "a"],
+    ["Take", "b"],
+  ]);
+  expect(steps[1].state).toEqual({ turns: { a: 1, b: 1 } });
+});
+
+test.each([
+  ['m.invariant("Low", (s) => s.get(count) < 1);', 12, /Low fails in the spec itself, after Up; repair/],
+  ['m.invariant("High", (s) => s.get(count) > 0);', 12, /High fails in the spec itself, in an initial state/],
+  [
+    'm.stepProperty("Rises", (a, b) => b.get(count) > a.get(count));',
+    13,
+    /Rises fails .* after Up, .*Down; /,
+  ],
+  ['m.action("Throw", () => { throw new Error("no"); });', 75, /Throw fails in the spec itself/],
+])("a spec that fails has no passing traces: %s", async (line, code, message) => {
+  const rejected = passingTraces(specWith(COUNTER + line));
+  await expect(rejected).rejects.toMatchObject({ code, message: expect.stringMatching(message) });
+});
+
+test.each([
+  [{ walk: 3 }, "passingTraces() has no option walk; did you mean walks?"],
+  [{ walks: 0 }, "walks: expected a whole number from 1 to 1000000, got 0"],
+  [{ seed: -1 }, "seed: -1 is out of range"],
+  [{ tryDisabled: "Confirm" }, 'tryDisabled: "Confirm" is not a list of the names of actions'],
+  [{ tryDisabled: ["Confirn"] }, "tryDisabled: the spec has no action Confirn; did you mean Confirm?"],
+  [{ parameters: { write: 1 } }, "backup has no parameter write; did you mean writes?"],
+])("%j is refused", async (options, message) => {
+  const rejected = passingTraces(BACKUP, options as object);
+  await expect(rejected).rejects.toMatchObject({ code: 151, message: expect.stringContaining(message) });
+});
+
+test("an action with a computed range cannot be tried", async () => {
+  const spec = specWith(`${COUNTER} m.action("Set", {}, { n: (s) => [s.get(count)] }, () => undefined);`);
+  await expect(passingTraces(spec, { tryDisabled: ["Set"] })).rejects.toThrow(
+    "a range that depends on the state",
+  );
+});
+
+test("the traces of the papers' Raft and Zab at five nodes take every action", {
+  tags: "costly",
+}, async () => {
+  for (const name of ["examples/paper/raft.ts", "examples/paper/zab.ts"]) {
+    const { missed } = await passingTraces(join(ROOT, name), { nodes: 5, walks: 50, maxDepth: 100 });
+    expect(missed.actions, name).toEqual([]);
+  }
+});
