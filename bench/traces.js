@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * Measures the steps per second that `assertFollows` gives to code that does nothing: node bench/traces.js.
- * The time runs from the first trace to the last step, so it omits the loading of the spec.
+ * The time runs from the end of loading the spec to the last step.
  */
 import { fileURLToPath } from "node:url";
 
@@ -26,6 +26,8 @@ for (const [spec, options] of MODELS) {
   const times = { first: 0, last: 0 };
   const { stepCount } = await assertFollows(fileURLToPath(new URL(`../${spec}`, import.meta.url)), {
     ...options,
+    // This empty trace comes as soon as the spec has loaded, before any walk.
+    repeat: "0",
     start: (initial) => {
       times.first ||= performance.now();
       return { state: initial };

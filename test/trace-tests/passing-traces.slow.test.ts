@@ -1,11 +1,12 @@
 /** `passingTraces()`: the form of its steps, what they cover, and what it refuses. */
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import type { TraceOptions } from "../../src/index.ts";
 import { ROOT } from "../cli/binary.ts";
 import { BACKUP, COUNTER, passingTraces, replay, scratch, specWith, VOTES } from "./specs.ts";
 
-async function stepsOf(...call: Parameters<typeof passingTraces>) {
-  return (await passingTraces(...call)).traces.flatMap(({ steps }) => steps);
+async function stepsOf(spec: string, options: TraceOptions) {
+  return (await passingTraces(spec, options)).traces.flatMap(({ steps }) => steps);
 }
 
 test("a step has its action, arguments, messages and state as plain data", async () => {
