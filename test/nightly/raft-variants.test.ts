@@ -53,8 +53,8 @@ test("the verdicts of most variants were compared", () => {
   expect(outcomes.same, JSON.stringify(outcomes)).toBeGreaterThan(2 * (outcomes.open + outcomes.refused));
 });
 
-test("the repair in DEEP-BUGS holds with four servers and any number of restarts", () => {
-  const text = readFileSync(new URL("../../docs/guides/DEEP-BUGS.md", import.meta.url), "utf8");
+test("the repair in SIMULATE.md holds with four servers and any number of restarts", () => {
+  const text = readFileSync(new URL("../../docs/commands/SIMULATE.md", import.meta.url), "utf8");
   const project = new DocumentProject(text);
   onTestFinished(() => project.remove());
   const [, command] = /^npx dscheck (.* --nodes 4 .*restart=any.*)$/m.exec(text)!;
