@@ -3,7 +3,7 @@
  * model. The type demands all cells, so a new feature does not compile until each row has decided on it. A row lists its
  * refusals first, in the order in which they are tried; the compiler then also finds a feature that is listed twice.
  *
- * The refusals (refuse.ts), the `Next` commands, the fields of a configuration and docs/commands/COMBINATIONS.md come from this
+ * The refusals (refuse.ts), the `Next` commands, the fields of a configuration and a table in docs/commands/CLI.md come from this
  * table. It omits what depends on one spec's names, such as an unknown `--property`; see options/options-for-spec.ts.
  */
 import {

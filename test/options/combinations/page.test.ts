@@ -1,4 +1,4 @@
-/** docs/commands/COMBINATIONS.md shows the table's limits. `npx vitest run test/options/combinations/page.test.ts -u` writes the page anew. */
+/** docs/commands/CLI.md shows the table's limits. `npx vitest run test/options/combinations/page.test.ts -u` writes them anew. */
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
@@ -7,7 +7,7 @@ import { TABLE } from "../../../src/options/combinations/table.ts";
 import { FLAG_ROWS } from "../../../src/options/option-table.ts";
 import { cached } from "../../../src/util/maps.ts";
 
-const PAGE = fileURLToPath(new URL("../../../docs/commands/COMBINATIONS.md", import.meta.url));
+const PAGE = fileURLToPath(new URL("../../../docs/commands/CLI.md", import.meta.url));
 
 /** The features that the page does not name by their flag. */
 const NAMES: Partial<Record<Feature, string>> = {
@@ -40,7 +40,7 @@ function linesOf(mode: Mode): string[] {
 
 test("the page has every pair that works with a limit", async () => {
   const page = readFileSync(PAGE, "utf8");
-  const table = /^(?:\|.*\n)+/m;
+  const table = /^\| mode \| accepts \|.*\n(?:\|.*\n)+/m;
   const lines = ["| mode | accepts | but |", "|---|---|---|", ...MODES.flatMap(linesOf)];
   expect(page).toMatch(table);
   await expect(page.replace(table, () => `${lines.join("\n")}\n`)).toMatchFileSnapshot(PAGE);
