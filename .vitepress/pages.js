@@ -8,7 +8,7 @@ import { join, posix } from "node:path";
 import { deadLinksOf, readText, withTargets } from "./links.js";
 
 /** Old entries, and the parameters that all variants share, would crowd the manual out of the search results. */
-const UNSEARCHED = ["CHANGELOG.md", "docs/OLDER-RELEASES.md", "reference/variants.md"];
+const UNSEARCHED = ["CHANGELOG.md", "reference/variants.md"];
 
 const IMAGE = /\.(?:png|svg)$/;
 

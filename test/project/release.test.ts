@@ -44,14 +44,11 @@ test("each of the changelog's two releases opens with at most five highlights, a
   }
 });
 
-test("the upgrade pages have steps from every earlier release, and today's engine number", () => {
-  const [page, older] = ["UPGRADING", "OLDER-RELEASES"].map((name) =>
-    readFileSync(join(ROOT, `docs/${name}.md`), "utf8"),
-  );
+test("UPGRADING.md has steps from every earlier release, and today's engine number", () => {
+  const page = readFileSync(join(ROOT, "docs/UPGRADING.md"), "utf8");
   const minor = Number(/^## 0\.(\d+)/m.exec(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8"))![1]);
   const earlier = Array.from({ length: minor - 1 }, (_, at) => `0.${minor - 1 - at}.0`);
-  expect(page.match(/(?<=^## From )[\d.]+/gm)).toEqual(earlier.slice(0, 2));
-  expect(older.match(/(?<=^## From )[\d.]+/gm)).toEqual(earlier.slice(2));
+  expect(page.match(/(?<=^## From )[\d.]+/gm)).toEqual(earlier);
   expect(/^\| engine \|.* (\d+) \|$/m.exec(page)?.[1]).toBe(String(ENGINE));
 });
 
