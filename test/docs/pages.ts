@@ -13,6 +13,6 @@ export const PAGES: readonly string[] = readdirSync(fileURLToPath(new URL("../..
   .sort();
 
 /** The pages of the tutorial, in their order. */
-export const CHAPTERS: readonly string[] = ["INVARIANT", "MESSAGES", "RESTART", "GATE"].map(
+export const CHAPTERS: readonly string[] = ["INVARIANT", "MESSAGES", "RESTART", "DESIGN"].map(
   (name) => `docs/tutorial/${name}.md`,
 );
