@@ -3,7 +3,7 @@
  * document shows, and what commands print there.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { CheckReport } from "../../src/report/formats/json.ts";
@@ -20,11 +20,12 @@ const GATE = "gate";
 
 const WITH_TYPES = { DSCHECK_TYPES: undefined };
 
-/** Large searches that pass. The lines that the manual shows are the same with two nodes, so only the full form has three. */
+/** Large searches that pass. The lines that the manual shows are the same with two nodes, so only the full form has more. */
 export const LARGE_SAMPLES = [
   "longest-log.ts --set maxElections=3 --set requests=2 --set fixed=true",
   "specs/dqlite.ts --set requests=3 --set restart=0",
   "examples/paper/raft.ts --set maxTerm=any --faults restart=any",
+  "specs/consensus.ts --nodes 5 --set maxTerm=3 --faults restart=1 --reduce",
   "early-read.ts --set fixed=true",
   "early-ack.ts --set fixed=true",
 ];
@@ -37,8 +38,13 @@ function runSample(words: readonly string[], directory: string): Ran {
   const isCheck = words[0] === "reproduce" || words[0]!.endsWith(".ts") || words.includes("--vary");
   const workers = isCheck && !words.includes("--workers") ? ["--workers", "1"] : [];
   const seconds = words.includes("--vary") ? ["--max-seconds", "240"] : [];
-  const size = LARGE_SAMPLES.includes(words.join(" ")) ? smallOrLarge(["--nodes", "2"], []) : [];
-  return dscheck([...words, ...size, ...workers, ...seconds], directory, WITH_TYPES);
+  const sized = LARGE_SAMPLES.includes(words.join(" ")) ? smallOrLarge(withTwoNodes(words), words) : words;
+  return dscheck([...sized, ...workers, ...seconds], directory, WITH_TYPES);
+}
+
+function withTwoNodes(words: readonly string[]): readonly string[] {
+  const others = words.filter((word, at) => word !== "--nodes" && words[at - 1] !== "--nodes");
+  return [...others, "--nodes", "2"];
 }
 
 const samplesInRoot = new Map<string, Ran>();
@@ -84,19 +90,25 @@ export class DocumentProject {
   }
 
   /**
-   * The document with what its commands print now. An edit applies to the commands below it.
+   * The document with what its commands print now. An edit, a `cp` and an `mv` apply to the commands below them.
    * `repl` and `explore` wait for input, and have tests of their own.
    */
   withOutput(text: string): string {
     return text.replaceAll(
-      /^```(?:console\n\$ npx dscheck (?!repl |explore )(.+)|diff file=(\S+))\n([\s\S]*?)^```$/gm,
-      (block, words: string, edited: string | undefined, body: string) => {
-        if (edited === undefined)
+      /^```(?:console\n\$ npx dscheck (?!repl |explore )(.+)|diff file=(\S+)|sh(?=\n(?:cp|mv) ))\n([\s\S]*?)^```$/gm,
+      (block, words: string | undefined, edited: string | undefined, body: string) => {
+        if (words !== undefined)
           return `\`\`\`console\n$ npx dscheck ${words}\n${this.#outputOf(wordsOf(words), body)}\`\`\``;
-        this.#edit(edited, body);
+        if (edited === undefined) this.#copyOrMove(wordsOf(body));
+        else this.#edit(edited, body);
         return block;
       },
     );
+  }
+
+  #copyOrMove([command, from, to]: readonly string[]): void {
+    const { directory } = this.#scratch;
+    (command === "cp" ? copyFileSync : renameSync)(join(directory, from!), join(directory, to!));
   }
 
   /** Applies a diff whose hunks are separated by `@@`. A reader must find exactly one place for each hunk. */
@@ -143,7 +155,7 @@ export class DocumentProject {
    * numbers. Otherwise all is given, to be shortened by hand.
    */
   #outputOf(words: readonly string[], before: string): string {
-    const directory = this.#directoryFor(words[0]!);
+    const directory = this.#directoryFor(words[0] === "diff" ? words[1]! : words[0]!);
     const { stdout, stderr } =
       directory === ROOT ? sampleInRoot(this.#withReportsInProject(words)) : runSample(words, directory);
     expect(withoutProgress(stderr)).toBe("");
