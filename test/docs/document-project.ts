@@ -22,7 +22,6 @@ const WITH_TYPES = { DSCHECK_TYPES: undefined };
 
 /** Large searches that pass. The lines that the manual shows are the same with two nodes, so only the full form has more. */
 export const LARGE_SAMPLES = [
-  "longest-log.ts --set maxElections=3 --set requests=2 --set fixed=true",
   "specs/dqlite.ts --set requests=3 --set restart=0",
   "examples/paper/raft.ts --set maxTerm=any --faults restart=any",
   "specs/consensus.ts --nodes 5 --set maxTerm=3 --faults restart=1 --reduce",

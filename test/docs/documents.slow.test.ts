@@ -133,7 +133,7 @@ test("each message that ROUNDS.md explains is in the source", () => {
   const source = files.map((name) => readFileSync(join(folder, name), "utf8")).join("\n");
   const keys = pageOf("docs/commands/ROUNDS.md").text.match(/(?<=^\| )`[^|]+/gm)!;
   const messages = keys.flatMap((key) => [...key.matchAll(/(`+)(.+?)\1(?!`)/g)].map(([, , text]) => text!));
-  // The first sample of the page prints this one.
+  // The source builds this one from the kind of the network.
   const lacking = messages.filter((text) => !source.replaceAll("\\`", "`").includes(text));
   expect(lacking).toEqual(["is a fifo network"]);
 });

@@ -49,7 +49,7 @@ test("UPGRADING.md has steps from every earlier release, and today's engine numb
   const minor = Number(/^## 0\.(\d+)/m.exec(readFileSync(join(ROOT, "CHANGELOG.md"), "utf8"))![1]);
   const earlier = Array.from({ length: minor - 1 }, (_, at) => `0.${minor - 1 - at}.0`);
   expect(page.match(/(?<=^## From )[\d.]+/gm)).toEqual(earlier);
-  expect(/^\| engine \|.* (\d+) \|$/m.exec(page)?.[1]).toBe(String(ENGINE));
+  expect(/\*engine number\*, which is now (\d+)/.exec(page)?.[1]).toBe(String(ENGINE));
 });
 
 interface Job {
