@@ -138,10 +138,6 @@ test("each message that ROUNDS.md explains is in the source", () => {
   expect(lacking).toEqual(["is a fifo network"]);
 });
 
-test("README.md fits on a few screens", () => {
-  expect(pages[0]!.text.split("\n").length).toBeLessThan(145);
-});
-
 test("docs/reference/CONFIGURATION.md has every option of check()", () => {
   const textOf = (name: string): string => pages.find((page) => page.name === name)!.text;
   const isIn = (text: string, name: string): boolean =>

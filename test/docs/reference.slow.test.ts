@@ -36,35 +36,39 @@ const ROWS = 'const rows = m.budget("rows", 1);';
 /** The spec that the examples before the recipes go on in, up to the end of its model. */
 const [, BASE, BASE_END] =
   /^```ts file=ask-and-vote\.ts\n(?:import .*\n)+([\s\S]*?)(^ {2}\},\n\}\);\n)```$/m.exec(text)!;
-/** What the table of habits is measured on. */
-const [, TERMS] = /^```ts file=terms\.ts\n([\s\S]*?)^```$/m.exec(recipes)!;
+/** The tables of habits and of networks are measured on this spec. */
+const [, CONSENSUS] = /^```ts file=specs\/consensus\.ts\n([\s\S]*?)^```$/m.exec(
+  readFileSync(join(ROOT, "docs/tutorial/DESIGN.md"), "utf8"),
+)!;
 
-/** Replaces a text everywhere in terms.ts. */
+/** Replaces a text everywhere in consensus.ts. */
 type Edit = readonly [from: string, to: string];
 
 const NO_IGNORE: Edit = ["m.ignore(", "// m.ignore("];
+const IMPORT_LIST: Edit = ["{ Record,", "{ List, Record,"];
 
 /** The edits for each row of the table of habits. */
 const HABITS: Readonly<Record<string, readonly Edit[]>> = {
   none: [],
   "obsolete messages stay in the network": [NO_IGNORE],
   "obsolete and delivered messages stay in the network": [NO_IGNORE, ['"bag"', '"sent-bag"']],
-  "a property reads a mailbox": [
-    ["return i === j", "if (s.mailbox(net, i).size > 99) return false; return i === j"],
-  ],
+  "a property reads a mailbox": [["size <= 1", "size <= 1 && nodes.every((i) => s.mailbox(net, i).size < 99)"]],
   "each server counts its steps": [
-    ["term: 0,", "term: 0, clock: 0,"],
+    ["{ term: 0,", "{ term: 0, clock: 0,"],
     ["me.merge({", "me.merge({ clock: me.clock + 1,"],
   ],
   "the ids have an unneeded order": [["m.scalarset(", "m.orderedIds("]],
-  "the history is a List of all votes": [
-    ["me.votes.size + 1 === nodes.majority ? next.record(led, term) : next", "next.record(led, term)"],
-    ["terms.add(term)", "terms.push(term)"],
-    ['"led", Set<number>()', '"led", List<number>()'],
+  "the history is a List of all decisions": [
+    IMPORT_LIST,
+    ['"decided", Set<Node>()', '"decided", List<Node>()'],
+    ["all.add(value)", "all.push(value)"],
+    ["s.get(decided).size", "s.get(decided).toSet().size"],
   ],
   "Lists hold unordered data": [
-    ["Set", "List"],
-    [".add(", ".push("],
+    IMPORT_LIST,
+    [": Set", ": List"],
+    ["Set([i])", "List([i])"],
+    [".add(from)", ".push(from)"],
   ],
 };
 
@@ -184,23 +188,23 @@ function withCosts(whole: string): string {
   return whole
     .replaceAll(/^(\| `([\w-]+)` \|.*\| )[\d,]+ \|$/gm, (_, before: string, kind: string) => {
       const edits: Edit[] = kind === "bag" ? [NO_IGNORE] : [NO_IGNORE, ['"bag"', `"${kind}"`]];
-      return `${before}${statesOfTerms(edits, 3)} |`;
+      return `${before}${statesOfConsensus(edits)} |`;
     })
     .replaceAll(/^(\| ([^|\n]+) \|[^|\n]*\| )[\d,]+ \|$/gm, (_, before: string, habit: string) => {
       expect(Object.keys(HABITS)).toContain(habit);
-      return `${before}${statesOfTerms(HABITS[habit]!, 4)} |`;
+      return `${before}${statesOfConsensus(HABITS[habit]!)} |`;
     });
 }
 
-/** Returns the number of distinct states of terms.ts after the edits, as the documents print it. */
-function statesOfTerms(edits: readonly Edit[], elections: number): string {
-  let spec = TERMS!;
+/** Returns the number of distinct states of consensus.ts after the edits, as the documents print it. */
+function statesOfConsensus(edits: readonly Edit[]): string {
+  let spec = CONSENSUS!;
   for (const [from, to] of edits) {
     expect(spec).toContain(from);
     spec = spec.replaceAll(from, () => to);
   }
-  project.write("changed/terms.ts", spec);
-  const report = project.check(["changed/terms.ts", "--set", `elections=${elections}`]);
+  project.write("changed/consensus.ts", spec);
+  const report = project.check(["changed/consensus.ts"]);
   expect(report.verdict, edits.join()).toBe("holds-within");
   return report.states!.distinct.toLocaleString("en-US");
 }

@@ -120,9 +120,12 @@ export function signaturesOf(called: string): string[] {
       : OWNERS[owner as Owner].flatMap(membersOf).filter((member) => nameOf(member) === name);
   if (found.length === 0) throw new Error(`the package has no ${called}`);
   // Overloads that only give an error, narrow a type, or unite the others say nothing new.
-  return found
+  const overloads = found
     .filter((text) => !/\): never$| is S\b|\(\.\.\.given: \[/.test(text))
     .map((text) => `${owner === null ? "" : `${owner}.`}${shortened(text, TYPED.includes(called))}`);
+  // The reference says once that ranges may be omitted.
+  const withRanges = overloads.filter((text) => text.includes(" ranges: "));
+  return withRanges.length > 0 ? withRanges : overloads;
 }
 
 function shortened(text: string, typed: boolean): string {

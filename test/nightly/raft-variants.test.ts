@@ -6,7 +6,6 @@
  * variants. DSCHECK_SHARE=N selects the share, and DSCHECK_SHARE=all takes all variants, for about an hour.
  * `-t` selects variants by their names: `npm run test:nightly -- raft-variants -t "two-leaders isQuorum"`.
  */
-import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { DocumentProject } from "../docs/document-project.ts";
 import { rulesOf, type Variant, variantsOf } from "../support/raft-variants/generate.ts";
@@ -53,12 +52,25 @@ test("the verdicts of most variants were compared", () => {
   expect(outcomes.same, JSON.stringify(outcomes)).toBeGreaterThan(2 * (outcomes.open + outcomes.refused));
 });
 
-test("the repair in SIMULATE.md holds with four servers and any number of restarts", () => {
-  const text = readFileSync(new URL("../../docs/commands/SIMULATE.md", import.meta.url), "utf8");
-  const project = new DocumentProject(text);
+const LONGEST_LOG = `import { flag } from "dscheck";
+import { defineRaft } from "dscheck/specs/raft/define.ts";
+
+export default defineRaft({
+  name: "longest-log",
+  parameters: { fixed: flag({ default: false, meaning: "compare the last terms first" }) },
+  change: ({ fixed }) => ({
+    rules: (old) => ({ isUpToDate: fixed ? old.isUpToDate : (_term, index, mine) => index >= mine.size }),
+  }),
+});
+`;
+
+test("the repair of a variant holds with four servers and any number of restarts", () => {
+  const project = new DocumentProject("");
   onTestFinished(() => project.remove());
-  const [, command] = /^npx dscheck (.* --nodes 4 .*restart=any.*)$/m.exec(text)!;
-  expect(project.check(command!.split(" "))).toMatchObject({
+  project.write("longest-log.ts", LONGEST_LOG);
+  const bounds = "--nodes 4 --set maxElections=3 --set requests=2 --faults restart=any";
+  const command = `longest-log.ts ${bounds} --set fixed=true --reduce --only guarantees`;
+  expect(project.check(command.split(" "))).toMatchObject({
     exitCode: 0,
     reduce: { rounds: { applied: true } },
   });
