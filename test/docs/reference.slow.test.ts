@@ -52,7 +52,9 @@ const HABITS: Readonly<Record<string, readonly Edit[]>> = {
   none: [],
   "obsolete messages stay in the network": [NO_IGNORE],
   "obsolete and delivered messages stay in the network": [NO_IGNORE, ['"bag"', '"sent-bag"']],
-  "a property reads a mailbox": [["size <= 1", "size <= 1 && nodes.every((i) => s.mailbox(net, i).size < 99)"]],
+  "a property reads a mailbox": [
+    ["size <= 1", "size <= 1 && nodes.every((i) => s.mailbox(net, i).size < 99)"],
+  ],
   "each server counts its steps": [
     ["{ term: 0,", "{ term: 0, clock: 0,"],
     ["me.merge({", "me.merge({ clock: me.clock + 1,"],
