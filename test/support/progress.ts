@@ -1,7 +1,7 @@
 /** The progress lines that a command logs only if it takes long, and so only on some machines (src/report/progress). */
 
 const STARTS = [
-  /(depth|sets of states|check \d+ of|auditing the driver:|Still growing:) /,
+  /(depth|sets of states|search by paths|earlier attempts reached|check \d+ of|auditing the driver:|Still growing:) /,
   /\S+ walks {2}\S+ steps /,
   /every (counted )?action was taken|actions never taken: /,
   /(\w+ failed|Found a deadlock|Found no progress of \w+); /,
@@ -9,9 +9,9 @@ const STARTS = [
 
 const PROGRESS = new RegExp(`^(${STARTS.map(({ source }) => source).join("|")}).*\\n`, "gm");
 
-const ADVICE = /^Next {6}.*\n(?: {10}.*\n)*/gm;
+const LABELLED = /^(?:Next|Restart|Found|Size) {3,}.*\n(?: {10}.*\n)*/gm;
 
 /** Returns what a command has written to standard error, without its progress lines. */
 export function withoutProgress(stderr: string): string {
-  return stderr.replaceAll(PROGRESS, "").replaceAll(ADVICE, "");
+  return stderr.replaceAll(PROGRESS, "").replaceAll(LABELLED, "");
 }
