@@ -8,6 +8,9 @@ import { fileURLToPath } from "node:url";
 /** @type {typeof import("../src/index.ts")} */
 const { assertFollows } = await import(new URL("../dist/index.js", import.meta.url).href);
 
+/** @type {typeof import("../src/trace-tests/keys.ts")} */
+const { keyOf } = await import(new URL("../dist/trace-tests/keys.js", import.meta.url).href);
+
 const RAFT = { parameters: { maxTerm: 4, requests: 3 }, faults: { restart: 1 } };
 
 /** @type {readonly (readonly [string, import("../src/index.ts").TraceOptions])[]} */
@@ -27,7 +30,7 @@ for (const [spec, options] of MODELS) {
   const { stepCount } = await assertFollows(fileURLToPath(new URL(`../${spec}`, import.meta.url)), {
     ...options,
     // This empty trace comes as soon as the spec has loaded, before any walk.
-    repeat: "0",
+    repeat: keyOf({ guide: "0", events: [] }),
     start: (initial) => {
       times.first ||= performance.now();
       return { state: initial };

@@ -1,7 +1,6 @@
 /** The types of a log map. A map says which step of the spec each log event is, and which values it shows. */
 import type { Map as ImmutableMap, Record as ImmutableRecord, Set as ImmutableSet, List } from "immutable";
-import type { MessageOf, VariablesOf } from "../spec/declared-types.ts";
-import type { Spec } from "../spec/define-spec.ts";
+import type { Spec, VariablesOf } from "../spec/define-spec.ts";
 import type { StandardFaultName } from "../spec/faults/index.ts";
 import type { ParameterValues } from "../spec/parameters.ts";
 import type { Cell, History, Network, PerNode, PerPair } from "../spec/state/variables.ts";
@@ -42,6 +41,9 @@ export type ShownState<S> =
   VariablesOf<S> extends object
     ? { readonly [Name in keyof VariablesOf<S>]?: ShownVariable<VariablesOf<S>[Name]> }
     : ByName<unknown>;
+
+type MessageIn<V> = V extends Network<infer M> ? M : never;
+type MessageOf<S> = VariablesOf<S> extends object ? MessageIn<VariablesOf<S>[keyof VariablesOf<S>]> : unknown;
 
 /** An event that is a step of the spec. */
 interface StepRule<S, Event> {

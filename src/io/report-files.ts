@@ -21,9 +21,13 @@ import { warn } from "./terminal.ts";
 export interface Target {
   readonly kind: string;
   readonly file: string;
+  /** Set if passing walks are written in this format. A missing counterexample is then no news. */
+  readonly hasWalks?: true;
 }
 
 const STANDARD_OUTPUT = "-";
+
+const WALK_KINDS = ["itf", "script"];
 
 /** Parses the --report options. Rejects an unusable path now, not after hours of search. */
 export async function reportTargets({ values, specs }: Arguments): Promise<Target[]> {
@@ -39,7 +43,7 @@ export async function reportTargets({ values, specs }: Arguments): Promise<Targe
       throw wrongOption(`--report: unknown kind ${JSON.stringify(kind)}${didYouMean(kind, kinds)}`);
     if (file === STANDARD_OUTPUT) return standardOutput(kind, REPORT_KINDS[kind].of, values);
     checkOutput(`--report ${text}`, "report", file, inputs);
-    return { kind, file };
+    return { kind, file, ...(values.has("walks") && WALK_KINDS.includes(kind) && { hasWalks: true }) };
   });
   const repeated = targets.findIndex(({ file }, at) =>
     targets.slice(0, at).some((earlier) => isSamePath(earlier.file, file)),
@@ -88,9 +92,10 @@ export async function writeReports(
   const { REPORT_KINDS, reportFiles } = await import("../report/formats/kinds.ts");
   const input = inEnvironment(given);
   let printed = "";
-  for (const { kind, file } of targets)
+  for (const { kind, file, hasWalks } of targets)
     for (const written of await reportFiles(REPORT_KINDS[kind], file, input, specFrom(input)))
       if (file === STANDARD_OUTPUT) printed += written.text ?? "";
+      else if (written.text === null && hasWalks) attempt(`cannot remove ${file}`, () => removeFile(file));
       else writeReport(kind, written, announce);
   return printed;
 }

@@ -52,6 +52,9 @@ export interface SpecDefinition<P extends Parameters, Variables = unknown> {
   readonly model: (model: Model, parameters: ParameterValues<P>) => Variables;
 }
 
+/** The variables that the `model` function of the spec `S` returns. */
+export type VariablesOf<S> = S extends Spec<infer _P, infer Variables> ? Variables : unknown;
+
 /** The default export of a spec file. Create it with `defineSpec`. */
 export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   /** Never set at run time. It only lets TypeScript infer the return type of `model`. */

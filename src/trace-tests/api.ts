@@ -1,6 +1,6 @@
 /** The options and results of `passingTraces` and `assertFollows`. */
 import type { CheckOptions } from "../options/check-options.ts";
-import type { Named, PlainMessage, PlainState, ReadState } from "./plain-types.ts";
+import type { Named, PlainMessage, PlainState, ReadMessage, ReadState } from "./plain-types.ts";
 
 /** The options of `passingTraces`. */
 export interface TraceOptions
@@ -13,7 +13,7 @@ export interface TraceOptions
   readonly maxDepth?: number;
   /**
    * The actions whose guards the code has too. Traces then also try them where the spec disables them, in steps that
-   * change nothing. They are not tried where a bound, a budget, a node that is down or a partition may be the reason.
+   * change nothing. They are not tried where a bound, a spent budget, a node that is down or a partition may be the reason.
    */
   readonly tryDisabled?: readonly string[];
   /** TLA+ only: the configuration file, relative to the spec's directory. */
@@ -34,14 +34,14 @@ export interface PassingStep<S = unknown> {
   readonly arguments: Named<unknown>;
   /** The message of a delivery; empty for other steps. */
   readonly received: PlainMessage<S>[];
-  /** All messages that the action sends, even if the network has them already. */
+  /** All messages that the action sends. In TLA+, which has no sending, only those that are new in the network. */
   readonly sent: PlainMessage<S>[];
-  /** The messages that leave the network unread, by a fault or by `s.discard`. */
+  /** The messages that leave the network unread: by a fault, `s.discard` or `s.clear`. */
   readonly lost: PlainMessage<S>[];
   /** The messages that a fault duplicates. */
   readonly doubled: PlainMessage<S>[];
   readonly isFault: boolean;
-  /** True for a step of `tryDisabled`. */
+  /** True for a step of `tryDisabled`, and for a built-in restart that loses nothing in the spec. */
   readonly isDisabled: boolean;
   /** The state after the step. Its values are frozen, because steps share them. */
   readonly state: PlainState<S>;
@@ -55,10 +55,13 @@ export interface PassingTrace<S = unknown> {
   readonly steps: readonly PassingStep<S>[];
 }
 
-/** The actions that no trace takes, and the goals (`m.reachable`) that none reaches. */
+/** The parts of a spec that no trace covers. */
 export interface Missed {
   readonly actions: readonly string[];
+  /** The properties of `m.reachable`. */
   readonly goals: readonly string[];
+  /** The actions of `tryDisabled` that no trace takes while they are disabled. */
+  readonly guards: readonly string[];
 }
 
 /** The result of `passingTraces`. */
@@ -80,8 +83,8 @@ export interface FollowOptions<S = unknown, System = unknown> extends TraceOptio
    * whole. A set may be any iterable, and a map may be an object or a Map.
    */
   read(system: System): MaybeAsync<ReadState<S>>;
-  /** Returns the messages that the system has sent since the last call. They are compared whole, in any order. */
-  sent?(system: System): MaybeAsync<Iterable<object>>;
+  /** Returns the messages that the system has sent since the last call. Only those of one FIFO link must be in order. */
+  sent?(system: System): MaybeAsync<Iterable<ReadMessage<S>>>;
   /** Releases a system after its trace, even if the trace has failed. */
   stop?(system: System): unknown;
   /** The key of a trace that has failed. That trace runs first, and the usual traces follow if it passes. */

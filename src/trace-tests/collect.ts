@@ -1,5 +1,6 @@
 /** Implements `passingTraces()`. */
 import type { PassingTrace, PassingTraces, TraceOptions } from "./api.ts";
+import { keyOf } from "./keys.ts";
 import { PlainSteps, plainInitial } from "./plain-data.ts";
 import { requestOf } from "./request.ts";
 import { withTraceSource } from "./trace-source.ts";
@@ -8,9 +9,10 @@ export function collectTraces(spec: string | URL, options: TraceOptions): Promis
   return withTraceSource(requestOf("passingTraces", spec, options), async (source) => {
     const plain = new PlainSteps();
     const traces: PassingTrace[] = [];
-    for await (const { key, events, states } of source.traces()) {
+    for await (const trace of source.traces()) {
+      const { events, states } = trace;
       const steps = events.map((event, at) => plain.stepOf(event, states[at + 1]));
-      traces.push({ key, initial: plainInitial(states[0]), steps });
+      traces.push({ key: keyOf(trace), initial: plainInitial(states[0]), steps });
     }
     return { traces, missed: source.missed };
   });

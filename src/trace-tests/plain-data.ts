@@ -1,8 +1,9 @@
 /**
  * Converts ITF to the plain data of a test. A set or tuple becomes an array, and a map becomes an object. A key that is
- * no string, number or boolean becomes its JSON text.
+ * no string, number or boolean becomes its JSON text, with sorted fields.
  */
 import { type ItfFields, mapEntries } from "../report/itf.ts";
+import { isFields } from "../step/pattern.ts";
 import type { Itf, ItfState } from "../step/trace.ts";
 import type { PassingStep } from "./api.ts";
 import type { Named } from "./plain-types.ts";
@@ -29,7 +30,12 @@ function withValues(fields: ItfFields, convert: Convert): Named<unknown> {
 }
 
 export function keyText(key: unknown): string {
-  return typeof key === "object" && key !== null ? JSON.stringify(key) : String(key);
+  return typeof key === "object" && key !== null ? JSON.stringify(key, withSortedFields) : String(key);
+}
+
+function withSortedFields(_name: string, value: unknown): unknown {
+  if (!isFields(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
 }
 
 /** Returns a value that shares nothing, so that the user's code may change it. */
@@ -45,7 +51,7 @@ export function plainInitial(state: ItfState): Named<unknown> {
 export class PlainSteps {
   readonly #frozen = new WeakMap<object, unknown>();
 
-  stepOf(event: ItfEvent, state: ItfState): PassingStep {
+  stepOf({ fifoLinks: _, ...event }: ItfEvent, state: ItfState): PassingStep {
     const messages = (list: readonly Itf[]): Named<unknown>[] => list.map(plainCopy) as Named<unknown>[];
     return {
       ...event,

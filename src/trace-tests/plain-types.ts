@@ -1,12 +1,16 @@
 /** The types of a spec's values as plain data; see plain-data.ts. A spec has them if its `model` returns its variables. */
 import type { Map as ImmutableMap, Record as ImmutableRecord, Set as ImmutableSet, List } from "immutable";
-import type { MessageOf, VariablesOf } from "../spec/declared-types.ts";
+import type { VariablesOf } from "../spec/define-spec.ts";
 import type { Budget, Cell, History, Network, PerNode, PerPair } from "../spec/state/variables.ts";
 import type { Id } from "../spec/values/ids.ts";
 
 export type Named<T> = { [name: string]: T };
 
-type FieldsOf<T> = Exclude<keyof T, "equals" | "hashCode">;
+/** The fields of a Record or a value object, without its methods. */
+type FieldsOf<T> = Exclude<
+  keyof T,
+  T extends { toObject(): unknown } ? keyof ImmutableRecord<object> : "equals" | "hashCode"
+>;
 
 type Plain<T> = unknown extends T
   ? unknown
@@ -16,11 +20,9 @@ type Plain<T> = unknown extends T
       ? Plain<Item>[]
       : T extends ImmutableMap<infer _Key, infer Item>
         ? Named<Plain<Item>>
-        : T extends ImmutableRecord<infer Fields extends object>
-          ? PlainFields<Fields>
-          : T extends object
-            ? PlainFields<T>
-            : T;
+        : T extends object
+          ? PlainFields<T>
+          : T;
 
 type PlainFields<T> = { -readonly [Field in keyof T as Field & FieldsOf<T>]: Plain<T[Field]> };
 
@@ -32,11 +34,16 @@ type ValueOf<V> =
       ? ImmutableMap<First, ImmutableMap<Second, T>>
       : V extends Cell<infer T> | History<infer T, infer _Event>
         ? T
-        : V extends Network<infer M>
-          ? List<M>
-          : V extends Budget
-            ? number
+        : V extends Budget
+          ? number
+          : V extends Network<infer M>
+            ? List<M>
             : unknown;
+
+/** A budget has all required fields of a network. */
+type MessageIn<V> = V extends Budget ? never : V extends Network<infer M> ? M : never;
+
+type MessageOf<S> = VariablesOf<S> extends object ? MessageIn<VariablesOf<S>[keyof VariablesOf<S>]> : unknown;
 
 /** A state of the spec `S` as plain data, by the names of its variables. */
 export type PlainState<S = unknown> =
@@ -55,16 +62,16 @@ type Read<T> = unknown extends T
       ? Iterable<Read<Item>>
       : T extends ImmutableMap<infer _Key, infer Item>
         ? Readonly<Named<Read<Item>>> | ReadonlyMap<unknown, Read<Item>>
-        : T extends ImmutableRecord<infer Fields extends object>
-          ? ReadFields<Fields>
-          : T extends object
-            ? ReadFields<T>
-            : T;
+        : T extends object
+          ? ReadFields<T>
+          : T;
 
 type ReadFields<T> = { readonly [Field in FieldsOf<T>]?: Read<T[Field]> };
+
+export type ReadMessage<S> = unknown extends MessageOf<S> ? object : Read<MessageOf<S>>;
 
 /** Some variables of the spec `S`, as the user's code has them. */
 export type ReadState<S> =
   VariablesOf<S> extends object
     ? { readonly [Name in keyof VariablesOf<S>]?: Read<ValueOf<VariablesOf<S>[Name]>> }
-    : Readonly<Named<unknown>>;
+    : object;

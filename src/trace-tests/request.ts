@@ -32,6 +32,11 @@ export function requestOf(
   given: TraceOptions,
   ownNames: readonly string[] = [],
 ): TraceRequest {
+  // In Jest, a URL is no instance of this module's class.
+  if (typeof spec !== "string" && typeof spec?.href !== "string")
+    throw wrongOption(
+      `${caller}(): the first argument is not the path or URL of a spec's file; write new URL("./spec.ts", import.meta.url)`,
+    );
   refuseUnknown(caller, given, [...NAMES, ...ownNames]);
   const entries = Object.entries(withInherited(given, NAMES)).filter(([name]) => !ownNames.includes(name));
   const { walks, tryDisabled = [], seed, maxDepth, ...ofModel }: TraceOptions = Object.fromEntries(entries);

@@ -7,7 +7,7 @@ type Generating = SpecThread<typeof import("./generate/thread.ts")>;
 
 export class TraceSource {
   /** Set once `traces` has ended. */
-  missed: Missed = { actions: [], goals: [] };
+  missed: Missed = { actions: [], goals: [], guards: [] };
   readonly #thread: Generating;
 
   constructor(thread: Generating) {
@@ -24,14 +24,14 @@ export class TraceSource {
     }
   }
 
-  /** Returns the trace of a key, up to its first step that the spec cannot take; null if no such initial state exists. */
-  traceOf(key: string): Promise<ItfTrace | null> {
-    return this.#thread.call("traceOf", key);
+  /** Returns the trace of a guide, up to its first step that the spec cannot take; null if no such initial state exists. */
+  traceOf(guide: string): Promise<ItfTrace | null> {
+    return this.#thread.call("traceOf", guide);
   }
 
   /** Follows a trace without some steps, and skips the steps that have needed them. Returns null if the spec fails. */
-  without({ key }: ItfTrace, removed: readonly number[]): Promise<ItfTrace | null> {
-    return this.#thread.call("traceWithout", key, removed);
+  without({ guide }: ItfTrace, removed: readonly number[]): Promise<ItfTrace | null> {
+    return this.#thread.call("traceWithout", guide, removed);
   }
 }
 

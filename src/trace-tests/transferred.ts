@@ -11,7 +11,8 @@ export interface WalkSettings {
   readonly walkCount: number;
   readonly seed: number;
   readonly depthMax: number;
-  readonly triedActions: readonly string[];
+  /** The actions of `tryDisabled`; null for traces without any disabled step. */
+  readonly triedActions: readonly string[] | null;
 }
 
 export interface TraceRequest {
@@ -29,6 +30,8 @@ export interface ItfEvent {
   readonly arguments: Readonly<Record<string, Itf>>;
   readonly received: readonly Itf[];
   readonly sent: readonly Itf[];
+  /** For each FIFO link that gets a message: the positions of its messages in `sent`. */
+  readonly fifoLinks: readonly (readonly number[])[];
   readonly lost: readonly Itf[];
   readonly doubled: readonly Itf[];
   readonly isFault: boolean;
@@ -36,8 +39,8 @@ export interface ItfEvent {
 }
 
 export interface ItfTrace {
-  /** The path as a guide; see walks/guide.ts. */
-  readonly key: string;
+  /** The path as a text; see walks/guide.ts. */
+  readonly guide: string;
   readonly events: readonly ItfEvent[];
   /** The initial state, and the state after each event. A step that changes nothing repeats the same object. */
   readonly states: readonly ItfState[];

@@ -56,10 +56,19 @@ test.each([
   [{ next: {} }, ".next[1]"],
   [{ next: { 1: 2, 3: 4 } }, ".next[3]"],
   [{ next: [2] }, ".next"],
+  [{}, null],
+  [Promise.resolve({ term: 1 }), ""],
   [null, ""],
   [[], ""],
 ])("%o differs at %s", (server, path) => {
   expect(pathOfDifference(server)).toBe(path);
+});
+
+test.each([
+  [{ "#map": [[{ a: 1, b: 2 }, true]] }, new Map([[{ b: 2, a: 1 }, true]])],
+  [[], {}],
+])("%j equals %o", (expected, actual) => {
+  expect(new Comparison().difference(expected, actual)).toBeNull();
 });
 
 const { value: VALUES } = fc.letrec<{ value: Itf }>((tie) => ({

@@ -38,7 +38,7 @@ test("a step has its action, arguments, messages and state as plain data", async
   });
   const message = { from: "p1", to: store.node, number: 1 };
   expect(store).toMatchObject({ action: "Store", arguments: { message }, received: [message] });
-  expect(missed).toEqual({ actions: [], goals: [] });
+  expect(missed).toEqual({ actions: [], goals: [], guards: [] });
 });
 
 test("collections and records become arrays and objects, and only the states are frozen", async () => {
@@ -66,7 +66,7 @@ test("a replay of the steps gives the same states", async () => {
   const [{ steps }] = (await passingTraces(BACKUP, { walks: 1 })).traces;
   const { trace } = await replay(BACKUP, { steps: steps.map(({ text }) => text) });
   const stored = steps.map(({ state }) => ({ "#map": Object.entries(state.stored as object) }));
-  expect(trace.slice(1).map(({ state }) => state.stored)).toEqual(stored);
+  expect(trace.slice(1).map(({ state }) => state?.stored)).toEqual(stored);
 });
 
 test("a fault of the network names the message that it has lost or doubled", async () => {
@@ -76,6 +76,33 @@ test("a fault of the network names the message that it has lost or doubled", asy
     ({ sent, received, lost, doubled }) => `${[sent, received, lost, doubled].map((list) => list.length)}`,
   );
   expect(new Set(shapes)).toEqual(new Set(["0,0,1,0", "0,0,0,1"]));
+});
+
+test("the messages of each step explain the change of a FIFO network", async () => {
+  const spec = specWith(`
+    const nodes = m.scalarset("node", 2);
+    const [net, pings] = [m.network("net", nodes, { kind: "fifo" }), m.budget("pings", 3)];
+    m.perNode("up", nodes, true, { persistent: true });
+    m.action("Ping", { from: nodes, to: nodes }, (s, ends) => s.spend(pings).send(net, { ...ends, id: s.left(pings) }));
+    m.receive("Hear", net, (s) => s);`);
+  const { traces } = await passingTraces(spec, {
+    walks: 60,
+    faults: { restart: 1, disconnect: 1, loss: 1, duplication: 1 },
+  });
+  const texts = (...lists: unknown[]) =>
+    lists
+      .flat()
+      .map((message) => JSON.stringify(message))
+      .sort();
+  const losing = new Set();
+  for (const { initial, steps } of traces)
+    for (const [at, { action, sent, doubled, received, lost, state }] of steps.entries()) {
+      expect(texts(state.net, received, lost)).toEqual(
+        texts((steps[at - 1]?.state ?? initial).net, sent, doubled),
+      );
+      if (lost.length > 0) losing.add(action);
+    }
+  expect(losing).toEqual(new Set(["Restart", "Disconnect", "Lose"]));
 });
 
 describe("steps that change nothing", () => {
@@ -96,6 +123,15 @@ describe("steps that change nothing", () => {
       .filter(({ isDisabled }) => isDisabled)
       .map(({ action, state }) => `${action} at ${state.count}`);
     expect(new Set(tried)).toEqual(new Set(["Down at 0"]));
+  });
+
+  test("an action that reads a budget is tried while that lasts, and one that is never tried is named", async () => {
+    const spec = specWith(`${COUNTER}
+      const puts = m.budget("puts", 1);
+      m.action("Put", (s) => s.left(puts) > 0 && s.get(count) > 0 && s.spend(puts));
+      m.action("Always", (s) => s.set(count, 0));`);
+    const { missed } = await passingTraces(spec, { walks: 1, maxDepth: 5, tryDisabled: ["Put", "Always"] });
+    expect(missed.guards).toEqual(["Always"]);
   });
 
   test("a bound, a budget or a node that is down is no reason to try an action", async () => {
@@ -141,7 +177,7 @@ describe("coverage", () => {
       [4, "0000"],
       [5, "open"],
     ]);
-    expect(missed).toEqual({ actions: ["Jam"], goals: ["Jammed"] });
+    expect(missed).toEqual({ actions: ["Jam"], goals: ["Jammed"], guards: [] });
   });
 
   test("no trace exceeds maxDepth", async () => {
@@ -177,6 +213,29 @@ Next == \\E p \\in {"a", "b"} : Take(p)
     ["Take", "b"],
   ]);
   expect(steps[1].state).toEqual({ turns: { a: 1, b: 1 } });
+});
+
+test("a delivery in TLA+ has the name of its handler, and its message has both ends", async () => {
+  scratch.write("Ping.cfg", "INIT Init NEXT Next\n");
+  const spec = scratch.write(
+    "Ping.tla",
+    `---- MODULE Ping ----
+VARIABLES msgs, pinged
+Node == {"a", "b"}
+Init == msgs = {} /\\ pinged = [n \\in Node |-> FALSE]
+Ping(i, j) == i # j /\\ ~pinged[i] /\\ pinged' = [pinged EXCEPT ![i] = TRUE] /\\ msgs' = msgs \\cup {[type |-> "ping", src |-> i, dst |-> j]}
+OnPing(m) == m.type = "ping" /\\ msgs' = (msgs \\ {m}) \\cup {[type |-> "pong", src |-> m.dst, dst |-> m.src]} /\\ UNCHANGED pinged
+OnPong(m) == m.type = "pong" /\\ msgs' = msgs \\ {m} /\\ UNCHANGED pinged
+Next == (\\E i, j \\in Node : Ping(i, j)) \\/ (\\E m \\in msgs : OnPing(m) \\/ OnPong(m))
+====`,
+  );
+  const step = (await stepsOf(spec, { walks: 5 })).find(
+    ({ action, node }) => action === "OnPing" && node === "b",
+  );
+  expect(step).toMatchObject({
+    received: [{ type: "ping", from: "a", to: "b" }],
+    sent: [{ type: "pong", from: "b", to: "a" }],
+  });
 });
 
 test.each([

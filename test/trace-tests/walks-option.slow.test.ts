@@ -23,7 +23,7 @@ test("each walk is written in both formats, has the steps of passingTraces, and 
   expect(stderr).toContain(
     "wrote t-walk-N.itf.json and t-walk-N.jsonl for N from 1 to 2; they cover every action and goal",
   );
-  expect(code).toBe(0);
+  expect([code, stderr.includes("counterexample")]).toEqual([0, false]);
   const { steps } = (await passingTraces(BACKUP, { walks: 2, seed: 5 })).traces[1];
   const read = (name: string) => readFileSync(join(directory, name), "utf8");
   const [header, ...lines] = read("t-walk-2.jsonl")

@@ -29,12 +29,9 @@ class Cluster {
   }
 }
 
-function stateOf({ servers }: Cluster) {
-  const fields = [...servers].map(([id, { disk, role, commitIndex }]) => [
-    id,
-    { ...disk, role, commitIndex },
-  ]);
-  return { server: Object.fromEntries(fields) };
+/** Read as much as you can: a wrong `matchIndex` may need five terms to show in a log or a message. */
+function fieldsOf({ disk, role, commitIndex, nextIndex, matchIndex }: Server) {
+  return { ...disk, role, commitIndex, ...(role === "leader" && { nextIndex, matchIndex }) };
 }
 
 test.each([3, 5])("%i servers follow the spec", { timeout: 60_000 }, async (nodes) => {
@@ -44,9 +41,9 @@ test.each([3, 5])("%i servers follow the spec", { timeout: 60_000 }, async (node
     faults: { restart: 1 },
     start: ({ server }) => new Cluster(Object.keys(server as object)),
     step: (cluster, step) => cluster.take(step),
-    read: stateOf,
+    read: ({ servers }) => ({ server: new Map([...servers].map(([id, server]) => [id, fieldsOf(server)])) }),
     sent: (cluster) => cluster.outbox.splice(0),
     tryDisabled: ["Timeout", "ClientRequest", "SendAppend", "AdvanceCommit"],
   });
-  expect(missed).toEqual({ actions: [], goals: [] });
+  expect(missed).toEqual({ actions: [], goals: [], guards: [] });
 });

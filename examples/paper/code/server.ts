@@ -38,12 +38,13 @@ export class Server {
   readonly disk: Disk;
   role: "follower" | "candidate" | "leader" = "follower";
   commitIndex = 0;
+  /** These two have a meaning only while this server leads. */
+  readonly nextIndex = new Map<string, number>();
+  readonly matchIndex = new Map<string, number>();
   readonly #id: string;
   readonly #peers: readonly string[];
   readonly #transmit: (message: Message) => void;
   readonly #votes = new Set<string>();
-  readonly #nextIndex = new Map<string, number>();
-  readonly #matchIndex = new Map<string, number>();
 
   constructor(id: string, cluster: readonly string[], disk: Disk, transmit: (message: Message) => void) {
     this.disk = disk;
@@ -75,7 +76,7 @@ export class Server {
   /** Sends a peer the entries that it may lack, or a heartbeat. */
   replicate(peer: string): void {
     if (this.role !== "leader" || !this.#peers.includes(peer)) return;
-    const prevLogIndex = this.#nextIndex.get(peer)! - 1;
+    const prevLogIndex = this.nextIndex.get(peer)! - 1;
     this.#send(peer, {
       type: "Append",
       prevLogIndex,
@@ -88,7 +89,7 @@ export class Server {
   /** Commits the last entry that a majority stores, if it is of this term. */
   advanceCommit(): void {
     if (this.role !== "leader") return;
-    const stored = [this.disk.log.length, ...this.#matchIndex.values()].sort((a, b) => b - a);
+    const stored = [this.disk.log.length, ...this.matchIndex.values()].sort((a, b) => b - a);
     const index = stored[this.#majority - 1];
     if (index > this.commitIndex && this.#termAt(index) === this.disk.currentTerm) this.commitIndex = index;
   }
@@ -120,8 +121,8 @@ export class Server {
     if (this.#votes.size < this.#majority) return;
     this.role = "leader";
     for (const peer of this.#peers) {
-      this.#nextIndex.set(peer, this.disk.log.length + 1);
-      this.#matchIndex.set(peer, 0);
+      this.nextIndex.set(peer, this.disk.log.length + 1);
+      this.matchIndex.set(peer, 0);
     }
   }
 
@@ -145,12 +146,12 @@ export class Server {
   #onAppendReply({ from, term, success, match }: Envelope & AppendReply): void {
     if (this.role !== "leader" || term !== this.disk.currentTerm) return;
     if (!success) {
-      this.#nextIndex.set(from, Math.max(1, this.#nextIndex.get(from)! - 1));
+      this.nextIndex.set(from, Math.max(1, this.nextIndex.get(from)! - 1));
       return;
     }
-    const known = Math.max(match, this.#matchIndex.get(from)!);
-    this.#matchIndex.set(from, known);
-    this.#nextIndex.set(from, known + 1);
+    const known = Math.max(match, this.matchIndex.get(from)!);
+    this.matchIndex.set(from, known);
+    this.nextIndex.set(from, known + 1);
   }
 
   get #majority(): number {

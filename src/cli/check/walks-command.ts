@@ -26,14 +26,12 @@ async function writeWalks(given: Arguments): Promise<WrittenWalks> {
   refuseCombinations({ check: { label: "check" }, ...commandFeatures(given) }, "command");
   const options = commandOptions(given);
   const walkCount = walkCountOf("--walks", given.values.get("walks")![0]);
-  const targets = (await reportTargets(given)).filter(
-    (target): target is WalkTarget => target.kind === "itf" || target.kind === "script",
-  );
+  const targets = (await reportTargets(given)).filter(({ hasWalks }) => hasWalks);
   if (targets.length === 0)
     throw wrongOption(
       "--walks has no effect without a format; add --report itf=FILE or --report script=FILE",
     );
-  const settings = { walkCount, seed: options.seed!, depthMax: options.search.depthMax!, triedActions: [] };
+  const settings = { walkCount, seed: options.seed!, depthMax: options.search.depthMax!, triedActions: null };
   const thread = new SpecThread<typeof import("../../trace-tests/generate/walk-files.ts")>(
     new URL("../../trace-tests/generate/walk-files.js", import.meta.url),
   );

@@ -4,7 +4,7 @@ import type { Itf, ItfState } from "../../step/trace.ts";
 import { wrongOption } from "../../system/errors.ts";
 import type { FollowOptions } from "../api.ts";
 import { PlainSteps, plainCopy, plainInitial } from "../plain-data.ts";
-import type { ItfTrace } from "../transferred.ts";
+import type { ItfEvent, ItfTrace } from "../transferred.ts";
 import { Comparison, type FieldDifference, PARTIAL_LEVELS } from "./difference.ts";
 import { shown } from "./shown.ts";
 
@@ -37,18 +37,26 @@ export class CodeUnderTest {
     return this.#comparison.valueCount > 0;
   }
 
-  /** Rejects if `start` or `stop` throws. */
+  /** Rejects if `start` throws, or if `stop` throws after a trace that has passed. */
   async mismatchIn(trace: ItfTrace): Promise<Mismatch | null> {
     const system = await this.#code.start(plainInitial(trace.states[0]));
-    try {
-      for (let stepCount = 0; stepCount < trace.states.length; stepCount++) {
-        const deviation = await this.#deviationAfter(system, trace, stepCount);
-        if (deviation !== null) return { trace: prefixOf(trace, stepCount), deviation };
-      }
-      return null;
-    } finally {
-      await this.#code.stop?.(system);
+    const stop = async (): Promise<unknown> => this.#code.stop?.(system);
+    // A system that has failed may be unable to stop. That error must not replace the first one.
+    const stopFailed = (): Promise<unknown> => stop().catch(() => null);
+    const mismatch = await this.#firstMismatch(system, trace).catch(async (error: unknown) => {
+      await stopFailed();
+      throw error;
+    });
+    await (mismatch === null ? stop() : stopFailed());
+    return mismatch;
+  }
+
+  async #firstMismatch(system: unknown, trace: ItfTrace): Promise<Mismatch | null> {
+    for (let stepCount = 0; stepCount < trace.states.length; stepCount++) {
+      const deviation = await this.#deviationAfter(system, trace, stepCount);
+      if (deviation !== null) return { trace: prefixOf(trace, stepCount), deviation };
     }
+    return null;
   }
 
   /** Takes the step with this number, unless it is 0. */
@@ -70,7 +78,7 @@ export class CodeUnderTest {
     const ofState = this.#stateDeviation(states[number], state);
     if (ofState !== null || this.#code.sent === undefined) return ofState;
     // Messages from `start` belong to no step. The spec has them in its initial state, if at all.
-    return event === null ? null : this.#messageDeviation(event.sent, sent);
+    return event === null ? null : this.#messageDeviation(event, sent);
   }
 
   #stateDeviation(expected: ItfState, actual: unknown): Deviation | null {
@@ -80,16 +88,30 @@ export class CodeUnderTest {
     return found && deviationOf({ ...found, path: found.path.slice(1) });
   }
 
-  #messageDeviation(expected: readonly Itf[], actual: unknown): Deviation | null {
+  #messageDeviation(event: ItfEvent, actual: unknown): Deviation | null {
     if (typeof actual !== "object" || actual === null || !(Symbol.iterator in actual))
       throw wrongOption(`sent: expected a list of messages, got ${shown(actual)}`);
-    const left = this.#comparison.unmatched(expected, [...(actual as Iterable<unknown>)]);
-    if (left === null) return null;
+    const messages = [...(actual as Iterable<unknown>)];
+    const left = this.#comparison.unmatched(event.sent, messages);
+    if (left === null) return this.#orderDeviation(event, messages);
     const isPair = left.expected.length === left.actual.length;
     const found = isPair
       ? this.#comparison.difference(left.expected[0], closestTo(left.expected[0], left.actual))
       : null;
     return deviationOf(found === null ? { path: "sent", ...left } : { ...found, path: `sent${found.path}` });
+  }
+
+  /** The code must have sent the step's messages, in some order. */
+  #orderDeviation({ sent, fifoLinks }: ItfEvent, messages: readonly unknown[]): Deviation | null {
+    const isEqual = (expected: Itf, actual: unknown): boolean =>
+      this.#comparison.difference(expected, actual) === null;
+    for (const positions of fifoLinks.filter(({ length }) => length > 1)) {
+      const expected = positions.map((at) => sent[at]);
+      const actual = messages.filter((message) => expected.some((one) => isEqual(one, message)));
+      const isInOrder = expected.every((one, at) => isEqual(one, actual[at]));
+      if (!isInOrder) return deviationOf({ path: "the order on a FIFO link", expected, actual });
+    }
+    return null;
   }
 }
 
@@ -104,9 +126,9 @@ function deviationOf({ path, expected, actual, knownFields = [] }: FieldDifferen
   return { field: path, spec, code: shown(actual), knownFields };
 }
 
-function prefixOf({ key, events, states }: ItfTrace, stepCount: number): ItfTrace {
+function prefixOf({ guide, events, states }: ItfTrace, stepCount: number): ItfTrace {
   return {
-    key: key.split(".", stepCount + 1).join("."),
+    guide: guide.split(".", stepCount + 1).join("."),
     events: events.slice(0, stepCount),
     states: states.slice(0, stepCount + 1),
   };

@@ -13,7 +13,7 @@ export interface FieldDifference {
   /** Undefined if the spec has no such field. */
   readonly expected: Itf | undefined;
   readonly actual: unknown;
-  /** The fields of the spec's record, if the code has another one. */
+  /** The fields or keys that the spec has, if the code has another one. */
   readonly knownFields?: readonly string[];
 }
 
@@ -48,7 +48,9 @@ export class Comparison {
     }
     const items = Array.isArray(expected) ? expected : (fields["#set"] ?? fields["#tup"]);
     if (!Array.isArray(items)) return isIterable ? here : this.#ofRecord(fields, actual, partialLevels);
-    if (!isIterable) return here;
+    // TLA+ has one value for the empty sequence and the empty function.
+    const isEmptyMap = Array.isArray(expected) && items.length === 0 && isEmptyLiteral(actual);
+    if (!isIterable) return isEmptyMap ? null : here;
     this.valueCount++;
     const given = [...(actual as Iterable<unknown>)];
     if (!("#set" in fields)) return this.#ofList(items, given);
@@ -84,18 +86,23 @@ export class Comparison {
     partialLevels: number,
   ): Found {
     if (expected.length === 0) this.valueCount++;
-    for (const [key, item] of expected) {
-      const name = keyText(plainCopy(key));
-      const found = this.difference(item, actual.get(name), partialLevels);
+    const knownFields = expected.map(([key]) => keyText(plainCopy(key)));
+    for (const [name, item] of actual)
+      if (!knownFields.includes(name))
+        return { path: `[${name}]`, expected: undefined, actual: item, knownFields };
+    for (const [at, name] of knownFields.entries()) {
+      const found = this.difference(expected[at][1], actual.get(name), partialLevels);
       if (found !== null) return below(`[${name}]`, found);
-      actual.delete(name);
     }
-    for (const [name, item] of actual) return { path: `[${name}]`, expected: undefined, actual: item };
     return null;
   }
 
   #ofRecord(expected: ItfFields, given: object, partialLevels: number): Found {
     const actual = (isRecord(given) ? given.toObject() : given) as Readonly<Record<string, unknown>>;
+    // A promise, or an object with private fields, must not pass for a record that omits all fields.
+    const isOpaque = Object.keys(actual).length === 0 && !isEmptyLiteral(actual);
+    if (isOpaque && !Object.keys(expected).some((name) => name in actual))
+      return { path: "", expected, actual };
     for (const [name, item] of Object.entries(expected)) {
       // `in` also sees the getters of a class.
       if (partialLevels > 0 && !(name in actual)) continue;
@@ -114,6 +121,11 @@ export class Comparison {
       knownFields: Object.keys(expected),
     };
   }
+}
+
+function isEmptyLiteral(value: object): boolean {
+  const prototype: object | null = Object.getPrototypeOf(value);
+  return Object.keys(value).length === 0 && (prototype === null || Object.getPrototypeOf(prototype) === null);
 }
 
 function below(step: string, found: FieldDifference): FieldDifference {

@@ -1,6 +1,7 @@
 /** Implements `assertFollows()`. */
 import { wrongOption } from "../../system/errors.ts";
 import type { Followed, FollowOptions } from "../api.ts";
+import { guideIn, keyOf } from "../keys.ts";
 import { requestOf } from "../request.ts";
 import { type TraceSource, withTraceSource } from "../trace-source.ts";
 import type { ItfTrace } from "../transferred.ts";
@@ -11,9 +12,6 @@ import { TraceShrinker } from "./shrink.ts";
 
 const REQUIRED_FUNCTIONS = ["start", "step", "read"] as const;
 const OPTIONAL_FUNCTIONS = ["sent", "stop"] as const;
-
-/** See walks/guide.ts. */
-const KEY = /^[0-9a-z]+(\.[0-9a-z]+(-[0-9a-z]+){0,2})*$/;
 
 /** `call` has the stack of the user's call. */
 export function followTraces(spec: string | URL, options: FollowOptions, call: Error): Promise<Followed> {
@@ -43,7 +41,7 @@ function checkOwnOptions(options: FollowOptions): void {
     if (typeof options[name] !== "function")
       throw wrongOption(`${name}: expected a function, got ${shown(options[name])}`);
   const { repeat } = options;
-  if (repeat !== undefined && (typeof repeat !== "string" || !KEY.test(repeat)))
+  if (repeat !== undefined && guideIn(repeat) === null)
     throw wrongOption(
       `repeat: ${shown(repeat)} is not a key; copy the key from the message of a failed test`,
     );
@@ -51,9 +49,16 @@ function checkOwnOptions(options: FollowOptions): void {
 
 /** The usual traces follow the repeated one, so that a forgotten key does not weaken the test. */
 async function* tracesToRun(source: TraceSource, repeat: string | undefined): AsyncGenerator<ItfTrace> {
-  const repeated = repeat === undefined ? null : await source.traceOf(repeat);
-  if (repeated !== null) yield repeated;
+  if (repeat !== undefined) yield await repeatedTrace(source, repeat);
   yield* source.traces();
+}
+
+async function repeatedTrace(source: TraceSource, key: string): Promise<ItfTrace> {
+  const trace = await source.traceOf(guideIn(key)!);
+  if (trace !== null && keyOf(trace) === key) return trace;
+  throw wrongOption(
+    `repeat: ${key} is the key of a trace with another spec or other options; restore them, or remove repeat`,
+  );
 }
 
 async function errorOf(

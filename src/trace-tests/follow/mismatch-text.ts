@@ -3,6 +3,7 @@ import { types } from "node:util";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isFields } from "../../step/pattern.ts";
 import { oneLine } from "../../system/errors.ts";
+import { keyOf } from "../keys.ts";
 import { plainCopy } from "../plain-data.ts";
 import type { ItfEvent } from "../transferred.ts";
 import type { Deviation, Mismatch } from "./code-under-test.ts";
@@ -14,16 +15,17 @@ export type ShrinkResult =
   | { readonly kind: "not repeated" };
 
 export function mismatchText({ trace, deviation }: Mismatch, result: ShrinkResult): string {
-  const { events, key } = trace;
+  const { events } = trace;
   const last = events.at(-1);
   const when = last === undefined ? "At the start" : `After step ${events.length}, ${last.text}`;
-  const disabled = last?.isDisabled === true ? ", which the spec disables" : "";
+  const disabled = last !== undefined && isRefused(last) ? ", which the spec disables" : "";
   const paragraphs = [
     `${when}${disabled}: ${deviationText(deviation)}`,
     events.map(stepLine).join("\n"),
-    [...remarksOn(result, events.length), `To run this trace first, add the option repeat: "${key}"`].join(
-      "\n",
-    ),
+    [
+      ...remarksOn(result, events.length),
+      `To run this trace first, add the option repeat: "${keyOf(trace)}"`,
+    ].join("\n"),
   ];
   return paragraphs.filter((text) => text !== "").join("\n\n");
 }
@@ -32,7 +34,7 @@ function deviationText(deviation: Deviation): string {
   if ("thrown" in deviation) return `the code threw ${thrownText(deviation.thrown)}`;
   const { field, spec, code, knownFields } = deviation;
   if (spec !== null) return `${field} is ${code} in the code, but ${spec} in the spec`;
-  const hint = knownFields.length === 0 ? "" : didYouMean(field.split(".").at(-1)!, knownFields);
+  const hint = knownFields.length === 0 ? "" : didYouMean(/([^.[]*?)\]?$/.exec(field)![1], knownFields);
   return `${field} is ${code} in the code, but the spec has no such field${hint}`;
 }
 
@@ -41,9 +43,15 @@ function thrownText(thrown: unknown): string {
   return types.isNativeError(thrown) ? oneLine(`${thrown.name}: ${thrown.message}`) : shown(thrown);
 }
 
-function stepLine({ text, received, isDisabled }: ItfEvent, at: number): string {
+/** A restart is disabled only because it would change nothing. */
+function isRefused({ isDisabled, isFault }: ItfEvent): boolean {
+  return isDisabled && !isFault;
+}
+
+function stepLine(event: ItfEvent, at: number): string {
+  const { text, received } = event;
   const messages = received.map(plainCopy).map((message) => `  ${shown(withoutEnds(message))}`);
-  return `${String(at + 1).padStart(4)}  ${text}${messages.join("")}${isDisabled ? "  (disabled)" : ""}`;
+  return `${String(at + 1).padStart(4)}  ${text}${messages.join("")}${isRefused(event) ? "  (disabled)" : ""}`;
 }
 
 /** The text of a step has the sender and the receiver. */

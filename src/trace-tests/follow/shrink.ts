@@ -60,8 +60,8 @@ export class TraceShrinker {
     this.isCutShort ||= this.#tryCount++ >= TRIES_MAX || performance.now() > this.#endAt;
     if (this.isCutShort || removed.length === 0) return false;
     const trace = await this.#source.without(this.best.trace, removed);
-    if (trace === null || this.#tried.has(trace.key)) return false;
-    this.#tried.add(trace.key);
+    if (trace === null || this.#tried.has(trace.guide)) return false;
+    this.#tried.add(trace.guide);
     const mismatch = await this.#code.mismatchIn(trace);
     if (mismatch !== null) this.best = mismatch;
     return mismatch !== null;

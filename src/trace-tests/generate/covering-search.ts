@@ -3,7 +3,7 @@ import type { Ids } from "../../walks/model-steps.ts";
 import { FILL_WHILE_SHRINKING } from "../../walks/routes.ts";
 import type { Path, Step } from "../../walks/system.ts";
 import type { Targets } from "./targets.ts";
-import { isDisabled, type TestedSystem } from "./tested-system.ts";
+import type { TestedSystem } from "./tested-system.ts";
 
 /** An action that is never enabled costs the whole search, so it must end in about a second. */
 const STATES_MAX = 20_000;
@@ -31,7 +31,7 @@ export function* coveringPaths(
     if (targets.areCovered || system.walked.engine.parts.fill > FILL_WHILE_SHRINKING) return;
     if (visit.depth === depthMax || seen.size >= STATES_MAX) continue;
     for (const step of system.offers(visit.state).flatMap((offer) => system.steps(visit.state, offer))) {
-      const checked = isDisabled(step) ? "outside" : system.check(visit.state, step);
+      const checked = system.check(visit.state, step);
       if (checked === "outside") continue;
       const next = {
         state: step.to,

@@ -1,78 +1,75 @@
 /** Describes the steps of a path: their actions, arguments and messages. */
-import { toItf } from "../../engine/itf.ts";
+import { recordFields } from "../../report/itf.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { SENDING } from "../../spec/state/state-variable.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
 import { attemptedStep } from "../../step/step-text.ts";
 import { Stepper, type Successor } from "../../step/stepper.ts";
-import { guessedMessagesIn } from "../../step/subformulas.ts";
-import type { AttemptedStep, Itf, TraceMessage } from "../../step/trace.ts";
-import { messagesOf } from "../../step/trace-step.ts";
+import { innerActionIn } from "../../step/subformulas.ts";
+import type { AttemptedStep } from "../../step/trace.ts";
 import type { Effect } from "../../walks/evaluations.ts";
 import type { Ids } from "../../walks/model-steps.ts";
 import type { Step } from "../../walks/system.ts";
 import type { ItfEvent } from "../transferred.ts";
+import { dependsOnLinks, type EventMessages, eventMessagesOf, WITHOUT_MESSAGES } from "./step-messages.ts";
 import { successorOf } from "./successor.ts";
 import { isDisabled, type TestedSystem } from "./tested-system.ts";
 
-const NO_MESSAGES = { sent: [], lost: [], doubled: [] } as const;
+/** The call of an operator in TLA+, such as `OnPing(m)`. */
+const CALL = /^(\w+)(\([^()]*\))?$/;
 
 export class ItfEvents {
   readonly #stepper: Stepper;
-  readonly #nodes: ReadonlySet<unknown>;
+  readonly #nodes: readonly string[];
   /** An outcome of a memoized evaluation has the same arguments and messages in every state. */
   readonly #known = new WeakMap<Effect, ItfEvent>();
 
   constructor(model: Model) {
     // A plain stepper takes half the time. With `m.startAfter`, it would decode values for another copy of the spec.
     this.#stepper = new Stepper(model, { isPlain: model.givenSteps.length === 0, keepsIgnored: true });
-    const owners = model.variables.flatMap((variable) => variable.owners.flatMap((set) => membersOf(set)));
-    const guessed = model.frontEnd?.idSets.flatMap(({ members }) => members) ?? [];
-    this.#nodes = new Set([...owners.map(nameOfId), ...guessed]);
+    this.#nodes = nodesOf(model);
   }
 
   eventOf(system: TestedSystem, from: Ids, step: Step<Ids>): ItfEvent {
-    const instance = system.instanceOf(step.offer);
-    if (isDisabled(step)) {
-      const attempted = attemptedStep(instance, system.messageOf(step.offer) ?? instance.bound);
-      return { ...this.#startOf(attempted), ...NO_MESSAGES, isFault: false, isDisabled: true };
-    }
+    if (isDisabled(step)) return this.#disabledEvent(system, step);
     const known = this.#known.get(step.effect!);
     if (known !== undefined) return known;
-    const event = this.#eventOf(successorOf(this.#stepper, system, from, step));
-    // In TLA+ and in a fault of the network, the messages depend on parts that the action need not read.
-    if (this.#stepper.model.frontEnd === null && instance.action.transport === null)
-      this.#known.set(step.effect!, event);
-    return event;
-  }
-
-  #eventOf(made: Successor): ItfEvent {
-    const guessed = guessedMessagesIn(this.#stepper, made);
-    const { received, lost, discarded, doubled } = { ...messagesOf(made), ...guessed };
-    // A report omits a message that the network has already, but code sends it.
-    const sent = made.operations.filter(({ code }) => SENDING.has(code)).map(({ operand }) => toItf(operand));
-    return {
-      ...this.#startOf({ ...attemptedStep(made.instance, made.argument), received }),
-      sent: guessed.sent?.map(contentOf) ?? (made.instance.action.transport === null ? sent : []),
-      lost: [...lost, ...discarded].map(contentOf),
-      doubled: doubled.map(contentOf),
+    const made = successorOf(this.#stepper, system, from, step);
+    const event = {
+      ...this.#described(attemptedStep(made.instance, made.argument), eventMessagesOf(this.#stepper, made)),
+      ...this.#innerNames(made),
       isFault: made.fault !== null,
       isDisabled: false,
     };
+    if (!dependsOnLinks(this.#stepper, made)) this.#known.set(step.effect!, event);
+    return event;
   }
 
-  #startOf(step: AttemptedStep): Pick<ItfEvent, "action" | "text" | "node" | "arguments" | "received"> {
-    const named = Object.values(step.arguments).find((value) => this.#nodes.has(value)) as string | undefined;
-    return {
-      action: step.actionName!,
-      text: step.action!,
-      node: step.received.at(0)?.to ?? named ?? null,
-      arguments: step.arguments,
-      received: step.received.map(contentOf),
-    };
+  #disabledEvent(system: TestedSystem, { offer, isFault }: Step<Ids>): ItfEvent {
+    const instance = system.instanceOf(offer);
+    const attempted = attemptedStep(instance, system.messageOf(offer) ?? instance.bound);
+    const received = attempted.received.map(({ message }) => message);
+    return { ...this.#described(attempted, { ...WITHOUT_MESSAGES, received }), isFault, isDisabled: true };
+  }
+
+  #described(step: AttemptedStep, messages: EventMessages): Omit<ItfEvent, "isFault" | "isDisabled"> {
+    const receivers = messages.received.map((message) => recordFields(message)?.to);
+    const names = [...receivers, ...Object.values(step.arguments)].filter(
+      (value) => typeof value !== "object",
+    );
+    const node = names.map(String).find((name) => this.#nodes.includes(name)) ?? null;
+    return { action: step.actionName!, text: step.action!, node, arguments: step.arguments, ...messages };
+  }
+
+  /** In TLA+, all handlers may be one action, as in `\E m \in msgs : OnPing(m) \/ OnPong(m)`. A test needs the handler. */
+  #innerNames(made: Successor): Partial<Pick<ItfEvent, "action" | "text">> {
+    const call = CALL.exec(innerActionIn(this.#stepper, made).innerAction?.text ?? "");
+    return call === null ? {} : { action: call[1], text: `${made.text} > ${call[0]}` };
   }
 }
 
-function contentOf({ message }: TraceMessage): Itf {
-  return message;
+/** Ids that own no variable, such as values, are no nodes, unless the spec has no others. */
+function nodesOf({ variables, idSets, frontEnd }: Model): string[] {
+  if (frontEnd !== null) return frontEnd.idSets.flatMap(({ members }) => members);
+  const owners = idSets.filter((set) => variables.some((variable) => variable.owners.includes(set)));
+  return (owners.length > 0 ? owners : idSets).flatMap((set) => membersOf(set).map(nameOfId));
 }

@@ -4,10 +4,11 @@
  */
 import { toItf } from "../../engine/itf.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-variable.ts";
+import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type Id, membersOf, nameOfId } from "../../spec/values/ids.ts";
 import type { Itf, ItfState } from "../../step/trace.ts";
 import type { Ids } from "../../walks/model-steps.ts";
+import { messagesOn } from "./step-messages.ts";
 import { valuesOf } from "./successor.ts";
 import type { TestedSystem } from "./tested-system.ts";
 
@@ -56,14 +57,10 @@ export class ItfStates {
     };
   }
 
-  #messagesOn({ role }: StateVariable, link: unknown): readonly Itf[] {
+  #messagesOn(network: StateVariable, link: unknown): readonly Itf[] {
     let messages = this.#links.get(link as object);
     if (messages === undefined) {
-      const copies =
-        role === "channel"
-          ? [...(link as Channel)]
-          : [...(link as Mailbox)].flatMap(([message, count]) => new Array<unknown>(count).fill(message));
-      messages = copies.map((message) => this.#itfOf(message));
+      messages = messagesOn(network, link).map((message) => this.#itfOf(message));
       this.#links.set(link as object, messages);
     }
     return messages;

@@ -54,7 +54,7 @@ export class PassingPaths {
   /** The caller must stop at a path that has a failure. */
   *all(): Generator<Path<Ids>, Missed> {
     const { walkCount } = this.#settings;
-    const targets = new Targets(this.#system);
+    const targets = new Targets(this.#system, this.#settings.triedActions ?? []);
     for (let number = 0; number < walkCount; number++) {
       const path = this.#walk(number);
       targets.notePath(this.#system, path);

@@ -1,4 +1,4 @@
-/** The actions and goals that the traces have yet to cover. */
+/** The actions, goals and guards that the traces have yet to cover. */
 import type { Check } from "../../engine/properties/check.ts";
 import type { Ids } from "../../walks/model-steps.ts";
 import type { Path, Step } from "../../walks/system.ts";
@@ -8,18 +8,20 @@ import { isDisabled, type TestedSystem } from "./tested-system.ts";
 export class Targets {
   readonly #actions: Set<string>;
   readonly #goals: Set<string>;
+  readonly #guards: Set<string>;
 
-  constructor(system: TestedSystem) {
+  constructor(system: TestedSystem, triedActions: readonly string[]) {
+    this.#guards = new Set(triedActions);
     this.#actions = new Set(system.walked.engine.model.actions.map(({ name }) => name));
     this.#goals = new Set(goalsOf(system).map(({ name }) => name));
   }
 
   get missed(): Missed {
-    return { actions: [...this.#actions], goals: [...this.#goals] };
+    return { actions: [...this.#actions], goals: [...this.#goals], guards: [...this.#guards] };
   }
 
   get areCovered(): boolean {
-    return this.#actions.size + this.#goals.size === 0;
+    return this.#actions.size + this.#goals.size + this.#guards.size === 0;
   }
 
   /** Notes a path, and returns whether it covers something new. */
@@ -33,7 +35,7 @@ export class Targets {
   }
 
   noteAction(step: Step<Ids>): boolean {
-    return !isDisabled(step) && this.#actions.delete(step.offer.move.words[0]);
+    return (isDisabled(step) ? this.#guards : this.#actions).delete(step.offer.move.words[0]);
   }
 
   noteState(system: TestedSystem, state: Ids): boolean {

@@ -9,6 +9,12 @@ import { actorOf, type TestedSystem } from "./tested-system.ts";
 /** Each walk draws the share of the possible idle steps that it takes. All of them make a walk several times longer. */
 const IDLE_SHARES = [0.05, 0.2, 0.2, 1];
 
+/**
+ * A step mostly changes its own node, so the idle steps of the others mostly repeat earlier ones. They still get this part
+ * of the share, because a guard may read a cell or another node.
+ */
+const PART_OF_OTHERS = 0.125;
+
 export function testWalk(system: TestedSystem, random: Random, depthMax: number): Path<Ids> {
   const start = random.below(system.starts.length);
   const empty = { start, steps: [], failure: system.walked.startFailures[start] };
@@ -25,7 +31,7 @@ function withIdleSteps(system: TestedSystem, path: Path<Ids>, random: Random): P
   const idleSteps = (state: Ids, lastActor: number): Step<Ids>[] =>
     system
       .offers(state)
-      .filter((offer) => concerns(offer, lastActor) && random.chance(share))
+      .filter((offer) => random.chance(concerns(offer, lastActor) ? share : share * PART_OF_OTHERS))
       .flatMap((offer) => system.steps(state, offer))
       .filter((step) => step.to === state);
   const steps: Step<Ids>[] = [];
@@ -42,7 +48,7 @@ function withIdleSteps(system: TestedSystem, path: Path<Ids>, random: Random): P
   return { ...path, steps };
 }
 
-/** A step changes only its own node and sends only that node's messages. So other idle steps would repeat earlier ones. */
+/** Whether an offer is of the last actor, or delivers one of its messages. */
 function concerns({ move }: Offer, lastActor: number): boolean {
   const actor = actorOf(move);
   return lastActor === NO_NODE || actor === NO_NODE || actor === lastActor || move.from === lastActor;

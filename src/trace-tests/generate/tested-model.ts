@@ -28,7 +28,7 @@ export async function loadTestedModel({ spec, options, settings }: TraceRequest)
     throw wrongOption(
       `${loaded.file} runs a real library, and has no traces of its own for a test; name a spec of the protocol`,
     );
-  for (const name of settings.triedActions) refuseUntriable(model, name);
+  for (const name of settings.triedActions ?? []) refuseUntriable(model, name);
   const run = runInfo(loaded, model, parameters, options);
   useNotation(run.declared);
   const paths = withSpecErrors(() => new PassingPaths(model, options.search, settings));

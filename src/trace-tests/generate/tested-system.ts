@@ -1,17 +1,22 @@
 /**
- * A model with the steps that a search omits because they change nothing, but that code must get right: stuttering steps,
- * such as the second delivery of a vote, and the disabled steps of `tryDisabled`. Both are called idle here.
+ * A model with the steps that a search omits because they change nothing, but that code must get right. These *idle* steps
+ * are stuttering steps, such as the second delivery of a vote, and disabled steps: those of `tryDisabled`, and the restart
+ * of a node that has only persistent data. Without that restart, code could keep such data in memory.
  *
  * The idle steps of an offer follow its other steps, so those keep their numbers.
  */
 import { BEYOND } from "../../engine/evaluation/decision-tree.ts";
-import { look } from "../../engine/evaluation/evaluate-spec.ts";
+import { evaluateAction, look } from "../../engine/evaluation/evaluate-spec.ts";
 import { ROW } from "../../engine/evaluation/evaluation-tree.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
+import type { PartAt } from "../../engine/evaluation/observe.ts";
 import { equalWords } from "../../engine/parts/words.ts";
+import { isRestart } from "../../spec/faults/kinds.ts";
+import { restartsBlindly } from "../../spec/faults/restart.ts";
 import type { Ids } from "../../walks/model-steps.ts";
 import type { ModelSystem } from "../../walks/model-system.ts";
 import type { Checked, Move, Offer, Step, System } from "../../walks/system.ts";
+import type { WalkSettings } from "../transferred.ts";
 
 /** Returns the node that takes a move, as far as its arguments show. */
 export function actorOf({ role, from, to }: Move): number {
@@ -32,14 +37,14 @@ export class TestedSystem implements System<Ids> {
   readonly nodes: readonly string[];
   readonly moves: readonly Move[];
   readonly starts: readonly Ids[];
-  readonly #triedActions: ReadonlySet<string>;
+  readonly #triedActions: WalkSettings["triedActions"];
 
-  constructor(walked: ModelSystem, triedActions: readonly string[]) {
+  constructor(walked: ModelSystem, triedActions: WalkSettings["triedActions"]) {
     this.walked = walked;
     this.nodes = walked.nodes;
     this.moves = walked.moves;
     this.starts = walked.starts;
-    this.#triedActions = new Set(triedActions);
+    this.#triedActions = triedActions;
   }
 
   offersOf(state: Ids, move: Move): readonly Offer[] {
@@ -56,8 +61,13 @@ export class TestedSystem implements System<Ids> {
     if (steps.at(-1)?.to === state) return steps;
     const idle = { offer, to: state, node: actorOf(offer.move), spendsBudget: false, threw: false };
     const { outcomes } = this.walked.evaluations.of(state, offer.move, offer.message);
-    if (outcomes.length === 0 && this.#isRefusedByGuard(state, offer)) {
-      const disabled: DisabledStep = { ...idle, outcome: 0, isFault: false, isDisabled: true };
+    if (outcomes.length === 0 && this.#isTried(state, offer)) {
+      const disabled: DisabledStep = {
+        ...idle,
+        outcome: 0,
+        isFault: offer.move.role === "fault",
+        isDisabled: true,
+      };
       return [disabled];
     }
     if (outcomes.length === steps.length) return steps;
@@ -88,24 +98,29 @@ export class TestedSystem implements System<Ids> {
     return offer.message < 0 ? null : parts.message(parts.kindAt[this.instanceOf(offer).slot], offer.message);
   }
 
-  /** Whether only the action's own guard disables an offer. The user's code knows no bound, budget or outage. */
-  #isRefusedByGuard(state: Ids, offer: Offer): boolean {
+  /** The offer must be disabled. The user's code knows no bound, budget or outage, so these must not be the reason. */
+  #isTried(state: Ids, offer: Offer): boolean {
+    if (this.#triedActions === null) return false;
     const instance = this.instanceOf(offer);
-    const { name, isHindered } = instance.action;
-    if (!this.#triedActions.has(name) || this.#mayBeLimited(state, offer)) return false;
+    const { name, fault, isStandardFault, isHindered } = instance.action;
+    const partAt = (): PartAt => this.walked.engine.values.whole(state);
+    if (isStandardFault === true && isRestart(fault))
+      return restartsBlindly.during(true, () => evaluateAction(instance, null, partAt()).outcomes.length > 0);
+    if (!this.#triedActions.includes(name) || this.#mayBeLimited(state, offer)) return false;
     const argument = this.messageOf(offer) ?? instance.bound;
-    const partAt = this.walked.engine.values.whole(state);
-    return isHindered === undefined || !look(partAt, (s) => isHindered(s, argument));
+    return isHindered === undefined || !look(partAt(), (s) => isHindered(s, argument));
   }
 
-  /** Whether the evaluation has hit a bound, or has read a budget. */
+  /** Whether the evaluation has hit a bound, or has read a budget that is used up. */
   #mayBeLimited(state: Ids, offer: Offer): boolean {
-    const { transitions } = this.walked.engine;
+    const { transitions, parts } = this.walked.engine;
     const row = transitions.evaluate(this.instanceOf(offer), offer.message, state);
     const { rows } = transitions.trees;
     const reads = rows.subarray(row + ROW.reads, row + ROW.reads + rows[row + ROW.readCount]);
-    const isBudget = (read: number): boolean =>
-      transitions.isBudget[(read & (BEYOND - 1)) % state.length] === 1;
-    return rows[row + ROW.boundsHit] !== 0 || reads.some(isBudget);
+    const isUsedUp = (read: number): boolean => {
+      const slot = (read & (BEYOND - 1)) % state.length;
+      return transitions.isBudget[slot] === 1 && parts.value(parts.kindAt[slot], state[slot]) === 0;
+    };
+    return rows[row + ROW.boundsHit] !== 0 || reads.some(isUsedUp);
   }
 }

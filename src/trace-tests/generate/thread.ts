@@ -48,16 +48,16 @@ export function nextBatch(): TraceBatch {
   });
 }
 
-export function traceOf(key: string): ItfTrace | null {
-  return traceWithout(key, []);
+export function traceOf(guide: string): ItfTrace | null {
+  return traceWithout(guide, []);
 }
 
 /** This may empty the engine. So `nextBatch` must not follow, unless it has not been called yet. */
-export function traceWithout(key: string, removed: readonly number[]): ItfTrace | null {
+export function traceWithout(guide: string, removed: readonly number[]): ItfTrace | null {
   const current = opened.value!;
   return withSpecErrors(() => {
     const system = current.paths.roomySystem();
-    const whole = pathOfGuide(system, key);
+    const whole = pathOfGuide(system, guide);
     if (whole === null) return null;
     const gone = new Set(removed);
     const plan = planOf(whole.steps.filter((_, at) => !gone.has(at)));
@@ -69,7 +69,7 @@ export function traceWithout(key: string, removed: readonly number[]): ItfTrace 
 function traceAlong({ paths: { system }, events, states }: OpenModel, path: Path<Ids>): ItfTrace {
   const ids = [system.starts[path.start], ...path.steps.map(({ to }) => to)];
   return {
-    key: guideOf(system, path),
+    guide: guideOf(system, path),
     events: path.steps.map((step, at) => events.eventOf(system, ids[at], step)),
     states: states.statesOf(system, ids),
   };

@@ -21,7 +21,8 @@ import { loadTestedModel, withSpecErrors } from "./tested-model.ts";
 import type { TestedSystem } from "./tested-system.ts";
 
 export interface WalkTarget {
-  readonly kind: "itf" | "script";
+  /** `itf` or `script`. */
+  readonly kind: string;
   readonly file: string;
 }
 
@@ -73,7 +74,7 @@ function stepsAlong(stepper: Stepper, system: TestedSystem, { start, steps }: Pa
   return [traceStep(stepper, 0, null, valuesOf(system, first)), ...later];
 }
 
-function textOf(kind: WalkTarget["kind"], run: RunInfo, trace: readonly TraceStep[]): string {
+function textOf(kind: string, run: RunInfo, trace: readonly TraceStep[]): string {
   if (kind === "itf") return itfOfWalk(run, trace);
   const unfailed = { property: "", instance: "", message: "", reads: [], location: null };
   return scriptFile(run, { kind: "scenario", ...unfailed, trace });
