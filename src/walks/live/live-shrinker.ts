@@ -13,6 +13,7 @@ import { Shrinker } from "../shrink.ts";
 import type { Move, Offer, Path, System } from "../system.ts";
 import type { LiveState } from "./live-state.ts";
 import type { LiveOffer, LiveStep } from "./live-steps.ts";
+import { MessageOrigins } from "./message-origins.ts";
 
 type LivePath = Path<LiveState>;
 
@@ -26,7 +27,7 @@ const POLISH_WORK = 400;
 const COSTLY_COMMANDS = 3000;
 const CUT_COMMANDS = 1000;
 
-/** How a delivery is repeated if its message is absent: with another message of its link, or not at all. */
+/** How a delivery is repeated if its message is absent, and its sender has sent no successor: with another message of its link, or not at all. */
 type Matching = "loose" | "exact";
 
 export class LiveShrinker {
@@ -183,8 +184,10 @@ export class LiveShrinker {
     const system = this.#system;
     const { start } = this.#best;
     let state = steps.at(-1)?.to ?? system.starts[start];
+    const origins = new MessageOrigins(this.#best.steps, steps);
     for (const old of planned) {
-      const offer = closestOffer(system.offersOf(state, old.offer.move), old.offer, matching);
+      const offers = system.offersOf(state, old.offer.move);
+      const offer = origins.offerFor(old, offers) ?? closestOffer(offers, old.offer, matching);
       if (offer === undefined) continue;
       this.#work++;
       const outcomes = this.#outcomesOf(state, offer);
@@ -197,6 +200,7 @@ export class LiveShrinker {
       const checked = step === undefined ? "outside" : system.check(state, step);
       if (step === undefined || checked === "outside") continue;
       steps.push(step);
+      origins.noteRepeated(old, step);
       if (checked !== "inside") return { start, steps, failure: checked.failure };
       state = step.to;
     }

@@ -62,6 +62,13 @@ function isDisabled({ outcomes, error }: ActionResult): boolean {
   return outcomes.length === 0 && error === null;
 }
 
+/** A message in a network. Only those of the library have the hidden field. */
+export interface SentMessage {
+  readonly to: unknown;
+  readonly type?: unknown;
+  readonly [HIDDEN]?: string;
+}
+
 export interface LiveStep extends Step<LiveState> {
   /** The action and its arguments, if a step property sees that action. */
   readonly label?: SeenStep | null;
@@ -69,6 +76,8 @@ export interface LiveStep extends Step<LiveState> {
   readonly thrown?: string;
   /** The number of commands that the action gave the library; absent if it threw. */
   readonly commands?: number;
+  /** The messages that the action sent; absent if it threw. */
+  readonly sent?: readonly SentMessage[];
 }
 
 export class LiveSteps {
@@ -155,6 +164,7 @@ export class LiveSteps {
         threw: false,
         label,
         commands: this.#library.commandCount - commandCount,
+        sent: operations.filter(({ code }) => code === "send").map(({ operand }) => operand as SentMessage),
       });
     }
     return steps;
