@@ -15,6 +15,9 @@ const NARROW_WIDTH = 100;
 /** Each sample is this many times as wide as the last. */
 export const WIDENING = 4;
 
+/** The limits of one search, besides its time. `statesMax` replaces `--max-states`. */
+type LevelLimits = Pick<SampleKind, "widthMax"> & { readonly statesMax?: number };
+
 /** Runs the first search, which is exhaustive and ends at the first wide level. */
 export async function searchNarrowLevels(state: SimulationState): Promise<Outcome> {
   const narrow = { widthMax: NARROW_WIDTH };
@@ -26,8 +29,13 @@ export async function searchNarrowLevels(state: SimulationState): Promise<Outcom
 }
 
 /** Searches a sample of this width, and chooses the width of the next sample. */
-export async function sampleLevels(state: SimulationState, width: number, until: number): Promise<Outcome> {
-  const { searched, outcome } = await searchLevels(state, sampleKey(state, width), until);
+export async function sampleLevels(
+  state: SimulationState,
+  width: number,
+  until: number,
+  limits: LevelLimits = {},
+): Promise<Outcome> {
+  const { searched, outcome } = await searchLevels(state, sampleKey(state, width), until, limits);
   const { stopped, states, memory, properties } = searched.found;
   // A search whose workers were terminated has no results for the properties.
   const { found: widest } = state.widest!;
@@ -55,19 +63,20 @@ export async function searchLevels(
   state: SimulationState,
   key: SampleKey,
   until: number,
-  limit: Pick<SampleKind, "widthMax"> = {},
+  { statesMax, ...limit }: LevelLimits = {},
 ): Promise<{ readonly searched: Searched; readonly outcome: Outcome }> {
   const { findings } = state;
   const task: SampleKind = { name: "sample", ...key, seed: state.seed, ...limit };
+  const changes = { task, ...(statesMax !== undefined && { statesMax }) };
   const onFound = (properties: readonly string[]): void => {
     const failure = findings.firstUnknown(properties);
     if (failure !== undefined) state.noteSuspect({ failure, key, parameters: {} }, "confirming");
   };
-  let searched = await searchWith(state, { task }, until, { onFound });
+  let searched = await searchWith(state, changes, until, { onFound });
   const { stopped, unconfirmed } = searched.found;
   // The time ran out between a finding and its trace.
   if (stopped?.by === "seconds" && !stopped.unended && findings.firstUnknown(unconfirmed) !== undefined)
-    searched = await searchWith(state, { task }, state.confirmUntil, { onFound });
+    searched = await searchWith(state, changes, state.confirmUntil, { onFound });
   state.noteHolding(searched);
   state.settleSuspect();
   const outcome = record(state, key, searched);

@@ -63,6 +63,16 @@ const FINDER_STATES_MIN = { raised: 3334, fixed: 20_000 } as const;
 const MANY_VIEWS = 1_000;
 const STEPS_PER_VIEW_MAX = 100;
 
+/**
+ * If more than this share of the walks' steps led to new states, the model has more states than the walks had steps. With
+ * only as many, at most 63 % are expected to be new (1 - 1/e), and 65 % for as few as OUTGROWN_WALKS_MIN walks.
+ */
+const NEW_STATE_SHARE = 0.75;
+const OUTGROWN_WALKS_MIN = 8;
+
+/** On a library, a sample that cannot end gets this share of `--max-states`. Each of its states costs about one step of a walk. */
+const ENDLESS_SAMPLE_SHARE = 0.05;
+
 export async function alternate(state: SimulationState): Promise<Outcome> {
   const ending = await (state.options.search.secondsMax === null
     ? alternateByStates(state)
@@ -85,7 +95,7 @@ async function alternateByStates(state: SimulationState): Promise<Outcome> {
     const finderStates = isFinderFirst ? statesOfFinder(state, WIDENING * states) : states;
     const outcome =
       (await walkThenSearchNeighbours(state, states)) ??
-      (wantsSample(state) ? await sampleLevels(state, state.width!, state.secondsMax) : null) ??
+      (await sampleByStates(state)) ??
       (findsNow ? await findWithin(state, finderStates) : null);
     if (outcome !== null) return outcome;
   }
@@ -211,6 +221,29 @@ function wantsSample(state: SimulationState): boolean {
   const isLarge = views >= MANY_VIEWS && views * STEPS_PER_VIEW_MAX >= steps;
   const needsNoVerdict = state.options.expect?.outcome === "nothing-found" || !state.findings.isEmpty;
   return state.width !== null && !(isLarge && needsNoVerdict && isOnLibrary(state));
+}
+
+/** Whether the walks show that the model has more states than they have visited. Only those on a library count states. */
+function isLargerThanWalks({ totals }: SimulationState): boolean {
+  return totals.sum.walks >= OUTGROWN_WALKS_MIN && totals.sum.newStates > NEW_STATE_SHARE * totals.stateCount;
+}
+
+/**
+ * While the model of a library seems larger than the walks, the sample waits for them. If that is still so when they have
+ * spent `--max-states`, no sample can end within that limit. But a check may expect a failure that the sample finds.
+ */
+async function sampleByStates(state: SimulationState): Promise<Outcome> {
+  if (!wantsSample(state)) return null;
+  if (!isLargerThanWalks(state) || state.expectsFailure)
+    return sampleLevels(state, state.width!, state.secondsMax);
+  if (state.canWalk) return null;
+  const statesMax = Math.ceil(ENDLESS_SAMPLE_SHARE * state.statesMax);
+  const isAlreadySearched = statesMax <= state.widest!.found.states.distinct;
+  const outcome = isAlreadySearched
+    ? null
+    : await sampleLevels(state, state.width!, state.secondsMax, { statesMax });
+  state.width = null;
+  return outcome;
 }
 
 /** The times of the simulation at which a cycle is half over, at which the walks' share of it ends, and at which it ends. */

@@ -6,7 +6,7 @@ import type { ExplainedFailure, SearchedNeighbour } from "../search/methods/simu
 import type { SearchHooks, SearchOptions } from "../search/options.ts";
 import type { FoundFailure, SearchResult } from "../search/result.ts";
 import { isTargeted } from "../spec/selection.ts";
-import { type Candidate, type Holding, holdingWith } from "../walks/batch.ts";
+import { type Candidate, type Holding, holdingWith, type SeenHashes } from "../walks/batch.ts";
 import { type Dependencies, NO_DEPENDENCIES } from "../walks/dependencies/dependencies.ts";
 import { isStallName } from "../walks/failure-names.ts";
 import { Findings, type Suspect } from "./findings.ts";
@@ -18,7 +18,7 @@ export const WIDTH_MIN = 1_000;
 /** A search that confirms a failure gets this time, even after the limit. A function of the spec may not return. */
 const CONFIRM_SECONDS_MIN = 60;
 
-/** The size of the bitmap of values that walks have seen. */
+/** The size of each bitmap of the hashes that walks have seen. */
 const SEEN_BYTES = 2 ** 24;
 
 /** One finished search. `loadedInfo` is null if the search ended before it had loaded the spec. */
@@ -61,7 +61,10 @@ export class SimulationState {
   readonly search: Search;
   readonly totals = new WalkTotals();
   readonly findings = new Findings();
-  readonly seen = new SharedArrayBuffer(SEEN_BYTES);
+  readonly seen: SeenHashes = {
+    values: new SharedArrayBuffer(SEEN_BYTES),
+    states: new SharedArrayBuffer(SEEN_BYTES),
+  };
   /** Aborted a few seconds after an interrupt. It ends a search that confirms a failure. */
   graceOver = new AbortController();
   #startedAt = performance.now();

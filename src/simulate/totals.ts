@@ -39,6 +39,7 @@ export class WalkTotals {
     sum.skippedWalks += report.skippedWalks;
     this.shrinking = report.shrinking;
     sum.newValues += report.newValues;
+    sum.newStates += report.newStates;
     sum.progressTests += report.progressTests;
     sum.fairSteps += report.fairSteps;
     addAnswers(sum.answers, report.answers);

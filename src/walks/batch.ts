@@ -32,6 +32,12 @@ export interface CutTest {
   readonly fairSteps: number;
 }
 
+/** Bitmaps with a bit for the hash of each value, and of each state of a library, that a walk of any batch has seen. */
+export interface SeenHashes {
+  readonly values: SharedArrayBuffer;
+  readonly states: SharedArrayBuffer;
+}
+
 export interface WalkBatch {
   readonly seed: number;
   /** The number of the batch's first walk. A walk depends only on the seed and on its number. */
@@ -71,8 +77,7 @@ export interface WalkBatch {
    * warm, but a walk also depends on what the other workers have traced so far.
    */
   readonly channel?: string;
-  /** A bitmap with a bit for the hash of each value that a walk of any batch has seen. */
-  readonly seen: SharedArrayBuffer;
+  readonly seen: SeenHashes;
   /** An Int32 for each worker: 1 + the number of its running walk, or 0. It is new in each batch. */
   readonly walking: SharedArrayBuffer;
 }
@@ -115,6 +120,8 @@ export interface WalkReport {
   shrinking?: string;
   /** The number of values of variables, other than networks, that no earlier walk has seen. */
   newValues: number;
+  /** On a library: a lower bound for the number of states that no earlier walk has seen. Otherwise 0. */
+  newStates: number;
   /** The number of walks on which the progress test had a result, and the steps of all its fair runs. */
   progressTests: number;
   fairSteps: number;
@@ -167,6 +174,7 @@ export function emptyReport(): WalkReport {
     cutWalks: 0,
     skippedWalks: 0,
     newValues: 0,
+    newStates: 0,
     progressTests: 0,
     fairSteps: 0,
     answers: new Map(),

@@ -1,6 +1,6 @@
 /** Counts what one worker's walks cover, and reports it to the main thread a few times a second. */
 
-import { emptyReport, type WalkReport } from "./batch.ts";
+import { emptyReport, type SeenHashes, type WalkReport } from "./batch.ts";
 import { addAnswers, hasResult } from "./progress/answers.ts";
 import type { SampledTest } from "./progress/sampling.ts";
 import type { Path, WalkedSystem } from "./system.ts";
@@ -18,6 +18,8 @@ interface EndedWalk {
   readonly actions: readonly string[];
   /** The hashes of the values that the steps gave to variables. */
   readonly values: readonly number[];
+  /** The hashes of the states after the steps, if the system has such hashes. */
+  readonly states: readonly number[];
   readonly reached: readonly string[];
   readonly isCut: boolean;
   readonly isSkipped: boolean;
@@ -32,13 +34,15 @@ export class Coverage {
   lastNumber = -1;
   readonly #uncounted: EndedWalk[] = [];
   readonly #depthMax: number;
-  readonly #seen: Int32Array;
+  readonly #seenValues: Int32Array;
+  readonly #seenStates: Int32Array;
   readonly #post: (report: WalkReport) => void;
   #postedAt = 0;
   #window = { steps: 0, newValues: 0 };
 
-  constructor(seen: SharedArrayBuffer, depthMax: number, post: (report: WalkReport) => void) {
-    this.#seen = new Int32Array(seen);
+  constructor(seen: SeenHashes, depthMax: number, post: (report: WalkReport) => void) {
+    this.#seenValues = new Int32Array(seen.values);
+    this.#seenStates = new Int32Array(seen.states);
     this.#depthMax = depthMax;
     this.#post = post;
   }
@@ -50,9 +54,11 @@ export class Coverage {
     { tested = null, isSkipped = false }: Partial<Pick<EndedWalk, "tested" | "isSkipped">> = {},
   ): void {
     const values: number[] = [];
+    const states: number[] = [];
     let from = system.starts[start];
     for (const { to } of steps) {
       for (const hash of system.changedValues(from, to)) values.push(hash);
+      if (system.hashOfState !== undefined) states.push(system.hashOfState(to));
       from = to;
     }
     this.lastNumber = number;
@@ -60,6 +66,7 @@ export class Coverage {
       number,
       actions: steps.map(({ offer }) => offer.move.words[0]),
       values,
+      states,
       reached: [...system.reached],
       isCut: failure === null && steps.length === this.#depthMax,
       tested,
@@ -80,9 +87,9 @@ export class Coverage {
     this.#postedAt = performance.now();
   }
 
-  #count({ actions, values, reached, isCut, tested, isSkipped }: EndedWalk): void {
+  #count({ actions, values, states, reached, isCut, tested, isSkipped }: EndedWalk): void {
     const { report } = this;
-    const newValues = this.#countNew(values);
+    const newValues = countNew(values, this.#seenValues);
     for (const name of actions) report.taken.set(name, (report.taken.get(name) ?? 0) + 1);
     for (const goal of reached) report.reached.add(goal);
     this.stepCount += actions.length;
@@ -91,6 +98,7 @@ export class Coverage {
     if (isCut) report.cutWalks++;
     if (isSkipped) report.skippedWalks++;
     report.newValues += newValues;
+    report.newStates += countNew(states, this.#seenStates);
     if (tested !== null) this.#countTest(tested);
     this.#advanceWindow(actions.length + 1, newValues);
   }
@@ -110,14 +118,14 @@ export class Coverage {
     this.isStale = this.#window.newValues < NEW_VALUES_MIN;
     this.#window = { steps: 0, newValues: 0 };
   }
+}
 
-  #countNew(hashes: readonly number[]): number {
-    let count = 0;
-    for (const hash of hashes) {
-      const bit = 1 << (hash & 31);
-      // Pairs with the same call in other workers, so that only one of them counts the value.
-      if ((Atomics.or(this.#seen, (hash >>> 5) % this.#seen.length, bit) & bit) === 0) count++;
-    }
-    return count;
+function countNew(hashes: readonly number[], seen: Int32Array): number {
+  let count = 0;
+  for (const hash of hashes) {
+    const bit = 1 << (hash & 31);
+    // Pairs with the same call in other workers, so that only one of them counts the hash.
+    if ((Atomics.or(seen, (hash >>> 5) % seen.length, bit) & bit) === 0) count++;
   }
+  return count;
 }

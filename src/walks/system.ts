@@ -85,6 +85,8 @@ export interface WalkedSystem<State> extends System<State> {
   readonly startFailures: readonly (string | null)[];
   /** Returns a hash of each value that a step has changed, apart from networks. */
   changedValues(from: State, to: State): number[];
+  /** Returns a hash that is equal for equal states, and for some others. Only a system with costly steps has it. */
+  hashOfState?(state: State): number;
 }
 
 export interface Path<State> {

@@ -78,7 +78,7 @@ test("workers leave random walks when memory becomes scarce, and the first one c
     process.on("exit", () => appendFileSync(${JSON.stringify(exits)}, "x"));`;
   const spec = await bundledText(counters({ top }));
   const memoryBytesMax = 2 ** 32;
-  const seen = new SharedArrayBuffer(2 ** 24);
+  const seen = { values: new SharedArrayBuffer(2 ** 24), states: new SharedArrayBuffer(2 ** 24) };
   const batch = {
     seed: 1,
     firstWalk: 0,

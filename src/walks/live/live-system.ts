@@ -12,6 +12,7 @@ import type { SeenStep } from "../../spec/model/sees.ts";
 import { stutteringRule } from "../../spec/model/stuttering.ts";
 import { HIDDEN } from "../../spec/values/value.ts";
 import type { Parts } from "../../step/stepper.ts";
+import { cached } from "../../util/maps.ts";
 import { failureName, NO_CRASH, warningsOf } from "../failure-names.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
 import type { Checked, Offer, Trait, WalkedSystem } from "../system.ts";
@@ -33,6 +34,7 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
   readonly #options: ModelSystemOptions;
   readonly #checked = new CheckedStep();
   readonly #checks: readonly LiveCheck[];
+  readonly #viewHashes = new WeakMap<object, number>();
 
   constructor(model: Model, library: LiveLibrary, options: ModelSystemOptions) {
     super(model, library);
@@ -116,9 +118,19 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
   /** Only the views of nodes count, because hashing every history would take as long as the step. */
   changedValues(from: LiveState, to: LiveState): number[] {
     const views = to.shown.filter((part, slot) => part !== from.shown[slot]).filter(isOfLibrary);
-    return views.map((view) =>
-      Object.keys(view).reduce((sum, name) => (name === HIDDEN ? sum : avalanche(sum + hash(view[name]))), 0),
-    );
+    return views.map(hashOfView);
+  }
+
+  /** Covers the views, the budgets and the messages that can be delivered. It omits histories, for the same reason. */
+  hashOfState(state: LiveState): number {
+    let sum = 0;
+    for (const part of state.shown)
+      if (typeof part === "number") sum = avalanche(sum + part + 1);
+      else if (isOfLibrary(part))
+        sum = avalanche(sum + cached(this.#viewHashes, part, () => hashOfView(part)));
+    for (const { move, content } of this.offers(state))
+      if (move.role === "delivery") sum = avalanche(sum + content);
+    return sum;
   }
 
   /** A walk avoids a step with a reported error or crash. A crashed node would cause further failures. */
@@ -160,6 +172,13 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
     if (kind === "reachable") this.reached.add(of.name);
     return false;
   }
+}
+
+function hashOfView(view: Readonly<Record<string, unknown>>): number {
+  return Object.keys(view).reduce(
+    (sum, name) => (name === HIDDEN ? sum : avalanche(sum + hash(view[name]))),
+    0,
+  );
 }
 
 function allHold(instances: readonly RepeatedQuestion[], label: SeenStep | null): boolean {

@@ -28,17 +28,16 @@ test("a step of a walk costs about one command, even after a budget is spent", {
   expect(commands.length / simulation.steps).toBeLessThan(1.2);
 });
 
-test("a sample of the levels is left out only if walks have found many views, and HOLDS is not needed", {
-  tags: "costly",
-}, async () => {
+/** Simulates one node, whose view is a number below `views`. */
+function simulateDigits(views: number, options: CheckOptions): Promise<CheckReport> {
   const spec = scratch.write(
     "digits.ts",
-    `import { defineSpec, integer } from "dscheck";
-    export default defineSpec({ name: "digits", parameters: { views: integer({ default: 1, meaning: "views" }) }, model(m, p) {
+    `import { defineSpec, flag, integer } from "dscheck";
+    export default defineSpec({ name: "digits", parameters: { views: integer({ default: 1, meaning: "views" }), hasDigest: flag({ default: false, meaning: "digests" }) }, model(m, p) {
       const driver = () => {
         let number = 0;
         const push = (digit) => { number = (11 * number + digit) % p.views; };
-        return { inputs: { push }, deliver() {}, view: () => ({ number }) };
+        return { inputs: { push }, deliver() {}, view: () => ({ number }), ...(p.hasDigest && { digest: () => String(number) }) };
       };
       const nodes = m.orderedIds("node", 1);
       const { input, view } = m.implementation("digits", nodes, { driver, network: m.network("net", nodes, { kind: "bag" }) });
@@ -46,13 +45,32 @@ test("a sample of the levels is left out only if walks have found many views, an
       m.invariant("Natural", { i: nodes }, (s, { i }) => view(s, i).number >= 0);
     } });`,
   );
-  const statesWith = async (views: number, options: CheckOptions = {}): Promise<number> => {
-    const report = await checked(spec, { set: { views }, simulate: true, maxStates: 1200, ...options });
-    return report.states.distinct;
-  };
+  return checked(spec, { simulate: true, ...options, set: { views, ...options.set } });
+}
+
+test("a sample of the levels is left out only if walks have found many views, and HOLDS is not needed", {
+  tags: "costly",
+}, async () => {
+  const statesWith = async (views: number, options: CheckOptions = {}): Promise<number> =>
+    (await simulateDigits(views, { maxStates: 1200, ...options })).states.distinct;
   expect(await statesWith(999_983, { expect: "nothing-found" })).toBe(1 + 5 + 25 + 125);
   expect(await statesWith(999_983)).toBeGreaterThanOrEqual(1200);
   expect(await statesWith(101, { expect: "nothing-found" })).toBeGreaterThanOrEqual(1200);
+});
+
+test("a sample that cannot end within --max-states gets a twentieth of them, with any number of workers", {
+  tags: "costly",
+}, async () => {
+  for (const workers of [1, 2]) {
+    const { states, simulation, exitCode } = await simulateDigits(999_983, { maxStates: 4000, workers });
+    // The sample ends with the level that has state 200. Each walk has 200 steps.
+    expect([states.distinct, simulation!.steps, exitCode]).toEqual([1 + 5 + 25 + 125 + 625, 4000, 152]);
+  }
+});
+
+test("a model that just fits into --max-states gets its verdict", { tags: "costly" }, async () => {
+  const options = { maxStates: 2000, set: { hasDigest: true }, audit: false };
+  expect(await simulateDigits(1901, options)).toMatchObject({ verdict: "holds", states: { distinct: 1901 } });
 });
 
 test.each([

@@ -24,7 +24,7 @@ async function causesOfBatch(changes: Partial<WalkBatch>): Promise<CausedFailure
     refuted: [],
     known: [],
     causes: { traced: [], listed: [], routine: ["Write", "Trunc", "Sync"], direct: [] },
-    seen: new SharedArrayBuffer(1024),
+    seen: { values: new SharedArrayBuffer(1024), states: new SharedArrayBuffer(1024) },
     walking: new SharedArrayBuffer(4),
     ...changes,
   };
