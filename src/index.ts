@@ -25,6 +25,8 @@ export {
   type ScriptStep,
 } from "./drive/map.ts";
 export { driverHello } from "./driver/implementation.ts";
+export { type DriverClock, installClock } from "./driver/serve/clock.ts";
+export { serveDriver } from "./driver/serve/serve.ts";
 export { same } from "./engine/identity/same.ts";
 export { type Replay, type ReplayedStep, type ReplayOptions, type ReplayStep, replay } from "./replay.ts";
 export { byzantineQuorum } from "./spec/byzantine.ts";

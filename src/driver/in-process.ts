@@ -9,10 +9,12 @@ import { DeferredWork } from "./deferred-work.ts";
 import { plainJson } from "./plain-json.ts";
 import { type Connection, commandName } from "./protocol.ts";
 
+export const RANDOM_CLAIM =
+  "the values of Math.random() do not matter (the library got the same ones in each command of a node)";
+
 const ASSUMED: Readonly<Record<FixedSource, string>> = {
   clock: "the passing of time does not matter (the library reads a clock, which always gave 0)",
-  random:
-    "the values of Math.random() do not matter (the library got the same ones in each command of a node)",
+  random: RANDOM_CLAIM,
 };
 
 export function connectInProcess(create: DriverFunction, nodes: number): Connection {
@@ -64,7 +66,7 @@ export function connectInProcess(create: DriverFunction, nodes: number): Connect
     const deferred = work.take();
     if (deferred === null) return text;
     throw new RuleError(
-      `the library left work for later (a ${deferred}) when it handled ${commandName(line)}, and the search would miss that work; replace the library's timers with inputs, or run an asynchronous library in a driver process`,
+      `the library left work for later (a ${deferred}) when it handled ${commandName(line)}, and the search would miss that work; replace the library's timers with inputs, or run an asynchronous library in a driver process, by giving the path of its driver's module as "driver"`,
     );
   };
   return {

@@ -10,10 +10,12 @@ import { join } from "node:path";
 import { jsonLines, readLines } from "./lines.ts";
 import { openEnd } from "./live/pipe-end.ts";
 import type { PipePaths } from "./live/pipes.ts";
+import { shellCommandOf } from "./serve/module-command.ts";
 import { strayLineFailure } from "./stray-line.ts";
 import { killTree, spawnOnWindows } from "./windows-processes.ts";
 
 export interface Launch {
+  /** A shell command, or the path of a module. */
   readonly command: string;
   readonly directory: string;
   /** The longest wait for one answer. */
@@ -73,7 +75,8 @@ function openDriverEnds([input, output]: PipePaths): number[] {
 }
 
 function spawnDriver(request: Request, scratch: string): ChildProcess {
-  const { command, directory: cwd } = request;
+  const cwd = request.directory;
+  const command = shellCommandOf(request.command, cwd, ownDirectory);
   const env = { ...process.env, DSCHECK_SCRATCH: scratch };
   if (process.platform === "win32") return spawnOnWindows(command, { cwd, env });
   const ends = request.do === "start" ? openDriverEnds(request.pipes) : [];

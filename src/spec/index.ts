@@ -17,6 +17,7 @@ export {
 } from "./linearizable/objects.ts";
 export type { Clock } from "./model/clock.ts";
 export type {
+  AsyncDriver,
   DriverFunction,
   DriverHello,
   DriverOptions,

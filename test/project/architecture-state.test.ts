@@ -51,7 +51,7 @@ const LASTING = {
 };
 
 /** These run in a browser, in a process of their own, or in a thread that their entry point retires. */
-const NEVER_REUSED = /^(?:viewer\/|spark\/|driver\/(?:launcher|process-thread))/;
+const NEVER_REUSED = /^(?:viewer\/|spark\/|driver\/(?:launcher|process-thread|serve\/))/;
 
 test("all other state of a module is in the spec's scope, unless the module retires its thread", () => {
   const files = readdirSync(SOURCE, { recursive: true, encoding: "utf8" })

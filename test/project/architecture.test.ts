@@ -120,6 +120,9 @@ const MAY_IMPORT = {
   driver: [
     FORMATS,
     "src/driver/",
+    // The process for a driver's module compiles that module.
+    "src/load/bundle.ts",
+    "src/system/",
     "src/walks/",
     "src/search/",
     "src/report/",
@@ -205,6 +208,7 @@ const MAY_IMPORT = {
     "src/drive/map.ts",
     "src/conform/map.ts",
     "src/driver/implementation.ts",
+    "src/driver/serve/",
     "src/diff/refinement/map.ts",
     "src/engine/identity/same.ts",
   ],

@@ -33,7 +33,7 @@ test("quick: a rejected promise is a crash, and a reset drops the timers", () =>
   expect(lines.map((line) => JSON.parse(line))).toMatchObject([
     { view: { timers: 0 } },
     { view: { timers: 1 }, sent: [{ to: 2, type: "Request" }] },
-    { crashed: expect.stringContaining("TypeError") },
+    { crashed: expect.stringContaining("is not a function") },
     { view: { timers: 0 }, sent: [] },
   ]);
 });

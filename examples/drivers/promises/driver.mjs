@@ -1,15 +1,14 @@
 /**
- * A driver for a JavaScript library with promises and timers. For your library, rewrite this file, and keep
- * protocol.mjs and clock.mjs. There is no digest, because it could not include the suspended async functions.
+ * A driver for a JavaScript library with promises and timers. It is a program, because it takes an option. There is no
+ * digest, because it could not include the suspended async functions.
  */
 import { parseArgs } from "node:util";
-import { installClock } from "./clock.mjs";
+import { installClock, serveDriver } from "dscheck";
 import { Election } from "./election.mjs";
-import { serve } from "./protocol.mjs";
 
 const { race } = parseArgs({ options: { race: { type: "boolean" } } }).values;
 
-function create({ node, nodes, send }) {
+serveDriver(({ node, nodes, send }) => {
   const clock = installClock();
   // A remote call becomes two messages. Its number is the position of the function that resolves its promise.
   const calls = [];
@@ -24,18 +23,12 @@ function create({ node, nodes, send }) {
     hasRace: race,
   });
   return {
-    clock,
-    election,
+    hello: { library: "election example" },
+    inputs: { campaign: () => election.campaign(), timer: () => clock.fireNext() },
     async deliver({ type, call, granted }, from) {
       if (type === "Response") calls[call](granted);
       else send({ to: from, type: "Response", call, granted: await election.vote(from) });
     },
     view: () => ({ isLeader: election.isLeader, votedFor: election.votedFor, timers: clock.timerCount() }),
   };
-}
-
-await serve({
-  library: "election example",
-  inputs: { campaign: ({ election }) => election.campaign(), timer: ({ clock }) => clock.fireNext() },
-  create,
 });

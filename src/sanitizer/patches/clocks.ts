@@ -90,6 +90,10 @@ export function withFixedClock<T>(start: number, call: () => T): { made: T; read
   return { made, read: [...fixedReads] };
 }
 
+export function isClockFixed(): boolean {
+  return seed.value !== null;
+}
+
 function fixedTime(): number {
   if (!isPrinting.value) fixedReads.add("clock");
   return 0;

@@ -5,7 +5,11 @@ import type { Operation, State, StateView } from "../state/state.ts";
 import type { Network } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
 
-/** A message of the library. `Fields` declares the other fields that the driver gives it. */
+/**
+ * A message of the library. `Fields` declares the other fields that the driver gives it.
+ *
+ * It also has a hidden field, so it equals no literal. To discard a message, take it from `s.mailbox`.
+ */
 export type LibraryMessage<Node extends Id = Id, Fields = unknown> = Fields & {
   readonly type: string;
   readonly from: Node;
@@ -37,6 +41,9 @@ export type InProcessDriver = (host: DriverHost) => DrivenNode & { readonly dige
 
 /** An InProcessDriver that may omit `digest`. Several of its nodes then exist at once, so they must share no state. */
 export type DriverFunction = (host: DriverHost) => DrivenNode;
+
+/** A DriverFunction for a library with promises and timers. It runs in a process: export it from a module, or call `serveDriver`. */
+export type AsyncDriver = (host: DriverHost) => DrivenNode | Promise<DrivenNode>;
 
 type DriverHost = {
   readonly node: number;
@@ -87,9 +94,9 @@ export interface WatchOptions<Step, Rule extends string, Memory> {
 
 /** Says how to start the driver of a real library. */
 export interface DriverOptions {
-  /** A shell command, or a driver that runs inside dscheck. */
+  /** A shell command, the path of a module that exports a driver function, or a driver function that runs inside dscheck. */
   readonly driver: string | DriverFunction;
-  /** Where the command runs: in the spec's directory (default), or in the current one. */
+  /** Where the command runs, or the path begins: in the spec's directory (default), or in the current one. */
   readonly directory?: "spec" | "current";
   /** How long dscheck waits for one answer of a driver process; 30 unless given. */
   readonly answerSeconds?: number;
