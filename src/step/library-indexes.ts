@@ -1,4 +1,7 @@
-/** Shows the indexes in the views of a real library as the library counts them, so that they agree with its messages. */
+/**
+ * Shows the indexes in the views of a real library as the library counts them, so that they agree with its messages.
+ * A view has 0 for any index below `firstIndex`, so a trace shows such an index as `firstIndex` minus 1.
+ */
 import type { Model } from "../spec/model/model.ts";
 import { isFields } from "./pattern.ts";
 import type { Itf } from "./trace.ts";

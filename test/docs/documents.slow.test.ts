@@ -115,7 +115,7 @@ test("the spec in README.md holds once its votes are persistent", ({ onTestFinis
 });
 
 test("the driver in REAL-CODE.md is the one that its commands run", () => {
-  const driver = readFileSync(join(ROOT, "examples/drivers/toy/driver.mjs"), "utf8");
+  const driver = readFileSync(join(ROOT, "examples/drivers/toy/module.mjs"), "utf8");
   expect(pageOf("docs/real-code/REAL-CODE.md").text).toContain(driver);
 });
 
