@@ -17,11 +17,7 @@ vi.stubEnv("PATH", folder + delimiter + process.env.PATH);
 vi.stubEnv("DSCHECK_DRIVER_CACHE", join(folder, "cache"));
 
 function buildWith(words: readonly string[]): BuiltDriver {
-  return buildRecipe(
-    "promises",
-    { needs: "Maven", build: [words], run: 'node "{directory}/driver.mjs"' },
-    {},
-  );
+  return buildRecipe("toy", { needs: "Maven", build: [words], run: 'node "{directory}/driver.mjs"' }, {});
 }
 
 describe.runIf(IS_WINDOWS)("a driver's build", () => {
@@ -31,7 +27,7 @@ describe.runIf(IS_WINDOWS)("a driver's build", () => {
     expect(JSON.parse(readFileSync(join(directory, "words.json"), "utf8"))).toEqual(maven.slice(1));
     writeFileSync(join(folder, "reset.json"), '{"do": "reset", "node": 1, "nodes": 2}\n');
     const { stdout } = new Terminal(folder).run(`${command} < reset.json`);
-    expect(JSON.parse(stdout)).toMatchObject({ view: { isLeader: false } });
+    expect(JSON.parse(stdout)).toMatchObject({ view: { role: "follower" } });
   });
 
   test("reports the error of a batch file", () => {

@@ -2,6 +2,7 @@
 import { spawn } from "node:child_process";
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { describe, expect, test, vi } from "vitest";
 import { copyTree } from "../../src/search/system/files.ts";
 import { orElse } from "../../src/system/errors.ts";
@@ -12,6 +13,11 @@ import { DSCHECK, foreignFolder, Terminal } from "./terminal.ts";
 const folder = foreignFolder();
 const terminal = new Terminal(folder, { DSCHECK_TYPES: "off" });
 copyTree(join(ROOT, "examples/drivers/promises"), folder);
+copyTree(join(ROOT, "examples/drivers/toy"), join(folder, "toy"));
+// dscheck is not installed beside the copy.
+const program = readFileSync(join(folder, "driver.mjs"), "utf8");
+const entry = JSON.stringify(pathToFileURL(join(ROOT, "dist/index.js")).href);
+writeFileSync(join(folder, "driver.mjs"), program.replace('"dscheck"', entry));
 copyFileSync(new URL("fixtures/hanging-driver.mjs", import.meta.url), join(folder, "hanging.mjs"));
 
 describe("a driver in JavaScript", () => {
@@ -28,6 +34,11 @@ describe("a driver in JavaScript", () => {
     expect(terminal.report("spec.ts --set race=true --simulate --seed 1 --workers 1", 12)).toMatchObject(
       twoLeaders,
     );
+  });
+
+  test("may be a module", () => {
+    const report = terminal.report("raft-library --set driver=toy/module.mjs --nodes 2 --workers 1");
+    expect(report).toMatchObject({ verdict: "holds-within" });
   });
 
   test.runIf(IS_WINDOWS)("can be started by a batch file", () => {

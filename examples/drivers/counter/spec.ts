@@ -7,7 +7,7 @@ import {
   declareRestart,
   settle,
   spending,
-} from "dscheck/specs/library/index.ts";
+} from "../../../specs/library/index.ts";
 import { backup } from "./driver.ts";
 
 type Node = OrderedId<"node">;
