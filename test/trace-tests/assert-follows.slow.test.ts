@@ -154,9 +154,7 @@ test.each([
 test("an error of stop fails a test, but does not replace a difference", async () => {
   const stop = () => Promise.reject(new Error("stuck"));
   await expect(assertFollows(counterSpec, { ...counter(), stop })).rejects.toThrow("stuck");
-  await expect(
-    assertFollows(counterSpec, { ...counter(), read: () => ({ count: 1 }), stop }),
-  ).rejects.toThrow("At the start");
+  await expect(assertFollows(counterSpec, { ...counter(0), stop })).rejects.toThrow("After step 1, Up");
 });
 
 test("an imported spec is refused", async () => {

@@ -85,7 +85,11 @@ async function shrunk(
   if ((await code.mismatchIn(first.trace)) === null)
     return { mismatch: first, result: { kind: "not repeated" } };
   const shrinker = new TraceShrinker(source, code, first);
-  await shrinker.shrink();
-  const kind = shrinker.isCutShort ? "cut short" : "shrunk";
+  // An error of `start` or `stop` in a shorter trace must not hide the difference.
+  const hasEnded = await shrinker.shrink().then(
+    () => !shrinker.isCutShort,
+    () => false,
+  );
+  const kind = hasEnded ? "shrunk" : "cut short";
   return { mismatch: shrinker.best, result: { kind, fromStepCount: first.trace.events.length } };
 }

@@ -66,7 +66,7 @@ function remarksOn(result: ShrinkResult, stepCount: number): string[] {
     return [
       "This trace passed when it ran again, so it is not shrunk. The code may depend on timing, or on data that outlives a system.",
     ];
-  const limit = result.kind === "cut short" ? " Shrinking ended at its limit." : "";
+  const limit = result.kind === "cut short" ? " Shrinking ended early." : "";
   if (result.fromStepCount > stepCount)
     return [`The trace is shrunk from ${result.fromStepCount} steps.${limit}`];
   return limit === "" ? [] : [limit.trim()];
