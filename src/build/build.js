@@ -32,7 +32,7 @@ if (isBuilt(root)) {
   // The command starts the Python scripts in dist/spark. Notebooks import them from the path that the manual gives.
   for (const folder of ["dist/spark", "dist/check/spark"]) {
     mkdirSync(join(root, folder), { recursive: true });
-    for (const name of ["driver.py", "expanding.py"])
+    for (const name of ["driver.py", "expanding.py", "storage_claim.py", "storage_files.py"])
       copyFileSync(join(root, "src/spark", name), join(root, folder, name));
   }
   writeImmutableTypes(root);

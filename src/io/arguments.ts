@@ -146,7 +146,7 @@ const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclud
   partitions: {
     of: ["spark"],
     value: "N",
-    help: "divide the states into N partitions (default: twice the number of concurrent tasks)",
+    help: "divide the states into N partitions (default: spark.default.parallelism, or twice the number of concurrent tasks)",
   },
   node: {
     of: ["spark"],

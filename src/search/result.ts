@@ -69,6 +69,22 @@ export interface ShortAudit {
   readonly isComplete: boolean;
 }
 
+/** An executor of Spark that ended although Spark had not released it. */
+export interface LostExecutor {
+  readonly id: string;
+  readonly host: string;
+  /** The reason, in the words of Spark. */
+  readonly reason: string;
+}
+
+/** The Spark application that ran a search, or its last attempt. */
+export interface SparkRun {
+  /** The id under which the cluster lists the application and its logs. */
+  readonly application: string;
+  /** Spark repeats the work of these executors, so they change neither the counts nor the verdict. */
+  readonly lostExecutors: readonly LostExecutor[];
+}
+
 /** The name of the bound that is reported when a TLA+ spec has ended its own search. */
 export const EXIT_BOUND = 'TLCSet("exit")';
 
@@ -178,6 +194,8 @@ export interface SearchResult {
   readonly audit?: { readonly runs: number; readonly audited: number };
   /** Present for a TypeScript spec on Spark. */
   readonly shortAudit?: ShortAudit;
+  /** Present for a search on Spark. */
+  readonly spark?: SparkRun;
   /**
    * The number of states in which the cross-check evaluated the spec directly and agreed with the search. Null if it
    * could not run, e.g. because states were on disk. Absent if the workers did not finish.

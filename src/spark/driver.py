@@ -10,25 +10,26 @@ Each level is one Spark job on RDDs. Spark SQL would take longer to plan a level
 
 from __future__ import annotations
 
-import json
 import math
 import os
 import socket
 import sys
 import tarfile
 import tempfile
+import threading
 import time
+import uuid
 from collections.abc import Iterable, Sequence
-from typing import Any
 
 from pyspark import RDD, SparkConf, SparkContext, SparkFiles
 from pyspark.sql import SparkSession
 
 import expanding
+import storage_claim
+import storage_files
 from expanding import Frame, Json, Marked, ShuffledRow, StoredRow
-
-# An object in the Java process of Spark, which has no Python type.
-JavaObject = Any
+from storage_claim import Claim
+from storage_files import JavaObject, StorageFiles
 
 # A task expands at least this many states, if the level has them.
 EXPANDED_MIN = 256
@@ -43,6 +44,12 @@ RUNS_JOINED = 8
 IDLE_SECONDS = 120
 
 PARQUET_SCHEMA = "partition int, block binary"
+
+# The driver tests this often whether dscheck still runs.
+WATCH_SECONDS = 1
+
+# The property by which Spark cancels the jobs of a thread.
+JOB_GROUP = "spark.jobGroup.id"
 
 
 def partition_of(key: int) -> int:
@@ -62,8 +69,31 @@ def runs_of(level_count: int) -> list[range]:
     return runs
 
 
+def commit_file(depth: int) -> str:
+    return f"committed/{depth:06d}"
+
+
+def last_commit(storage: StorageFiles) -> Json | None:
+    """Returns the commit of the deepest level, or None."""
+    depths = [int(name) for name in storage.times_in("committed") if name.isdigit()]
+    return storage.read(commit_file(max(depths))) if depths else None
+
+
+def is_closed(connection: socket.socket) -> bool:
+    """Returns whether the other side has ended. It neither waits nor takes any bytes."""
+    try:
+        return connection.recv(1, socket.MSG_PEEK | socket.MSG_DONTWAIT) == b""
+    except BlockingIOError:
+        return False
+    except ConnectionError:
+        return True
+
+
 class Driver:
     def __init__(self, asked: Json) -> None:
+        # Under this condition, PySpark refuses to create a SparkContext, but only after it has started Java.
+        if "SPARK_CONNECT_MODE_ENABLED" in os.environ and "SPARK_LOCAL_REMOTE" not in os.environ:
+            raise RuntimeError("this session uses Spark Connect, which has no RDDs; use a classic session")
         # SparkConf has the settings of spark-submit only once Python is connected to Java.
         SparkContext._ensure_initialized()
         settings = SparkConf().setAppName(asked["name"])
@@ -71,9 +101,30 @@ class Driver:
         settings.setIfMissing("spark.shuffle.reduceLocality.enabled", "false")
         self.context = SparkContext.getOrCreate(settings)
         self.context.setLogLevel("ERROR")
-        self.hadoop_path = self.context._jvm.org.apache.hadoop.fs.Path
         self.idle_job: JavaObject | None = None
+        self.claim: Claim | None = None
         self.send_package(asked)
+        self.job_group = f"dscheck-{uuid.uuid4()}"
+        self.job_group_before = self.context.getLocalProperty(JOB_GROUP)
+        self.context.setLocalProperty(JOB_GROUP, self.job_group)
+
+    def watch(self, connection: socket.socket, ended: threading.Event) -> None:
+        """
+        Runs in its own thread, because a level may take hours. Renews the claim while dscheck runs. Once dscheck has
+        ended, it cancels the level, which would otherwise write into the storage of the command that continues.
+        """
+        while not ended.wait(WATCH_SECONDS):
+            claim = self.claim
+            if is_closed(connection):
+                self.context.cancelJobGroup(self.job_group)
+            elif claim is not None:
+                claim.renew()
+
+    def close(self) -> None:
+        """Leaves nothing behind in the user's session, even after an interrupted command."""
+        self.context.setLocalProperty(JOB_GROUP, self.job_group_before)
+        self.demand(0)
+        self.unlock()
 
     def send_package(self, asked: Json) -> None:
         """Sends dscheck, unless an earlier command in this session has. Executors cannot replace it."""
@@ -83,7 +134,7 @@ class Driver:
             return
         if "/" + expanding.PACKAGE in sent:
             raise RuntimeError("this session has run another build of dscheck or Node.js; restart the session")
-        for module in (expanding.__file__, os.path.abspath(__file__)):
+        for module in (expanding.__file__, storage_files.__file__, storage_claim.__file__, os.path.abspath(__file__)):
             self.context.addPyFile(module)
         self.send(archive, expanding.PACKAGE, asked["files"])
 
@@ -95,25 +146,58 @@ class Driver:
                 tar.add(os.path.realpath(file), name_there)
         self.context.addArchive(archive + "#" + directory)
 
-    def use_storage(self, url: str) -> None:
-        self.storage = url.rstrip("/")
-        self.file_system = self.files("").getFileSystem(self.context._jsc.hadoopConfiguration())
+    def lock(self, asked: Json) -> None:
+        """Adds a claim to the storage, which all later requests use."""
+        self.storage = StorageFiles(self.context, asked["storage"])
+        content = {"holder": asked["holder"], "application": self.context.applicationId}
+        self.claim = Claim(self.storage, asked["name"], content)
+
+    def held_claim(self) -> Claim:
+        """Raises an error if another command has taken the storage."""
+        assert self.claim is not None
+        self.claim.expect_held()
+        return self.claim
+
+    def unlock(self) -> None:
+        claim, self.claim = self.claim, None
+        if claim is not None:
+            claim.release()
 
     def open(self, asked: Json) -> Json:
         """Starts or resumes a search."""
         self.search = asked["search"]
         self.send(self.search, self.search, asked["files"])
-        self.use_storage(asked["storage"])
         self.runs: dict[range, RDD[ShuffledRow]] = {}
-        last = self.last_commit()
+        last = last_commit(self.storage)
         # The first levels are in Parquet if the search began in format 1 (src/formats.ts).
         self.parquet_levels: int = last.get("parquetLevels", last["depth"] + 1) if last else 0
         # Hadoop cannot read pickled rows from a path with one of these characters, so such a search stays in Parquet.
-        self.needs_parquet = any(character in self.files("").toUri().getPath() for character in ":,")
+        self.needs_parquet = any(character in self.storage.path("").toUri().getPath() for character in ":,")
         if self.needs_parquet and last and self.parquet_levels <= last["depth"]:
-            raise RuntimeError(f"cannot read the search in {self.storage}; move it to a path without : or ,")
+            raise RuntimeError(f"cannot read the search in {self.storage.url}; move it to a path without : or ,")
         settings = {name: value for name, value in self.context.getConf().getAll() if name in asked["settings"]}
-        return {"committed": last, "settings": settings}
+        application = {"id": self.context.applicationId, "webUi": self.context.uiWebUrl}
+        return {"committed": last, "settings": settings, "application": application}
+
+    def list_executors(self) -> list[Json]:
+        """Returns the executors of the application. Spark keeps only the last 100 removed ones, by default."""
+        summaries = self.context._jsc.sc().statusStore().executorList(False).iterator()
+        executors = []
+        while summaries.hasNext():
+            summary = summaries.next()
+            removal = summary.removeReason()
+            reason = removal.get() if removal.isDefined() else None
+            executors.append({"id": summary.id(), "host": summary.hostPort().rpartition(":")[0], "reason": reason})
+        return executors
+
+    def test_storage(self) -> list[Json]:
+        """Lets the executors read this driver's claim, with one task for each free core. Returns their failures."""
+        claim = self.held_claim()
+        path = self.storage.local_path(claim.file)
+        if path is None:
+            return []
+        tasks = max(1, self.count_tasks())
+        return self.context.parallelize([path] * tasks, tasks).flatMap(expanding.try_reading).collect()
 
     def count_tasks(self) -> int:
         """Returns how many tasks the registered executors can run at a time. `defaultParallelism` is 2 without any."""
@@ -131,7 +215,7 @@ class Driver:
             self.idle_job = self.context.parallelize([IDLE_SECONDS] * tasks, tasks).map(time.sleep)._jrdd.countAsync()
 
     def path(self, depth: int) -> str:
-        return f"{self.storage}/levels/{depth:06d}"
+        return f"{self.storage.url}/levels/{depth:06d}"
 
     def rows(self, depths: Sequence[int]) -> RDD[StoredRow]:
         """Returns the rows of some levels, as (partition, block)."""
@@ -142,46 +226,21 @@ class Driver:
             table = SparkSession.builder.getOrCreate().read.schema(PARQUET_SCHEMA).parquet(*parquet)
             found.append(table.where("partition >= 0").rdd.map(lambda row: (row.partition, bytes(row.block))))
         if pickled:
-            found.append(self.context.pickleFile(self.storage + "/levels/{" + ",".join(pickled) + "}", 1))
+            found.append(self.context.pickleFile(self.storage.url + "/levels/{" + ",".join(pickled) + "}", 1))
         return found[0] if len(found) == 1 else self.context.union(found)
 
     def write(self, rows: RDD[StoredRow], depth: int) -> None:
-        self.file_system.delete(self.files(f"levels/{depth:06d}"), True)
+        self.held_claim()
+        self.storage.delete(f"levels/{depth:06d}")
         if self.needs_parquet:
             SparkSession.builder.getOrCreate().createDataFrame(rows, PARQUET_SCHEMA).write.parquet(self.path(depth))
             self.parquet_levels = depth + 1
         else:
             rows.saveAsPickleFile(self.path(depth), 1)
 
-    def last_commit(self) -> Json | None:
-        """Returns the commit of the deepest level, or None."""
-        directory = self.files("committed")
-        if not self.file_system.exists(directory):
-            return None
-        names = [status.getPath().getName() for status in self.file_system.listStatus(directory)]
-        last = max(filter(str.isdigit, names), key=int, default=None)
-        return None if last is None else self.read_commit(last)
-
-    def read_commit(self, name: str) -> Json:
-        stream = self.file_system.open(self.files("committed/" + name))
-        try:
-            return json.loads(self.context._jvm.org.apache.hadoop.io.IOUtils.readFullyToByteArray(stream))
-        finally:
-            stream.close()
-
     def commit(self, what: Json) -> None:
-        """Writes the commit as one small file, atomically."""
-        name = f"{what['depth']:06d}"
-        unfinished, file = self.files("unfinished-" + name), self.files("committed/" + name)
-        stream = self.file_system.create(unfinished, True)
-        stream.write(json.dumps({**what, "parquetLevels": self.parquet_levels}).encode())
-        stream.close()
-        self.file_system.mkdirs(file.getParent())
-        if not self.file_system.rename(unfinished, file):
-            raise RuntimeError(f"{file.toString()} cannot be written")
-
-    def files(self, name: str) -> JavaObject:
-        return self.hadoop_path(self.storage + "/" + name)
+        self.held_claim()
+        self.storage.add(commit_file(what["depth"]), {**what, "parquetLevels": self.parquet_levels})
 
     def begin(self, blocks: Iterable[StoredRow]) -> None:
         rows = list(blocks)
@@ -250,8 +309,22 @@ def answer(driver: Driver, asked: Json, data: bytes) -> Frame:
     if do == "open":
         return driver.open(asked), b""
     if do == "last-commit":
-        driver.use_storage(asked["storage"])
-        return {"committed": driver.last_commit()}, b""
+        return {"committed": last_commit(StorageFiles(driver.context, asked["storage"]))}, b""
+    if do == "lock":
+        driver.lock(asked)
+        return {}, b""
+    if do == "list-claims":
+        return {"claims": storage_claim.claims_in(driver.storage)}, b""
+    if do == "remove-claim":
+        storage_claim.remove(driver.storage, asked["name"])
+        return {}, b""
+    if do == "unlock":
+        driver.unlock()
+        return {}, b""
+    if do == "test-storage":
+        return {"failures": driver.test_storage()}, b""
+    if do == "list-executors":
+        return {"executors": driver.list_executors()}, b""
     if do == "count-tasks":
         return {"tasks": driver.count_tasks()}, b""
     if do == "demand":
@@ -261,7 +334,7 @@ def answer(driver: Driver, asked: Json, data: bytes) -> Frame:
         driver.commit(asked["committed"])
         return {}, b""
     if do == "read-commit":
-        return driver.read_commit(f"{asked['depth']:06d}"), b""
+        return driver.storage.read(commit_file(asked["depth"])), b""
     if do == "read-initial":
         rows = driver.rows([0]).collect()
         head = {"partitions": [partition for partition, _ in rows], "lengths": [len(block) for _, block in rows]}
@@ -283,22 +356,27 @@ def serve(path: str) -> None:
     connection.connect(path)
     stream = connection.makefile("rwb")
     driver = None
+    ended = threading.Event()
     head: Json
     try:
         for asked, data in iter(lambda: expanding.read_frame(stream), None):
             try:
                 if driver is None:
                     driver = Driver(asked)
+                    threading.Thread(target=driver.watch, args=(connection, ended), daemon=True).start()
                     head, data = {}, b""
                 else:
                     head, data = answer(driver, asked, data)
             except Exception as error:  # noqa: BLE001 - dscheck reports it to the user.
                 head, data = {"error": str(error)}, b""
             expanding.write_frame(stream, head, data)
+    except ConnectionError:
+        # dscheck has ended during a request, and needs no answer.
+        pass
     finally:
-        # An interrupted command must leave no idle tasks in the user's session.
+        ended.set()
         if driver is not None:
-            driver.demand(0)
+            driver.close()
 
 
 if __name__ == "__main__":

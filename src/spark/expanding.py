@@ -11,6 +11,7 @@ from __future__ import annotations
 import gc
 import json
 import os
+import socket
 import struct
 import subprocess
 import sys
@@ -174,6 +175,16 @@ def expand(search: str, blocks: Iterable[bytes], level: Json, partitions: int) -
                 yield from ((partition, (FAILED, b"")) for partition in range(partitions))
         else:
             yield head["partition"], (FOUND, data)
+
+
+def try_reading(path: str) -> list[Json]:
+    """Returns this machine's failure to read a file, if any. After an error, Spark would try another machine."""
+    try:
+        with open(path, "rb") as file:
+            file.read()
+    except OSError as error:
+        return [{"host": socket.gethostname(), "why": error.strerror}]
+    return []
 
 
 def as_known(search: str, rows: Iterable[StoredRow]) -> Iterator[ShuffledRow]:

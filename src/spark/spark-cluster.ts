@@ -3,6 +3,7 @@ import { randomUUID } from "node:crypto";
 import type { Notebook } from "../check/notes/notebook.ts";
 import { FORMATS } from "../formats.ts";
 import type { Locator } from "../load/source-map.ts";
+import type { SparkRun } from "../search/result.ts";
 import type { Note } from "../spec/notes.ts";
 import { EXIT, UserError, wrongOption } from "../system/errors.ts";
 import type { Found } from "./blocks/exchange.ts";
@@ -14,6 +15,7 @@ import type { TaskReport } from "./expanding-program.ts";
 import type { Frame } from "./frames.ts";
 import { beginsAlike, depthsToRepeat, expandsAlike, type StoredLevels } from "./repetition.ts";
 import type { Seen } from "./seen.ts";
+import { ExecutorWatch } from "./setup/executor-watch.ts";
 import { Executors, type Notify } from "./setup/executors.ts";
 import { addressLimitMessage } from "./setup/failures.ts";
 import { type ClusterStorage, choosePartitions } from "./setup/partitions.ts";
@@ -44,15 +46,18 @@ export interface LocalSearch {
 interface Opened {
   readonly committed: Committed | null;
   readonly settings: Settings;
+  /** `webUi` is null if Spark's web UI is off. */
+  readonly application: { readonly id: string; readonly webUi: string | null };
 }
 
 interface Setup {
   readonly committed: Committed | null;
+  readonly application: string;
   readonly executors: Executors;
   readonly partitions: number;
 }
 
-/** Opens the search in `storage`. Throws a UserError if `storage` holds another search. */
+/** Opens the search in `storage`, which must be locked. Throws a UserError if it holds another search, or is not shared. */
 export async function openCluster(
   driver: SparkDriver,
   storage: ClusterStorage,
@@ -62,15 +67,18 @@ export async function openCluster(
     do: "open",
     // Executors keep a spec by this name for the whole Spark session, which may serve several commands.
     search: `dscheck-search-${randomUUID()}`,
-    storage: storage.url,
     files: local.files,
     settings: SETTING_NAMES,
   });
-  const { committed, settings } = head;
+  const { committed, settings, application } = head;
+  const { id, webUi } = application;
+  local.notify(`Spark application ${id}${webUi === null ? "" : `, at ${webUi}`}`);
   const executors = new Executors(driver, settings, local.notify);
   const { count, text } = await choosePartitions(storage, committed?.partitions ?? null, executors);
-  const cluster = new SparkCluster(driver, storage, local, { committed, executors, partitions: count });
+  const setup = { committed, application: id, executors, partitions: count };
+  const cluster = new SparkCluster(driver, storage, local, setup);
   await executors.waitForOne();
+  await cluster.watch.begin();
   await cluster.addOwnSeen();
   if (committed !== null) await cluster.resume(committed);
   local.notify(text);
@@ -80,6 +88,8 @@ export async function openCluster(
 export class SparkCluster implements Cluster, StoredLevels {
   readonly partitions: number;
   readonly executors: Executors;
+  readonly watch: ExecutorWatch;
+  readonly #application: string;
   readonly #driver: SparkDriver;
   readonly #storage: ClusterStorage;
   readonly #local: LocalSearch;
@@ -89,11 +99,17 @@ export class SparkCluster implements Cluster, StoredLevels {
   constructor(driver: SparkDriver, storage: ClusterStorage, local: LocalSearch, setup: Setup) {
     this.partitions = setup.partitions;
     this.executors = setup.executors;
+    this.watch = new ExecutorWatch({ ask: (request) => this.#ask(request) }, storage.url, local.notify);
+    this.#application = setup.application;
     this.#driver = driver;
     this.#storage = storage;
     this.#local = local;
     this.#resumed = setup.committed?.progressed ?? null;
     this.#data = new DataCheck(local.now);
+  }
+
+  get run(): SparkRun {
+    return { application: this.#application, lostExecutors: this.watch.lost };
   }
 
   /** Throws a UserError unless the stored search is the same as this one. */
@@ -149,6 +165,16 @@ export class SparkCluster implements Cluster, StoredLevels {
     }
   }
 
+  /** Runs a Spark job that reads or writes levels. */
+  async #job<Head>(head: object, data?: Uint8Array): Promise<Frame<Head>> {
+    const answer = await this.#ask<Head>(head, data).catch(async (error) => {
+      await this.watch.explainFailure();
+      throw error;
+    });
+    await this.watch.update();
+    return answer;
+  }
+
   #throwIfAddressLimit(failure: string): void {
     const message = addressLimitMessage(failure, this.executors.settings);
     if (message !== null) throw new UserError(EXIT.system, message);
@@ -186,7 +212,7 @@ export class SparkCluster implements Cluster, StoredLevels {
   }
 
   async initialBlocks(): Promise<readonly Found[]> {
-    const { head, data } = await this.#ask<{ partitions: number[]; lengths: number[] }>({
+    const { head, data } = await this.#job<{ partitions: number[]; lengths: number[] }>({
       do: "read-initial",
     });
     return partsOf(data, head.lengths).map((block, at) => ({ partition: head.partitions[at], block }));
@@ -195,7 +221,7 @@ export class SparkCluster implements Cluster, StoredLevels {
   async begin(blocks: readonly Found[]): Promise<void> {
     const lengths = blocks.map(({ block }) => block.length);
     const head = { do: "begin", partitions: blocks.map(({ partition }) => partition), lengths };
-    await this.#ask(head, Buffer.concat(blocks.map(({ block }) => block)));
+    await this.#job(head, Buffer.concat(blocks.map(({ block }) => block)));
   }
 
   expand(level: Level, widths: readonly number[]): Promise<ExpandedLevel> {
@@ -207,7 +233,7 @@ export class SparkCluster implements Cluster, StoredLevels {
   }
 
   async #expanded(level: Level, widths: readonly number[], stores: boolean): Promise<ExpandedLevel> {
-    const { head } = await this.#ask<{ counted: TaskReport[]; states: number; known: number }>({
+    const { head } = await this.#job<{ counted: TaskReport[]; states: number; known: number }>({
       do: "expand",
       level,
       widths,
@@ -247,7 +273,7 @@ export class SparkCluster implements Cluster, StoredLevels {
 
   async mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]> {
     const sent = above.flatMap(({ marks, block }) => [marks, block]);
-    const { head, data } = await this.#ask<{ readonly lengths: readonly number[] }>(
+    const { head, data } = await this.#job<{ readonly lengths: readonly number[] }>(
       { do: "mark", level, target, lengths: sent.map(({ length }) => length) },
       Buffer.concat(sent),
     );

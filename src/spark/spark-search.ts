@@ -13,20 +13,22 @@ import { isTla } from "../options/tla-files.ts";
 import type { RunInfo } from "../report/run-info.ts";
 import { outcomeOf, type SearchOutcome } from "../search/attempt/outcome.ts";
 import type { SearchHooks, SearchOptions, UnloadedSpec } from "../search/options.ts";
+import type { SparkRun } from "../search/result.ts";
 import { asInRelease } from "../spec/variants/former-models.ts";
 import { searchedSpec } from "../stored/checkpoints/same-spec.ts";
 import { presentSpec } from "../stored/upgrade/evidence.ts";
 import { EXIT, UserError } from "../system/errors.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
-import { type AskCoordinator, resultOnCluster, searchOn } from "./cluster-search.ts";
+import { type AskCoordinator, type ClusterFound, resultOnCluster, searchOn } from "./cluster-search.ts";
 import { type Progressed, progressOf } from "./counts.ts";
 import type { FileCopies } from "./data-reads.ts";
 import { environmentToSend } from "./environment.ts";
 import type { Job } from "./expanding-program.ts";
 import type { Notify } from "./setup/executors.ts";
 import type { ClusterStorage } from "./setup/partitions.ts";
+import { StorageLock } from "./setup/storage-lock.ts";
 import { auditFirstStates } from "./short-audit.ts";
-import { openCluster } from "./spark-cluster.ts";
+import { type LocalSearch, openCluster } from "./spark-cluster.ts";
 import { DIST_URL, type DriverOptions, IMMUTABLE_URL, type SentFiles, SparkDriver } from "./spark-driver.ts";
 import type { Committed } from "./stored-search.ts";
 
@@ -118,7 +120,6 @@ export async function searched(
     const notebook = new Notebook(about.path);
     const seen = () => thread.call("seenSoFar");
     const local = { now, files, ask: askCoordinator, seen, notebook, locator: locator(bundle), notify };
-    const cluster = await openCluster(driver, ownStorage, local);
     const onLevel = (progressed: Progressed): void =>
       onProgress?.({
         ...progressOf(progressed),
@@ -127,17 +128,30 @@ export async function searched(
         memoryBytes: process.memoryUsage.rss(),
         growing: "",
       });
-    const found = await searchOn(cluster, askCoordinator, onLevel);
-    await cluster.addOwnSeen();
+    const { found, workers, spark } = await new StorageLock(driver, ownStorage.url, notify).during(() =>
+      searchLocked(driver, ownStorage, local, onLevel),
+    );
     for (const observation of notebook.observations) onObserved?.(observation);
     const spent = { seconds: seconds(), peakBytes: process.memoryUsage.rss() };
-    const counted = resultOnCluster(found, { ...options, workers: cluster.executors.tasksPeak }, spent);
+    const counted = { ...resultOnCluster(found, { ...options, workers }, spent), spark };
     const result = audited === null ? counted : { ...counted, shortAudit: audited.audit };
     return outcomeOf(symmetryOff === null ? result : { ...result, symmetryOff }, found.failure);
   } finally {
     await thread.end();
     removeDirectory(scratch);
   }
+}
+
+async function searchLocked(
+  driver: SparkDriver,
+  storage: ClusterStorage,
+  local: LocalSearch,
+  onLevel: (progressed: Progressed) => void,
+): Promise<{ readonly found: ClusterFound; readonly workers: number; readonly spark: SparkRun }> {
+  const cluster = await openCluster(driver, storage, local);
+  const found = await searchOn(cluster, local.ask, onLevel);
+  await cluster.addOwnSeen();
+  return { found, workers: cluster.executors.tasksPeak, spark: cluster.run };
 }
 
 /** Returns the release in which the stored search began, if the spec had another model then (`m.isModelOf`); else null. */

@@ -157,7 +157,7 @@ describe.skipIf(NO_SPARK)("a stored search", () => {
   test.each([2, 7])("of 0.3.0 is refused if its file now ends the search at depth %i", async (here) => {
     const storage = stored("fbedefea-from-file");
     expect(await run("from-file.ts", storage, { here })).toMatchObject(refused(`differs at depth ${here}`));
-    expect(storage).toEqual(stored("fbedefea-from-file"));
+    expect(storage).toEqual({ ...stored("fbedefea-from-file"), claims: [] });
   });
 
   test("remembers which functions its executors have called", { tags: "costly" }, async () => {

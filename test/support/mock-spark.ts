@@ -14,6 +14,8 @@ import { inPresentFormat } from "../../src/spark/blocks/format-1.ts";
 import type { Level } from "../../src/spark/expander.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "../../src/spark/frames.ts";
 import { Merge } from "../../src/spark/merge.ts";
+import type { ListedExecutor, ReadFailure } from "../../src/spark/setup/executor-watch.ts";
+import type { Claim } from "../../src/spark/setup/storage-lock.ts";
 import type { SentFiles } from "../../src/spark/spark-driver.ts";
 import type { Committed } from "../../src/spark/stored-search.ts";
 import { BINARY, cleanEnvironment, type Ran, ROOT, Scratch } from "../cli/binary.ts";
@@ -22,6 +24,8 @@ import { BINARY, cleanEnvironment, type Ran, ROOT, Scratch } from "../cli/binary
 export interface Storage {
   readonly levels: (readonly Found[])[];
   readonly commits: Committed[];
+  /** The files of the lock; absent until a command has locked the storage. */
+  claims?: Claim[];
 }
 
 /** Reads a frozen storage. */
@@ -41,14 +45,29 @@ export interface Machine {
   readonly environment: NodeJS.ProcessEnv;
 }
 
+export interface Machines {
+  readonly user: Machine;
+  readonly executor: Machine;
+  /** Returns Spark's list of executors once this many levels are written. One of them may not see the storage. */
+  readonly listed?: (levelCount: number) => readonly (ListedExecutor & { readonly failure?: ReadFailure })[];
+}
+
+const APPLICATION = "app-mock";
+
 type Request =
   | { readonly do?: undefined }
   | { readonly do: "open"; readonly files: SentFiles }
   | { readonly do: "begin"; readonly partitions: readonly number[]; readonly lengths: readonly number[] }
   | { readonly do: "commit"; readonly committed: Committed }
   | { readonly do: "read-commit"; readonly depth: number }
-  | { readonly do: "read-initial" | "last-commit" | "count-tasks" }
+  | { readonly do: "read-initial" | "last-commit" | "count-tasks" | "list-executors" | "test-storage" }
+  | LockRequest
   | Expansion;
+
+type LockRequest =
+  | ({ readonly do: "lock" } & Pick<Claim, "name" | "holder">)
+  | { readonly do: "remove-claim"; readonly name: string }
+  | { readonly do: "list-claims" | "unlock" };
 
 interface Expansion {
   readonly do: "expand";
@@ -68,7 +87,7 @@ interface FromExecutor {
 export async function onMockSpark(
   words: readonly string[],
   storage: Storage,
-  machines: { readonly user: Machine; readonly executor: Machine },
+  machines: Machines,
   binary = BINARY,
 ): Promise<Ran> {
   const scratch = new Scratch();
@@ -89,8 +108,7 @@ export async function onMockSpark(
     );
   });
   const connection = await connected(socket, () => isOver);
-  if (connection !== null)
-    await new MockDriver(storage, machines.executor, scratch.directory).serve(connection);
+  if (connection !== null) await new MockDriver(storage, machines, scratch.directory).serve(connection);
   scratch.remove();
   return ran;
 }
@@ -111,14 +129,15 @@ async function connected(path: string, isOver: () => boolean): Promise<Socket | 
 
 class MockDriver {
   readonly #storage: Storage;
-  readonly #machine: Machine;
+  readonly #machines: Machines;
   readonly #root: string;
+  #claimName: string | null = null;
   #executor: ChildProcessWithoutNullStreams | null = null;
   #answers: AsyncGenerator<Frame<FromExecutor>> | null = null;
 
-  constructor(storage: Storage, machine: Machine, root: string) {
+  constructor(storage: Storage, machines: Machines, root: string) {
     this.#storage = storage;
-    this.#machine = machine;
+    this.#machines = machines;
     this.#root = root;
   }
 
@@ -134,12 +153,28 @@ class MockDriver {
 
   async #answer(request: Request, data: Uint8Array): Promise<[head: unknown, data?: Uint8Array]> {
     const { levels, commits } = this.#storage;
+    const executors = this.#machines.listed?.(levels.length) ?? [];
     switch (request.do) {
       case undefined:
         return [{}];
       case "open":
         this.#startExecutor(request.files);
-        return [{ committed: commits.at(-1) ?? null, settings: { "spark.master": "local" } }];
+        return [
+          {
+            committed: commits.at(-1) ?? null,
+            settings: { "spark.master": "local" },
+            application: { id: APPLICATION, webUi: null },
+          },
+        ];
+      case "lock":
+      case "remove-claim":
+      case "list-claims":
+      case "unlock":
+        return [{ claims: this.#claimsAfter(request) }];
+      case "list-executors":
+        return [{ executors }];
+      case "test-storage":
+        return [{ failures: executors.flatMap(({ failure }) => failure ?? []) }];
       case "last-commit":
         return [{ committed: commits.at(-1) ?? null }];
       case "count-tasks":
@@ -169,14 +204,27 @@ class MockDriver {
     }
   }
 
+  #claimsAfter(request: LockRequest): readonly Claim[] {
+    const { claims = [] } = this.#storage;
+    if (request.do === "list-claims") return claims;
+    if (request.do === "lock") {
+      this.#claimName = request.name;
+      this.#storage.claims = [...claims, { ...request, application: APPLICATION, renewedMs: 0 }];
+    } else {
+      const removed = request.do === "remove-claim" ? request.name : this.#claimName;
+      this.#storage.claims = claims.filter(({ name }) => name !== removed);
+    }
+    return this.#storage.claims;
+  }
+
   #startExecutor(files: SentFiles): void {
     const search = join(this.#root, "search");
     mkdirSync(search);
     for (const [file, name] of files) copyFileSync(file, join(search, name));
     symlinkSync(ROOT, join(this.#root, "dscheck-package"));
     this.#executor = spawn(process.execPath, [join(ROOT, "dist/spark/expanding-program.js"), search], {
-      cwd: this.#machine.directory,
-      env: { ...cleanEnvironment(), ...this.#machine.environment },
+      cwd: this.#machines.executor.directory,
+      env: { ...cleanEnvironment(), ...this.#machines.executor.environment },
     });
     this.#answers = framesOf(this.#executor.stdout);
   }

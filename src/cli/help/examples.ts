@@ -49,6 +49,6 @@ export const EXAMPLES: readonly (readonly [Command, string, string])[] = [
   ["bugs", "bugs snapshot", "list bugs about snapshots"],
   ["reproduce", "reproduce mallory-11", "reproduce a dqlite bug"],
   ["mutate", "mutate my.ts --nodes 3", "find missing properties"],
-  ["spark", "spark my.ts --master yarn --storage hdfs:///d", "check on a YARN cluster"],
+  ["spark", "spark my.ts --master local --storage file:/d", "try Spark on this machine"],
   ["suite", "suite --all", "check every packaged model"],
 ];

@@ -54,11 +54,11 @@ function sparkOptions({ values }: Arguments): { spark: DriverOptions; storage: C
     if (value === undefined) throw wrongOption(`dscheck spark needs --${name}, such as --${name} ${example}`);
     return value;
   };
-  const master = needed("master", "yarn");
+  const master = needed("master", "spark://HOST:7077");
   const url = needed("storage", "hdfs:///dscheck/raft");
   if (!/^[a-z][a-z0-9+.-]*:\//i.test(url))
     throw wrongOption(
-      `--storage ${url}: expected a URL that every machine can access, such as hdfs:///dscheck, s3://bucket/dscheck or file:/shared/dscheck`,
+      `--storage ${url}: expected a URL that every machine can access, such as hdfs:///dscheck, s3a://bucket/dscheck or file:/shared/dscheck`,
     );
   if (/[[{\\]/.test(url.replace(/^[^/]*\/\/[^/]*/, "")))
     throw wrongOption(

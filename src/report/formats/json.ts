@@ -1,6 +1,6 @@
 /**
  * The JSON report of a run, which `check()` also returns. While `schemaVersion` is 1, fields may be added but never
- * changed. Unless a limit or an interrupt ended the run, only `time`, `memory` and `workers` vary between runs.
+ * changed. Unless a limit or an interrupt ended the run, only `time`, `memory`, `workers` and `spark` vary between runs.
  *
  * Users read the doc comments of these types in docs/schemas. `npm run test:schemas -- -u` writes those files.
  */
@@ -196,6 +196,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly audit: NonNullable<SearchResult["audit"]> | null;
   /** How far a search in memory has audited a TypeScript spec before its search on Spark; absent otherwise. */
   readonly shortAudit?: NonNullable<SearchResult["shortAudit"]>;
+  /** The Spark application, and the executors that it lost; absent unless the search ran on Spark. */
+  readonly spark?: NonNullable<SearchResult["spark"]>;
   /** How many states were cross-checked by evaluating the spec directly; null without a cross-check. */
   readonly secondOpinion: { readonly states: number } | null;
   /**
@@ -301,6 +303,7 @@ export function checkReport(
     coverage: result.coverage,
     audit: result.audit ?? null,
     ...(result.shortAudit && { shortAudit: result.shortAudit }),
+    ...(result.spark && { spark: result.spark }),
     secondOpinion: result.crossCheck ?? null,
     ...(result.inOrder === undefined ? {} : { inOrder: result.inOrder }),
     warnings: warningsOf(run, result),

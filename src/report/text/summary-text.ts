@@ -23,6 +23,7 @@ import { noteLines } from "./notes-text.ts";
 import { pathsInWords } from "./paths-text.ts";
 import { neighboursInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
 import { sizeInWords } from "./size-text.ts";
+import { sparkInWords } from "./spark-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 import { typesLines } from "./types-text.ts";
 import { refutingInWords, roundsInWords } from "./unlimited-text.ts";
@@ -133,6 +134,7 @@ function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Pa
     ...refutingInWords(result),
     ...pathsInWords(result, compact),
     ...effortInWords(result),
+    ...sparkInWords(result),
   ];
   if (inOrder !== undefined && !sampled?.walks)
     texts.push(

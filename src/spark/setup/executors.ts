@@ -3,7 +3,7 @@ import { setTimeout } from "node:timers/promises";
 import { isDynamic, isLocal, type Settings } from "./settings.ts";
 
 /** Sends requests to driver.py. */
-interface Driver {
+export interface Driver {
   ask<Head>(request: object): Promise<{ readonly head: Head }>;
 }
 

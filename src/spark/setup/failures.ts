@@ -1,7 +1,7 @@
 /** Reduces the logs and tracebacks of Spark to one line with the cause of a failure. */
 import type { Settings } from "./settings.ts";
 
-/** A pattern in Spark's text, and a message for the user. `$1` in the message stands for the pattern's group. */
+/** A pattern in Spark's text, and a message for the user. `$1` and `$2` in the message stand for the pattern's groups. */
 type KnownCause = readonly [pattern: RegExp, message: string];
 
 const WRONG_JAVA: KnownCause = [
@@ -38,6 +38,18 @@ const CAUSES_OF_ERROR: readonly KnownCause[] = [
   [
     /Lost task .*Cannot run program "([^"]*python[^"]*)"/,
     "a Spark executor cannot run $1; install Python 3 on every machine, and set PYSPARK_PYTHON to its path there",
+  ],
+  [
+    /Python in worker has different version:? (.+?) than that in driver:? (\d+\.\d+)/,
+    "a Spark executor has Python $1, but the driver has $2; install one minor version on every machine, and set PYSPARK_PYTHON to its path",
+  ],
+  [
+    /No FileSystem for scheme:? "?([\w+.-]+)/,
+    "Spark has no connector for $1:// in --storage; add its jars with spark.jars. For Amazon S3, use s3a:// and the jars of hadoop-aws",
+  ],
+  [
+    /Class (\S+FileSystem) not found/,
+    "Spark lacks $1, the connector for --storage; add its jars with spark.jars",
   ],
 ];
 
@@ -97,7 +109,7 @@ export function addressLimitMessage(failure: string, settings: Settings): string
 function knownCause(causes: readonly KnownCause[], text: string): string | null {
   for (const [pattern, message] of causes) {
     const match = pattern.exec(text);
-    if (match !== null) return message.replace("$1", () => match[1]);
+    if (match !== null) return message.replace(/\$(\d)/g, (_, group) => match[group]);
   }
   return null;
 }

@@ -6,12 +6,12 @@
 import { plural } from "../../report/layout.ts";
 import { wrongOption } from "../../system/errors.ts";
 import { DEMANDED_TASKS_MAX, type Executors } from "./executors.ts";
-import { configuredTasks, isDynamic } from "./settings.ts";
+import { configuredPartitions, configuredTasks, isDynamic } from "./settings.ts";
 
 export interface ClusterStorage {
   /** The URL of a directory that all machines of the cluster can write to. */
   readonly url: string;
-  /** The number of partitions of the states; null for twice the number of concurrent tasks. */
+  /** The number of partitions of the states; null for a number that suits the cluster. */
   readonly partitions: number | null;
 }
 
@@ -37,6 +37,8 @@ export async function choosePartitions(
 }
 
 async function defaultPartitions(executors: Executors): Promise<Partitions> {
+  const partitions = configuredPartitions(executors.settings);
+  if (partitions !== null) return chosen(partitions, "as set by spark.default.parallelism");
   const configured = configuredTasks(executors.settings);
   if (configured !== null) return forTasks(configured.tasks, `from ${configured.setting}`);
   const tasks = await executors.waitForAll();

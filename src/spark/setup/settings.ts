@@ -36,10 +36,13 @@ export function isDynamic(settings: Settings): boolean {
   return settings["spark.dynamicAllocation.enabled"]?.trim().toLowerCase() === "true";
 }
 
+/** Returns the number of partitions that the site gives to all jobs, or null. */
+export function configuredPartitions(settings: Settings): number | null {
+  return countOf(settings, "spark.default.parallelism");
+}
+
 /** Returns how many tasks run at a time once all executors have started, or null if the settings leave that open. */
 export function configuredTasks(settings: Settings): ConfiguredTasks | null {
-  const parallelism = countOf(settings, "spark.default.parallelism");
-  if (parallelism !== null) return { tasks: parallelism, setting: "spark.default.parallelism" };
   if (isLocal(settings)) return null;
   if (hasContainers(settings) && !isDynamic(settings))
     return tasksOfExecutors(settings, "spark.executor.instances");

@@ -14,31 +14,21 @@ import {
   linkSync,
   openSync,
   readFileSync,
-  readlinkSync,
   renameSync,
   rmdirSync,
   statSync,
   writeFileSync,
   writeSync,
 } from "node:fs";
-import { hostname } from "node:os";
 import { join } from "node:path";
 import { removeFile } from "../../search/system/files.ts";
 import { orElse, wrongOption } from "../../system/errors.ts";
+import { type Holder, isGone, thisProcess } from "../../system/lock-holder.ts";
 
 export const LOCK = "checkpoint.lock";
 
 const RENEWED_MS = 5_000;
 const SILENT_MS_MAX = 60_000;
-
-interface Holder {
-  readonly pid: number;
-  /** The process's start time as the system reports it, or null. It guards against reuse of the pid. */
-  readonly started: string | null;
-  readonly host: string;
-  /** Identifies the host, boot and namespace in which `pid` is valid; see `placeHere`. */
-  readonly place: string;
-}
 
 /**
  * Locks a directory, which must exist. Returns a function that unlocks it, and removes the directory if it is empty.
@@ -46,10 +36,8 @@ interface Holder {
  */
 export function lockCheckpoint(directory: string): () => void {
   const path = join(directory, LOCK);
-  const { pid } = process;
-  const me: Holder = { pid, started: startOf(pid), host: hostname(), place: placeHere() };
   // The random id makes the text differ from every other lock, including locks of this process.
-  const text = `${JSON.stringify({ ...me, id: randomUUID() })}\n`;
+  const text = `${JSON.stringify({ ...thisProcess(), id: randomUUID() })}\n`;
   const file = create(path, text, directory);
   // A transient disk error must not stop the search.
   const renew = setInterval(() => orElse(() => writeSync(file, text, 0), null), RENEWED_MS).unref();
@@ -124,14 +112,6 @@ function whoHolds(holder: Holder | null, isUnsure: boolean, path: string): strin
   return `${process}${where}; wait until that process ends. If it has already ended, remove ${path}`;
 }
 
-/** Whether the process that holds the lock has ended; null if that cannot be known. */
-function isGone(holder: Holder | null): boolean | null {
-  if (holder === null || holder.place !== placeHere()) return null;
-  if (holder.started !== null) return startOf(holder.pid) !== holder.started;
-  // Without a start time, an existing pid proves nothing: it may have been reused.
-  return hasNone(holder.pid) ? true : null;
-}
-
 function holderIn(text: string): Holder | null {
   const holder = orElse(() => JSON.parse(text) as Holder, null);
   return typeof holder?.pid === "number" ? holder : null;
@@ -144,34 +124,4 @@ function fileTimeNow(path: string): number {
   const { mtimeMs } = statSync(probe);
   removeFile(probe);
   return mtimeMs;
-}
-
-/** Returns the host name and, on Linux, the boot id and the pid namespace. */
-function placeHere(): string {
-  const fields = [hostname()];
-  try {
-    fields.push(
-      readFileSync("/proc/sys/kernel/random/boot_id", "utf8").trim(),
-      readlinkSync("/proc/self/ns/pid"),
-    );
-  } catch {}
-  return fields.join(" ");
-}
-
-/** Returns the start time of a process; null if there is no such process, or on systems other than Linux. */
-function startOf(pid: number): string | null {
-  const text = orElse(() => readFileSync(`/proc/${pid}/stat`, "utf8"), null);
-  if (text === null) return null;
-  // The process name may contain spaces, so split only the text after it. Field 22 of the line is the start time.
-  const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");
-  return /[ZX]/.test(fields[0]) ? null : fields[19];
-}
-
-function hasNone(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return false;
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === "ESRCH";
-  }
 }

@@ -13,7 +13,11 @@ const JUGS = "specs/classic/die-hard.ts";
 const CLUSTER = ["--master", "local-cluster[2,1,1024]", "--storage", "file:///levels"];
 
 test.skipIf(NO_SPARK).each([
-  [[JUGS, "--storage", "file:///levels"], 151, "dscheck spark needs --master, such as --master yarn"],
+  [
+    [JUGS, "--storage", "file:///levels"],
+    151,
+    "dscheck spark needs --master, such as --master spark://HOST:7077",
+  ],
   [[JUGS, "--master", "yarn"], 151, "dscheck spark needs --storage, such as --storage hdfs:///dscheck/raft"],
   [[JUGS, "--master", "yarn", "--storage", "levels"], 151, "--storage levels: expected a URL"],
   [

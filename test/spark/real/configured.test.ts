@@ -87,7 +87,7 @@ test.each([
 test("a limit on Python's memory is named, and the remedy works", async () => {
   const site = { master: "local", defaults: ["spark.executor.pyspark.memory 2g"] };
   const first = await command(site, "--conf", "spark.default.parallelism=3");
-  expectPartitions(first, 6, "for 3 concurrent tasks (from spark.default.parallelism)");
+  expectPartitions(first, 3, "as set by spark.default.parallelism");
   expectFailure(first, "spark.executor.pyspark.memory=2g, which limits the address space");
   const second = await command(site, "--conf", "spark.executor.pyspark.memory=0", "--quiet");
   expect(second).toMatchObject({ code: 0, stderr: "" });

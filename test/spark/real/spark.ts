@@ -37,6 +37,7 @@ function lasting(report: CheckReport): Lasting {
     secondOpinion: _____,
     attempts: ______,
     shortAudit: _______,
+    spark: ________,
     ...rest
   } = report;
   return rest;

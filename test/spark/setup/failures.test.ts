@@ -35,6 +35,21 @@ test("a request fails with the exception of its task, or with the reason why Spa
   );
 });
 
+test.each([
+  [
+    "Python in worker has different version: 3.10 than that in driver: 3.11, PySpark",
+    "3.10, but the driver has 3.11;",
+  ],
+  [
+    "Python in worker has different version 3.9 than that in driver 3.10, PySpark",
+    "3.9, but the driver has 3.10;",
+  ],
+  ['No FileSystem for scheme "s3"', "no connector for s3:// in --storage"],
+  ["Class org.apache.hadoop.fs.s3a.S3AFileSystem not found", "lacks org.apache.hadoop.fs.s3a.S3AFileSystem,"],
+])("the error %j gets a remedy", (error, message) => {
+  expect(whyFailed(`An error occurred\n: a.Exception: ${error}\n${FRAME}`, "")).toContain(message);
+});
+
 test("spark.executor.pyspark.memory is blamed only if it is set, and only for a lack of memory", () => {
   const limit = (value: string) => ({ "spark.executor.pyspark.memory": value });
   const failure = "cannot reserve address space for --max-memory 1.00 GiB; raise the system limit";

@@ -36,7 +36,6 @@ test.each([
   ["master=yarn executor.instances=20 executor.cores=4", 80],
   ["master=yarn executor.instances=20 executor.cores=5 task.cpus=2", 40],
   ["master=k8s://127.0.0.1 executor.instances=20 cores.max=3", 20],
-  ["master=yarn executor.instances=20 default.parallelism=7", 7],
   ["master=yarn", undefined],
   [`master=yarn ${MAXIMUM}=50 executor.instances=2 executor.cores=4`, 200],
   [`master=yarn ${MAXIMUM}=10000 executor.cores=4`, undefined],
@@ -85,6 +84,14 @@ test("a long wait for the first executor is explained once", async () => {
   );
   await executors.waitForOne();
   expect(state).toEqual({ seconds: 100, demanded: 0, lines: [expect.stringContaining("waiting for Spark")] });
+});
+
+test("spark.default.parallelism is a number of partitions, not of tasks", async () => {
+  const { choose } = clusterOf("master=yarn executor.instances=20 default.parallelism=7", () => 0);
+  expect(await choose()).toEqual({
+    count: 7,
+    text: "using 7 partitions, as set by spark.default.parallelism",
+  });
 });
 
 test("local mode does not wait", async () => {
