@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Samples the CPU time of all descendants of this process, and of their threads, from Linux's /proc. The shell's
- * `times` cannot measure Spark, because no process waits for Spark's Python workers.
+ * Samples the CPU time and memory of all descendants of this process, and the time of their threads, from Linux's /proc.
+ * The shell's `times` cannot measure Spark, because no process waits for Spark's Python workers.
  *
  * A process that ends between two samples is counted through its parent. If the parent does not wait for it, the time
  * since the last sample is lost.
@@ -13,8 +13,8 @@ const TICKS_PER_SECOND = 100;
 /**
  * @typedef {{ name: string, parent: number, seconds: number, childSeconds: number }} Stat `childSeconds` is the time of
  *   the children that the process has waited for
- * @typedef {Stat & { command: string, threads: Map<string, Stat>, endedSeconds: number }} Sampled `endedSeconds` is the
- *   part of `childSeconds` that samples of the children have already counted
+ * @typedef {Stat & { command: string, threads: Map<string, Stat>, endedSeconds: number, peakBytes: number }} Sampled
+ *   `endedSeconds` is the part of `childSeconds` that samples of the children have already counted
  */
 
 /**
@@ -52,6 +52,15 @@ function statIn(directory) {
   };
 }
 
+/**
+ * Returns the most resident memory that a process has had, or 0 if it has ended.
+ * @param {number} pid
+ */
+function peakBytesOf(pid) {
+  const status = unlessEnded(() => readFileSync(`/proc/${pid}/status`, "utf8")) ?? "";
+  return 1024 * Number(/^VmHWM:\s*(\d+)/m.exec(status)?.[1] ?? 0);
+}
+
 export class ProcessTimes {
   /** @type {Map<number, Sampled>} */
   #running = new Map();
@@ -74,7 +83,8 @@ export class ProcessTimes {
       if (before === undefined && stat.parent !== process.pid && !this.#running.has(stat.parent)) continue;
       const command =
         unlessEnded(() => readFileSync(`/proc/${pid}/cmdline`, "utf8")) || before?.command || "";
-      this.#running.set(pid, { threads: new Map(), endedSeconds: 0, ...before, ...stat, command });
+      const peakBytes = Math.max(before?.peakBytes ?? 0, peakBytesOf(pid));
+      this.#running.set(pid, { threads: new Map(), endedSeconds: 0, ...before, ...stat, command, peakBytes });
     }
   }
 
@@ -91,8 +101,14 @@ export class ProcessTimes {
   all() {
     return [...this.#ended, ...this.#running.values()].map((sampled) => {
       const unseenSeconds = Math.max(0, sampled.childSeconds - sampled.endedSeconds);
-      const { command, threads, seconds } = sampled;
-      return { command, threads: [...threads.values()], seconds: seconds + unseenSeconds, unseenSeconds };
+      const { command, threads, seconds, peakBytes } = sampled;
+      return {
+        command,
+        threads: [...threads.values()],
+        seconds: seconds + unseenSeconds,
+        unseenSeconds,
+        peakBytes,
+      };
     });
   }
 }

@@ -3,6 +3,9 @@
  * Compares the CPU time of a search on Spark, summed over all its processes, with that of one worker in memory. It fails
  * if the counts differ. It needs Linux, a build, spark-submit in PATH and an idle machine.
  *
+ * It also prints the size of the storage, and the memory of the largest Node.js worker. Two runs with different --partitions
+ * give the memory for each state of a partition.
+ *
  * The manual's advice rests on this measurement. In local mode, Spark needs two to three cores to match one core with
  * --disk, and separate executors probably cost more. The advised factor of five allows for the network, and for idle cores
  * at the end of a level. A level needs about 100,000 states for each core to outweigh the fixed cost of its job.
@@ -10,7 +13,7 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -20,12 +23,14 @@ import { BenchError } from "./measured-run.js";
 import { ProcessTimes } from "./process-times.js";
 import { median } from "./ratios.js";
 
-const USAGE = "usage: node bench/spark.js [--runs 3] [--master 'local[2]'] [-- SPEC OPTIONS...]";
+const USAGE =
+  "usage: node bench/spark.js [--runs 3] [--master 'local[2]'] [--partitions N] [-- SPEC OPTIONS...]";
 const DSCHECK = fileURLToPath(new URL("../bin/dscheck.js", import.meta.url));
 const RAFT = fileURLToPath(new URL("../specs/classic/raft-standard.ts", import.meta.url));
 const LOOPBACK = { SPARK_LOCAL_IP: "127.0.0.1", SPARK_LOCAL_HOSTNAME: "localhost" };
 const SAMPLE_MS = 250;
 const THREAD_SAMPLE_MS = 3000;
+const NODE_WORKER = /expanding-program/;
 
 /** The first pattern that matches a command line names the process. */
 const ROLES = /** @type {const} */ ([
@@ -33,7 +38,7 @@ const ROLES = /** @type {const} */ ([
   [/org\.apache\.spark/, "Java driver"],
   [/pyspark\.daemon/, "Python workers"],
   [/driver\.py/, "Python driver"],
-  [/expanding-program/, "Node.js workers"],
+  [NODE_WORKER, "Node.js workers"],
 ]);
 
 /** @param {readonly string[]} words */
@@ -63,6 +68,8 @@ async function measured(words) {
   const processes = times.all();
   return {
     counts: JSON.stringify({ verdict, states, levels }),
+    /** @type {number[]} */
+    levels,
     processes,
     cpuSeconds: processes.reduce((sum, { seconds }) => sum + seconds, 0),
     wallSeconds: (performance.now() - start) / 1000,
@@ -97,26 +104,38 @@ function printProfile(processes) {
 }
 
 /**
- * @param {readonly string[]} check
- * @param {string} master
+ * @param {Awaited<ReturnType<typeof measured>>} spark
+ * @param {string} storage
  */
-async function ratioOfPair(check, master) {
+function printSizes({ levels, processes }, storage) {
+  const files = readdirSync(storage, { recursive: true, encoding: "utf8" }).map((name) =>
+    statSync(join(storage, name)),
+  );
+  const bytes = files.reduce((sum, file) => sum + (file.isFile() ? file.size : 0), 0);
+  const states = levels.reduce((sum, width) => sum + width, 0);
+  console.log(`  storage: ${(bytes / states).toFixed(1)} bytes for each of ${states} states`);
+  const workers = processes.filter(({ command }) => NODE_WORKER.test(command));
+  const peakMiB = Math.max(...workers.map(({ peakBytes }) => peakBytes)) / 2 ** 20;
+  console.log(
+    `  largest Node.js worker: ${peakMiB.toFixed(0)} MiB; widest level: ${Math.max(...levels)} states`,
+  );
+}
+
+/**
+ * @param {readonly string[]} check
+ * @param {readonly string[]} cluster the options of `dscheck spark`, except for --storage
+ */
+async function ratioOfPair(check, cluster) {
   const storage = mkdtempSync(join(tmpdir(), "dscheck-bench-"));
   try {
     const memory = await measured([...check, "--workers", "1"]);
-    const spark = await measured([
-      "spark",
-      ...check,
-      "--master",
-      master,
-      "--storage",
-      pathToFileURL(storage).href,
-    ]);
+    const spark = await measured(["spark", ...check, ...cluster, "--storage", pathToFileURL(storage).href]);
     if (spark.counts !== memory.counts)
       throw new BenchError(`the counts differ: ${memory.counts} in memory, ${spark.counts} on Spark`);
     for (const [name, { cpuSeconds, wallSeconds }] of Object.entries({ memory, Spark: spark }))
       console.log(`${name}: ${cpuSeconds.toFixed(1)} CPU seconds, ${wallSeconds.toFixed(1)} wall seconds`);
     printProfile(spark.processes);
+    printSizes(spark, storage);
     return spark.cpuSeconds / memory.cpuSeconds;
   } finally {
     rmSync(storage, { recursive: true, force: true });
@@ -126,7 +145,11 @@ async function ratioOfPair(check, master) {
 function parsed() {
   try {
     return parseArgs({
-      options: { runs: { type: "string", default: "3" }, master: { type: "string", default: "local[2]" } },
+      options: {
+        runs: { type: "string", default: "3" },
+        master: { type: "string", default: "local[2]" },
+        partitions: { type: "string" },
+      },
       allowPositionals: true,
     });
   } catch {
@@ -142,8 +165,10 @@ try {
       "only local processes on Linux can be measured; use local[N] or local-cluster[N,1,1024]",
     );
   const check = positionals.length > 0 ? positionals : [RAFT, "--set", "maxElections=2"];
+  const partitions = values.partitions === undefined ? [] : ["--partitions", values.partitions];
+  const cluster = ["--master", values.master, ...partitions];
   const ratios = [];
-  while (ratios.length < Number(values.runs)) ratios.push(await ratioOfPair(check, values.master));
+  while (ratios.length < Number(values.runs)) ratios.push(await ratioOfPair(check, cluster));
   const each = ratios.map((ratio) => ratio.toFixed(2)).join(", ");
   console.log(
     `CPU time on Spark / in memory: ${median(ratios).toFixed(2)} (median of ${each}); the counts are equal`,
