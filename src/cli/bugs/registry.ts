@@ -19,7 +19,22 @@ export interface BugRun extends CheckConfig {
   readonly seconds: number;
   /** If true, `dscheck reproduce` prints the verdict of this run, but its trace only on request. */
   readonly isBrief?: boolean;
+  /** Marks the one run whose trace ends in the bug's `symptom`. */
+  readonly isSymptom?: boolean;
+  /**
+   * Marks the one run that checks the bug's `repair`. It has the spec, properties, faults and fairness of the first run
+   * that fails.
+   */
+  readonly isMainRepair?: boolean;
 }
+
+/**
+ * The kind of model in which a bug's first run finds it:
+ * - `protocol`: the whole protocol, with its elections and messages.
+ * - `automaton`: a small automaton, which has only the steps around the mistake.
+ * - `assumed`: a model with a cause that no source confirms.
+ */
+export type BugKind = "protocol" | "automaton" | "assumed";
 
 /** How `dscheck reproduce --real` takes the counterexample of a bug's first run on the real library. */
 export interface RealCode {
@@ -51,6 +66,7 @@ export interface RealReleases {
 export interface PublishedBug {
   readonly id: string;
   readonly system: string;
+  readonly kind?: BugKind;
   /** The symptom that was observed, in one line. */
   readonly symptom: string;
   /** The cause and the repair, in one sentence each. */
@@ -60,6 +76,10 @@ export interface PublishedBug {
   readonly happened: string;
   /** The details that the spec assumes because they were not published; null if there are none. */
   readonly inference: string | null;
+  /** If no run has `isSymptom`: one sentence that says why no trace ends in the symptom. */
+  readonly whyNoSymptom?: string;
+  /** If no run has `isMainRepair`: one sentence that says why no run checks the repair. */
+  readonly whyNoRepair?: string;
   readonly sources: readonly string[];
   /** The published trace length and search time of another model checker for this bug. */
   readonly elsewhere?: { readonly steps: number; readonly seconds: number };
@@ -97,11 +117,14 @@ export function matching(bugs: readonly PublishedBug[], words: readonly string[]
  */
 export function mainRuns(runs: readonly BugRun[]): readonly BugRun[] {
   const holding = runs.filter(({ steps }) => steps === null);
-  const repair = holding.find(({ shows }) => shows.startsWith("repaired")) ?? holding[0];
+  const repair =
+    runs.find(({ isMainRepair }) => isMainRepair) ??
+    holding.find(({ shows }) => shows.startsWith("repaired")) ??
+    holding[0];
   const failing = runs.find(({ steps }) => steps !== null);
   return repair === undefined
     ? runs
-    : runs.filter((run, at) => at === 0 || run === failing || run === repair);
+    : runs.filter((run, at) => at === 0 || run === failing || run.isSymptom || run === repair);
 }
 
 /** Returns the parameters of the runs in which the spec of `run` holds. Prefers the runs that are marked as repairs. */
@@ -118,7 +141,7 @@ const SMALL_REPAIR_SECONDS_MAX = 1;
 
 /** Converts a run of a bug or a pattern into a check of the suite. */
 export function recordedCheck({ id }: { readonly id: string }, run: BugRun): RecordedCheck {
-  const { shows, steps, seconds, isBrief, ...check } = run;
+  const { shows, steps, seconds, isBrief, isSymptom, isMainRepair, ...check } = run;
   return {
     ...check,
     // Shrinking has a time limit, so the trace of a simulation may be longer on a slow machine.
