@@ -41,6 +41,14 @@ export default {
       isMainRepair: true,
     },
     {
+      shows: "repaired: the client is also served if the servers elect their leader by ZooKeeper's votes",
+      spec: variant,
+      parameters: { fixed: true, election: "fast", disconnect: 0 },
+      expect: "holds",
+      steps: null,
+      seconds: 6,
+    },
+    {
       shows: "in a small automaton, the leader keeps pinging its followers, but serves no requests",
       spec,
       parameters: { watches: false, pings: true },

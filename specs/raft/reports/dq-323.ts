@@ -8,6 +8,9 @@
  * are two actions. The packaged Timeout may happen at any time, but has a budget and is not fair. MissHeartbeats is fair,
  * but is disabled while a leader sends heartbeats.
  *
+ * With two servers, the repair is not enough in this model. A leader that restarts before it has sent its demotion has
+ * the longest log but may not stand, so no server can win an election.
+ *
  * LeaderFound shows the symptom. The invariant LeaderIsVoter fails earlier, so pass `--skip-property LeaderIsVoter`.
  */
 import { defineSpec, faultBudget, flag, integer, type Model, type StateView } from "dscheck";
