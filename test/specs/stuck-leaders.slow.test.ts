@@ -14,9 +14,8 @@ test.for([
   [ZK_2247, "writeError"],
   [ZK_4203, "acceptError"],
 ])("%s holds without its repair if %s is 0", { tags: "costly" }, async ([spec, fault]) => {
-  const parameters = { [fault]: 0, disconnect: 0 };
-  const { exitCode } = await checkedWithoutShortcutTest(pathOf(spec), { parameters });
-  expect(exitCode).toBe(0);
+  const { verdict } = await checkedWithoutShortcutTest(pathOf(spec), { set: { [fault]: 0, disconnect: 0 } });
+  expect(verdict).toBe("holds-within");
 });
 
 test("the fair timeouts of dq-323 do not hide a cluster that can elect no leader", { tags: "costly" }, () => {
@@ -26,12 +25,15 @@ test("the fair timeouts of dq-323 do not hide a cluster that can elect no leader
 });
 
 test.for([
-  [DQ_323, "--faults", "crash=1", "does not support the fault crash"],
-  [ZK_2247, "--set", "requests=1", "set writes instead of requests"],
-  [ZK_4203, "--set", "lateJoin=true", "set lateJoin=false and lazy=false"],
-  [ZK_4203, "--set", "lazy=true", "set lateJoin=false and lazy=false"],
-])("%s refuses %s %s, which would give a wrong verdict", ([spec, option, setting, message]) => {
-  const { code, stderr } = dscheck([pathOf(spec), option, setting]);
-  expect(stderr).toContain(message);
-  expect(code).toBe(64);
-});
+  [DQ_323, "--faults", "crash=1", "does not support the fault crash", 10],
+  [ZK_2247, "--set", "requests=1", "set writes instead of requests", 151],
+  [ZK_4203, "--set", "lateJoin=true", "set lateJoin=false and lazy=false", 151],
+  [ZK_4203, "--set", "lazy=true", "set lateJoin=false and lazy=false", 151],
+] as const)(
+  "%s refuses %s %s, which would give a wrong verdict",
+  ([spec, option, setting, message, exitCode]) => {
+    const { code, stderr } = dscheck([pathOf(spec), option, setting]);
+    expect(stderr).toContain(message);
+    expect(code).toBe(exitCode);
+  },
+);
