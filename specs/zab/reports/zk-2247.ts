@@ -9,8 +9,8 @@
  */
 import { faultBudget, flag, integer, ParameterError, type State, value } from "dscheck";
 import { defineZab, type ServerWith } from "../define.ts";
-import { nextZxid, propose } from "../protocol.ts";
-import type { Node } from "../server.ts";
+import { nextZxid } from "../protocol.ts";
+import { type Node, Server } from "../server.ts";
 
 const parameters = {
   writes: integer({ default: 2, min: 1, max: 9, meaning: "writes that the client needs to make" }),
@@ -50,10 +50,13 @@ export default defineZab<Health, typeof parameters>({
       /** Leader i appends the client's next write, and proposes it. Returns null if there is none to take. */
       const write = (s: State, i: Node): State | null => {
         const me = s.get(server, i);
-        if (!isServing(me) || me.delivered < me.history.size || me.history.size >= p.writes) return null;
-        const logged = me.set("history", me.history.push(value({ zxid: nextZxid(me), by: i })));
-        const { me: proposer, says = [] } = propose(logged, i, rules);
-        return s.set(server, i, logged.set("proposed", proposer.proposed)).send(net, says);
+        const { history, currentEpoch } = me;
+        if (!isServing(me) || me.delivered < history.size || history.size >= p.writes) return null;
+        const txn = value({ zxid: nextZxid(Server({ history, currentEpoch })), by: i });
+        const followers = [...me.followers.filter((stage) => rules.getsProposals(stage)).keys()];
+        const proposals = followers.map((to) => ({ type: "PROPOSE" as const, from: i, to, txn }));
+        const proposer = me.merge({ history: history.push(txn), proposed: me.proposed + 1 });
+        return s.set(server, i, proposer).send(net, proposals);
       };
 
       m.action("Write", { i: nodes }, (s, { i }) => write(s, i));

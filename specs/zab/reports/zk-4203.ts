@@ -9,7 +9,6 @@
  */
 import { faultBudget, flag, ParameterError, type State } from "dscheck";
 import { defineZab } from "../define.ts";
-import { following } from "../protocol.ts";
 import type { Node } from "../server.ts";
 
 const parameters = {
@@ -59,11 +58,10 @@ export default defineZab<Threads, typeof parameters>({
         pair,
         (s, { i, j }) => {
           if (!isConnecting(s, i, j)) return;
-          const { me: follower, says = [] } = following(s.get(server, j), j, i);
           return s
             .update(server, i, (me) => me.setIn(["followers", j], "connected"))
-            .update(server, j, (me) => me.merge(follower))
-            .send(net, says);
+            .update(server, j, (me) => me.merge({ role: "following", phase: "discovery", leader: i }))
+            .send(net, { type: "CEPOCH", from: j, to: i, epoch: s.get(server, j).acceptedEpoch });
         },
         { by: ["i", "j"] },
       );
