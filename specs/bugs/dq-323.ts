@@ -1,7 +1,7 @@
 /** dqlite: a demoted leader remains the leader. */
 import type { PublishedBug } from "dscheck";
 
-const spec = "raft/reports/dq-323.ts";
+const spec = "dqlite-roles.ts";
 // This invariant fails at the cause, so the search would stop before the symptom.
 const skipProperties = ["LeaderIsVoter"];
 

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { dscheck, ROOT } from "../cli/binary.ts";
 import { checkedWithoutShortcutTest } from "../support/check.ts";
 
-const DQ_323 = "raft/reports/dq-323.ts";
+const DQ_323 = "dqlite-roles.ts";
 const ZK_2247 = "zab/reports/zk-2247.ts";
 const ZK_4203 = "zab/reports/zk-4203.ts";
 

@@ -8,9 +8,8 @@
  * A client makes `writes` writes, one after the other, and repeats a write that is lost with its leader.
  */
 import { faultBudget, flag, integer, ParameterError, type State, value } from "dscheck";
-import { defineZab, type ServerWith } from "../define.ts";
-import { nextZxid } from "../protocol.ts";
-import { type Node, Server } from "../server.ts";
+import { defineZab } from "../define.ts";
+import { firstZxid, lastZxid, type Node, type ServerFields } from "../server.ts";
 
 const parameters = {
   writes: integer({ default: 2, min: 1, max: 9, meaning: "writes that the client needs to make" }),
@@ -23,8 +22,9 @@ interface Health {
   readonly hasLogFailed: boolean;
 }
 
-const isBroadcasting = (me: ServerWith<Health>): boolean => me.role === "leading" && me.phase === "broadcast";
-const isServing = (me: ServerWith<Health>): boolean => isBroadcasting(me) && !me.hasLogFailed;
+const isBroadcasting = (me: ServerFields & Health): boolean =>
+  me.role === "leading" && me.phase === "broadcast";
+const isServing = (me: ServerFields & Health): boolean => isBroadcasting(me) && !me.hasLogFailed;
 
 export default defineZab<Health, typeof parameters>({
   name: "zk-2247",
@@ -52,7 +52,7 @@ export default defineZab<Health, typeof parameters>({
         const me = s.get(server, i);
         const { history, currentEpoch } = me;
         if (!isServing(me) || me.delivered < history.size || history.size >= p.writes) return null;
-        const txn = value({ zxid: nextZxid(Server({ history, currentEpoch })), by: i });
+        const txn = value({ zxid: Math.max(lastZxid(history) + 1, firstZxid(currentEpoch)), by: i });
         const followers = [...me.followers.filter((stage) => rules.getsProposals(stage)).keys()];
         const proposals = followers.map((to) => ({ type: "PROPOSE" as const, from: i, to, txn }));
         const proposer = me.merge({ history: history.push(txn), proposed: me.proposed + 1 });

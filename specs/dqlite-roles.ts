@@ -1,8 +1,8 @@
 /**
  * dqlite: a leader is demoted to a spare and keeps leading, so a client searches for the leader forever.
  *
- * Source: canonical/dqlite issue #323; canonical/raft issue #234 and pull request #235. The model is ../../dqlite.ts, with
- * its disk and restarts, and with dqlite's roles from ../features/members.ts. It adds a client, and election timers.
+ * Source: canonical/dqlite issue #323; canonical/raft issue #234 and pull request #235. The model is dqlite.ts, with
+ * its disk and restarts, and with dqlite's roles from raft/features/members.ts. It adds a client, and election timers.
  *
  * The timers need care. If every timeout were fair, a voter would replace the demoted leader, and hide the bug. So there
  * are two actions. The packaged Timeout may happen at any time, but has a budget and is not fair. MissHeartbeats is fair,
@@ -14,12 +14,12 @@
  * LeaderFound shows the symptom. The invariant LeaderIsVoter fails earlier, so pass `--skip-property LeaderIsVoter`.
  */
 import { defineSpec, faultBudget, flag, integer, type Model, type StateView } from "dscheck";
-import { type Cluster, declareCluster, hasFault } from "../cluster.ts";
-import { declareDisks } from "../features/dqlite-disk.ts";
-import { type Membership, membership } from "../features/members.ts";
-import { declareProperties } from "../properties.ts";
-import { paperRules } from "../protocol.ts";
-import { isUpToDate, lastTerm, type Node } from "../server.ts";
+import { type Cluster, declareCluster, hasFault } from "./raft/cluster.ts";
+import { declareDisks } from "./raft/features/dqlite-disk.ts";
+import { type Membership, membership } from "./raft/features/members.ts";
+import { declareProperties } from "./raft/properties.ts";
+import { paperRules } from "./raft/protocol.ts";
+import { isUpToDate, lastTerm, type Node } from "./raft/server.ts";
 
 /** Declares the fair steps: messages arrive, and a voter starts an election if it hears from no leader. */
 function declareTimers(m: Model, cluster: Cluster): void {
@@ -85,7 +85,9 @@ const UNSUPPORTED_FAULTS = [
 ];
 
 export default defineSpec({
-  name: "dq-323",
+  name: "dqlite-roles",
+  summary: "dqlite's Raft with voters and spares, and a demoted leader that clients cannot find",
+  source: "canonical/dqlite issue #323; canonical/raft pull request #235",
   parameters: {
     nodes: integer({ default: 3, min: 2, max: 5, meaning: "number of servers; all start as voters" }),
     maxElections: integer({ default: 0, max: 9, meaning: "extra elections, from timeouts at any time" }),
