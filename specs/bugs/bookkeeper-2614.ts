@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "bookkeeper-2614",
   system: "BookKeeper",
+  kind: "automaton",
   symptom: "An acknowledged entry is missing after another client has recovered and closed the ledger",
   cause:
     "Recovery counts a bookie as lacking an entry although that bookie is not fenced yet, so it can still store the entry and complete the writer's quorum.",
@@ -25,6 +26,7 @@ export default {
       expect: "violated:NoAcknowledgedEntryLost",
       steps: 14,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: recovery reads fence the bookies",
@@ -33,6 +35,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

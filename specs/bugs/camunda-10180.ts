@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "camunda-10180",
   system: "Zeebe",
+  kind: "protocol",
   symptom: "A follower refuses every snapshot chunk as out of order, and does not catch up",
   cause:
     "A leader begins a snapshot again, but the follower still expects a later chunk, and refuses the first chunk each time.",
@@ -25,6 +26,7 @@ export default {
       expect: "violated:FollowerCatchesUp",
       steps: 18,
       seconds: 3,
+      isSymptom: true,
     },
     {
       shows: "repaired: a refusal discards the collected chunks",
@@ -33,6 +35,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "camunda-5356",
   system: "Zeebe",
+  kind: "protocol",
   symptom: "Two leaders are elected in one term",
   cause: "A server resets its vote whenever it learns of a leader, so it can vote twice in one term.",
   repair: "A server must keep its vote until its term changes.",
@@ -20,6 +21,7 @@ export default {
       expect: "violated:ElectionSafety",
       steps: 8,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a server resets its vote only in a new term",
@@ -28,6 +30,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "camunda-5360",
   system: "Zeebe",
+  kind: "protocol",
   symptom: "A former leader and the other servers commit different entries",
   cause:
     "A leader that is stepping down appends one more entry with the new leader's term, so the logs of the two leaders seem to match although they differ.",
@@ -21,6 +22,7 @@ export default {
       expect: "violated:StateMachineSafety",
       steps: 13,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: the leader stops appending before its term changes",
@@ -29,6 +31,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

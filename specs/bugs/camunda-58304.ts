@@ -6,6 +6,7 @@ const spec = "raft/reports/camunda-58304.ts";
 export default {
   id: "camunda-58304",
   system: "Zeebe",
+  kind: "protocol",
   symptom: "After a scale-down and a restart, the last server never becomes leader",
   cause:
     "A server stores a configuration outside its log only at the commit, and starts from that copy, so it waits for the vote of a server that has left.",
@@ -27,6 +28,7 @@ export default {
       expect: "violated:Availability",
       steps: 15,
       seconds: 2,
+      isSymptom: true,
     },
     {
       shows: "repaired: a starting server applies the latest configuration in its log",
@@ -35,6 +37,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

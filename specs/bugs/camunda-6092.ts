@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "camunda-6092",
   system: "Zeebe",
+  kind: "protocol",
   symptom: "A follower that installs a snapshot loses entries that it has acknowledged",
   cause:
     "A follower that gets a snapshot of a prefix of its log truncates the log at the index of that snapshot.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:MatchSound",
       steps: 17,
       seconds: 6,
+      isSymptom: true,
     },
     {
       shows: "repaired: the follower keeps the entries after the snapshot",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 10,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

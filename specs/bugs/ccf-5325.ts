@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "ccf-5325",
   system: "CCF",
+  kind: "protocol",
   symptom: "A leader can commit an entry that is not on a majority",
   cause:
     "A leader stores the position that a rejection suggests as the follower's match index, and later counts that follower towards a commit.",
@@ -30,6 +31,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 7,
+      isMainRepair: true,
     },
     {
       shows: "with pipelining, a leader commits an entry that no other server has",
@@ -39,6 +41,7 @@ export default {
       expect: "violated:CommittedOnMajority",
       steps: 13,
       seconds: 3,
+      isSymptom: true,
     },
   ],
 } satisfies PublishedBug;

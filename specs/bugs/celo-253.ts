@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "celo-253",
   system: "Celo",
+  kind: "automaton",
   symptom: "With five validators, one Byzantine validator can fork the chain",
   cause:
     "A quorum is 2f + 1 validators, so unless there are exactly 3f + 1 validators, two quorums need not share an honest one.",
@@ -25,6 +26,7 @@ export default {
       expect: "violated:Agreement",
       steps: 10,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a quorum is four of the five validators",
@@ -33,6 +35,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
     {
       shows: "with exactly 3f + 1 validators, here four, a quorum of 2f + 1 is safe",

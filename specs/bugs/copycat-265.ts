@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "copycat-265",
   system: "Copycat",
+  kind: "protocol",
   symptom: "A follower applies an entry that the leader has replaced",
   cause:
     "A follower advances its commit index past the last entry that AppendEntries has matched, so it commits a stale entry of an earlier term.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:StateMachineSafety",
       steps: 11,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a follower commits only the entries that AppendEntries has matched",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "cr-196",
   system: "dqlite",
+  kind: "protocol",
   symptom: "Two leaders are elected in one term",
   cause: "A server erases its stored vote when it starts a pre-vote, so it can vote twice in one term.",
   repair: "A pre-vote must not change the server's term or its vote.",
@@ -19,6 +20,7 @@ export default {
       expect: "violated:ElectionSafety",
       steps: 11,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a pre-vote does not change the term or the vote",
@@ -27,6 +29,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "cr-320",
   system: "dqlite",
+  kind: "protocol",
   symptom: "Servers apply different entries after the leader has a disk error",
   cause:
     "After a failed write, the leader removes an entry that it has already sent, and reuses the same index and term for another entry.",
@@ -21,6 +22,7 @@ export default {
       expect: "violated:StateMachineSafety",
       steps: 12,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: the leader steps down after a failed write",
@@ -29,6 +31,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "cr-450",
   system: "dqlite",
+  kind: "protocol",
   symptom: "After a disk error, a follower aborts when it must truncate its log",
   cause:
     "A follower keeps an entry in memory after the write of that entry has failed, and later tries to remove the entry from disk.",
@@ -24,6 +25,7 @@ export default {
       expect: "violated:HandleAppendEntries",
       steps: 13,
       seconds: 4,
+      isSymptom: true,
     },
     {
       shows: "repaired: a follower removes an entry whose write failed",
@@ -32,6 +34,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 23,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "cr-fig8",
   system: "dqlite",
+  kind: "protocol",
   symptom: "A committed entry is overwritten by a later leader",
   cause:
     "A leader commits an entry of an older term as soon as a majority stores it, which figure 8 of the Raft paper shows to be unsafe.",
@@ -12,6 +13,8 @@ export default {
   happened:
     "Until pull request #336 (2022), a leader committed entries of older terms by counting their replicas. Figure 8 of the Raft paper shows that this is unsafe.",
   inference: null,
+  whyNoSymptom:
+    "The trace ends at the unsafe commit, because the search for the overwritten entry takes a minute; it is run 2 with --all.",
   sources: [
     "https://github.com/canonical/raft/pull/336",
     "Ongaro, Ousterhout: In search of an understandable consensus algorithm, 2014, section 5.4.2",
@@ -42,6 +45,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
   real: {

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "dq-324",
   system: "dqlite",
+  kind: "protocol",
   symptom: "The leader aborts when it is removed from the cluster",
   cause:
     "The code wrongly asserts that a leader's own removal is the last entry in the log, so the leader aborts if it appends another entry before the removal is committed.",
@@ -29,6 +30,7 @@ export default {
       expect: "violated:WriteDone",
       steps: 6,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: the wrong assertion is deleted",
@@ -45,6 +47,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "et-10998",
   system: "etcd",
+  kind: "protocol",
   symptom: "No leader is elected after a learner is promoted and the leader fails",
   cause:
     "A learner (a non-voter) has been promoted to a voter but does not know it yet, so it refuses to vote, and the remaining voter cannot win without that vote.",
@@ -21,6 +22,7 @@ export default {
       expect: "violated:Availability",
       steps: 11,
       seconds: 2,
+      isSymptom: true,
     },
     {
       shows: "repaired: learners may vote",
@@ -29,6 +31,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -6,6 +6,7 @@ const spec = "etcd-check-quorum.ts";
 export default {
   id: "et-5468",
   system: "etcd",
+  kind: "automaton",
   symptom: "After a partition heals, the isolated server never rejoins the cluster",
   cause:
     "A server that returns with a later term ignores the leader, while etcd's check-quorum option makes the other servers ignore vote requests as long as they hear from the leader.",
@@ -24,6 +25,7 @@ export default {
       expect: "violated:TakesPart",
       steps: 4,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows:
@@ -33,6 +35,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

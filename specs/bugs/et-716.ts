@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "et-716",
   system: "etcd",
+  kind: "assumed",
   symptom: "When several servers join a cluster at the same time, all but one of them exit",
   cause:
     "The model assumes, without confirmation, that the leader needs an acknowledgement from the first new server before that server can respond, so the other join requests time out.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:LiveQuorum",
       steps: 3,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a server sends its join request again after a timeout",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

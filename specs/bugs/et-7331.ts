@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "et-7331",
   system: "etcd",
+  kind: "protocol",
   symptom: "A linearizable read returns an old value after a leader change",
   cause:
     "A new leader serves reads before it has committed an entry of its own term, when its commit index may still be out of date.",
@@ -20,6 +21,7 @@ export default {
       expect: "violated:NoStaleRead",
       steps: 18,
       seconds: 2,
+      isSymptom: true,
     },
     {
       shows: "repaired: a leader serves reads only after it has committed an entry of its own term",
@@ -28,6 +30,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
   real: {

@@ -6,6 +6,7 @@ const spec = "etcd-pre-vote.ts";
 export default {
   id: "et-8243",
   system: "etcd",
+  kind: "automaton",
   symptom: "Two of three servers are up, but they never elect a leader",
   cause:
     "The server with the earlier term puts that term in its pre-vote requests and responses, so the other running server discards these messages as stale.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:LeaderElected",
       steps: 5,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a pre-vote response carries the term of the request",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

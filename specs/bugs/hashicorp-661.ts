@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "hashicorp-661",
   system: "hashicorp/raft",
+  kind: "protocol",
   symptom: "After a crash during a vote, a candidate that lacks a committed entry can win",
   cause:
     "A crash between the two writes of a vote pairs the new term with the previous candidate, which then gets the vote without a comparison of logs.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:LeaderCompleteness",
       steps: 4,
       seconds: 3,
+      isSymptom: true,
     },
     {
       shows: "repaired: a vote is one write",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "hr-308",
   system: "hashicorp/raft",
+  kind: "protocol",
   symptom: "A leader does not step down although it cannot reach a quorum of voters",
   cause: "When the leader checks that it can still reach a quorum, it also counts non-voters.",
   repair: "The leader must count only voters when it checks its quorum.",
@@ -19,6 +20,7 @@ export default {
       expect: "violated:LoneLeaderStepsDown",
       steps: 5,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: the leader counts only voters",
@@ -27,6 +29,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "hr-398",
   system: "hashicorp/raft",
+  kind: "protocol",
   symptom: "A non-voter becomes leader for a short time after a leadership transfer",
   cause:
     "The leader can choose a non-voter as the target of a leadership transfer, and the non-voter then starts an election.",
@@ -11,8 +12,9 @@ export default {
     "The leader must transfer leadership only to a voter (the published repair), or a non-voter must ignore the transfer request (the model's repair).",
   happened:
     "A leader could choose a non-voter as the target of a transfer, and that server started an election. The repair makes the leader choose among voters.",
-  inference:
-    "The trace ends when the non-voter becomes a candidate. The model uses a different repair: the non-voter ignores the transfer request.",
+  inference: "The model uses a different repair: the non-voter ignores the transfer request.",
+  whyNoSymptom:
+    "The trace ends before the non-voter wins, because the search stops when it becomes a candidate.",
   sources: ["https://github.com/hashicorp/raft/pull/398"],
   runs: [
     {
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -6,6 +6,7 @@ const spec = "raft/reports/hr-697.ts";
 export default {
   id: "hr-697",
   system: "hashicorp/raft",
+  kind: "protocol",
   symptom: "A follower installs a snapshot, and then rejects all further entries",
   cause:
     "A follower keeps a conflicting entry at the last index of a snapshot, so the leader's next entries never match its log.",
@@ -24,6 +25,7 @@ export default {
       expect: "violated:FollowerCatchesUp",
       steps: 10,
       seconds: 6,
+      isSymptom: true,
     },
     {
       shows: "repaired: a snapshot replaces a conflicting log",
@@ -32,6 +34,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 6,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

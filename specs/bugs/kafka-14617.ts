@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "kafka-14617",
   system: "Kafka",
+  kind: "automaton",
   symptom:
     "A broker with an empty disk joins the in-sync replicas, and committed records are lost when it leads",
   cause:
@@ -27,6 +28,7 @@ export default {
       expect: "violated:LeaderHasCommitted",
       steps: 8,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: the controller refuses a request with an old broker epoch",
@@ -35,6 +37,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
     {
       shows: "repaired, with three brokers, two writes, two elections and two lost disks",

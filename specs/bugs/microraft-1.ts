@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "microraft-1",
   system: "MicroRaft",
+  kind: "protocol",
   symptom: "A leader under high load refuses operations",
   cause:
     "Under high load, operations arrive faster than the leader can commit them, so uncommitted entries pile up.",
@@ -12,6 +13,8 @@ export default {
   happened:
     "A leader that has too many uncommitted entries refuses new operations. A client can be sure that a refused operation is never executed.",
   inference: null,
+  whyNoSymptom:
+    "The refusal is correct behaviour, so the trace shows instead what goes wrong without the safeguard.",
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {
@@ -22,6 +25,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
     },
     {
       shows: "if the leader appends an operation before refusing it, the refused operation can be committed",

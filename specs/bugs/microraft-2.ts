@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "microraft-2",
   system: "MicroRaft",
+  kind: "protocol",
   symptom: "A minority of the servers crash, and restart with the same ids",
   cause:
     "A server that restarts without its persistent state forgets its vote, so it can vote twice in one term.",
@@ -11,6 +12,8 @@ export default {
   happened:
     "A server can safely restart with the state on its disk. Without persistent state, a restart with the same id is unsafe: MicroRaft calls it a Byzantine fault.",
   inference: null,
+  whyNoSymptom:
+    "MicroRaft survives this fault, so the trace shows instead what goes wrong without the safeguard.",
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {
@@ -20,6 +23,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
     },
     {
       shows:

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "microraft-3",
   system: "MicroRaft",
+  kind: "protocol",
   symptom: "The leader fails, and an operation is executed twice",
   cause:
     "A client retries an operation after the leader fails, and the next leader commits both the original and the retry.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:AppliedOnce",
       steps: 11,
       seconds: 2,
+      isSymptom: true,
     },
     {
       shows: "with the safeguard: servers ignore duplicates, so no operation is executed twice",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "microraft-5",
   system: "MicroRaft",
+  kind: "protocol",
   symptom: "A network partition isolates the leader",
   cause:
     "The majority elects a new leader while the isolated leader still accepts operations, so the cluster has two leaders.",
@@ -13,6 +14,8 @@ export default {
     "There may be two leaders, but only one of them is functional. The old leader never commits an operation that it accepts after the new leader was elected.",
   inference:
     'MicroRaft promises "only one functional leader". The model checks this promise as follows: if an old leader accepts an operation while a leader of a later term exists, the old leader never commits that operation in its old term.',
+  whyNoSymptom:
+    "MicroRaft survives this fault, so the trace shows instead what goes wrong without the safeguard.",
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {
@@ -22,6 +25,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 5,
+      isMainRepair: true,
     },
     {
       shows: "if a quorum is smaller than a majority, two leaders can commit new operations",

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "microraft-6",
   system: "MicroRaft",
+  kind: "protocol",
   symptom: "A server restarts after losing some of the data on its disk",
   cause: "A server that has lost the end of its log can vote for a candidate that lacks a committed entry.",
   repair:
@@ -11,6 +12,7 @@ export default {
   happened:
     "A server that has lost the end of its log may help to elect a leader that lacks a committed entry.",
   inference: null,
+  whyNoSymptom: "The symptom is only a fault, so the trace continues until a leader lacks a committed entry.",
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {
@@ -39,6 +41,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

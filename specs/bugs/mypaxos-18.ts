@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "mypaxos-18",
   system: "MyPaxos",
+  kind: "protocol",
   symptom: "Two different values are decided for one instance",
   cause:
     "A proposer counts a delayed response to an earlier Prepare towards the quorum of its current ballot.",
@@ -23,6 +24,7 @@ export default {
       expect: "violated:Agreement",
       steps: 17,
       seconds: 4,
+      isSymptom: true,
     },
     {
       shows: "the search that checks the repair finds this bug too",
@@ -41,6 +43,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 15,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

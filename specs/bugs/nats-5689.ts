@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "nats-5689",
   system: "NATS",
+  kind: "protocol",
   symptom: "A leader loses its whole log when a follower has a later term",
   cause: "A leader erases its log when it receives an AppendEntries response with a later term.",
   repair: "A leader that sees a later term must step down and keep its log.",
@@ -21,6 +22,7 @@ export default {
       expect: "violated:QuorumHoldsCommittedEver",
       steps: 13,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: the leader steps down and keeps its log",
@@ -29,6 +31,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

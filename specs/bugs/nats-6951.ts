@@ -6,6 +6,7 @@ const spec = "raft/reports/nats-6951.ts";
 export default {
   id: "nats-6951",
   system: "NATS",
+  kind: "protocol",
   symptom: "Replicas diverge after a follower catches up from a deposed leader",
   cause: "A follower stores catch-up entries without comparing their sender's term with its own.",
   repair: "A follower must reject catch-up entries from the leader of an earlier term.",
@@ -13,6 +14,8 @@ export default {
     "A catch-up entry from the leader of term 1 waited in a follower's buffer. The follower voted for another server in term 2, and then still accepted that entry. The replicas diverged.",
   inference:
     "The model treats every message to a follower as part of a catch-up. It assumes that the old leader counts the acknowledgement; pull request 6944 says that catch-up entries counted towards a quorum.",
+  whyNoSymptom:
+    "The trace ends before the replicas diverge, because the search stops when the new leader lacks a committed entry.",
   sources: [
     "https://github.com/nats-io/nats-server/pull/6951",
     "https://github.com/nats-io/nats-server/pull/6944",
@@ -34,6 +37,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

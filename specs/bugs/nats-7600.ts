@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "nats-7600",
   system: "NATS",
+  kind: "protocol",
   symptom: "A leader commits its own removal without a majority of the remaining servers",
   cause: "A leader counts its own acknowledgement towards the quorum even when it is no longer a member.",
   repair: "The leader must count only the acknowledgements of current members when it commits an entry.",
@@ -18,6 +19,7 @@ export default {
       expect: "violated:CommittedByVoters",
       steps: 10,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: the leader counts only the acknowledgements of members",
@@ -26,6 +28,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

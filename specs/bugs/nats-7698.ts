@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "nats-7698",
   system: "NATS",
+  kind: "protocol",
   symptom: "Two leaders are elected in one term after a leader steps down",
   cause: "A leader resets its vote when it steps down, so it can vote twice in one term.",
   repair: "A server must keep its vote until its term changes.",
@@ -20,6 +21,7 @@ export default {
       expect: "violated:ElectionSafety",
       steps: 9,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a server keeps its vote until its term changes",
@@ -28,6 +30,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

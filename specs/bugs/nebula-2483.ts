@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "nebula-2483",
   system: "NebulaGraph",
+  kind: "protocol",
   symptom: "After a conflict, a follower deletes committed entries",
   cause:
     "A follower whose log conflicts with a request rolls the log back to its own commit index, which may be behind that of the leader.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:CommittedOnMajority",
       steps: 16,
       seconds: 5,
+      isSymptom: true,
     },
     {
       shows: "repaired: the follower deletes entries only from the conflict on",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 15,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -6,6 +6,7 @@ const spec = "raft/reports/nuraft-668.ts";
 export default {
   id: "nuraft-668",
   system: "NuRaft",
+  kind: "protocol",
   symptom: "A server that has compacted its whole log votes for a candidate that lacks committed entries",
   cause:
     "A voter takes its last term from its log store, which reports term 0 when it is empty, so any candidate with an entry seems more up to date.",
@@ -24,6 +25,7 @@ export default {
       expect: "violated:LeaderCompleteness",
       steps: 17,
       seconds: 4,
+      isSymptom: true,
     },
     {
       shows: "repaired: the voter takes its last term from its snapshot",
@@ -32,6 +34,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 10,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

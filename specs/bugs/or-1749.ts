@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "or-1749",
   system: "openraft",
+  kind: "protocol",
   symptom: "A read returns an old value during a leadership transfer",
   cause:
     "During a leadership transfer, the old leader still serves reads under its lease, although the new leader can already commit writes.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:NoStaleRead",
       steps: 14,
       seconds: 6,
+      isSymptom: true,
     },
     {
       shows: "repaired: a leadership transfer revokes the leader's lease",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 7,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "or-1796",
   system: "openraft",
+  kind: "protocol",
   symptom: "With pre-vote, a cluster stays without a leader forever",
   cause:
     "The server with the longer log does not adopt the later term of the server that refuses its pre-vote request, so the two servers keep refusing each other.",
@@ -24,6 +25,7 @@ export default {
       expect: "violated:Availability",
       steps: 12,
       seconds: 3,
+      isSymptom: true,
     },
     {
       shows: "repaired: a server adopts the later term when its pre-vote is refused",
@@ -32,6 +34,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

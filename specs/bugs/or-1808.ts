@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "or-1808",
   system: "openraft",
+  kind: "protocol",
   symptom:
     "After installing a snapshot, a server uses an outdated configuration, and committed entries can be lost",
   cause:
@@ -12,8 +13,11 @@ export default {
     "When a snapshot replaces a server's configuration entry, the server must switch to the snapshot's configuration.",
   happened:
     "A server installed a snapshot that replaced its uncommitted configuration entry. The server kept using the replaced configuration, because the snapshot's configuration had a lower index. The server could then win an election with a quorum of the wrong members.",
-  inference:
-    "The trace ends as soon as a server uses an outdated configuration. It does not show the later election with a quorum of the wrong members.",
+  inference: null,
+  whyNoSymptom:
+    "The trace ends before an election with a quorum of the wrong members, because the search stops when a server uses an outdated configuration.",
+  whyNoRepair:
+    "The repaired model takes the configuration from the log by definition, so it has no property ConfigurationIsLatest; --all checks its other properties.",
   sources: [
     "https://github.com/databendlabs/openraft/issues/1808",
     "https://github.com/databendlabs/openraft/pull/1809",

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "or-2091",
   system: "openraft",
+  kind: "protocol",
   symptom: "No leader is elected after a leader restarts during its own removal",
   cause:
     "Only the old leader has the log entry for its own removal, so the old leader neither starts an election nor votes for the other server, whose log is shorter.",
@@ -21,6 +22,7 @@ export default {
       expect: "violated:Availability",
       steps: 14,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a removed server may start elections until its removal is committed",
@@ -29,6 +31,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "or-559",
   system: "openraft",
+  kind: "protocol",
   symptom: "After a crash, a server has log entries that conflict with its snapshot",
   cause:
     "A follower stores a snapshot first, and can crash before it deletes the entries that conflict with the snapshot.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:LogMatchesSnapshot",
       steps: 3,
       seconds: 3,
+      isSymptom: true,
     },
     {
       shows: "repaired: conflicting entries are deleted first",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 6,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

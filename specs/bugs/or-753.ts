@@ -4,14 +4,16 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "or-753",
   system: "openraft",
+  kind: "protocol",
   symptom: "A follower that installed a snapshot can replicate wrong entries",
   cause:
     "A follower that installs a snapshot keeps its own entries at the indexes that the snapshot covers, even if they conflict with the snapshot.",
   repair: "A follower that installs a snapshot must discard all log entries that the snapshot covers.",
   happened:
     "A follower kept its own entries at the indexes that an installed snapshot covered. These entries could differ from the snapshot, and replicating them corrupted data.",
-  inference:
-    "The trace ends as soon as a follower treats an entry as committed although the entry conflicts with its snapshot. The trace does not show how that entry reaches other servers.",
+  inference: null,
+  whyNoSymptom:
+    "The trace ends before a wrong entry reaches other servers, because the search stops when the follower treats it as committed.",
   sources: ["https://github.com/databendlabs/openraft/pull/753"],
   runs: [
     {
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "pysyncobj-chunk",
   system: "PySyncObj",
+  kind: "protocol",
   symptom: "A former leader applies a write that was never committed (no published report)",
   cause:
     "A chunk of a snapshot raises the follower's commit index, although the follower has not compared its log with the leader's.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:StateMachineSafety",
       steps: 14,
       seconds: 3,
+      isSymptom: true,
     },
     {
       shows: "repaired: a chunk does not change the commit index",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 6,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

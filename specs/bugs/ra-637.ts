@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "ra-637",
   system: "RabbitMQ Ra",
+  kind: "protocol",
   symptom: "A leader commits entries that a follower has not written, so a crash can lose them",
   cause:
     "A follower keeps its last written index when a new leader overwrites its entries, and so acknowledges the new entries before they are on disk.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:LeaderCompleteness",
       steps: 14,
       seconds: 6,
+      isSymptom: true,
     },
     {
       shows: "repaired: a truncation lowers the last written index",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 20,
+      isMainRepair: true,
     },
     {
       shows: "a follower acknowledges an entry that is not on its disk",

@@ -6,6 +6,7 @@ const spec = "raft-disruption.ts";
 export default {
   id: "raft-disruption",
   system: "Raft",
+  kind: "automaton",
   symptom: "With one unreliable connection, a cluster changes its leader constantly and commits nothing",
   cause:
     "A disconnected server times out and increases its term, and that later term forces the leader to step down when the server reconnects.",
@@ -27,6 +28,7 @@ export default {
       expect: "violated:Committed",
       steps: 4,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows:
@@ -44,6 +46,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -6,6 +6,7 @@ const INSTALL = ["cargo", "install", "--quiet", "--locked", "--force", "--no-tra
 export default {
   id: "raft-rs-128",
   system: "raft-rs",
+  kind: "protocol",
   symptom: "New entries need not be synced, so a power loss can lose a committed entry",
   cause:
     "The library's flag must_sync asks for a sync only when the term or the vote changes, so a server that follows the flag acknowledges entries that are not on its disk.",
@@ -29,6 +30,7 @@ export default {
       expect: "violated:LeaderCompleteness",
       steps: 10,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a server syncs each entry before it acknowledges the entry",
@@ -37,6 +39,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
   real: {

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "ratis-1912",
   system: "Apache Ratis",
+  kind: "protocol",
   symptom: "After a membership change begins, elections fail forever",
   cause:
     "Every majority of the new configuration includes a new peer, which gives no vote until a leader has sent it a configuration.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:Availability",
       steps: 8,
       seconds: 2,
+      isSymptom: true,
     },
     {
       shows: "repaired: a leader refuses a change whose majority needs a new peer",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 6,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "rd-13018",
   system: "Redis Cluster",
+  kind: "automaton",
   symptom: "After a manual failover, some nodes see circular replication and hash slots without an owner",
   cause:
     "If the old primary's announcement of a failover reaches a node before the new primary's announcement, that node records both primaries as replicas.",
@@ -27,6 +28,7 @@ export default {
       expect: "violated:AcyclicReplication",
       steps: 3,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows:
@@ -45,6 +47,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "rd-9688",
   system: "Redis Cluster",
+  kind: "automaton",
   symptom: "The buffer of a cluster link grows until clients get out-of-memory errors",
   cause:
     "A node's messages no longer reach a peer, but the peer's messages still arrive, so the node considers the link healthy and keeps buffering data for the peer.",
@@ -12,6 +13,8 @@ export default {
   happened:
     "No messages got through from one node to another, while the opposite direction worked. The sender kept the link open, because any data from the peer counted as a sign of life. The repair closes a link whose buffer exceeds a limit. The limit is off by default.",
   inference: "The model counts time in discrete ticks.",
+  whyNoSymptom:
+    "The trace ends when the buffer exceeds its limit, because the model has no clients and no memory.",
   sources: ["https://github.com/redis/redis/issues/9688", "https://github.com/redis/redis/pull/9774"],
   runs: [
     {
@@ -31,6 +34,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
     {
       shows:

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "redislabs-49",
   system: "RedisLabs/raft",
+  kind: "protocol",
   symptom: "A former leader refuses every snapshot, and does not catch up",
   cause:
     "A follower refuses a snapshot that is shorter than its log, even if that log conflicts with the leader's.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:FollowerCatchesUp",
       steps: 12,
       seconds: 3,
+      isSymptom: true,
     },
     {
       shows: "repaired: the follower accepts the snapshot",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "rr-14",
   system: "RedisRaft",
+  kind: "protocol",
   symptom: "After a failover, the new leader has no data",
   cause:
     "When a follower applies a committed command, RedisRaft intercepts the command and submits it to Raft again instead of executing it.",
@@ -11,6 +12,8 @@ export default {
   happened:
     "RedisRaft intercepted every command that reached Redis, and submitted the command to Raft. By mistake, it also intercepted the committed commands that a server was applying, unless they came from that server's own clients. So followers never executed committed commands, and their data never changed.",
   inference: null,
+  whyNoSymptom:
+    "The trace ends before any failover, because the search stops when a follower first skips a command.",
   sources: [
     "https://github.com/RedisLabs/redisraft/issues/14",
     "https://jepsen.io/analyses/redis-raft-1b3fbf6",
@@ -31,6 +34,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

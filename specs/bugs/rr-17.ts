@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "rr-17",
   system: "RedisRaft",
+  kind: "protocol",
   symptom: "Acknowledged writes disappear after servers are removed during a partition",
   cause:
     "A leader can remove any number of servers without waiting for a commit, so an isolated leader can shrink its cluster until it alone is a quorum.",
@@ -11,7 +12,10 @@ export default {
     "A leader must allow only one uncommitted membership change at a time, and must commit an entry of its own term before its first membership change.",
   happened:
     "RedisRaft allowed only one uncommitted addition of a server at a time, but any number of uncommitted removals. A removal takes effect as soon as it is appended to the log. An isolated leader could therefore remove all other servers, and then commit any entry alone. The developers first repaired this with a one-line change, and later made removal a two-phase operation.",
-  inference: "The model has three servers; the report has five.",
+  inference:
+    "The model has three servers; the report has five. The second condition of the repair matters only with four servers, which --all checks.",
+  whyNoSymptom:
+    "The trace ends before a write is lost, because the search stops at two disjoint quorums; with --all, run 2 overwrites a committed entry.",
   sources: [
     "https://github.com/RedisLabs/redisraft/issues/17",
     "https://github.com/RedisLabs/raft/pull/25",
@@ -37,7 +41,7 @@ export default {
       seconds: 3,
     },
     {
-      shows: "repaired: one membership change at a time is safe with three servers",
+      shows: "incomplete repair: one membership change at a time is safe with three servers",
       spec: "raft-members.ts",
       parameters: { pending: "one" },
       expect: "holds",
@@ -62,6 +66,16 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 60,
+    },
+    {
+      shows:
+        "repaired: a leader makes one membership change at a time, and first commits an entry of its own term",
+      spec: "raft-members.ts",
+      parameters: { pending: "one-after-own-entry" },
+      expect: "holds",
+      steps: null,
+      seconds: 2,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "rr-52",
   system: "RedisRaft",
+  kind: "assumed",
   symptom: "After crashes, committed writes are lost or duplicated",
   cause:
     "The model assumes, without confirmation, that the cause is a known defect in which log compaction resets the stored term and vote, so a restarted server can vote twice in one term.",
@@ -34,6 +35,17 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
+    },
+    {
+      shows: "after the same fault, a leader lacks a committed entry",
+      spec: "raft.ts",
+      parameters: { bug: "compaction-resets-vote", restart: 1 },
+      properties: ["LeaderCompleteness"],
+      expect: "violated:LeaderCompleteness",
+      steps: 10,
+      seconds: 1,
+      isSymptom: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "sc-10618",
   system: "ScyllaDB",
+  kind: "protocol",
   symptom: "No leader is elected after the leader becomes a non-voter",
   cause:
     "During joint consensus, the only server that could win the election does not count its own vote, because that server is a voter only in the old configuration.",
@@ -22,6 +23,7 @@ export default {
       expect: "violated:Availability",
       steps: 6,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: the candidate counts its own vote in the old configuration",
@@ -30,6 +32,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

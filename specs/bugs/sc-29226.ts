@@ -6,6 +6,7 @@ const spec = "raft/reports/sc-29226.ts";
 export default {
   id: "sc-29226",
   system: "ScyllaDB",
+  kind: "protocol",
   symptom: "A read barrier stalls while a voter becomes a non-voter",
   cause:
     "In a joint configuration, a leader does not ask a demoted voter to confirm a read, although that server counts towards the quorum of the old configuration.",
@@ -34,6 +35,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
     {
       shows: "the read stays unanswered for as long as the joint configuration lasts",
@@ -43,6 +45,7 @@ export default {
       expect: "violated:PendingReadFinishes",
       steps: 12,
       seconds: 2,
+      isSymptom: true,
     },
   ],
 } satisfies PublishedBug;

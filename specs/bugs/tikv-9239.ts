@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "tikv-9239",
   system: "TiKV",
+  kind: "protocol",
   symptom: "A follower read returns an old value after a leadership transfer",
   cause:
     "For a follower read, a new leader checks that the entry at its latest commit index is from its own term, but then sends the follower a stored commit index that can be lower.",
@@ -21,6 +22,7 @@ export default {
       expect: "violated:NoStaleRead",
       steps: 12,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: the leader sends the commit index that it checked",
@@ -29,6 +31,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -6,6 +6,7 @@ const spec = "zab.ts";
 export default {
   id: "zab-broadcast",
   system: "Zab",
+  kind: "protocol",
   symptom: "A follower that joins late receives a proposal or a commit that it does not expect",
   cause:
     "The Zab paper is ambiguous about followers that join late, so a leader may skip a proposal, repeat a proposal, or send the wrong commit.",
@@ -27,6 +28,7 @@ export default {
       expect: "violated:NoSurprise",
       steps: 17,
       seconds: 2,
+      isSymptom: true,
     },
     {
       shows:
@@ -53,6 +55,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -7,6 +7,7 @@ const oneRestart = { disconnect: 0, restart: 1 };
 export default {
   id: "zab-disk",
   system: "Zab",
+  kind: "protocol",
   symptom: "After a restart, a committed transaction is missing, or an epoch has two leaders",
   cause:
     "A follower acknowledges data before writing it to disk, writes a new leader's epoch (term) before that leader's history (log), or loses an epoch or a transaction in a restart.",
@@ -23,7 +24,7 @@ export default {
     {
       shows: "a follower acknowledges its new leader before it writes the history and the epoch",
       spec,
-      parameters: { ...oneRestart, bug: "answer-before-write" },
+      parameters: { ...oneRestart, write: "history-first", bug: "answer-before-write" },
       expect: "violated:CommittedOnQuorum",
       steps: 14,
       seconds: 1,
@@ -45,6 +46,7 @@ export default {
       expect: "violated:LeadershipEver",
       steps: 11,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows:
@@ -73,6 +75,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -7,6 +7,7 @@ const unnoticed = { lazy: true, election: "free" };
 export default {
   id: "zab-equal-epoch",
   system: "Zab",
+  kind: "protocol",
   symptom: "One epoch has two leaders, and they commit different transactions with the same id",
   cause:
     "In ZooKeeper's TLA+ spec, a follower can promise to follow two leaders in one epoch (like voting twice in one Raft term), so both leaders can count that follower towards their quorums.",
@@ -16,6 +17,8 @@ export default {
     "In Zab, a follower's promise for an epoch is like a vote in a Raft term. ZooKeeper's TLA+ spec lets a follower make a second promise for the same epoch. That spec is safe only because both ends of a connection notice a disconnect at the same moment. If each end notices the disconnect separately, two leaders of the same epoch can both count the same follower.",
   inference:
     "ZooKeeper's code does not have this bug: a follower that has already promised to follow the proposed epoch may join the leader, but does not count towards the leader's quorum. The Zab paper does not have the bug either: there, each promise of a follower must be for a later epoch than its previous promise.",
+  whyNoSymptom:
+    "The trace ends at two leaders of one epoch, because the search for their different commits takes a minute; it is run 2 with --all.",
   sources: [
     "https://github.com/apache/zookeeper/blob/master/zookeeper-specifications/protocol-spec/Zab.tla",
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",
@@ -53,6 +56,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 4,
+      isMainRepair: true,
     },
     {
       shows:

@@ -6,6 +6,7 @@ const spec = "zab.ts";
 export default {
   id: "zab-history",
   system: "Zab",
+  kind: "protocol",
   symptom: "A new leader lacks a committed transaction, or restores a transaction that must stay discarded",
   cause:
     "A new leader misses the most recent history (log) in its quorum because it keeps its own history, takes the longest one, or compares only epochs (terms) or only last transactions.",
@@ -25,6 +26,7 @@ export default {
       expect: "violated:LeaderCompleteness",
       steps: 17,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "a new leader compares histories only by epoch, and lacks a committed transaction",
@@ -59,6 +61,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 4,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -6,6 +6,7 @@ const spec = "zab.ts";
 export default {
   id: "zab-promises",
   system: "Zab",
+  kind: "protocol",
   symptom: "An epoch has two leaders, or a committed transaction is stored on too few servers",
   cause:
     "A new leader reuses an epoch (term), a follower does not record its promise to reject leaders of earlier epochs, or a leader commits a transaction without a quorum.",
@@ -26,6 +27,7 @@ export default {
       expect: "violated:LeadershipEver",
       steps: 11,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows:
@@ -52,6 +54,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -8,6 +8,7 @@ const properties = ["LeaderStays", "AllTakePart", "AllDelivered"];
 export default {
   id: "zab-wedge",
   system: "Zab",
+  kind: "protocol",
   symptom: "Requests are accepted but never answered, although all servers are connected",
   cause:
     "In ZooKeeper's TLA+ spec, a transaction commits only when acknowledged individually, but a joining follower acknowledges the whole log at once, so a transaction can stay uncommitted forever.",
@@ -26,6 +27,7 @@ export default {
       expect: "violated:NothingStuck",
       steps: 16,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows:
@@ -52,6 +54,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 1,
+      isMainRepair: true,
     },
     {
       shows: "repaired: every transaction is eventually delivered",

@@ -6,6 +6,7 @@ const spec = "zab/reports/zk-1277.ts";
 export default {
   id: "zk-1277",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "The service stops when the 32-bit counter of the zxid overflows",
   cause:
     "The counter of a zxid overflows into its epoch, so a leader uses an epoch that it has not established.",
@@ -13,7 +14,9 @@ export default {
   happened:
     "A zxid has 32 bits for the epoch and 32 for a counter, which lasts about 50 days at 1,000 writes a second. Without the repair, the test of an overflow hung and lost its connection. A repaired leader forces an election.",
   inference:
-    "The cause is inferred from the repair, its test and a later pull request, and not taken from the original report. The model's counter has room for one transaction. The trace ends when a log has a zxid of a future epoch, and does not show the outage.",
+    "The cause is inferred from the repair, its test and a later pull request, and not taken from the original report. The model's counter has room for one transaction.",
+  whyNoSymptom:
+    "The trace ends before the outage, because the search stops when a log has a zxid of a future epoch.",
   sources: [
     "https://github.com/apache/zookeeper/blob/081e278a1fb34d88e3fc2c757d550c7726e50d4b/zookeeper-server/src/test/java/org/apache/zookeeper/server/ZxidRolloverTest.java",
     "https://github.com/apache/zookeeper/pull/262",
@@ -34,6 +37,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -7,6 +7,7 @@ const lateAck = { nodes: 5, requests: 3, lateAck: true };
 export default {
   id: "zk-1675",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "A read after sync() returns an old value after a leader change",
   cause:
     "A leader without open proposals answers sync() without asking a quorum, although another leader may already have committed later transactions.",
@@ -29,6 +30,7 @@ export default {
       expect: "violated:SyncIsFresh",
       steps: 21,
       seconds: 3,
+      isSymptom: true,
     },
     {
       shows: "repaired: sync() waits for a proposal that is sent after the call",
@@ -37,6 +39,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 5,
+      isMainRepair: true,
     },
     {
       shows:

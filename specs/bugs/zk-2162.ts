@@ -8,6 +8,7 @@ const properties = ["LeaderStays", "AllTakePart", "AllDelivered"];
 export default {
   id: "zk-2162",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "A server repeatedly joins the leader and immediately leaves again",
   cause:
     "A server rejects the leader because the server has promised to follow a later epoch (term) than the leader's, but every new election finds the same leader.",
@@ -30,6 +31,7 @@ export default {
       expect: "violated:AllTakePart",
       steps: 16,
       seconds: 3,
+      isSymptom: true,
     },
     {
       shows: "repaired: a leader steps down when it learns of a later epoch",
@@ -39,6 +41,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 3,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-2845",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "After a leader change without a restart, one server has data that no other server has",
   cause:
     "In an election, a server reports its last applied transaction instead of its last logged one, so the new leader never tells that server to remove its uncommitted transactions.",
@@ -26,6 +27,7 @@ export default {
       expect: "violated:HistoryConsistency",
       steps: 15,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: in an election, a server reports the last transaction in its log",
@@ -34,6 +36,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

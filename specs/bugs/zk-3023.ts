@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-3023",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "A client reads old data from a server that has just joined",
   cause:
     "A follower starts to serve clients while a separate thread is still applying the transactions from its new leader.",
@@ -13,6 +14,8 @@ export default {
     "A follower applies the transactions from its new leader in a separate thread. It accepts client requests before that thread has finished. With the repair, the follower first applies the transactions, and only then acknowledges NEWLEADER, the message that the leader sends after them.",
   inference:
     "The bug report describes a test that sometimes failed because a follower's last transaction differed from the leader's. The model checks a related property: a follower that serves clients must have applied all transactions that the leader had at the start of its epoch (Zab's name for a term).",
+  whyNoSymptom:
+    "The trace ends when a follower with old data starts to serve, because the model has no reads.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-3023",
     "https://github.com/apache/zookeeper/pull/1848",
@@ -36,6 +39,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
   releases: {

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-3104",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "A server that received a snapshot lacks a transaction after it restarts",
   cause:
     "The leader queues the message that tells a follower to save a snapshot before creating the snapshot, so the saved snapshot lacks transactions committed in between but claims to have them.",
@@ -23,6 +24,7 @@ export default {
       expect: "violated:LeaderCompleteness",
       steps: 25,
       seconds: 12,
+      isSymptom: true,
     },
     {
       shows: "repaired: a snapshot no longer claims to contain transactions that are missing from it",
@@ -31,6 +33,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 12,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

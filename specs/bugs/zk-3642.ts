@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-3642",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "After a restart, a server has lost older data but still has newer data",
   cause:
     "A follower loses its leader before it writes a received snapshot to disk, and the next leader sends only the transactions after that snapshot.",
@@ -21,6 +22,7 @@ export default {
       expect: "violated:HistoryConsistency",
       steps: 31,
       seconds: 14,
+      isSymptom: true,
     },
     {
       shows: "repaired: a follower that loses its leader discards an unwritten snapshot",
@@ -29,6 +31,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 12,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-3911",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "A committed transaction is lost when servers crash right after a leader change",
   cause:
     "A follower acknowledges a new leader's transactions before writing them to disk, so a crash of the follower loses them.",
@@ -28,6 +29,7 @@ export default {
       expect: "violated:LeaderCompleteness",
       steps: 12,
       seconds: 2,
+      isSymptom: true,
     },
     {
       shows:
@@ -37,6 +39,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 4,
+      isMainRepair: true,
     },
   ],
   releases: {

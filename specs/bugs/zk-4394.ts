@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4394",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "A joining server exits with a NullPointerException",
   cause:
     "A joining follower hands its uncommitted proposals to the thread that writes its log, and keeps no copy, so the follower cannot find the matching proposal when a COMMIT arrives.",
@@ -27,6 +28,7 @@ export default {
       expect: "violated:ExpectedCommits",
       steps: 15,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a joining follower keeps its uncommitted proposals",
@@ -35,6 +37,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
   releases: {

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4643",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "Committed transactions are truncated after a follower crashes while it is joining a leader",
   cause:
     "A follower writes a new leader's epoch (term) to disk before that leader's history (log), so after a crash between the two writes the follower can win an election with an incomplete log.",
@@ -11,6 +12,8 @@ export default {
   happened:
     "A follower wrote the new epoch first, and the missing part of the history second. After a crash between the two writes, it restarted with the later epoch and the shorter history. It won the election, and the other servers truncated the transactions that it lacked.",
   inference: null,
+  whyNoSymptom:
+    "The trace ends before the truncation, because the search stops when a leader lacks a committed transaction.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4643",
     "https://github.com/apache/zookeeper/pull/2028",
@@ -34,6 +37,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 4,
+      isMainRepair: true,
     },
   ],
   releases: {

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4646",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "Committed transactions are lost when servers crash right after a leader change",
   cause:
     "A follower acknowledges a new leader's transactions while a background thread is still writing them to disk, so a crash of the follower loses them.",
@@ -29,6 +30,7 @@ export default {
       expect: "violated:LeaderCompleteness",
       steps: 14,
       seconds: 2,
+      isSymptom: true,
     },
     {
       shows:
@@ -38,6 +40,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 4,
+      isMainRepair: true,
     },
   ],
   releases: {

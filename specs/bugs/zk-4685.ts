@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4685",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "A new leader repeatedly steps down while its followers are joining",
   cause:
     "A joining follower can acknowledge a transaction before the leader's NEWLEADER message (the end of catch-up), and the leader treats this order as an error and steps down.",
@@ -11,6 +12,8 @@ export default {
   happened:
     "A follower's log thread acknowledges a transaction before the follower has acknowledged NEWLEADER. A leader that waits for its quorum expects the acknowledgement of NEWLEADER first. It treats any other acknowledgement as an error, does not count that follower, and steps down if it gets no quorum in time. A leader that already has its quorum accepts either order.",
   inference: null,
+  whyNoSymptom:
+    "The trace ends before the leader steps down, because the search stops at the first acknowledgement that the leader does not expect.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4685",
     "https://github.com/apache/zookeeper/pull/1993",
@@ -35,6 +38,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
   releases: {

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4712",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "Servers have different data after a leader change without a restart",
   cause:
     "After a server has reported its last logged transaction in an election, a background thread appends more queued transactions, so the server's log has transactions unknown to the new leader.",
@@ -25,6 +26,7 @@ export default {
       expect: "violated:HistoryConsistency",
       steps: 17,
       seconds: 1,
+      isSymptom: true,
     },
     {
       shows: "repaired: a server writes all queued transactions before it enters an election",
@@ -33,6 +35,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 2,
+      isMainRepair: true,
     },
   ],
   releases: {

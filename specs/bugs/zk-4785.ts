@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4785",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "A transaction is lost while a follower is catching up with a new leader",
   cause:
     "A follower writes the new epoch and the leader's history in separate threads, so a crash can leave the epoch on disk without the history.",
@@ -26,6 +27,7 @@ export default {
       expect: "violated:LeaderCompleteness",
       steps: 14,
       seconds: 2,
+      isSymptom: true,
     },
     {
       shows:
@@ -35,6 +37,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 4,
+      isMainRepair: true,
     },
   ],
   releases: {

@@ -6,6 +6,7 @@ const bounds = { files: true, commonHistory: true, disconnect: 2, restart: 0 };
 export default {
   id: "zk-4837",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "One server shows data that was never committed, although it has truncated its log",
   cause:
     "The winner of an election takes a snapshot before it has a quorum, so the snapshot can contain an uncommitted transaction that a later truncation of the log does not remove.",
@@ -28,6 +29,7 @@ export default {
       expect: "violated:CommittedStable",
       steps: 19,
       seconds: 4,
+      isSymptom: true,
     },
     {
       shows: "repaired: a truncation also removes the transaction from the snapshot",
@@ -36,6 +38,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 7,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4925",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "Transactions are missing on several servers after several leaders fail in turn",
   cause:
     "A follower omits transactions from its in-memory log while it catches up, and sends that incomplete log to other servers if it later becomes leader.",
@@ -11,6 +12,8 @@ export default {
   happened:
     "In ZooKeeper 3.9.3, the transactions that a follower applied while it was catching up were missing from its in-memory log. When that server became leader, it sent its followers only the transactions before and after the gap.",
   inference: null,
+  whyNoSymptom:
+    "The trace ends before the gap reaches further servers, because the search stops when a leader lacks a committed transaction.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4925",
     "https://github.com/apache/zookeeper/pull/2266",
@@ -33,6 +36,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 20,
+      isMainRepair: true,
     },
   ],
   releases: {

@@ -6,6 +6,7 @@ const bounds = { files: true, commonHistory: true, leaderAppliesLate: true, disc
 export default {
   id: "zk-5094",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "A server's log has a gap after a connection failed while the server was catching up",
   cause:
     "After it has truncated its log, a follower applies committed transactions only in memory, and reports them to its next leader even if it never wrote them to disk.",
@@ -13,7 +14,9 @@ export default {
   happened:
     "After TRUNC, a follower applies committed transactions in memory, and saves them in a snapshot when NEWLEADER arrives. If the connection fails before NEWLEADER, the follower keeps its memory. The leader then sends only later transactions, so the follower's log gets a gap.",
   inference:
-    "In the model, the follower gets TRUNC because the leader has committed the follower's last transaction, but has not yet applied it. The trace ends when the follower serves clients with incomplete files, and does not show the later restart. ZooKeeper 3.9.6 has shown the failure only under a driver that chooses the order of its threads.",
+    "In the model, the follower gets TRUNC because the leader has committed the follower's last transaction, but has not yet applied it. ZooKeeper 3.9.6 has shown the failure only under a driver that chooses the order of its threads.",
+  whyNoSymptom:
+    "The trace ends before later transactions follow the gap, because the search stops when a follower serves clients with incomplete files.",
   sources: ["https://github.com/apache/zookeeper/pull/2459"],
   runs: [
     {
@@ -32,6 +35,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 9,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

@@ -4,6 +4,7 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-repairs",
   system: "ZooKeeper",
+  kind: "protocol",
   symptom: "A repair passes code review and all tests, but the next release loses data",
   cause:
     "Four pull requests changed how a follower handles its new leader's NEWLEADER message, but each pull request still omitted a step or ran the steps in the wrong order.",
@@ -30,6 +31,7 @@ export default {
       expect: "violated:LeaderCompleteness",
       steps: 16,
       seconds: 2,
+      isSymptom: true,
     },
     {
       shows:
@@ -69,6 +71,7 @@ export default {
       expect: "holds",
       steps: null,
       seconds: 11,
+      isMainRepair: true,
     },
   ],
 } satisfies PublishedBug;

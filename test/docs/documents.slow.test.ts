@@ -75,18 +75,19 @@ test("the variant in specs/zab/README.md is accepted by the compiler", { tags: "
   expect(project.compile()).toBe("");
 });
 
-test("reproduce shows the four runs of mallory-11 in at most 200 lines", {
+test("reproduce shows the snapshot and the abort of mallory-11 in at most 200 lines", {
   tags: "costly",
   timeout: SEARCHES_MS,
 }, () => {
   const { stdout } = sampleInRoot(["reproduce", "mallory-11"]);
-  expect(stdout.match(/^Verdict {3}VIOLATED/gm)).toHaveLength(4);
+  expect(stdout.match(/^Verdict {3}VIOLATED/gm)).toHaveLength(3);
   expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
     /Cause Step 15, .* could if disk\[n1\]\.taking were still 0/,
   );
-  const simulated = stdout.slice(stdout.indexOf("Run 4 of 4"));
-  expect(simulated).toMatch(/nodes=5.*A trace from a simulation.*\nSearch +[\d,]+ walk.*As recorded/s);
-  expect(simulated).not.toContain("shortest");
+  const second = stdout.slice(stdout.indexOf("Run 2 of 3"), stdout.indexOf("Run 3 of 3"));
+  expect(second).toMatch(
+    /Partition.*Crash.*LoseSegment.*assertion in action HandleAppendEntries after 10 steps/s,
+  );
   expect(stdout.trimEnd().split("\n").length, stdout).toBeLessThanOrEqual(200);
 });
 

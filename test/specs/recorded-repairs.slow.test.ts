@@ -8,7 +8,7 @@ import { checked } from "../support/check.ts";
 
 const pairs = (bugs as readonly PublishedBug[]).flatMap(({ id, runs }) =>
   runs
-    .filter(({ shows }) => shows.startsWith("repaired"))
+    .filter(({ shows, isMainRepair }) => isMainRepair || shows.startsWith("repaired"))
     .map((repair) => ({ id, repair, bug: bugOf(repair, runs)! })),
 );
 

@@ -2,7 +2,15 @@
 import { columns, hang, plural, truncated } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { Pattern } from "./patterns.ts";
-import { type BugRun, mainRuns, type PublishedBug } from "./registry.ts";
+import { type BugKind, type BugRun, mainRuns, type PublishedBug } from "./registry.ts";
+
+const KINDS: Readonly<Record<BugKind, string>> = {
+  protocol: "a search of the whole protocol finds the bug",
+  automaton: "a small automaton has only the steps around the mistake",
+  assumed: "the model assumes a cause that no source confirms",
+};
+
+const kindInWords = (kind: BugKind): string => `${kind}: ${KINDS[kind]}`;
 
 /** Returns what a run violates, or null. A run with an empty `properties` can only violate an action's assertion. */
 function propertyOf({ expect, properties }: BugRun): string | null {
@@ -25,11 +33,20 @@ export function indexTable(
     .join("");
 }
 
+/** Prints one line for each bug, and explains the kinds below the table. */
+export function bugIndex(bugs: readonly PublishedBug[], paint: Paint, width: number): string {
+  const kindWidth = Math.max(...Object.keys(KINDS).map((kind) => kind.length));
+  const rows = bugs.map(
+    ({ id, kind = "", system, symptom }) => [id, `${kind.padEnd(kindWidth)}  ${system}: ${symptom}`] as const,
+  );
+  return `${indexTable(rows, paint, width)}\n${columns(Object.entries(KINDS), "", width).join("\n")}\n`;
+}
+
 export function bugTable(bugs: readonly PublishedBug[], paint: Paint, width: number): string {
   const systemWidth = Math.max(...bugs.map(({ system }) => system.length));
   const idWidth = Math.max(...bugs.map(({ id }) => id.length));
   const indent = " ".repeat(idWidth + systemWidth + 4);
-  const lines = bugs.flatMap(({ id, system, symptom, runs }) => {
+  const lines = bugs.flatMap(({ id, system, kind, symptom, runs }) => {
     const [first = "", ...more] = hang(indent, symptom, width);
     const property = propertyOf(runs[0]);
     const steps = plural(runs[0].steps ?? 0, "step");
@@ -39,6 +56,7 @@ export function bugTable(bugs: readonly PublishedBug[], paint: Paint, width: num
     return [
       `${paint.strong(id.padEnd(idWidth))}  ${system.padEnd(systemWidth)}  ${first.slice(indent.length)}`,
       ...more,
+      ...(kind === undefined ? [] : hang(indent, kindInWords(kind), width).map(paint.faint)),
       ...hang(indent, `${shown}; ${time}`, width).map(paint.faint),
     ];
   });
@@ -57,7 +75,9 @@ export function bugStory(
     ["Cause", bug.cause],
     ["Repair", bug.repair],
     ["Published", verbose ? bug.happened : null],
+    ["Kind", bug.kind && kindInWords(bug.kind)],
     ["Model", bug.inference],
+    ["Trace", bug.whyNoSymptom],
     ...bug.sources.map((source, at) => [at === 0 ? "Sources" : "", source]),
   ].filter((row): row is string[] => typeof row[1] === "string");
   return [paint.strong(`${bug.id}  ${bug.system}`), "", ...columns(rows, "", width), ""].join("\n");
@@ -75,6 +95,11 @@ export function runResult(
 ): string {
   if (differences.length === 0) return `${paint.good("As recorded")}: ${verdict}\n`;
   return `${paint.bad("Differs from the recorded result")}: ${differences.join("; ")}\n${command}\n`;
+}
+
+/** Stands in the place of the repair's verdict. */
+export function uncheckedRepair(why: string, paint: Paint, width: number): string {
+  return `${paint.strong("The repair is not checked")}\n${hang("", why, width).join("\n")}\n`;
 }
 
 export function patternTable(patterns: readonly Pattern[], paint: Paint, width: number): string {

@@ -3,7 +3,7 @@
 import type { Arguments } from "../../io/arguments.ts";
 import { documentText, paint, print, width } from "../../io/terminal.ts";
 import { EXIT, wrongOption } from "../../system/errors.ts";
-import { bugTable, indexTable, patternTable } from "./bug-text.ts";
+import { bugIndex, bugTable, indexTable, patternTable } from "./bug-text.ts";
 import { type Pattern, readPatterns } from "./patterns.ts";
 import { matching, type PublishedBug, readBugs } from "./registry.ts";
 import { searchPatterns } from "./symptom-search.ts";
@@ -31,11 +31,7 @@ function index(bugs: readonly PublishedBug[], patterns: readonly Pattern[]): str
       width(),
     ),
     "Published bugs",
-    indexTable(
-      bugs.map(({ id, system, symptom }) => [id, `${system}: ${symptom}`]),
-      paint(),
-      width(),
-    ),
+    bugIndex(bugs, paint(), width()),
     "For details: npx dscheck bugs WORDS, or --verbose",
     "To see a shortest trace and check the repair: npx dscheck reproduce ID\n",
   ].join("\n");

@@ -9,7 +9,7 @@ import { wrongOption } from "../../system/errors.ts";
 import { inSpecs } from "../../system/packaged.ts";
 import { displayPath } from "../../system/paths.ts";
 import type { Versions } from "../diff/repair/repair-command.ts";
-import { type BugRun, mainRuns } from "./registry.ts";
+import { type BugRun, firstRepair } from "./registry.ts";
 
 /** Returns the failing exhaustive run that differs from a repair in a switch, and in the fewest parameters. */
 export function bugOf(repair: BugRun, runs: readonly BugRun[]): BugRun | undefined {
@@ -33,7 +33,8 @@ export function withBoundsOf(bounded: BugRun, run: BugRun): BugRun["parameters"]
 
 /** Both versions start with the bounds of the failing run. */
 export function recordedVersions(id: string, runs: readonly BugRun[]): Versions {
-  const repair = mainRuns(runs).findLast(({ steps }) => steps === null);
+  // Without a main repair, the verdict of another one says what that run fails to check.
+  const repair = runs.find(({ isMainRepair }) => isMainRepair) ?? firstRepair(runs);
   const bug = repair && bugOf(repair, runs);
   if (repair === undefined || bug === undefined)
     throw wrongOption(`${id} has no recorded switch that repairs a failure; remove --max-nodes`);

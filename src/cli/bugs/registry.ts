@@ -22,15 +22,15 @@ export interface BugRun extends CheckConfig {
   /** Marks the one run whose trace ends in the bug's `symptom`. */
   readonly isSymptom?: boolean;
   /**
-   * Marks the one run that checks the bug's `repair`. It has the spec, properties, faults and fairness of the first run
-   * that fails.
+   * Marks the one run that checks the bug's `repair`. It has the spec and the fairness of the first run that fails, and
+   * at least its properties, faults and bounds.
    */
   readonly isMainRepair?: boolean;
 }
 
 /**
  * The kind of model in which a bug's first run finds it:
- * - `protocol`: the whole protocol, with its elections and messages.
+ * - `protocol`: the whole of Raft, Zab or Paxos, with its leader changes and messages.
  * - `automaton`: a small automaton, which has only the steps around the mistake.
  * - `assumed`: a model with a cause that no source confirms.
  */
@@ -111,20 +111,26 @@ export function matching(bugs: readonly PublishedBug[], words: readonly string[]
   });
 }
 
-/**
- * Returns the runs that `dscheck reproduce` shows without --all: the first run, one counterexample and one repair.
- * If no run holds, there is no repair to show, and all runs are returned.
- */
+/** Returns the run that shows the bug. It is the first run, unless that one shows a safeguard at work. */
+export function firstFailure(runs: readonly BugRun[]): BugRun | undefined {
+  return runs.find(({ steps }) => steps !== null);
+}
+
+/** Returns the runs that `dscheck reproduce` shows without --all, in the order in which it prints them. */
 export function mainRuns(runs: readonly BugRun[]): readonly BugRun[] {
-  const holding = runs.filter(({ steps }) => steps === null);
-  const repair =
-    runs.find(({ isMainRepair }) => isMainRepair) ??
-    holding.find(({ shows }) => shows.startsWith("repaired")) ??
-    holding[0];
-  const failing = runs.find(({ steps }) => steps !== null);
-  return repair === undefined
-    ? runs
-    : runs.filter((run, at) => at === 0 || run === failing || run.isSymptom || run === repair);
+  const shown = [
+    runs[0],
+    firstFailure(runs) ?? [],
+    runs.filter(({ isSymptom }) => isSymptom),
+    runs.filter(({ isBrief }) => isBrief),
+    runs.filter(({ isMainRepair }) => isMainRepair),
+  ];
+  return [...new Set(shown.flat())];
+}
+
+/** Returns the first run whose text calls it a repair. A pattern lists its remedy before other repairs. */
+export function firstRepair<Run extends Pick<BugRun, "shows">>(runs: readonly Run[]): Run | undefined {
+  return runs.find(({ shows }) => shows.startsWith("repaired"));
 }
 
 /** Returns the parameters of the runs in which the spec of `run` holds. Prefers the runs that are marked as repairs. */

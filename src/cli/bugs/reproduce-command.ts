@@ -16,11 +16,11 @@ import { interrupted, interruptible } from "../../system/interrupt.ts";
 import { expectEffect } from "../check/check-command.ts";
 import { checksRepair, repairCommand } from "../diff/repair/repair-command.ts";
 import { commandOf, differencesOf, runRecorded } from "../suite/suite.ts";
-import { bugStory, patternStory, runHeading, runResult } from "./bug-text.ts";
+import { bugStory, patternStory, runHeading, runResult, uncheckedRepair } from "./bug-text.ts";
 import { LIBRARY_BUGS } from "./library-bugs.ts";
 import { readPatterns } from "./patterns.ts";
 import { recordedVersions } from "./recorded-repair.ts";
-import { findBug, mainRuns, recordedCheck, repairsOf } from "./registry.ts";
+import { findBug, firstRepair, mainRuns, recordedCheck, repairsOf } from "./registry.ts";
 
 export async function reproduceCommand(given: Arguments, json: boolean): Promise<number> {
   if (checksRepair(given)) {
@@ -59,6 +59,8 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
     if (!json) await printOn(`${text}${runResult({ differences, command }, recorded.expect!, colours)}`);
     if (at === 0) await print(await writeReports(targets, { ...checked, verbose }));
   }
+  if (!json && subject.whyNoRepair !== undefined)
+    await printOn(`\n${uncheckedRepair(subject.whyNoRepair, colours, columns)}`);
   const skipped = subject.runs.length - runs.length;
   if (skipped > 0)
     await printOn(`\nTo see ${plural(skipped, "more run")}: npx dscheck reproduce ${given.spec} --all\n`);
@@ -81,7 +83,12 @@ async function subjectOf(id: string) {
       json: { pattern },
       story: (colours: Paint, columns: number) => patternStory(pattern, colours, columns),
       // The time of a pattern's run is not recorded. Only the suite would use it.
-      runs: pattern.runs.map((run) => ({ ...run, spec: pattern.spec, seconds: 0 })),
+      runs: pattern.runs.map((run) => ({
+        ...run,
+        spec: pattern.spec,
+        seconds: 0,
+        isMainRepair: run === firstRepair(pattern.runs),
+      })),
     };
   const bug = await findBug(
     id,
@@ -92,5 +99,6 @@ async function subjectOf(id: string) {
     json: { bug },
     story: (...style: [paint: Paint, width: number, verbose: boolean]) => bugStory(bug, ...style),
     runs: bug.runs,
+    whyNoRepair: bug.whyNoRepair,
   };
 }

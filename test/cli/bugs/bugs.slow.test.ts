@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import bugs from "../../../specs/bugs/index.ts";
-import { recordedCheck } from "../../../src/cli/bugs/registry.ts";
+import { mainRuns, recordedCheck } from "../../../src/cli/bugs/registry.ts";
 import { dscheck, ROOT, Scratch } from "../binary.ts";
 
 describe("the registry", () => {
@@ -18,22 +18,17 @@ describe("the registry", () => {
     expect(readdirSync(join(ROOT, "specs/raft/reports")).filter((file) => !isShown(file))).toEqual([]);
   });
 
-  test("has a repair for every bug but MALLORY's, of which none is known", () => {
-    const unrepaired = bugs.filter(({ runs }) => runs.every((run) => run.expect !== "holds"));
-    expect(unrepaired.map(({ id }) => id)).toEqual(["mallory-11"]);
+  test("shows defect #372 for mallory-11, and then the reported assertion in the reported scenario", () => {
+    const traced = mainRuns(bugs.find(({ id }) => id === "mallory-11")!.runs).filter((run) => !run.isBrief);
+    expect(traced).toMatchObject([
+      { parameters: { defect: "truncation-lost" }, expect: "violated:DiskIsMemory" },
+      { parameters: { nodes: 5, start: "partition", lostSegment: 1 }, properties: [], isSymptom: true },
+    ]);
   });
 
-  test("begins mallory-11 with defect #372 from the initial state, then the published scenario and assertion", () => {
-    const { runs } = bugs.find(({ id }) => id === "mallory-11")!;
-    expect(runs[0]!.shows).toMatch(/^defect #372/);
-    expect(
-      runs.map(({ parameters: { defect, start, lostSegment } }) => ({ defect, start, lostSegment })),
-    ).toEqual([
-      { defect: "truncation-lost" },
-      { defect: "truncation-lost", start: "partition" },
-      { lostSegment: 1 },
-      { defect: "truncation-lost" },
-    ]);
+  test("shows the repair of rr-17 with both conditions, although an earlier run holds with one", () => {
+    const shown = mainRuns(bugs.find(({ id }) => id === "rr-17")!.runs);
+    expect(shown.map(({ parameters }) => parameters.pending)).toEqual(["unlimited", "one-after-own-entry"]);
   });
 
   test.each(bugs.map((bug) => [bug.id, bug] as const))("%s can be run, and has a source", (_, bug) => {
@@ -72,6 +67,15 @@ describe("dscheck bugs", () => {
     expect(dscheck(["bugs", "--verbose"]).stdout).toContain("DiskIsMemory, 16 steps");
   });
 
+  test("gives the kind of each bug, and explains the kinds", () => {
+    const { stdout } = dscheck(["bugs"]);
+    expect(stdout).toMatch(/^mallory-11 +assumed +dqlite: /m);
+    expect(stdout).toMatch(/^et-7331 +protocol +etcd: /m);
+    expect(stdout).toMatch(/^et-5468 +automaton +etcd: /m);
+    expect(stdout).toMatch(/^automaton +a small automaton has only the steps around the mistake$/m);
+    expect(dscheck(["bugs", "et-5468"]).stdout).toContain("automaton: a small automaton");
+  });
+
   test("reports that nothing matches, and fails", () => {
     const { code, stdout } = dscheck(["bugs", "quantum"]);
     expect(code).toBe(1);
@@ -96,6 +100,13 @@ describe("dscheck reproduce", () => {
     } finally {
       scratch.remove();
     }
+  });
+
+  test("says why a repair is not checked, and prints no pass in its place", { tags: "costly" }, () => {
+    const { code, stdout } = dscheck(["reproduce", "zk-2354", "--workers", "1"]);
+    expect(code).toBe(0);
+    expect(stdout.match(/^Verdict +\w+/gm)).toEqual(["Verdict   VIOLATED"]);
+    expect(stdout).toContain("\nThe repair is not checked\nThe repaired model has no check at startup");
   });
 
   test("as JSON has the report of each run", () => {

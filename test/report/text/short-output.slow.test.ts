@@ -123,6 +123,7 @@ describe("reproduce", () => {
     const { code, stdout } = dscheck(["reproduce", "rd-9688"]);
     expect(code).toBe(0);
     expect(stdout.match(/^\w+(?= {2})/gm)?.slice(0, 3)).toEqual(["Symptom", "Cause", "Repair"]);
+    expect(stdout).toMatch(/^Trace +The trace ends when the buffer exceeds its limit, because/m);
     expect(stdout.match(/^Verdict +\w+/gm)).toEqual(["Verdict   VIOLATED", "Verdict   HOLDS"]);
     expect(linesOf(stdout).at(-1)).toBe("To see 2 more runs: npx dscheck reproduce rd-9688 --all");
   });
