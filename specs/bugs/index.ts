@@ -22,6 +22,7 @@ import epaxos20 from "./epaxos-20.ts";
 import et716 from "./et-716.ts";
 import et828 from "./et-828.ts";
 import et5468 from "./et-5468.ts";
+import et7280 from "./et-7280.ts";
 import et7331 from "./et-7331.ts";
 import et8243 from "./et-8243.ts";
 import et10998 from "./et-10998.ts";
@@ -40,6 +41,7 @@ import microraft5 from "./microraft-5.ts";
 import microraft6 from "./microraft-6.ts";
 import mypaxos18 from "./mypaxos-18.ts";
 import nats5689 from "./nats-5689.ts";
+import nats5975 from "./nats-5975.ts";
 import nats6951 from "./nats-6951.ts";
 import nats7600 from "./nats-7600.ts";
 import nats7698 from "./nats-7698.ts";
@@ -55,6 +57,7 @@ import pysyncobjChunk from "./pysyncobj-chunk.ts";
 import ra637 from "./ra-637.ts";
 import raftDisruption from "./raft-disruption.ts";
 import raftRs128 from "./raft-rs-128.ts";
+import raftRs571 from "./raft-rs-571.ts";
 import ratis1912 from "./ratis-1912.ts";
 import rd9688 from "./rd-9688.ts";
 import rd13018 from "./rd-13018.ts";
@@ -64,6 +67,7 @@ import rr17 from "./rr-17.ts";
 import rr52 from "./rr-52.ts";
 import sc10618 from "./sc-10618.ts";
 import sc29226 from "./sc-29226.ts";
+import tarantool7253 from "./tarantool-7253.ts";
 import tikv9239 from "./tikv-9239.ts";
 import zabBroadcast from "./zab-broadcast.ts";
 import zabDisk from "./zab-disk.ts";
@@ -110,6 +114,7 @@ const bugs: readonly PublishedBug[] = [
   et828,
   et5468,
   et8243,
+  et7280,
   et7331,
   et10998,
   cr320,
@@ -127,7 +132,9 @@ const bugs: readonly PublishedBug[] = [
   sc29226,
   tikv9239,
   raftRs128,
+  raftRs571,
   nats5689,
+  nats5975,
   nats6951,
   nats7600,
   nats7698,
@@ -146,6 +153,7 @@ const bugs: readonly PublishedBug[] = [
   ccf5325,
   ccf3948,
   ratis1912,
+  tarantool7253,
   raftDisruption,
   rd9688,
   rd13018,

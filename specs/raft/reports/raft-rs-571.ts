@@ -1,0 +1,136 @@
+/**
+ * raft-rs: a server is removed and added again within one term. The leader takes a late acknowledgement from the server's
+ * earlier membership for one of the new membership, and never sends the entries up to that index again.
+ *
+ * A change takes effect when it is appended. A removed server may lose its log once, but keeps its term and its vote.
+ * The spec assembles the modules itself, because `defineRaft` has lemmas that forbid a leader to reset a matchIndex.
+ */
+import { choice, defineSpec, integer } from "dscheck";
+import { declareCluster } from "../cluster.ts";
+import { allReductions, feature, type ServerWith } from "../feature.ts";
+import { declareCatchUp } from "../modules/catch-up.ts";
+import {
+  type Configurations,
+  configurationAt,
+  configurationIndex,
+  configurations,
+  declareChanges,
+  hasVote,
+  isSettled,
+} from "../modules/configurations.ts";
+import { singleChanges } from "../modules/single-changes.ts";
+import { declareProperties } from "../properties.ts";
+import { paperRules } from "../protocol.ts";
+import { REDUCTIONS } from "../reductions.ts";
+import type { Node } from "../server.ts";
+
+/** A leader has a record of progress only for members, and starts a new one when it adds a server. */
+const progressRecords = feature<Configurations>({
+  name: "progress records",
+  rules: () => ({
+    takes: (me, { type, from }) => type !== "AppendEntriesResponse" || hasVote(configurationAt(me), from),
+  }),
+  settles: (me, { before }) => {
+    if (me.role !== "leader" || before.role !== "leader") return me;
+    const added = configurationAt(me).voters.subtract(configurationAt(before).voters).delete(me.id);
+    return me.merge({
+      matchIndex: me.matchIndex.map((index, j) => (added.has(j) ? 0 : index)),
+      nextIndex: me.nextIndex.map((index, j) => (added.has(j) ? me.log.size : index)),
+      commitSent: me.commitSent.map((index, j) => (added.has(j) ? 0 : index)),
+      awaiting: me.awaiting.subtract(added),
+    });
+  },
+  keeps: allReductions(),
+});
+
+const wiping = feature<Configurations & { fields: { wasWiped: boolean } }>({
+  name: "wiping",
+  fields: { wasWiped: false },
+  keeps: allReductions(),
+  declare(m, { nodes, server, become }) {
+    // An operator deletes the log of server j, after the latest leader has committed the removal of j.
+    m.action("WipeLog", { j: nodes }, (s, { j }) => {
+      const isRemoved = nodes.some((i) => {
+        const leader = s.get(server, i);
+        if (i === j || leader.role !== "leader" || !isSettled(leader)) return false;
+        const isLatest = nodes.every((k) => s.get(server, k).currentTerm <= leader.currentTerm);
+        return isLatest && !hasVote(configurationAt(leader), j);
+      });
+      const me = s.get(server, j);
+      if (!isRemoved || me.wasWiped || me.role !== "follower" || me.log.isEmpty()) return;
+      return become(s, j, me.delete("log").merge({ commitIndex: 0, wasWiped: true }));
+    });
+
+    m.reachable("RejoinedCatchesUp", { j: nodes }, (s, { j }) => {
+      const me = s.get(server, j);
+      return me.wasWiped && configurationIndex(me) > 0 && hasVote(configurationAt(me), j);
+    });
+  },
+});
+
+type SessionOf = (leader: ServerWith<Configurations>, j: Node) => number;
+
+/** Returns how often the leader's log has added server j. */
+const generationOf: SessionOf = (me, j) =>
+  me.log.count((_, at) => !hasVote(configurationAt(me, at), j) && hasVote(configurationAt(me, at + 1), j));
+
+/** Both repairs: a response repeats the session of its request, and the leader drops it if that session has ended. */
+const sessions = (sessionOf: SessionOf, keepsSending: boolean) =>
+  feature<Configurations & { marks: { session: number } }>({
+    name: "replication sessions",
+    marks: (me, { type, to }, cause) => {
+      if (type === "AppendEntries") return { session: sessionOf(me, to) };
+      return cause?.type === "AppendEntries" ? { session: cause.session! } : {};
+    },
+    rules: ({ takes }) => ({
+      takes: (me, message) => {
+        const isCurrentResponse = message.type === "AppendEntriesResponse" && message.term === me.currentTerm;
+        return takes(me, message) && (!isCurrentResponse || message.session === sessionOf(me, message.from));
+      },
+    }),
+    keeps: { ...allReductions(), sending: keepsSending && [] },
+  });
+
+// A request that is sent later may get a later configuration. It gets a later generation only with a new record of
+// progress, and then the leader sends anew in any case.
+const REPAIRS = {
+  none: [],
+  generation: [sessions(generationOf, true)],
+  membership: [sessions(configurationIndex, false)],
+};
+
+export default defineSpec({
+  name: "raft-rs-571",
+  parameters: {
+    nodes: integer({ default: 3, min: 2, max: 7, meaning: "number of servers" }),
+    maxElections: integer({ default: 1, max: 9, meaning: "total number of elections that may start" }),
+    requests: integer({ default: 1, max: 9, meaning: "client requests; each appends one log entry" }),
+    changes: integer({ default: 2, max: 9, meaning: "number of membership changes that may start" }),
+    unreduced: choice(["nothing", ...REDUCTIONS, "all"], {
+      default: "nothing",
+      meaning: "which shortcut to switch off, to compare results; see raft/reductions.ts",
+    }),
+    repair: choice(["none", "generation", "membership"], {
+      default: "none",
+      meaning:
+        "which responses a leader drops. With generation, those to a request from before the follower was added again. With membership, those to a request from before any membership change",
+    }),
+  },
+  model(m, p) {
+    const nodes = m.scalarset("node", p.nodes);
+    const membership = [configurations(0, false), singleChanges(declareChanges(m, p.changes))];
+    const cluster = declareCluster(m, nodes, {
+      ...p,
+      rules: paperRules(nodes),
+      features: [...membership, progressRecords, wiping, ...REPAIRS[p.repair]],
+      hasOnlyFeatures: true,
+    });
+    const bounds = { ...p, maxTerm: p.maxElections, restart: 0 };
+    declareProperties(m, { ...bounds, lemmas: false, guarantees: "alone" }, cluster);
+    declareCatchUp(m, cluster, m.faults(nodes, {}), {
+      snapshotActions: [],
+      others: cluster.rules.others,
+      losesMessages: true,
+    });
+  },
+});
