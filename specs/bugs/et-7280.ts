@@ -3,7 +3,7 @@ import type { PublishedBug } from "dscheck";
 
 const spec = "raft/reports/et-7280.ts";
 const properties = ["LeaderCompleteness", "ElectionSafety", "Availability", "ElectedAfterChange"];
-const reported = { nodes: 4, additions: 1, removals: 0, requests: 0 };
+const reported = { nodes: 4, addition: true, removals: 0, requests: 0 };
 
 export default {
   id: "et-7280",

@@ -15,11 +15,7 @@ import { asFollower, type Entry, type Node, termAt } from "../server.ts";
 
 const parameters = {
   fixed: flag({ default: false, meaning: "a server applies all committed changes before it campaigns" }),
-  additions: integer({
-    default: 0,
-    max: 6,
-    meaning: "number of servers that start outside, and may be added",
-  }),
+  addition: flag({ default: false, meaning: "one server starts outside the cluster, and may be added" }),
   removals: integer({ default: 2, max: 6, meaning: "number of removals that may start" }),
 };
 
@@ -53,10 +49,11 @@ function withAllChanges(me: Me): Me {
   return next === null ? me : withAllChanges(next);
 }
 
-function declareChanges(m: Model, cluster: ClusterWith<AppliedChanges>, additions: number, removals: number) {
+function declareChanges(m: Model, cluster: ClusterWith<AppliedChanges>, addition: boolean, removals: number) {
   const { nodes, server, become } = cluster;
+  if (addition && nodes.size < 2) throw new Error("addition=true leaves no voter with nodes=1; raise nodes");
   m.initial((s) =>
-    nodes.subsets(nodes.size - additions).map((founders) => {
+    nodes.subsets(addition ? nodes.size - 1 : nodes.size).map((founders) => {
       const join = (me: Me): Me => me.set("voters", founders.toSet());
       return nodes.reduce((next, i) => next.update(server, i, join).sync(server, i), s);
     }),
@@ -71,8 +68,7 @@ function declareChanges(m: Model, cluster: ClusterWith<AppliedChanges>, addition
       if (!voters.has(i) || voters.equals(me.voters)) return;
       return become(s.spend(budget), i, withEntry(me, value({ term: me.currentTerm, voters })));
     });
-  if (additions > 0)
-    declareChange("AddVoter", m.budget("additions", additions), (voters, j) => voters.add(j));
+  if (addition) declareChange("AddVoter", m.budget("additions", 1), (voters, j) => voters.add(j));
   if (removals > 0)
     declareChange("RemoveVoter", m.budget("removals", removals), (voters, j) => voters.delete(j));
 
@@ -104,7 +100,7 @@ function declareProperties(m: Model, { nodes, server }: ClusterWith<AppliedChang
   });
 }
 
-const appliedChanges = (additions: number, removals: number) =>
+const appliedChanges = (addition: boolean, removals: number) =>
   feature<AppliedChanges>({
     name: "applied changes",
     fields: { voters: Set(), appliedIndex: 0 },
@@ -130,7 +126,7 @@ const appliedChanges = (additions: number, removals: number) =>
       "ElectableIsCompleteEver",
     ],
     declare(m, cluster) {
-      declareChanges(m, cluster, additions, removals);
+      declareChanges(m, cluster, addition, removals);
       declareProperties(m, cluster);
     },
   });
@@ -144,8 +140,8 @@ const waitForChanges = feature<AppliedChanges>({
 export default defineRaft({
   name: "et-7280",
   parameters,
-  modules: ({ fixed, additions, removals }) => [
-    appliedChanges(additions, removals),
+  modules: ({ fixed, addition, removals }) => [
+    appliedChanges(addition, removals),
     ...(fixed ? [waitForChanges] : []),
   ],
 });

@@ -2,7 +2,9 @@
  * raft-rs: a server is removed and added again within one term. The leader takes a late acknowledgement from the server's
  * earlier membership for one of the new membership, and never sends the entries up to that index again.
  *
- * A change takes effect when it is appended. A removed server may lose its log once, but keeps its term and its vote.
+ * A change takes effect when it is appended. A removed server may lose its log once. It keeps its term, and takes no
+ * part in elections until it has caught up.
+ *
  * The spec assembles the modules itself, because `defineRaft` has lemmas that forbid a leader to reset a matchIndex.
  */
 import { choice, defineSpec, integer } from "dscheck";
@@ -43,27 +45,41 @@ const progressRecords = feature<Configurations>({
   keeps: allReductions(),
 });
 
-const wiping = feature<Configurations & { fields: { wasWiped: boolean } }>({
+interface Wiping {
+  readonly fields: {
+    /** The leader's commit index when this server lost its log, or 0 if it has not lost it. */
+    readonly wipedAt: number;
+  };
+}
+
+const wiping = feature<Configurations & Wiping>({
   name: "wiping",
-  fields: { wasWiped: false },
-  keeps: allReductions(),
+  fields: { wipedAt: 0 },
+  // A vote with an empty log could elect a server that lacks committed entries, whichever responses a leader drops.
+  rules: ({ mayStand, mayVoteFor }) => ({
+    mayStand: (me, i) => me.commitIndex >= me.wipedAt && mayStand(me, i),
+    mayVoteFor: (me, candidate) => me.commitIndex >= me.wipedAt && mayVoteFor(me, candidate),
+  }),
+  // A server may grant a vote that it would have refused earlier in the term.
+  keeps: { ...allReductions(), ignored: false },
   declare(m, { nodes, server, become }) {
-    // An operator deletes the log of server j, after the latest leader has committed the removal of j.
-    m.action("WipeLog", { j: nodes }, (s, { j }) => {
-      const isRemoved = nodes.some((i) => {
-        const leader = s.get(server, i);
-        if (i === j || leader.role !== "leader" || !isSettled(leader)) return false;
-        const isLatest = nodes.every((k) => s.get(server, k).currentTerm <= leader.currentTerm);
-        return isLatest && !hasVote(configurationAt(leader), j);
-      });
-      const me = s.get(server, j);
-      if (!isRemoved || me.wasWiped || me.role !== "follower" || me.log.isEmpty()) return;
-      return become(s, j, me.delete("log").merge({ commitIndex: 0, wasWiped: true }));
-    });
+    // An operator deletes the log of server j, after the latest leader i has committed the removal of j.
+    m.action(
+      "WipeLog",
+      { j: nodes, i: nodes },
+      (s, { j, i }) => {
+        const [me, leader] = [s.get(server, j), s.get(server, i)];
+        if (me.role !== "follower" || me.wipedAt > 0 || me.log.isEmpty()) return;
+        if (leader.role !== "leader" || !isSettled(leader) || hasVote(configurationAt(leader), j)) return;
+        if (nodes.some((k) => s.get(server, k).currentTerm > leader.currentTerm)) return;
+        return become(s, j, me.delete("log").merge({ commitIndex: 0, wipedAt: leader.commitIndex }));
+      },
+      { by: "j" },
+    );
 
     m.reachable("RejoinedCatchesUp", { j: nodes }, (s, { j }) => {
-      const me = s.get(server, j);
-      return me.wasWiped && configurationIndex(me) > 0 && hasVote(configurationAt(me), j);
+      const { wipedAt, commitIndex } = s.get(server, j);
+      return wipedAt > 0 && commitIndex > wipedAt;
     });
   },
 });
