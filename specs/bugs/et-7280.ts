@@ -31,7 +31,7 @@ export default {
       properties,
       expect: "violated:LeaderCompleteness",
       steps: 15,
-      seconds: 5,
+      seconds: 6,
     },
     {
       shows: "the report's scenario: a server knows that a fourth is added, but wins with two votes",
@@ -50,7 +50,7 @@ export default {
       properties,
       expect: "holds",
       steps: null,
-      seconds: 12,
+      seconds: 15,
       isMainRepair: true,
     },
     {

@@ -43,6 +43,19 @@ const progressRecords = feature<Configurations>({
     });
   },
   keeps: allReductions(),
+  declare: (m, { nodes, server }) =>
+    m.invariant(
+      "MemberHasMatched",
+      { i: nodes, j: nodes },
+      (s, { i, j }) => {
+        const [me, other] = [s.get(server, i), s.get(server, j)];
+        if (me.role !== "leader" || other.currentTerm > me.currentTerm) return true;
+        return !hasVote(configurationAt(me), j) || me.matchIndex.get(j, 0) <= other.log.size;
+      },
+      {
+        meaning: "a member's log reaches the leader's matchIndex for it, unless the member has a later term",
+      },
+    ),
 });
 
 interface Wiping {
