@@ -83,12 +83,6 @@ const FIVE_NODES: readonly Offer[] = [
   },
   {
     pages: [README],
-    command: "examples/paper/raft.ts --reduce --nodes 5 --set maxTerm=3 --faults restart=any",
-    topic: ["bug=true"],
-    misses: [{ bugs: ["bug=true"], called: "figure 8", seenBy: "examples/paper/raft.ts --set maxTerm=any" }],
-  },
-  {
-    pages: [README],
     command:
       "specs/plain/zab-star.ts --reduce --nodes 5 --set requests=2 --set maxEpoch=4 --set election=free",
     topic: STAR_BUGS,
@@ -117,6 +111,11 @@ const FIVE_NODES: readonly Offer[] = [
 ];
 
 const OF_RAFT: readonly Offer[] = [
+  {
+    pages: ["docs/guides/FROM-A-PAPER.md"],
+    command: "examples/paper/raft.ts --set maxTerm=any --faults restart=any",
+    topic: ["bug=true"],
+  },
   { pages: [SPECS, RAFT], command: RAFT_CORE, topic: without(RAFT_BUGS, RAFT_FAULT_BUGS) },
   { pages: [SPECS, RAFT], command: RAFT_FAULTS, topic: RAFT_FAULT_BUGS },
   { pages: [SPECS], command: "specs/raft-modules.ts --set preVote=true", topic: ["leader-grants-pre-vote"] },
