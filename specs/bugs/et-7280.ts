@@ -1,7 +1,7 @@
 /** etcd: a candidate counts votes before it has applied a committed membership change. */
 import type { PublishedBug } from "dscheck";
 
-const spec = "raft/reports/et-7280.ts";
+const spec = "etcd-unapplied-change.ts";
 const properties = ["LeaderCompleteness", "ElectionSafety", "Availability", "ElectedAfterChange"];
 const reported = { nodes: 4, addition: true, removals: 0, requests: 0 };
 

@@ -1,7 +1,7 @@
 /** raft-rs: a late acknowledgement keeps a server that was added again from catching up. */
 import type { PublishedBug } from "dscheck";
 
-const spec = "raft/reports/raft-rs-571.ts";
+const spec = "raft-rejoin.ts";
 
 export default {
   id: "raft-rs-571",

@@ -8,9 +8,9 @@
  * The spec assembles the modules itself, because `defineRaft` has lemmas that forbid a leader to reset a matchIndex.
  */
 import { choice, defineSpec, integer } from "dscheck";
-import { declareCluster } from "../cluster.ts";
-import { allReductions, feature, type ServerWith } from "../feature.ts";
-import { declareCatchUp } from "../modules/catch-up.ts";
+import { declareCluster } from "./raft/cluster.ts";
+import { allReductions, feature, type ServerWith } from "./raft/feature.ts";
+import { declareCatchUp } from "./raft/modules/catch-up.ts";
 import {
   type Configurations,
   configurationAt,
@@ -19,12 +19,12 @@ import {
   declareChanges,
   hasVote,
   isSettled,
-} from "../modules/configurations.ts";
-import { singleChanges } from "../modules/single-changes.ts";
-import { declareProperties } from "../properties.ts";
-import { paperRules } from "../protocol.ts";
-import { REDUCTIONS } from "../reductions.ts";
-import type { Node } from "../server.ts";
+} from "./raft/modules/configurations.ts";
+import { singleChanges } from "./raft/modules/single-changes.ts";
+import { declareProperties } from "./raft/properties.ts";
+import { paperRules } from "./raft/protocol.ts";
+import { REDUCTIONS } from "./raft/reductions.ts";
+import type { Node } from "./raft/server.ts";
 
 /** A leader has a record of progress only for members, and starts a new one when it adds a server. */
 const progressRecords = feature<Configurations>({
@@ -129,7 +129,9 @@ const REPAIRS = {
 };
 
 export default defineSpec({
-  name: "raft-rs-571",
+  name: "raft-rejoin",
+  summary: "raft-rs: a late acknowledgement keeps a server that was added again from catching up",
+  source: "tikv/raft-rs issue #571",
   parameters: {
     nodes: integer({ default: 3, min: 2, max: 7, meaning: "number of servers" }),
     maxElections: integer({ default: 1, max: 9, meaning: "total number of elections that may start" }),

@@ -8,10 +8,10 @@
  */
 import { type Budget, flag, integer, type Model, type Value, value } from "dscheck";
 import { Set } from "immutable";
-import { defineRaft } from "../define.ts";
-import { allReductions, type ClusterWith, feature, type ServerWith } from "../feature.ts";
-import { withEntry } from "../protocol.ts";
-import { asFollower, type Entry, type Node, termAt } from "../server.ts";
+import { defineRaft } from "./raft/define.ts";
+import { allReductions, type ClusterWith, feature, type ServerWith } from "./raft/feature.ts";
+import { withEntry } from "./raft/protocol.ts";
+import { asFollower, type Entry, type Node, termAt } from "./raft/server.ts";
 
 const parameters = {
   fixed: flag({ default: false, meaning: "a server applies all committed changes before it campaigns" }),
@@ -138,7 +138,9 @@ const waitForChanges = feature<AppliedChanges>({
 });
 
 export default defineRaft({
-  name: "et-7280",
+  name: "etcd-unapplied-change",
+  summary: "etcd: a candidate counts votes before it has applied a committed membership change",
+  source: "etcd-io/etcd issue #7280",
   parameters,
   modules: ({ fixed, addition, removals }) => [
     appliedChanges(addition, removals),
