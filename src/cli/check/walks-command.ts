@@ -4,7 +4,7 @@ import { commandFeatures, commandOptions } from "../../io/raw-options.ts";
 import { reportTargets } from "../../io/report-files.ts";
 import { warn } from "../../io/terminal.ts";
 import { SpecThread } from "../../load/spec-thread.ts";
-import { refuseCombinations } from "../../options/combinations/refuse.ts";
+import { refuseInMode } from "../../options/combinations/refuse.ts";
 import { UserError, wrongOption } from "../../system/errors.ts";
 import type { Missed } from "../../trace-tests/api.ts";
 import type { WalkTarget, WrittenWalks } from "../../trace-tests/generate/walk-files.ts";
@@ -23,7 +23,8 @@ export async function checkWithWalks(given: Arguments, json: boolean): Promise<n
 }
 
 async function writeWalks(given: Arguments): Promise<WrittenWalks> {
-  refuseCombinations({ check: { label: "check" }, ...commandFeatures(given) }, "command");
+  const features = { check: { label: "check" }, ...commandFeatures(given) };
+  for (const mode of ["minimalFaults", "check"] as const) refuseInMode(mode, features);
   const options = commandOptions(given);
   const walkCount = walkCountOf("--walks", given.values.get("walks")![0]);
   const targets = (await reportTargets(given)).filter(({ hasWalks }) => hasWalks);

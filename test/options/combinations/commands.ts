@@ -1,6 +1,6 @@
 /**
  * Runs a command line in this process. A test supplies the function that takes the place of the search process, so it
- * decides how far a check goes. The compiler, the signals and the threads that list or draw a model are replaced too.
+ * decides how far a check goes. The compiler, the signals and the threads that list, draw or walk a model are replaced too.
  */
 import { rmSync } from "node:fs";
 import { vi } from "vitest";
@@ -48,7 +48,8 @@ vi.mock("../../../src/load/spec-thread.ts", () => ({
       const properties = names.map((name) => ({ name, kind: "invariant" }) as const);
       return { checked: selectedAmong(properties, search.properties), names };
     }
-    async callOnce(): Promise<null> {
+    async callOnce(name: string): Promise<object | null> {
+      if (name === "writeWalks") return { count: 2, missed: { actions: [], goals: [] } };
       now.ran.isGraphDrawn = true;
       return null;
     }

@@ -63,6 +63,8 @@ test.each(COMMAND_MODES)("%s accepts and refuses what its row says", { tags: "co
     // No command line has two commands, and `dscheck resume` parses no mode.
     if (mode === "spark" && (feature.startsWith("tlc") || feature === "resume")) continue;
     if (mode === "dumpGraph" && feature === "resume") continue;
+    // With --simulate --vary, --reduce is no mode, but selects the search of the neighbours.
+    if (mode === "reduce" && feature === "vary") continue;
     const refusals: (string | null)[] = [];
     for (const line of linesOf(mode, feature)) refusals.push(await refusalOf(line));
     if (refusals.length === 0) continue;
