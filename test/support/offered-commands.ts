@@ -17,7 +17,7 @@ interface Miss {
   readonly called?: string;
   /** A command that fails on them, or options to add to the offered command. The page has this text. */
   readonly seenBy: string;
-  /** If true, the bugs switch off a shortcut that the offered command needs, so no test waits for its verdict. */
+  /** If true, no test waits for the offered command with these bugs. Most switch off a shortcut that it needs. */
   readonly isTooLarge?: boolean;
 }
 
@@ -57,11 +57,7 @@ const RAFT_FAULTS = "specs/raft.ts --faults powerLoss=1,duplication=1";
 
 /** The bug repetition-refused needs split=true, with which the correct Zab fails too. */
 const ZAB_BUGS = without(ZAB_NAMES, ["none", "repetition-refused"]);
-const ZAB_DISK_BUGS = [
-  ...ZAB_BUGS.filter((bug) => bug.endsWith("-not-persisted")),
-  "answer-before-write",
-  "epoch-before-history",
-];
+const ZAB_RESTART_BUGS = ZAB_BUGS.filter((bug) => bug.endsWith("-not-persisted"));
 const ZAB_SAFETY = "specs/zab.ts --set requests=2 --faults restart=1";
 
 /** The star has no steps between a follower's writes, and no liveness. */
@@ -70,16 +66,19 @@ const STAR_BUGS = [
   "equal-epoch-counted",
 ];
 
+const MISSED_BY_DEFAULT: readonly Miss[] = [
+  { bugs: ["log-length-alone-on-vote"], called: "a vote by log length alone", seenBy: RAFT_CORE },
+  { bugs: ["no-truncation-on-conflict"], called: "an incomplete truncation", seenBy: RAFT_CORE },
+  { bugs: RAFT_FAULT_BUGS, called: "mistakes that need a fault", seenBy: RAFT_FAULTS },
+];
+
 const FIVE_NODES: readonly Offer[] = [
   {
     pages: [README],
     command: "specs/raft.ts --nodes 5",
     topic: RAFT_BUGS,
-    misses: [
-      { bugs: ["log-length-alone-on-vote"], called: "a vote by log length alone", seenBy: RAFT_CORE },
-      { bugs: ["no-truncation-on-conflict"], called: "an incomplete truncation", seenBy: RAFT_CORE },
-      { bugs: RAFT_FAULT_BUGS, called: "mistakes that need a fault", seenBy: RAFT_FAULTS },
-    ],
+    // The offer with three nodes tests that these bugs pass.
+    misses: MISSED_BY_DEFAULT.map((miss) => ({ ...miss, isTooLarge: true })),
   },
   {
     pages: [README],
@@ -111,6 +110,7 @@ const FIVE_NODES: readonly Offer[] = [
 ];
 
 const OF_RAFT: readonly Offer[] = [
+  { pages: [README], command: "specs/raft.ts --nodes 3", topic: RAFT_BUGS, misses: MISSED_BY_DEFAULT },
   {
     pages: ["docs/guides/FROM-A-PAPER.md"],
     command: "examples/paper/raft.ts --set maxTerm=any --faults restart=any",
@@ -177,10 +177,10 @@ const OF_ZAB: readonly Offer[] = [
     topic: ZAB_BUGS,
     misses: [
       {
-        bugs: ["history-by-epoch-alone", "history-by-zxid-alone", "longest-history", "proposals-to-synced"],
+        bugs: ["history-by-epoch-alone", "history-by-zxid-alone", "longest-history"],
         seenBy: ZAB_SAFETY,
       },
-      { bugs: ZAB_DISK_BUGS, called: "those of the disk", seenBy: ZAB_SAFETY },
+      { bugs: ZAB_RESTART_BUGS, called: "those that need a restart", seenBy: ZAB_SAFETY },
     ],
   },
   {
