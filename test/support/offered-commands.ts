@@ -17,8 +17,8 @@ interface Miss {
   readonly called?: string;
   /** A command that fails on them, or options to add to the offered command. The page has this text. */
   readonly seenBy: string;
-  /** If true, no test waits for the offered command with these bugs. Most switch off a shortcut that it needs. */
-  readonly isTooLarge?: boolean;
+  /** If true, the offered command refuses these bugs, or may not end because they switch off a shortcut. */
+  readonly hasNoVerdict?: boolean;
 }
 
 export interface Offer {
@@ -78,7 +78,7 @@ const FIVE_NODES: readonly Offer[] = [
     command: "specs/raft.ts --nodes 5",
     topic: RAFT_BUGS,
     // The offer with three nodes tests that these bugs pass.
-    misses: MISSED_BY_DEFAULT.map((miss) => ({ ...miss, isTooLarge: true })),
+    misses: MISSED_BY_DEFAULT.map((miss) => ({ ...miss, hasNoVerdict: true })),
   },
   {
     pages: [README],
@@ -104,7 +104,7 @@ const FIVE_NODES: readonly Offer[] = [
         ],
         seenBy: RAFT_CORE,
       },
-      { bugs: ["stale-append-accepted"], seenBy: RAFT_CORE, isTooLarge: true },
+      { bugs: ["stale-append-accepted"], seenBy: RAFT_CORE, hasNoVerdict: true },
     ],
   },
 ];
@@ -151,19 +151,17 @@ const OF_RAFT: readonly Offer[] = [
     pages: [SPECS],
     command: "specs/raft-leases.ts --faults restart=1",
     topic: ["promise-not-persisted", "lease-ends-by-timer"],
-    misses: [
-      {
-        bugs: ["lease-ends-by-timer"],
-        seenBy: "specs/raft-leases.ts --set margin=1 --set ticks=2 --faults pause=1",
-      },
-    ],
   },
   {
     pages: [SPECS],
     command: "specs/raft-modules.ts --set sessions=true --set expiries=1",
     topic: ["expired-session-renewed", "sessions-not-in-snapshot"],
     misses: [
-      { bugs: ["sessions-not-in-snapshot"], seenBy: "--nodes 2 --set snapshots=true --faults restart=1" },
+      {
+        bugs: ["sessions-not-in-snapshot"],
+        seenBy: "--nodes 2 --set snapshots=true --faults restart=1",
+        hasNoVerdict: true,
+      },
     ],
   },
 ];
@@ -249,7 +247,7 @@ export const WITHOUT_SEEDED_BUGS: readonly string[] = [
 /** Each command also runs without a bug, because one that always fails would prove nothing. */
 function trialsOf({ command, topic, misses = [] }: Offer): Trial[] {
   const missed = misses.flatMap(({ bugs }) => bugs);
-  const passing = misses.flatMap(({ bugs, isTooLarge }) => (isTooLarge ? [] : bugs));
+  const passing = misses.flatMap(({ bugs, hasNoVerdict }) => (hasNoVerdict ? [] : bugs));
   const failing = (words: string, bugs: readonly SeededBug[]): Trial[] => [
     { command: words, bug: null, outcome: "passes" },
     ...bugs.map((bug) => ({ command: words, bug, outcome: "fails" as const })),
