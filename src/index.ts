@@ -30,8 +30,8 @@ export { serveDriver } from "./driver/serve/serve.ts";
 export { same } from "./engine/identity/same.ts";
 export {
   assertFollows,
-  type Followed,
   type FollowOptions,
+  type FollowResult,
   type PassingStep,
   type PassingTrace,
   type PassingTraces,

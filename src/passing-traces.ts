@@ -3,11 +3,11 @@
  * in the caller's. As with `check`, the implementation is imported lazily.
  */
 import { withThreadPoolAwake } from "./system/thread-pool.ts";
-import type { Followed, FollowOptions, PassingTraces, TraceOptions } from "./trace-tests/api.ts";
+import type { FollowOptions, FollowResult, PassingTraces, TraceOptions } from "./trace-tests/api.ts";
 
 export type {
-  Followed,
   FollowOptions,
+  FollowResult,
   PassingStep,
   PassingTrace,
   PassingTraces,
@@ -52,7 +52,7 @@ export async function passingTraces<S = unknown>(
 export async function assertFollows<S = unknown, System = unknown>(
   specFileOrUrl: string | URL,
   options: FollowOptions<NoInfer<S>, System>,
-): Promise<Followed> {
+): Promise<FollowResult> {
   // Test runners show the line at the top of the stack, which must be the caller's.
   const call = new Error();
   Error.captureStackTrace(call, assertFollows);

@@ -9,7 +9,7 @@ import { SpecThread } from "../load/spec-thread.ts";
 import { refuseInMode } from "../options/combinations/refuse.ts";
 import { containerMistake, inheritedIn, withInherited } from "../options/inherited.ts";
 import { optionFeatures } from "../options/option-features.ts";
-import { optionWords } from "../options/option-table.ts";
+import { optionWords } from "../options/option-words.ts";
 import { checkOptions } from "../options/options.ts";
 import { foundFiles, mapFiles } from "../options/tla-files.ts";
 import { TYPES_MODES, type TypesMode } from "../report/type-check.ts";

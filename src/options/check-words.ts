@@ -1,7 +1,8 @@
 /** Builds the command line that repeats a check. */
 import { filterOf, isNameList, type PropertySelection } from "../spec/selection.ts";
 import { shellCommand } from "../system/shell.ts";
-import { OPTION_ROWS, optionWords, parameterWords } from "./option-table.ts";
+import { OPTION_ROWS } from "./option-table.ts";
+import { optionWords, parameterWords } from "./option-words.ts";
 import type { CheckedOptions } from "./options.ts";
 
 /**

@@ -79,7 +79,7 @@ type TableRow = OptionTraits &
   };
 
 /** A row with the names of its flags. */
-type OptionRow = OptionTraits &
+export type OptionRow = OptionTraits &
   Required<Pick<OptionTraits, "decides">> &
   Readonly<Record<"on" | "off", (Flag & { readonly name: string }) | undefined>>;
 
@@ -471,35 +471,9 @@ export function labelOf(key: OptionName, caller: Caller): string {
   return caller === "command" ? flagOf(key) : key;
 }
 
-/** Returns the command-line arguments for these options. For spec parameters, see `parameterWords`. */
-export function optionWords(
-  values: { readonly [K in OptionName]?: unknown },
-  isWanted: (row: OptionRow) => boolean = () => true,
-): string[] {
-  return OPTION_ROWS.flatMap(([name, row]) => {
-    const value = values[name];
-    if (value === undefined || !isWanted(row)) return [];
-    const { on, off } = row;
-    if (off !== undefined && (value === false || (Array.isArray(value) && value.length === 0)))
-      return [`--${off.name}`];
-    // No flag can express this value. It must be the default, so it needs no argument.
-    if (on === undefined || value === false || (value === true && on.value !== undefined)) return [];
-    if (on.takesNames && Array.isArray(value)) return [`--${on.name}=${value.join(",")}`];
-    if (on.value === undefined) return [`--${on.name}`];
-    return (Array.isArray(value) ? value : [value]).flatMap((one) => [`--${on.name}`, String(one)]);
-  });
-}
-
 /** A value for a parameter of the spec, and the option that gave it. */
 export interface GivenParameter {
   readonly name: string;
   readonly value: number | boolean | string;
   readonly by: "nodes" | "set" | "faults";
-}
-
-export function parameterWords(parameters: readonly GivenParameter[]): string[] {
-  return parameters.flatMap(({ name, value, by }) => [
-    `--${by}`,
-    by === "nodes" ? String(value) : `${name}=${value}`,
-  ]);
 }

@@ -4,7 +4,7 @@ import type { RunInfo } from "../report/run-info.ts";
 import { shellCommand } from "../system/shell.ts";
 import { fitting } from "./changes.ts";
 import { wordsFor } from "./check-words.ts";
-import { optionWords } from "./option-table.ts";
+import { optionWords } from "./option-words.ts";
 import type { CheckedOptions } from "./options.ts";
 
 export function simulateCommand(

@@ -92,7 +92,7 @@ export interface FollowOptions<S = unknown, System = unknown> extends TraceOptio
 }
 
 /** The result of `assertFollows`. */
-export interface Followed {
+export interface FollowResult {
   readonly traceCount: number;
   readonly stepCount: number;
   readonly missed: Missed;

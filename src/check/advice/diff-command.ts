@@ -3,7 +3,8 @@
 import { extname } from "node:path";
 import type { ParameterValues } from "../../bounds/declare.ts";
 import { withValues } from "../../options/changes.ts";
-import { type GivenParameter, optionWords, parameterWords } from "../../options/option-table.ts";
+import type { GivenParameter } from "../../options/option-table.ts";
+import { optionWords, parameterWords } from "../../options/option-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";

@@ -4,7 +4,7 @@ import { stopTraits } from "../../engine/stop.ts";
 import { wordsFor } from "../../options/check-words.ts";
 import type { Mode, ModelKind } from "../../options/combinations/features.ts";
 import { accepts } from "../../options/combinations/refuse.ts";
-import { optionWords } from "../../options/option-table.ts";
+import { optionWords } from "../../options/option-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { simulateCommand, strictnessWords } from "../../options/simulate-command.ts";
 import type { NextCommands, RunInfo } from "../../report/run-info.ts";

@@ -5,7 +5,7 @@ import { type LoadedFile, loadSpec } from "../../load/load-spec.ts";
 import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../../load/source-map.ts";
 import { specPath } from "../../load/spec-path.ts";
 import type { InheritedName } from "../../options/inherited.ts";
-import { optionWords, parameterWords } from "../../options/option-table.ts";
+import { optionWords, parameterWords } from "../../options/option-words.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../../options/options.ts";
 import { givenParameters } from "../../options/options-for-spec.ts";
 import { restoredFiles, type TlaFiles } from "../../options/tla-files.ts";

@@ -6,7 +6,7 @@
 
 import { type Arguments, parseArguments } from "../../io/arguments.ts";
 import { commandOptions } from "../../io/raw-options.ts";
-import { optionWords } from "../../options/option-table.ts";
+import { optionWords } from "../../options/option-words.ts";
 import { restoredFiles } from "../../options/tla-files.ts";
 import { checkpointIn } from "../../stored/checkpoints/checkpoints.ts";
 import { displayPath } from "../../system/paths.ts";

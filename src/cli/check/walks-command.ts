@@ -1,4 +1,5 @@
 /** `--simulate --walks N`: writes passing walks for tests in other languages, and then runs the simulation. */
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { commandFeatures, commandOptions } from "../../io/raw-options.ts";
 import { reportTargets } from "../../io/report-files.ts";
@@ -9,12 +10,14 @@ import { UserError, wrongOption } from "../../system/errors.ts";
 import type { Missed } from "../../trace-tests/api.ts";
 import type { WalkTarget, WrittenWalks } from "../../trace-tests/generate/walk-files.ts";
 import { walkCountOf, walkFile } from "../../trace-tests/walk-settings.ts";
-import { checkAndReport } from "./check-command.ts";
 import { reportingFailure } from "./failed-reports.ts";
 
-export async function checkWithWalks(given: Arguments, json: boolean): Promise<number> {
+export async function checkWithWalks(
+  given: Arguments,
+  simulate: () => Promise<FinishedRun>,
+): Promise<number> {
   const written = await reportingFailure(given, () => writeWalks(given));
-  const { report } = await checkAndReport(given, json);
+  const { report } = await simulate();
   if (!("message" in written)) return report.exitCode;
   // These walks are not those of the simulation, so only they may have met the failure.
   if (report.violations.length === 0) throw new UserError(written.code, written.message);

@@ -10,7 +10,7 @@ import type { LiveModel } from "../../explore/server.ts";
 import { Session } from "../../explore/session.ts";
 import { loadSpec } from "../../load/load-spec.ts";
 import { declaredInSource, sourcePlace } from "../../load/source-map.ts";
-import { optionWords, parameterWords } from "../../options/option-table.ts";
+import { optionWords, parameterWords } from "../../options/option-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { givenParameters } from "../../options/options-for-spec.ts";
 import { scenarioOf } from "../../report/claim.ts";

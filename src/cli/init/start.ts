@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { CheckConfig } from "../../ci-gate/config.ts";
-import { optionWords, parameterWords } from "../../options/option-table.ts";
+import { optionWords, parameterWords } from "../../options/option-words.ts";
 import { literal } from "../../report/formats/literals.ts";
 import type { Itf } from "../../step/trace.ts";
 import { wrongOption } from "../../system/errors.ts";

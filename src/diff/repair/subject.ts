@@ -3,7 +3,7 @@
 import type { CommandHooks } from "../../check/run/check.ts";
 import { withValues } from "../../options/changes.ts";
 import { allowingReduce } from "../../options/implied-reduce.ts";
-import { optionWords, parameterWords } from "../../options/option-table.ts";
+import { optionWords, parameterWords } from "../../options/option-words.ts";
 import { checkOptions, type RawOptions } from "../../options/options.ts";
 import { assumptionsOf } from "../../report/assumptions.ts";
 import { judgementOf } from "../../report/conclusion.ts";

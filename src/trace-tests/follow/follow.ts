@@ -1,6 +1,6 @@
 /** Implements `assertFollows()`. */
 import { wrongOption } from "../../system/errors.ts";
-import type { Followed, FollowOptions } from "../api.ts";
+import type { FollowOptions, FollowResult } from "../api.ts";
 import { guideIn, keyOf } from "../keys.ts";
 import { requestOf } from "../request.ts";
 import { type TraceSource, withTraceSource } from "../trace-source.ts";
@@ -14,7 +14,7 @@ const REQUIRED_FUNCTIONS = ["start", "step", "read"] as const;
 const OPTIONAL_FUNCTIONS = ["sent", "stop"] as const;
 
 /** `call` has the stack of the user's call. */
-export function followTraces(spec: string | URL, options: FollowOptions, call: Error): Promise<Followed> {
+export function followTraces(spec: string | URL, options: FollowOptions, call: Error): Promise<FollowResult> {
   const ownNames = [...REQUIRED_FUNCTIONS, ...OPTIONAL_FUNCTIONS, "repeat"];
   const request = requestOf("assertFollows", spec, options, ownNames);
   checkOwnOptions(options);
