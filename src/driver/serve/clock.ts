@@ -19,9 +19,13 @@ export interface DriverClock {
   fireNext(): void;
   /** Moves the time, for example to end a lease. It runs no timer: one that becomes due is late, and waits for `fireNext`. */
   advance(milliseconds: number): void;
+  /** Drops all pending timers, as a crash does, and keeps the time. dscheck does this before the input `restart`. */
+  dropTimers(): void;
 }
 
 let isInstalled = false;
+/** Whether `serveDriver` starts each node's clock. */
+let isServed = false;
 let timers = new Timers();
 let random = new Random(0, 0);
 const used = new Set<FixedSource>();
@@ -29,6 +33,7 @@ const used = new Set<FixedSource>();
 const CLOCK: DriverClock = {
   timerCount: () => timers.count,
   fireNext: () => timers.fireNext(),
+  dropTimers: () => timers.clearAll(),
   advance(milliseconds) {
     if (!(Number.isFinite(milliseconds) && milliseconds >= 0))
       throw new RuleError(`clock.advance() got ${milliseconds}; give a number of milliseconds, at least 0`);
@@ -37,10 +42,11 @@ const CLOCK: DriverClock = {
 };
 
 /**
- * Stops the clock of a driver process at 0, drops its timers, and returns it. Call it first when you create a node.
+ * Stops the clock of a driver process, and returns it. Each node gets a new clock, which shows 1,000,000,000 ms.
  *
  * It replaces `setTimeout` and `setInterval` (also those of `node:timers`), the `setTimeout` of `node:timers/promises`,
- * `Date.now`, `new Date()`, `performance.now` and `Math.random`. It leaves `process.hrtime` and `node:crypto` alone.
+ * `AbortSignal.timeout`, `Date`, `performance.now`, `process.hrtime`, `process.uptime` and `Math.random`. It leaves
+ * `node:crypto` alone. In a program without `serveDriver`, each call starts a new clock, so call it first at each reset.
  * Throws in a driver function that a spec has imported, because that function shares its globals with dscheck.
  */
 export function installClock(): DriverClock {
@@ -48,11 +54,24 @@ export function installClock(): DriverClock {
     throw new RuleError(
       'installClock() works only in a driver process; give the path of the driver\'s module as "driver", and not its function',
     );
+  // A new clock would drop the timers that the node has set so far, and turn its time back.
+  if (!isServed) startClock();
+  return CLOCK;
+}
+
+/** Gives the next node of `serveDriver` a new clock. Returns the number of timers that the first node does not inherit. */
+export function startServedClock(): number {
+  const droppedCount = isServed ? 0 : timers.count;
+  isServed = true;
+  startClock();
+  return droppedCount;
+}
+
+function startClock(): void {
   if (!isInstalled) replaceGlobals();
   isInstalled = true;
   timers = new Timers();
   restartRandom(0);
-  return CLOCK;
 }
 
 /** A node's digest must include this, because the library cannot see its timers. */
@@ -85,8 +104,7 @@ function nextRandom(): number {
 function timerFunction(repeats: boolean) {
   return (callback: (...values: unknown[]) => unknown, delayMs?: number, ...values: unknown[]): Timer => {
     used.add("clock");
-    const timer: Timer = timers.add(() => callback.apply(timer, values), Number(delayMs), repeats);
-    return timer;
+    return timers.add({ callback, values }, Number(delayMs), repeats);
   };
 }
 
@@ -109,7 +127,31 @@ function sleep(
   });
 }
 
+function signalAfter(delayMs: number): AbortSignal {
+  const controller = new AbortController();
+  const reason = new DOMException("The operation was aborted due to timeout", "TimeoutError");
+  setTimeout(() => controller.abort(reason), delayMs);
+  return controller.signal;
+}
+
+function nowInNanoseconds(): bigint {
+  return BigInt(Math.round(now() * 1000)) * 1000n;
+}
+
+function hrtime([seconds, nanoseconds]: readonly [number, number] = [0, 0]): [number, number] {
+  const second = 1_000_000_000n;
+  const elapsed = nowInNanoseconds() - BigInt(seconds) * second - BigInt(nanoseconds);
+  return [Number(elapsed / second), Number(elapsed % second)];
+}
+
 function replaceGlobals(): void {
+  replaceTimers();
+  replaceClocks();
+  Math.random = nextRandom;
+  syncBuiltinESMExports();
+}
+
+function replaceTimers(): void {
   const clearRealTimer = nodeTimers.clearTimeout;
   const clear = (handle: NodeJS.Timeout | undefined): void => {
     // A timer from before the installation is a real one.
@@ -125,11 +167,17 @@ function replaceGlobals(): void {
   Object.assign(globalThis, functions);
   Object.assign(nodeTimers, functions);
   Object.assign(promisedTimers, { setTimeout: sleep });
-  syncBuiltinESMExports();
-  Math.random = nextRandom;
+  // The real timer of such a signal does not keep the process alive, so `ServedNode` would not notice it.
+  AbortSignal.timeout = signalAfter;
+}
+
+function replaceClocks(): void {
+  process.hrtime = Object.assign(hrtime, { bigint: nowInNanoseconds });
+  process.uptime = () => now() / 1000;
   performance.now = now;
   Date.now = now;
   globalThis.Date = new Proxy(Date, {
+    apply: (target) => new target(now()).toString(),
     construct: (target, given, of) => Reflect.construct(target, given.length === 0 ? [now()] : given, of),
   });
 }

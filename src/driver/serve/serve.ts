@@ -7,7 +7,7 @@ import { listenToNotes } from "../../spec/notes.ts";
 import { RANDOM_CLAIM } from "../in-process.ts";
 import { jsonLines, readLines } from "../lines.ts";
 import { plainJson } from "../plain-json.ts";
-import { takeUsedSources } from "./clock.ts";
+import { installClock, takeUsedSources } from "./clock.ts";
 import { type NodePlace, ServedNode } from "./served-node.ts";
 
 type Command =
@@ -33,7 +33,8 @@ const NODE_OF_HELLO: NodePlace = { node: 1, nodes: 3 };
  * - Each answer waits until no promise callback and no `setImmediate` is left. It does not wait for files or sockets.
  * - An exception or a rejected promise that nothing catches is a crash of the library. Catch those that only refuse an input.
  * - Each node starts with a new clock that stands still; see `installClock`. `Math.random()` repeats in each command.
- * - A digest gets the time and the times of the pending timers. It must cover the data of their callbacks itself.
+ * - The input `restart` first drops the pending timers. The variables of modules survive both it and a reset.
+ * - A digest gets the time, and the times and code of the pending timers. It must cover the data of their callbacks itself.
  * - Other text for standard output, such as that of `console.log`, goes to standard error.
  * - To learn the inputs, it first creates node 1 of 3.
  */
@@ -103,7 +104,6 @@ class Server {
         ...hello,
         inputs: Object.keys(inputs),
       };
-      takeUsedSources();
     }
     return this.#hello;
   }
@@ -127,9 +127,11 @@ class Server {
     if (command.do === "look") return node.run(() => {});
     if (command.do === "deliver")
       return node.run(() => driven.deliver(command.message as never, command.from));
-    if (command.do === "input" && Object.hasOwn(driven.inputs, command.input))
-      return node.run(() => driven.inputs[command.input](command.argument as never));
-    throw new RuleError(`the driver function has no handler for ${JSON.stringify(command)}`);
+    if (command.do !== "input" || !Object.hasOwn(driven.inputs, command.input))
+      throw new RuleError(`the driver function has no handler for ${JSON.stringify(command)}`);
+    // A timer from before the crash would run on the lost memory, and could still send messages.
+    if (command.input === "restart") installClock().dropTimers();
+    return node.run(() => driven.inputs[command.input](command.argument as never));
   }
 
   #takeClaims(): string[] | undefined {

@@ -3,10 +3,12 @@ import { setImmediate } from "node:timers/promises";
 import { messageOf, RuleError } from "../../spec/errors.ts";
 import type { AsyncDriver, DrivenNode, FirstMembers } from "../../spec/model/implementation.ts";
 import { plainJson } from "../plain-json.ts";
-import { digestOfClock, installClock, restartRandom } from "./clock.ts";
+import { digestOfClock, restartRandom, startServedClock } from "./clock.ts";
 
 /** A library that needs more turns of the event loop for one command is polling. They take about a second. */
 const TURNS_MAX = 200_000;
+
+const LOADING_CLAIM = "the timers that the library sets while it loads do not matter (they never fire)";
 
 export interface NodePlace extends Partial<FirstMembers> {
   readonly node: number;
@@ -50,7 +52,7 @@ export class ServedNode {
 
   /** Throws if the driver function fails. */
   async start(create: AsyncDriver): Promise<void> {
-    installClock();
+    if (startServedClock() > 0) this.#claims.add(LOADING_CLAIM);
     const host = {
       ...this.#place,
       send: (message: object) => this.#copy(this.#sent, () => plainJson(message, "library", this.#claims)),

@@ -1,18 +1,28 @@
 /** The pending timers of a clock that stands still. No timer fires by itself. */
+import { createHash } from "node:crypto";
+
+/** The first time of every clock. A library often stores 0 for "never", which must lie further back than any timeout. */
+const START_MS = 1_000_000_000;
+
+/** A timer's function, and its arguments. */
+interface Call {
+  readonly callback: (...values: unknown[]) => unknown;
+  readonly values: readonly unknown[];
+}
 
 /** Has the methods of Node's `Timeout` that libraries call. */
 export class Timer {
   readonly id: number;
-  readonly run: () => unknown;
+  readonly call: Call;
   readonly delayMs: number;
   readonly repeats: boolean;
   readonly #timers: Timers;
   #hasRef = true;
 
-  constructor(timers: Timers, run: () => unknown, delayMs: number, repeats: boolean) {
+  constructor(timers: Timers, call: Call, delayMs: number, repeats: boolean) {
     this.#timers = timers;
     this.id = ++timers.lastId;
-    this.run = run;
+    this.call = call;
     // As in Node.js, a missing or smaller delay is 1 ms.
     this.delayMs = delayMs >= 1 ? Math.trunc(delayMs) : 1;
     this.repeats = repeats;
@@ -48,7 +58,7 @@ export class Timer {
 }
 
 export class Timers {
-  nowMs = 0;
+  nowMs = START_MS;
   lastId = 0;
   readonly cleared = new WeakSet<Timer>();
   /** The time at which each timer is due, in the order of scheduling. */
@@ -58,13 +68,16 @@ export class Timers {
     return this.#due.size;
   }
 
-  /** The time, and when each timer is due. */
+  /** Covers the time, and each timer's times and code. The library cannot see which of two timers fires first. */
   get digest(): string {
-    return [this.nowMs, ...this.#due.values()].join();
+    const hash = createHash("sha256").update(String(this.nowMs));
+    for (const [{ call, delayMs, repeats }, dueMs] of this.#due)
+      hash.update(JSON.stringify([dueMs, delayMs, repeats, String(call.callback)]));
+    return hash.digest("base64");
   }
 
-  add(run: () => unknown, delayMs: number, repeats: boolean): Timer {
-    const timer = new Timer(this, run, delayMs, repeats);
+  add(call: Call, delayMs: number, repeats: boolean): Timer {
+    const timer = new Timer(this, call, delayMs, repeats);
     this.schedule(timer);
     return timer;
   }
@@ -82,13 +95,17 @@ export class Timers {
     this.cleared.add(timer);
   }
 
+  clearAll(): void {
+    for (const timer of [...this.#due.keys()]) this.clear(timer);
+  }
+
   fireNext(): void {
     if (this.#due.size === 0) return;
     const [timer, dueMs] = [...this.#due].reduce((first, other) => (other[1] < first[1] ? other : first));
     this.#due.delete(timer);
     this.nowMs = Math.max(this.nowMs, dueMs);
     if (timer.repeats) this.schedule(timer);
-    timer.run();
+    Reflect.apply(timer.call.callback, timer, timer.call.values);
   }
 
   #withId(id: unknown): Timer | undefined {

@@ -48,6 +48,29 @@ test("a TypeScript module may be asynchronous, and use CommonJS files that read 
   expect((await checked(spec)).violations).toMatchObject([{ property: "Elsewhere", steps: 1 }]);
 });
 
+test("the report says that a timer of the module itself never fires", async () => {
+  scratch.write(
+    "sweeper.mjs",
+    `let sweeps = 0;
+    setInterval(() => sweeps++, 10);
+    export default () => ({ inputs: { nothing() {} }, deliver() {}, view: () => ({ sweeps }), digest: () => "" });`,
+  );
+  const spec = scratch.write(
+    "sweeps.ts",
+    `import { defineSpec } from "dscheck";
+    export default defineSpec({ name: "sweeps", model(m) {
+      const nodes = m.orderedIds("node", 1);
+      const network = m.network("net", nodes, { kind: "bag" });
+      const { input, view } = m.implementation("s", nodes, { driver: "./sweeper.mjs", network });
+      m.action("Nothing", { i: nodes }, (s, { i }) => input(s, i, "nothing"));
+      m.invariant("Unswept", { i: nodes }, (s, { i }) => view(s, i).sweeps === 0);
+    } });`,
+  );
+  const report = JSON.stringify(await checked(spec));
+  expect(report).toContain("the timers that the library sets while it loads");
+  expect(report).toContain("timers fire only in the driver's inputs");
+});
+
 test.each([
   [
     "program.mjs",

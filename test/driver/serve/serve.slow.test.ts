@@ -9,14 +9,20 @@ afterAll(() => scratch.remove());
 
 const RESET = { do: "reset", node: 1, nodes: 2 };
 
-/** Serves a node with these inputs, whose view is the list `log`. Returns the answers to the inputs that `steps` name. */
-function answersOf(inputs: string, steps: readonly string[]): Record<string, unknown>[] {
+const START_MS = 1_000_000_000;
+
+/**
+ * Serves a node with these inputs, whose view is the list `log`. Returns the answers to the inputs that `steps` name.
+ * `first` is the first statement of the driver function.
+ */
+function answersOf(inputs: string, steps: readonly string[], first = ""): Record<string, unknown>[] {
   const program = scratch.write(
     "driver.mjs",
     `import { setTimeout as sleep } from "node:timers/promises";
     import { installClock, serveDriver } from ${JSON.stringify(pathToFileURL(`${ROOT}/dist/index.js`).href)};
     const realTimeout = setTimeout;
-    serveDriver(async ({ send }) => {
+    serveDriver(async ({ node, send }) => {
+      ${first};
       const clock = installClock();
       const log = await [];
       return { inputs: { fire: () => clock.fireNext(), ${inputs} }, deliver() {}, view: () => ({ log, timers: clock.timerCount() }), digest: () => "same" };
@@ -53,19 +59,52 @@ test("timers fire in the order of their times, only when an input says so, and a
   });
   expect(answers[4].view).toEqual({
     log: [
-      ["interval", 20],
-      ["sleep", 30],
-      ["interval", 130],
+      ["interval", START_MS + 20],
+      ["sleep", START_MS + 30],
+      ["interval", START_MS + 130],
     ],
     timers: 1,
   });
-  expect(answers[6].view).toEqual({ log: [0], timers: 0 });
+  expect(answers[6].view).toEqual({ log: [START_MS], timers: 0 });
 });
 
 test("the digest includes the time and the timers", () => {
   const inputs = "set: () => setTimeout(() => {}, 5), late: () => clock.advance(1)";
   const digests = answersOf(inputs, ["set", "late", "fire", "reset"]).map(({ digest }) => digest);
   expect(new Set(digests).size).toBe(4);
+});
+
+test("the digest distinguishes the order of two timers that are due at the same time", () => {
+  const inputs = "a: () => setTimeout(() => log.push(1), 5), b: () => setTimeout(() => log.push(2), 5)";
+  const digests = answersOf(inputs, ["a", "b", "reset", "b", "a", "reset", "a", "b"]).map(
+    ({ digest }) => digest,
+  );
+  expect([digests[1] === digests[4], digests[1] === digests[7]]).toEqual([false, true]);
+});
+
+test("installClock keeps the timers and the random sequence of a node that has begun", () => {
+  const first = "setTimeout(() => log.push(drawn === Math.random()), 5); const drawn = Math.random()";
+  const inputs = "again: () => { installClock(); clock.fireNext(); }";
+  expect(answersOf(inputs, ["again"], first)[0].view).toEqual({ log: [true], timers: 0 });
+});
+
+test("a restart drops the timers, and keeps the time", () => {
+  const inputs = `set() { setInterval(() => log.push("old"), 5); clock.advance(2); },
+    restart() { installClock(); setTimeout(() => log.push(Date.now()), 10); }`;
+  const [, , fired] = answersOf(inputs, ["set", "restart", "fire"]);
+  expect(fired.view).toEqual({ log: [START_MS + 12], timers: 0 });
+});
+
+test("a signal with a timeout, and the other clocks of Node.js, follow the driver's clock", () => {
+  const inputs = `set() {
+    const [start, signal] = [process.hrtime(), AbortSignal.timeout(1500)];
+    signal.onabort = () => log.push(signal.reason.name, process.hrtime(start),
+      Number(process.hrtime.bigint() / 1000000n), process.uptime(), Date.parse(Date()));
+  }`;
+  expect(answersOf(inputs, ["set", "fire"])[1].view).toEqual({
+    log: ["TimeoutError", [1, 500_000_000], START_MS + 1500, START_MS / 1000 + 1.5, START_MS + 1000],
+    timers: 0,
+  });
 });
 
 test("random numbers repeat in each command, and the answer says so", () => {
