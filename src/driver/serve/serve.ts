@@ -7,6 +7,7 @@ import { listenToNotes } from "../../spec/notes.ts";
 import { RANDOM_CLAIM } from "../in-process.ts";
 import { jsonLines, readLines } from "../lines.ts";
 import { plainJson } from "../plain-json.ts";
+import { BACKGROUND_CLAIM, watchBackgroundWork } from "./background-work.ts";
 import { installClock, takeUsedSources } from "./clock.ts";
 import { type NodePlace, ServedNode } from "./served-node.ts";
 
@@ -30,7 +31,8 @@ const NODE_OF_HELLO: NodePlace = { node: 1, nodes: 3 };
  * Makes this process a driver: answers dscheck's commands with the nodes that `create` returns, and exits at the end of
  * the input. dscheck calls it for you if `driver` is the path of a module.
  *
- * - Each answer waits until no promise callback and no `setImmediate` is left. It does not wait for files or sockets.
+ * - Each answer waits until no promise callback and no `setImmediate` is left. It does not wait for files, sockets,
+ *   `crypto` or `zlib`; the report says so if the library uses them.
  * - An exception or a rejected promise that nothing catches is a crash of the library. Catch those that only refuse an input.
  * - Each node starts with a new clock that stands still; see `installClock`. `Math.random()` repeats in each command.
  * - The input `restart` first drops the pending timers. The variables of modules survive both it and a reset.
@@ -108,8 +110,15 @@ class Server {
     return this.#hello;
   }
 
+  /** Loading a module reads files, so the watch begins afterwards. */
+  async #loadAndWatch(): Promise<AsyncDriver> {
+    const create = await this.#load();
+    watchBackgroundWork(() => this.#claims.add(BACKGROUND_CLAIM));
+    return create;
+  }
+
   async #reset({ node, nodes, voters, learners }: NodePlace): Promise<null> {
-    this.#create ??= this.#load();
+    this.#create ??= this.#loadAndWatch();
     const create = await this.#create;
     this.#node = new ServedNode(
       { node, nodes, ...(voters && { voters, learners: learners ?? [] }) },

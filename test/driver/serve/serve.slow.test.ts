@@ -18,7 +18,9 @@ const START_MS = 1_000_000_000;
 function answersOf(inputs: string, steps: readonly string[], first = ""): Record<string, unknown>[] {
   const program = scratch.write(
     "driver.mjs",
-    `import { setTimeout as sleep } from "node:timers/promises";
+    `import fs from "node:fs";
+    import { setTimeout as sleep } from "node:timers/promises";
+    import zlib from "node:zlib";
     import { installClock, serveDriver } from ${JSON.stringify(pathToFileURL(`${ROOT}/dist/index.js`).href)};
     const realTimeout = setTimeout;
     serveDriver(async ({ node, send }) => {
@@ -139,6 +141,15 @@ test("a mistake of the driver is an error, even if the library catches it", () =
 test("a part of a view that JSON drops is an assumption", () => {
   const [answer] = answersOf("add: () => log.push({ callback() {} })", ["add"]);
   expect(answer.assumed).toEqual([expect.stringContaining('JSON drops from "callback"')]);
+});
+
+test("work for which no answer waits is an assumption, and a log line is not", () => {
+  const inputs = `logs: () => console.log("a log line"),
+    hashes: () => crypto.subtle.digest("SHA-256", new Uint8Array(8)),
+    reads: () => fs.promises.stat("."),
+    zips: () => zlib.gzip("text", () => {})`;
+  const claims = answersOf(inputs, ["logs", "hashes", "reads", "zips"]).map(({ assumed }) => assumed);
+  expect(claims).toEqual([undefined, ...Array(3).fill([expect.stringContaining("no answer waits")])]);
 });
 
 test("a library that polls forever is refused", { tags: "costly" }, () => {
