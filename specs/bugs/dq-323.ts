@@ -16,7 +16,7 @@ export default {
   happened:
     "Two members of an LXD cluster of four were stopped at the same time. When one of them started again, it searched for the leader in an endless loop. The maintainers named a likely cause: a leader that was demoted to a spare (a non-voter) kept leading. In dqlite, only voters tell clients which server is the leader. So the other servers sent clients to the leader, and the leader answered that it knew of no leader. Since the repair, a leader steps down when it applies a configuration in which it is not a voter.",
   inference:
-    "The model has three voters, and one demotion of the leader stands for LXD's handover of roles. The failure then needs no stopped server. The model assumes that the leader's heartbeats arrive in time, so that no voter starts an election.",
+    "The model has three voters, and one demotion of the leader stands for LXD's handover of roles. The failure then needs no stopped server. The model assumes that the leader's heartbeats arrive in time, so that no voter starts an election. Without a leader, a voter times out only if it can win, so the repair is not checked against repeated split votes.",
   sources: [
     "https://github.com/canonical/dqlite/issues/323",
     "https://github.com/canonical/raft/issues/234",

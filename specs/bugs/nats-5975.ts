@@ -16,7 +16,7 @@ export default {
   happened:
     "The function truncateWAL set the server's term together with the term of the last entry. The pull request warns that a server could then vote again in a past election. It reports no such failure, and its test checks only that the term does not decrease. The repair removes the assignment.",
   inference:
-    "The scenario and its two leaders in one term are ours. The search for them, and the check of the repair, start after six given steps. In the model, only a conflicting entry causes a truncation; NATS also truncated in other cases.",
+    "The scenario and its two leaders in one term are ours. The search for them, and the check of the repair, start after six given steps, and let one leader step down without a cause. In the model, only a conflicting entry causes a truncation; NATS also truncated in other cases.",
   sources: [
     "https://github.com/nats-io/nats-server/pull/5975",
     "https://github.com/nats-io/nats-server/commit/25561f4ae4fac4202a8d3a23a5bb5c051d0d9ec1",

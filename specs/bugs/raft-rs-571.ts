@@ -14,7 +14,7 @@ export default {
   happened:
     "The report comes from a review of the code. Within one term, a server is removed, and is added again with an empty log. An acknowledgement from before the removal then arrives, and the leader repeats a request that the server rejects. The reporter proposes two repairs: messages carry a counter of the server's additions, or the log id of the membership, which the reporter prefers. We found no repair in raft-rs up to March 2026.",
   inference:
-    "In the model, a change takes effect when it is appended; in raft-rs, when it is applied. The removed server loses its log, and we assume that it does not vote until it has caught up. We read the reporter's article, but only the start of the issue, and none of its replies.",
+    "In the model, a change takes effect when it is appended; in raft-rs, when it is applied. The removed server loses its log, and we assume that it does not vote until it has caught up. The runs have only one election, so none checks a repair across a change of the leader. We read the reporter's article, but only the start of the issue, and none of its replies.",
   sources: [
     "https://github.com/tikv/raft-rs/issues/571",
     "https://github.com/drmingdrmer/raft-rejoin-bug/blob/HEAD/raft-rs-replication-bug.md",

@@ -15,7 +15,7 @@ export default {
   happened:
     "A disk error ends the thread that writes the leader's log, and the server stops handling requests. The leader continues to ping its followers, so they do not start an election. Since the repair, the error sets the server's state to ERROR, and the leader checks that state before each round of pings. The repair's test makes the leader of three servers fail when it flushes its log, and expects a new epoch and a successful write.",
   inference:
-    "The variant of Zab assumes that the failed transaction stays in the leader's log, and that the disk works again in the next epoch. Followers have no disk errors. A small automaton shows a problem that remains after the repair: a server whose disk has failed permanently can be elected again every time. Requests are then served only if a server with a working disk sometimes wins an election.",
+    "The variant of Zab assumes that the failed transaction stays in the leader's log and can be committed, and that the disk works again in the next epoch. Followers have no disk errors. A small automaton shows a problem that remains after the repair: a server whose disk has failed permanently can be elected again every time. Requests are then served only if a server with a working disk sometimes wins an election.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-2247",
     "https://github.com/apache/zookeeper/pull/65",
