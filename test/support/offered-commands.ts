@@ -75,6 +75,11 @@ const MISSED_BY_DEFAULT: readonly Miss[] = [
 const FIVE_NODES: readonly Offer[] = [
   {
     pages: [README],
+    command: "examples/paper/raft.ts --reduce --nodes 5 --set maxTerm=4 --faults restart=any",
+    topic: ["bug=true"],
+  },
+  {
+    pages: [README],
     command: "specs/raft.ts --nodes 5",
     topic: RAFT_BUGS,
     // The offer with three nodes tests that these bugs pass.
