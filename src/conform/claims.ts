@@ -23,7 +23,7 @@ export interface ShownPart {
   readonly pattern: unknown;
 }
 
-/** What a log line says about a step or a state, according to one rule of the log map. */
+/** The claim of a log line about a step or a state, according to one rule of the log map. */
 export interface Claim {
   /** Null if the line only shows a state. The patterns for that state are then in `before`. */
   readonly action: ActionDefinition | null;

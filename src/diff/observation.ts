@@ -14,7 +14,7 @@ import { messagesOf } from "../step/trace-step.ts";
 import { cached } from "../util/maps.ts";
 import type { End } from "./behaviours.ts";
 
-/** What to observe of a behaviour: the parsed form of `--observe`. */
+/** The observed part of a behaviour: the parsed form of `--observe`. */
 export interface Observation {
   readonly actions: "all" | readonly string[];
   readonly variables: readonly { readonly name: string; readonly path: readonly string[] }[];

@@ -21,7 +21,7 @@ export function connectInProcess(create: DriverFunction, nodes: number): Connect
   let [node, sent, outputs] = [1, [] as unknown[], [] as unknown[]];
   let library: DrivenNode;
   const work = new DeferredWork();
-  /** What the current command's answer rests on. */
+  /** The assumptions of the current command's answer. */
   const claims = new Set<string>();
   // Copy each message at once, as a network would: the library may change the object later.
   const host = {

@@ -14,7 +14,7 @@ export interface TriedChange extends ChangedLines {
   readonly file: string;
   readonly operator: string;
   readonly outcome: ChangeOutcome;
-  /** What caught the mutant: a property's name, `deadlock`, or the text of an error or warning. Null if nothing did. */
+  /** The failure of the mutant: a property's name, `deadlock`, or the text of an error or warning. Null if it has none. */
   readonly noticedBy: string | null;
   readonly states: Counts | null;
   /**

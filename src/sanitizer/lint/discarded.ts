@@ -43,7 +43,7 @@ const MAKES_STATE =
 const LOOPS = ["ForStatement", "ForInStatement", "ForOfStatement", "WhileStatement", "DoWhileStatement"];
 
 /**
- * What happens to the result of a call:
+ * The use of the result of a call:
  * - `dropped`: no code receives it
  * - `unread`: it initializes a constant that is never read
  * - `overwritten`: it is assigned to a variable that is not read again, or only tested by `&&`. This is normal for a

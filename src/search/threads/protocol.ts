@@ -1,4 +1,4 @@
-/** What the pool (pool.ts) and its threads (host.ts) send each other, and what the program of a job must export. */
+/** The messages between the pool (pool.ts) and its threads (host.ts), and the exports that the program of a job needs. */
 
 export interface JobOrder {
   /** The URL of a module in dist that is a JobProgram. */

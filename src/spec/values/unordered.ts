@@ -66,7 +66,7 @@ const NOTING: ProxyHandler<unknown[]> = {
 /** The source of the items: a scalarset, a collection derived from a scalarset, or ordered ids. */
 export type Origin = "declared" | "made" | "ordered";
 
-/** What an array holds: a set of ids, a set of ids that `subsets` made, or any items. */
+/** The content of an array: a set of ids, a set of ids that `subsets` made, or any items. */
 type Content = "ids" | "subset" | "items";
 
 type ArrayCallback<T, Answer> = (one: T, position: number, all: T[]) => Answer;

@@ -27,7 +27,7 @@ interface Region {
 type Accepting = Region & { readonly goals: readonly EdgeTest[] };
 
 /**
- * What a cycle in a component must do to satisfy an acceptance condition. Null if no cycle there can satisfy it.
+ * The demands of an acceptance condition on a cycle in a component. Null if no cycle there can satisfy it.
  * - `visits`: the formulas []<>p for which the cycle must include an edge where p is true.
  * - `forced`: the formulas <>[]p that the cycle must satisfy, although p is false on some edge of the component.
  * - `choice`: the <>[]p to try next, by removing the edges where p is false. Null if no edge needs to be removed.

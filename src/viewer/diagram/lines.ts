@@ -10,7 +10,7 @@ import { cached } from "../../util/maps.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
 import type { MessageLabel } from "./message-labels.ts";
 
-/** What happened to a message. Each fate has its own line style and line end. */
+/** The fate of a message. Each fate has its own line style and line end. */
 export type Fate = "received" | "overtaken" | "again" | "copy" | "lost" | "discarded" | "ignored";
 
 export interface Branch {
