@@ -2,7 +2,7 @@
 import { columns, hang, plural, truncated } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { Pattern } from "./patterns.ts";
-import { type BugKind, type BugRun, mainRuns, type PublishedBug } from "./registry.ts";
+import { type BugKind, type BugRun, fromMainModel, mainRuns, type PublishedBug } from "./registry.ts";
 
 const KINDS: Readonly<Record<BugKind, string>> = {
   protocol: "a search of the whole protocol finds the bug",
@@ -48,8 +48,9 @@ export function bugTable(bugs: readonly PublishedBug[], paint: Paint, width: num
   const indent = " ".repeat(idWidth + systemWidth + 4);
   const lines = bugs.flatMap(({ id, system, kind, symptom, runs }) => {
     const [first = "", ...more] = hang(indent, symptom, width);
-    const property = propertyOf(runs[0]);
-    const steps = plural(runs[0].steps ?? 0, "step");
+    const firstRun = fromMainModel(runs)[0]!;
+    const property = propertyOf(firstRun);
+    const steps = plural(firstRun.steps ?? 0, "step");
     const shown = property === null ? "all properties hold" : `${property}, ${steps}`;
     const [seconds, ofAll] = [secondsOf(mainRuns(runs)), secondsOf(runs)];
     const time = `${seconds} s${ofAll > seconds ? `, or ${ofAll} s with --all` : ""}`;
