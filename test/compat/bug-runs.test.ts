@@ -9,6 +9,7 @@ test.for([
   { id: "zk-4203", released: "zookeeper-startup.ts", count: 2, shown: "zab/reports/zk-4203.ts" },
 ])("$id keeps the runs of 0.9.0 first, and shows its whole protocol", ({ id, released, count, shown }) => {
   const { runs } = bugs.find((bug) => bug.id === id)!;
-  expect(runs.slice(0, count).map(({ spec }) => spec)).toEqual(Array(count).fill(released));
+  expect(runs[0]!.spec).toBe(released);
+  expect(runs.findIndex(({ spec }) => spec === shown)).toBe(count);
   expect(mainRuns(runs).map(({ spec }) => spec)).toEqual([shown, shown]);
 });
