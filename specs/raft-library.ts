@@ -7,7 +7,7 @@ export default defineSpec({
   summary: "Raft's properties, checked on a real library through its driver",
   source: "Ongaro, Ousterhout 2014, figures 2 and 3",
   parameters: {
-    driver: text({ default: "", meaning: "the shell command that starts the driver" }),
+    driver: text({ default: "", meaning: "the module of the driver, or the shell command that starts it" }),
     ...fullRaftParameters,
     warnings: integer({ default: 0, simulate: 1, max: 1, meaning: "1 declares the rules that only warn" }),
     shapes: integer({

@@ -20,7 +20,7 @@ export default defineSpec({
   summary: "Zab's guarantees, checked on a release of ZooKeeper through its driver",
   source: "Junqueira, Reed, Serafini: Zab: High-performance broadcast for primary-backup systems, DSN 2011",
   parameters: {
-    driver: text({ default: "", meaning: "the shell command that starts the driver" }),
+    driver: text({ default: "", meaning: "the module of the driver, or the shell command that starts it" }),
     nodes: integer({ default: 3, min: 3, max: 7, meaning: "servers" }),
     writes: integer({ default: 10, max: 90, meaning: "client requests, each of which creates a znode" }),
     snapshots: integer({ default: 1, meaning: "snapshots that a server takes while it serves clients" }),
