@@ -38,9 +38,20 @@ function lasting(report: CheckReport): Lasting {
     attempts: ______,
     shortAudit: _______,
     spark: ________,
+    assumed = [],
+    conclusion,
     ...rest
   } = report;
-  return rest;
+  return {
+    ...rest,
+    assumed: withoutAudit(assumed),
+    conclusion: { ...conclusion, assumed: withoutAudit(conclusion.assumed) },
+  };
+}
+
+/** Only a search on Spark has a short audit, which assumes the states that it has not reached. */
+function withoutAudit(claims: readonly string[]): string[] {
+  return claims.filter((claim) => !claim.endsWith("in the states that were not audited"));
 }
 
 export async function inMemory(path: string, raw: RawOptions): Promise<Lasting> {
