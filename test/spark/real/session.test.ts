@@ -49,10 +49,10 @@ afterAll(async () => {
 });
 
 /** Runs `dscheck spark` in a new process, and returns all that it prints, as one line. */
-function command(...words: string[]): Promise<string> {
+function command(spec: string, ...words: string[]): Promise<string> {
   const own = mkdtempSync(join(directory, "command-"));
   const cluster = ["--master", `session:${own}/socket`, "--storage", `file://${own}`, "--partitions", "1"];
-  const given = ["spark", path("test/spark/real/specs/count.ts"), "--types", "off", ...cluster, ...words];
+  const given = ["spark", path(`test/spark/real/specs/${spec}.ts`), "--types", "off", ...cluster, ...words];
   const env = { ...process.env, COUNT_LOADED: "1", COUNT_NAMED: "1", COUNT_LATE: "1" };
   notebook.stdin!.write(`${own}/socket\n`);
   return new Promise((resolve) =>
@@ -63,18 +63,24 @@ function command(...words: string[]): Promise<string> {
 }
 
 test("a later command searches its own model, and must have the same Node.js", async () => {
-  expect(await command("--set", "top=1")).toContain("HOLDS");
-  expect(await command("--set", "top=2")).toContain("VIOLATED: invariant Small after 2 steps");
+  expect(await command("count", "--set", "top=1")).toContain("HOLDS");
+  expect(await command("count", "--set", "top=2")).toContain("VIOLATED: invariant Small after 2 steps");
   const node = join(directory, "node");
   writeFileSync(node, "");
-  expect(await command("--node", node)).toContain("restart the session");
+  expect(await command("count", "--node", node)).toContain("restart the session");
 });
 
 test.each([
   ["loaded", "VIOLATED: invariant Small after 2 steps"],
   ["named", "VIOLATED: invariant Small after 2 steps"],
   ["unset", "HOLDS"],
-  ["computed", "the environment variable COUNT_LATE is not the same on all machines"],
+  ["computed", "VIOLATED: invariant Small after 2 steps"],
 ])("an environment variable that is %s: %s", async (read, printed) => {
-  expect(await command("--set", `read=${read}`)).toContain(printed);
+  expect(await command("count", "--set", `read=${read}`)).toContain(printed);
+});
+
+test("a variable is withheld from the executors if the short audit has not seen the spec read it", async () => {
+  expect(await command("late-read")).toContain(
+    "the environment variable COUNT_LATE is not the same on all machines",
+  );
 });
