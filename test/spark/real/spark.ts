@@ -45,7 +45,7 @@ function lasting(report: CheckReport): Lasting {
   return {
     ...rest,
     assumed: withoutAudit(assumed),
-    conclusion: { ...conclusion, assumed: withoutAudit(conclusion.assumed) },
+    ...(conclusion && { conclusion: { ...conclusion, assumed: withoutAudit(conclusion.assumed) } }),
   };
 }
 

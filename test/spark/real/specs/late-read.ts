@@ -13,9 +13,7 @@ export default defineSpec({
     const cells = ["a", "b", "c", "d"].map((name) => m.cell<number>(name, 0));
     const isRead = m.cell<boolean>("isRead", false);
     for (const [at, cell] of cells.entries())
-      m.action(`Choose${at}`, { value: VALUES }, (s, { value }) => {
-        if (s.get(cell) === 0) return s.set(cell, value);
-      });
+      m.action(`Choose${at}`, { value: VALUES }, (s, { value }) => s.set(cell, s.get(cell) || value));
     m.action("Read", {}, (s) => {
       const areAllOne = cells.every((cell) => s.get(cell) === 1);
       return s.set(isRead, areAllOne);
