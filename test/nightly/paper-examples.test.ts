@@ -16,7 +16,9 @@ function verdictOf(command: string): string {
   return command.includes("bug=") ? "VIOLATED" : "HOLDS WITHIN BOUNDS";
 }
 
-test.for(readdirSync(join(ROOT, FOLDER)).flatMap(commandsOf))("dscheck %s", (command) => {
+const SPECS = readdirSync(join(ROOT, FOLDER)).filter((name) => name.endsWith(".ts"));
+
+test.for(SPECS.flatMap(commandsOf))("dscheck %s", (command) => {
   expect(inNewProcess(command.split(" ")).stdout).toContain(`Verdict   ${verdictOf(command)}`);
 });
 
