@@ -11,7 +11,8 @@ export default {
   repair: "A non-voter must not start an election.",
   happened:
     "A non-voter did not yet know that its latest configuration was committed. It then lost contact with the leader, and started an election. This was seen with Consul's read replicas.",
-  inference: null,
+  inference:
+    "The model changes one rule of Raft: any server may start an election until it knows that its latest configuration is committed.",
   whyNoSymptom:
     "The trace ends before the non-voter wins, because the search stops when it becomes a candidate.",
   sources: ["https://github.com/hashicorp/raft/pull/483"],

@@ -13,7 +13,8 @@ export default {
     "When a snapshot replaces a server's configuration entry, the server must switch to the snapshot's configuration.",
   happened:
     "A server installed a snapshot that replaced its uncommitted configuration entry. The server kept using the replaced configuration, because the snapshot's configuration had a lower index. The server could then win an election with a quorum of the wrong members.",
-  inference: null,
+  inference:
+    "The model changes one rule of Raft: a follower keeps its configuration if that has a higher index than the configuration in the snapshot.",
   whyNoSymptom:
     "The trace ends before an election with a quorum of the wrong members, because the search stops when a server uses an outdated configuration.",
   whyNoRepair:

@@ -11,7 +11,8 @@ export default {
   repair: "A follower that installs a snapshot must discard all log entries that the snapshot covers.",
   happened:
     "A follower kept its own entries at the indexes that an installed snapshot covered. These entries could differ from the snapshot, and replicating them corrupted data.",
-  inference: null,
+  inference:
+    "The model changes one rule of Raft: a follower takes from a snapshot only the entries beyond the end of its log.",
   whyNoSymptom:
     "The trace ends before a wrong entry reaches other servers, because the search stops when the follower treats it as committed.",
   sources: ["https://github.com/databendlabs/openraft/pull/753"],
