@@ -20,6 +20,7 @@ export default {
     {
       shows: "a leader removes two servers at once, and two quorums have no server in common",
       spec: "raft-members.ts",
+      // Five of these are defaults. They keep their fields in the exported type of `parameters`.
       parameters: {
         nodes: 3,
         does: "remove",

@@ -74,6 +74,7 @@ export default {
       shows:
         'in the reported scenario, the open segment file of n2 disappears, and the reported assertion "i < n_segments" fails',
       spec: "dqlite.ts",
+      // These repeat the scenario of run 2. A spread would remove its fields from the exported type of `parameters`.
       parameters: {
         nodes: 5,
         requests: 3,
