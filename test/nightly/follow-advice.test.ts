@@ -88,6 +88,12 @@ async function untilAdvice(words: readonly string[]): Promise<Outcome> {
   };
 }
 
+/** The row `Command` only repeats the search that has just run. */
+function advisedWords(advice: string): string[] {
+  const command = /^ +npx dscheck (.+)/m.exec(advice);
+  return command?.[1].split(" ") ?? expect.fail(`the advice has no command:\n${advice}`);
+}
+
 test.for(CASES)("the advice leads somewhere for $name", async (one) => {
   let { text } = one;
   let words = ["spec.ts", ...one.words];
@@ -106,7 +112,7 @@ test.for(CASES)("the advice leads somewhere for $name", async (one) => {
     if (isLast && !one.hasBug) return;
     if (/^Next +Add m\.ignore\(net\)/.test(advice))
       text = text.replace(/^ {4}m\.invariant\(/m, "    m.ignore(net);\n$&");
-    else words = /npx dscheck (.+)/.exec(advice)![1].split(" ");
+    else words = advisedWords(advice);
   }
   expect.fail(`no end after ${STEPS_MAX} pieces of advice`);
 });

@@ -15,7 +15,7 @@ import { shellCommand } from "../../system/shell.ts";
 const TIME_FACTOR = 10;
 const SECONDS_MIN = 600;
 
-/** Returns null unless a limit stopped an exhaustive search that had found no violation and had states left. */
+/** Returns null unless a limit stopped an exhaustive search that had found no violation and had states or sets left. */
 export function nextCommands(
   run: RunInfo,
   result: SearchResult,
@@ -23,8 +23,9 @@ export function nextCommands(
   readsFiles: boolean,
 ): NextCommands | null {
   const { stopped, verdict, sampled, states } = result;
+  const sets = result.reduce?.sets;
   if (verdict !== "stopped" || stopped === null || stopped.unended !== undefined) return null;
-  if (options.seed !== null || sampled !== undefined || states.queued === 0) return null;
+  if (options.seed !== null || sampled !== undefined || (sets ?? states).queued === 0) return null;
   // The outlook extrapolates complete levels, which a depth-first search does not have.
   if (result.isDepthFirst) return null;
   const { needs } = stopTraits(stopped);
@@ -35,7 +36,8 @@ export function nextCommands(
   const kinds = kindsOf(run, result, readsFiles);
   const isOpenTo = (mode: Mode): boolean => kinds.every((kind) => accepts(mode, kind));
   const canSave = isOpenTo("checkpoint");
-  const mayEnd = needs === "time" && run.unlimitedRounds === undefined;
+  // A search of sets has no checkpoint, and no levels that could show whether more time would help.
+  const mayEnd = needs === "time" && run.unlimitedRounds === undefined && sets === undefined;
   return {
     longer: mayEnd ? longerCommand(run, result, options, canSave) : null,
     simulate: isOpenTo("simulate") && hasWorkForWalks(run, result) ? simulateCommand(run, options) : null,

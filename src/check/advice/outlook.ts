@@ -8,6 +8,17 @@ import type { SearchResult } from "../../search/result.ts";
 /** A search is nearly done if the high estimate of the states left is at most this share of all states. */
 const NEARLY_DONE_SHARE = 0.25;
 
+export const LOOK_FOR_BUGS = "To look for bugs without a full search, simulate:";
+
+/** A search of sets has no levels to estimate from, so it gets only the command of the simulation. */
+export function outlookAdvice(next: NextCommands | null, result: SearchResult): Advice[] {
+  if (next === null) return [];
+  if (result.reduce?.sets === undefined) return [outlookOf(next, result)];
+  return next.simulate === null
+    ? []
+    : [{ topic: "outlook", reason: LOOK_FOR_BUGS, commands: [next.simulate] }];
+}
+
 export function outlookOf(
   { longer, simulate }: NextCommands,
   { levels, states, stopped }: SearchResult,

@@ -9,7 +9,7 @@ import { asAdvice } from "../remedies/remedy.ts";
 import { type AdvisedCheck, Trials } from "../trials/trials.ts";
 import { bugFinderCommand } from "./bug-finder.ts";
 import { mayEnd } from "./forecast.ts";
-import { isShrinking } from "./outlook.ts";
+import { isShrinking, LOOK_FOR_BUGS } from "./outlook.ts";
 import { type Done, nextTask, type Task, type Topic } from "./schedule.ts";
 import { isLarge, isTooLarge } from "./speed.ts";
 
@@ -112,7 +112,7 @@ export class RemedyAdvice {
     this.#done = { ...this.#done, topics: [...this.#done.topics, ...topics] };
     if (best === undefined && topic === "keepingBounds") return;
     const commands = [await bugFinderCommand(remedies.trials)];
-    const reason = topic === "waiting" ? WAITING : "To look for bugs without a full search, simulate:";
+    const reason = topic === "waiting" ? WAITING : LOOK_FOR_BUGS;
     this.#texts[topic] = textOf([...(best ? [asAdvice(best, remedies.trials)] : []), { reason, commands }]);
   }
 

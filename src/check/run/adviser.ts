@@ -15,7 +15,7 @@ import { bugFinderCommand } from "../advice/bug-finder.ts";
 import { NeedsAdvice } from "../advice/needs-advice.ts";
 import { nextCommands } from "../advice/next-commands.ts";
 import { afterNothingFound } from "../advice/nothing-found.ts";
-import { outlookOf } from "../advice/outlook.ts";
+import { outlookAdvice } from "../advice/outlook.ts";
 import { RemedyAdvice } from "../advice/remedy-advice.ts";
 import { checkOfRepair } from "../advice/repair-check.ts";
 import { withSizeInProgress } from "../advice/size.ts";
@@ -56,7 +56,6 @@ export function adviserFor(
     const tried = await withoutObstacles(trials, result);
     const { verdict, kind } = conclusionOf(run, result);
     const looksFurther = verdict === "holds-within" && options.printsText === true;
-    const outlook = next === null ? [] : [outlookOf(next, result)];
     const measured = await remedies.after(run, result);
     const [best, others] = verdict === "stopped" ? [measured.slice(0, 1), measured.slice(1)] : [[], measured];
     // The default report prints only the first entries.
@@ -65,7 +64,7 @@ export function adviserFor(
       ...(await ofRepair(check)),
       ...diagramAdvice(run, result, options),
       ...best,
-      ...outlook,
+      ...outlookAdvice(next, result),
       ...(looksFurther && kind !== "counted" ? await beyondOf(trials, result) : []),
       ...(await needs.ofGoals(run, result, options)),
       ...(kind === "nothing-found" && options.printsText === true

@@ -41,6 +41,13 @@ test("the simulation after --skip-idle looks for no deadlock, and both commands 
   expect(simulate).toMatch(/ --no-deadlock .*--types off --strict --simulate$/);
 });
 
+test.for(["--reduce", "--set maxTerm=any"])("a stopped search of sets (%s) offers a simulation", (option) => {
+  const commands = nextCommands("examples/paper/raft.ts", ...option.split(" "), "--max-states", "50");
+  expect(commands).toEqual([expect.stringMatching(/^(?!.*--reduce).* --no-deadlock --simulate --vary$/)]);
+  const { stdout } = dscheck([...commands[0].split(" "), "--max-states", "200", "--workers", "1"]);
+  expect(stdout).toContain("NOTHING FOUND");
+});
+
 test("a saved search with a driver is resumed", { tags: "costly" }, () => {
   const directory = join(scratch.write("library/.keep", ""), "../saved");
   const spec = ["examples/drivers/promises/spec.ts", "--set", "race=false"];
