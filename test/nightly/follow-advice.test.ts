@@ -14,11 +14,13 @@ import { BINARY, cleanEnvironment, Scratch } from "../cli/binary.ts";
 /** The number of advised commands or edits after the plain command. */
 const STEPS_MAX = 3;
 
-/** The user waits this long for a search that prints no advice. */
+/**
+ * The user waits this long for a search that prints no advice. A simulation's own limit is one minute, in which a slow or
+ * busy machine misses the bug of the witness.
+ */
 function patienceFor(words: readonly string[]): string[] {
-  if (words.includes("--simulate")) return [];
-  const storesSets = words.some((word) => word === "--reduce" || word.endsWith("=any"));
-  return storesSets ? ["--max-seconds", "600"] : ["--max-states", "3000000"];
+  const isTimed = words.some((word) => word === "--simulate" || word === "--reduce" || word.endsWith("=any"));
+  return isTimed ? ["--max-seconds", "600"] : ["--max-states", "3000000"];
 }
 
 const scratch = new Scratch();
