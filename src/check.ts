@@ -20,7 +20,7 @@ export type { CheckOptions, CheckReport };
  * import { expect, test } from "vitest";
  *
  * test("the lock has at most one holder", async () => {
- *   const report = await check(new URL("./lock.ts", import.meta.url), { nodes: 4, strict: true });
+ *   const report = await check(new URL("./lock.ts", import.meta.url), { nodes: 4 });
  *   expect(report).toMatchObject({ verdict: "holds", exitCode: 0 });
  * }, 60_000);
  */
@@ -29,15 +29,15 @@ export async function check(specFileOrUrl: string | URL, options: CheckOptions =
 }
 
 /**
- * Like `check`, but rejects unless the spec holds, at least within its bounds. The error's message has the text report,
- * with the property, its source line and the trace. A search that stopped or was refused, a run that only counted
- * states, and a simulation that found nothing are no pass.
+ * Like `check`, but rejects unless the exit code is 0. The error's message has the text report, with the property, its
+ * source line and the trace. A search that stopped or was refused, a check with a doubt, and a simulation that found
+ * nothing are no pass.
  * @example
  * import { assertHolds } from "dscheck";
  * import { test } from "vitest";
  *
  * test("the lock has at most one holder", async () => {
- *   await assertHolds(new URL("./lock.ts", import.meta.url), { nodes: 4, strict: true });
+ *   await assertHolds(new URL("./lock.ts", import.meta.url), { nodes: 4 });
  * }, 60_000);
  */
 export async function assertHolds(

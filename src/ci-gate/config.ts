@@ -123,13 +123,12 @@ export interface CiConfig {
   readonly scenarios?: readonly string[];
   /**
    * As for `--types`, which overrides it. It applies to each check of a TypeScript spec that has no such field.
-   * Default: "error" with `strict`, else "note". Every run checks the types again, also for cached results.
+   * Default: "error", but "note" if `strict` is false. Every run checks the types again, also for cached results.
    */
   readonly types?: TypesMode;
   /**
-   * As for `--strict`: a note fails its check. It applies to each check that has no such field. If it is not set, notes
-   * fail no check, and `dscheck ci` ends with a warning about that; `false` accepts notes without the warning.
-   * `dscheck ci --strict` overrides the file.
+   * Whether a doubt fails its check. It applies to each check that has no such field. Default: true, but false for
+   * TLA+. `dscheck ci --strict` overrides the file.
    */
   readonly strict?: boolean;
   /** The directory for reports, relative to the configuration file. Default: "dscheck-report". */

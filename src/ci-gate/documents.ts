@@ -5,14 +5,7 @@ import { assumedInWords } from "../report/assumptions.ts";
 import { conclusionOf } from "../report/conclusion.ts";
 import { storedInWords } from "../report/counts.ts";
 import { type Annotation, annotationLine, annotationsOf } from "../report/formats/github.ts";
-import {
-  escaped,
-  fenced,
-  markdownReport,
-  noteParagraphs,
-  rowText,
-  typesParagraphs,
-} from "../report/formats/markdown.ts";
+import { escaped, fenced, markdownReport, noteParagraphs, rowText } from "../report/formats/markdown.ts";
 import {
   blocksWithin,
   bytesOf,
@@ -36,7 +29,6 @@ import {
   weakerAnnotations,
 } from "./change/change-text.ts";
 import { type CiRow, isUnfinished, verdictLabel } from "./gate-text.ts";
-import { strictWarning } from "./notes.ts";
 import { type Uncovered, uncoveredIn, uncoveredText } from "./uncovered.ts";
 
 export async function ciJunit(rows: readonly CiRow[]): Promise<string> {
@@ -108,7 +100,6 @@ export function ciAnnotations(rows: readonly CiRow[], change: ChangeReport | nul
     warningsAtChecks(rows, ({ fellBack }) => (fellBack === undefined ? [] : [fellBack])),
     warningsAtChecks(rows, ({ good, input }) => (good ? toleratedInWords(input!.result) : [])),
     change === null ? [] : branchAnnotations(change),
-    strictAnnotations(rows),
     ofChecks.filter(({ level }) => level !== "error"),
     warningsAtChecks(rows, ({ unusedAllowances }) => unusedAllowances),
   ];
@@ -119,14 +110,6 @@ export function ciAnnotations(rows: readonly CiRow[], change: ChangeReport | nul
   return groups(ranked, (one) => annotationLine({ ...one, command: null }))
     .map(([first, ...others]) => `${annotationLine(first, others.length)}\n`)
     .join("");
-}
-
-/** Places the warning about `strict` in the configuration, at the first check that it concerns. */
-function strictAnnotations(rows: readonly CiRow[]): Annotation[] {
-  const message = strictWarning(rows);
-  if (message === null) return [];
-  const row = rows.find(({ needsStrict }) => needsStrict)!;
-  return [atCheck(row, "warning", "Notes do not fail this job", message)];
 }
 
 function uncoveredAnnotation(uncovered: Uncovered): Annotation {
@@ -176,12 +159,10 @@ export function ciMarkdown(
   bytesMax = SUMMARY_BYTES_MAX,
 ): string {
   const listed = rowsWithin(rows, bytesMax / 4, tableRow, ({ good }) => good === false);
-  const warning = strictWarning(rows);
   const table = [
     `# dscheck: ${end}`,
     "",
     ...(change === null ? [] : changeMarkdown(change, bytesMax / 8)),
-    ...(warning === null ? [] : [`**Warning:** ${escaped(warning)}`, ""]),
     ...uncoveredIn(rows).flatMap((one) => [`**Warning:** ${escaped(uncoveredText(one))}`, ""]),
     ...rows.flatMap(({ name, fellBack }) =>
       fellBack ? [`**Warning:** ${escaped(`${name}: ${fellBack}`)}`, ""] : [],
@@ -232,11 +213,7 @@ function notesOf({ good, name, input, caveats = [] }: CiRow): string[] {
     ...caveats,
     ...assumedInWords(assumed),
   ];
-  return [
-    ...noteParagraphs(input),
-    ...typesParagraphs(input.run.types),
-    ...notes.map((note) => escaped(`${name}: ${note}`)),
-  ];
+  return [...noteParagraphs(input), ...notes.map((note) => escaped(`${name}: ${note}`))];
 }
 
 /** Returns a blank line and a sentence that says how many items were omitted; no lines if `count` is 0. */

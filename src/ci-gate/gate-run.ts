@@ -5,20 +5,20 @@
  * could. That result does not depend on which checks are selected: a skipped check runs too if a gap needs it.
  */
 
-import { mayClose, openGaps, rowWithGapsJudged } from "./coverage/gaps.ts";
+import { FAILING_GAPS } from "./coverage/coverage.ts";
+import { mayClose, openGaps } from "./coverage/gaps.ts";
 import { BoundAdviser } from "./coverage/raised-bounds.ts";
+import { concludedRow } from "./doubts.ts";
 import { comparedWithBase } from "./failure/comparison.ts";
 import { boundedCheck } from "./fallback/bounded-check.ts";
 import { rowWithFallback } from "./fallback/fallback.ts";
 import type { CiRow } from "./gate-text.ts";
 import type { CiScenario } from "./load-config.ts";
-import { rowWithNotes } from "./notes.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import { notRun } from "./rows.ts";
 import type { CiOptions, LookedUp } from "./run-check.ts";
 import { scenarioNotRun, scenarioRow } from "./scenarios/scenarios.ts";
 import { isOutgrown, rowWithSmallerSettings } from "./smaller.ts";
-import { rowWithTypes } from "./type-checks.ts";
 
 const NOT_SELECTED = "the command names other checks";
 
@@ -66,7 +66,7 @@ class GateRun {
   }
 
   async check(looked: LookedUp): Promise<void> {
-    const { check, types } = looked;
+    const { check } = looked;
     const { base, signal } = this.#options;
     const why = this.#whySkipped(check);
     // A check that has run for a gap may have found the real mistake, so neither --fail-fast nor a name hides it.
@@ -76,7 +76,7 @@ class GateRun {
     const found = await this.#resultOf(looked);
     await this.#closeGaps(found);
     const advisedAt = performance.now();
-    const judged = rowWithNotes(rowWithTypes(await this.#judged(found, check), types), check);
+    const judged = await this.#judged(found, looked);
     const row = await comparedWithBase(
       await rowWithSmallerSettings(judged, check, this.#options),
       base,
@@ -107,13 +107,15 @@ class GateRun {
     }
   }
 
-  async #judged(row: CiRow, check: CiCheck): Promise<CiRow> {
+  async #judged(row: CiRow, looked: LookedUp): Promise<CiRow> {
+    const { check } = looked;
     if (row.input === null) return row;
     const others = [...this.#results.values()];
     const open = openGaps(row, others);
     if (open.length > 0 && this.#options.signal.aborted) return notRun(check, "interrupted");
     const searched = row.fellBack === undefined ? check : boundedCheck(check);
-    return rowWithGapsJudged(row, others, await this.#adviser.adviceFor(searched, row.input, open));
+    const raisable = open.filter(({ kind }) => kind in FAILING_GAPS);
+    return concludedRow(row, looked, others, await this.#adviser.adviceFor(searched, row.input, raisable));
   }
 
   #whySkipped(one: Pick<CiCheck, "name" | "simulate">): string | null {

@@ -5,7 +5,7 @@ import { type ConclusionKind, conclusionOf } from "../report/conclusion.ts";
 import { storedInWords } from "../report/counts.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { duration, hang } from "../report/layout.ts";
-import { hiddenInWords, noteText, unmatchedInWords } from "../report/notes.ts";
+import { notesInWords, type ReportedNote } from "../report/notes.ts";
 import { logLine } from "../report/printable.ts";
 import { causesInWords } from "../report/text/findings.ts";
 import {
@@ -18,8 +18,6 @@ import type { Paint } from "../report/text/style.ts";
 import { originOf } from "../report/text/trace-origin.ts";
 import { violationLines } from "../report/text/trace-text.ts";
 import { skippingInWords } from "../report/text/verdict-text.ts";
-import { findingsInWords } from "../report/type-check.ts";
-import { type Warning, warningsOf, warningText } from "../report/warnings.ts";
 import type { Verdict } from "../search/result.ts";
 import { MARK_COLUMNS, tableLines, WIDTH } from "./log/table.ts";
 import type { CiCheck } from "./recorded-check.ts";
@@ -47,14 +45,12 @@ export interface CiRow
   readonly unusedAllowances: readonly string[];
   readonly isScenario?: true;
   /** The actions that this check never enables, and its vacuous properties, unless it allows them. */
-  readonly gaps?: readonly Warning[];
+  readonly gaps?: readonly ReportedNote[];
   /** Sentences on the gaps that do not fail the check. */
   readonly caveats?: readonly string[];
   /** Set if the result is that of the check's `fallback`: a sentence with its values, and the reason. */
   readonly fellBack?: string;
   readonly nextSteps?: readonly NextStep[];
-  /** Whether the check has a note, and neither the configuration nor a flag sets `strict` for it. */
-  readonly needsStrict?: boolean;
   /** The hash of the cache key; null if the check has no key. */
   readonly key: string | null;
   /** Whether any input of the check has changed since the base; null without a base. */
@@ -153,18 +149,11 @@ function detailsInWords({ input, changed, caveats = [] }: CiRow): string[] {
 
 function warningLines({ input, unusedAllowances, place, fellBack }: CiRow): string[] {
   if (input === null) return [];
-  const { run, result, report } = input;
-  // The other kinds of warnings are gaps, which `differences` or `caveats` have.
-  const warnings = warningsOf(run, result).filter(({ kind }) =>
-    ["slip", "stuck", "configuration"].includes(kind),
-  );
+  // `differences` has the doubts that fail the check.
+  const remarks = notesInWords(input.run.doubts, true).filter(({ label }) => label !== "Doubt");
   return said([
     ...(fellBack === undefined ? [] : [`warning: ${fellBack}`]),
-    ...warnings.map((warning) => `warning: ${warningText(warning)}`),
-    ...(report.notes ?? []).map((note) => `note: ${noteText(note)}`),
-    ...hiddenInWords(report),
-    ...unmatchedInWords(report, run.notePolicy),
-    ...findingsInWords(run.types, true).map((text) => `types: ${text}`),
+    ...remarks.map(({ label, text }) => `${label.toLowerCase()}: ${text}`),
     ...unusedAllowances.map((text) => `${place}: ${text}`),
   ]);
 }

@@ -8,9 +8,9 @@ import { checkOptions } from "../options/options.ts";
 import { judgementOf } from "../report/conclusion.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { plural } from "../report/layout.ts";
+import { noteText } from "../report/notes.ts";
 import { verdictInWords } from "../report/text/verdict-text.ts";
-import { type TypeCheck, typeFailure } from "../report/type-check.ts";
-import { warningText } from "../report/warnings.ts";
+import { type TypeCheck, typeDoubts } from "../report/type-check.ts";
 import type { Progress } from "../search/result.ts";
 import { UserError } from "../system/errors.ts";
 import { displayPath } from "../system/paths.ts";
@@ -69,7 +69,7 @@ export async function lookUp(
     const isUnchanged = key !== null && ((await base?.isUnchanged(check, key)) ?? false);
     const known = key === null ? null : (cache?.read(key.hash, check.path) ?? null);
     // The key misses a change to a file with only types, so a type error must prevent the skip.
-    const isSkipped = isUnchanged && changedOnly && typeFailure(types) === null;
+    const isSkipped = isUnchanged && changedOnly && typeDoubts(types).length === 0;
     found.push({ check, key, isUnchanged, known, types, runs: known === null && !isSkipped });
   }
   return found;
@@ -153,7 +153,6 @@ function rowFrom(
   const { result: found } = input;
   const differences =
     resumed.statesKept === 0 ? differencesOf(check, input) : unfinished(check, input, resumed);
-  const coverage = coverageOf(check, input);
   const counts = Object.entries(check.counts ?? {}).map(([name, count]) => `, ${name} ${count}`);
   // Omit the expectation from reports if it is "holds" and only a violation contradicts it. The violation says enough.
   const isShown = found.violations.length > 0 || judgementOf(found).verdict === "unreached";
@@ -161,14 +160,13 @@ function rowFrom(
     ["holds", NOTHING_FOUND].includes(check.expect) && isShown && differences.length === 1
       ? null
       : { outcome: `${check.expect}${counts.join("")}`, met: differences.length === 0 };
-  const reported = found.failure === null ? { ...input, expected, allowed: coverage.allowed } : input;
+  const reported = found.failure === null ? { ...input, expected } : input;
   return {
     ...notRun(check, null),
     input: reported,
     good: differences.length === 0,
     differences,
-    gaps: coverage.gaps,
-    unusedAllowances: coverage.unused,
+    ...coverageOf(check, input),
     ...resumed,
   };
 }
@@ -195,7 +193,7 @@ function differencesOf(check: CiCheck, { run, result, report }: ReportInput): st
   return differencesFrom(check, report, {
     outcome: (expected) => {
       const isWarned = judgementOf(result).isPass && expected === "holds-without-warnings";
-      const found = isWarned ? report.warnings.map(warningText).join("; ") : verdictInWords(run, result);
+      const found = isWarned ? report.warnings.map(noteText).join(" ") : verdictInWords(run, result);
       return `expected ${expected}, got: ${found}`;
     },
     count: (name, found, expected) => `counts.${name}: expected ${expected}, got ${found ?? "none"}`,

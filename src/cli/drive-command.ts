@@ -1,7 +1,7 @@
 /** `dscheck drive`: takes the steps of a counterexample on a real library. */
 
-import { NoteLog, printNote } from "../check/notes/note-log.ts";
-import { withNotes } from "../check/notes/note-policy.ts";
+import { policyFor, withNotes } from "../check/notes/conclude.ts";
+import { NoteLog } from "../check/notes/note-log.ts";
 import type { DriveRequest, DriveResult } from "../drive/drive.ts";
 import type { Arguments } from "../io/arguments.ts";
 import { notePolicyIn } from "../io/raw-options.ts";
@@ -26,14 +26,21 @@ export async function driveCommand(given: Arguments, json: boolean): Promise<num
   interruptible();
   const request = { trace: given.spec!, violation, map, driver, directory: process.cwd() };
   const driven = await driveInThread(request, log.add);
-  const report = withNotes({ ...driven, exitCode: EXIT_CODES[driven.answer] }, log.notes, notePolicy);
-  const notes = notesText(report, notePolicy, { paint: paint(), width: width() });
+  const report = withNotes(
+    { ...driven, exitCode: EXIT_CODES[driven.answer] },
+    log.notes,
+    policyFor(map, notePolicy),
+  );
+  const notes = notesText(report, { paint: paint(), width: width() });
   await print(json ? documentText(report) : drivenText(driven, true) + notes);
   return report.exitCode;
 }
 
 /** The driver processes end with the thread. */
-export function driveInThread(request: DriveRequest, onNote: OnNote = printNote): Promise<DriveResult> {
+export function driveInThread(
+  request: DriveRequest,
+  onNote: OnNote = new NoteLog().add,
+): Promise<DriveResult> {
   const thread = new SpecThread<typeof import("../drive/drive.ts")>(
     new URL("../drive/drive.js", import.meta.url),
     {

@@ -3,8 +3,9 @@
  * verdicts, counts, and the behaviours that only one version allows. (report/changes.ts compares two states.)
  */
 
+import type { GivenNotePolicy } from "../options/options.ts";
 import { type ReportedError, type ReportedStep, reportedStep } from "../report/formats/json.ts";
-import type { Note, NoteFields, NotePolicy } from "../report/notes.ts";
+import type { Note, NoteFields } from "../report/notes.ts";
 import type { RunInfo } from "../report/run-info.ts";
 import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../search/result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
@@ -50,7 +51,7 @@ export interface DiffInput {
   readonly lost: DirectionInput;
   /** The notes of the new version. */
   readonly notes: readonly Note[];
-  readonly notePolicy: NotePolicy | undefined;
+  readonly notePolicy: GivenNotePolicy | undefined;
   readonly seconds: number;
 }
 

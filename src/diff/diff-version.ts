@@ -5,9 +5,9 @@ import { type CommandHooks, runCheck } from "../check/run/check.ts";
 import type { FinishedRun } from "../check/run/in-this-process.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import { preparingLimits } from "../load/thread-limits.ts";
-import type { RawOptions } from "../options/options.ts";
+import type { GivenNotePolicy, RawOptions } from "../options/options.ts";
 import { judgementOf } from "../report/conclusion.ts";
-import type { Note, NotePolicy } from "../report/notes.ts";
+import type { Note } from "../report/notes.ts";
 import { EXIT, InternalError, UserError } from "../system/errors.ts";
 import { exitCodeOf } from "../system/exit-code.ts";
 import { interrupted } from "../system/interrupt.ts";
@@ -41,7 +41,7 @@ export function versionThread(
   {
     notePolicy,
     secondsMax = null,
-  }: { readonly notePolicy: NotePolicy | undefined; readonly secondsMax?: number | null },
+  }: { readonly notePolicy: GivenNotePolicy | undefined; readonly secondsMax?: number | null },
   label = `the ${source.side} version (${source.name})`,
 ) {
   const log = new NoteLog(notePolicy);
@@ -61,7 +61,7 @@ export function versionThread(
     hooks: CommandHooks = {},
   ): Promise<CheckedVersion> {
     const { values: set, code } = await thread.call("declare", given);
-    const raw = { continue: true, ...options, set, types: "off", signal: interrupted };
+    const raw = { continue: true, ...options, set, types: "off", strict: false, signal: interrupted };
     const { run, result, internalError } = await runCheck(source.path, raw, "program", null, hooks);
     // If the search failed, there are no behaviours to compare, so the diff ends. A violation does not end the diff.
     if (internalError !== null) throw new InternalError(internalError);

@@ -2,8 +2,8 @@
 
 import type { Features, Usage } from "../options/combinations/features.ts";
 import { FLAG_ROWS, OPTION_ROWS } from "../options/option-table.ts";
+import type { GivenNotePolicy } from "../options/options.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
-import type { NotePolicy } from "../report/notes.ts";
 import { wrongOption } from "../system/errors.ts";
 import type { Arguments } from "./arguments.ts";
 
@@ -49,7 +49,7 @@ export function commandOptions(given: Arguments): CheckedOptions {
 }
 
 /** Reads only `--strict` and `--allow-note`, for a command whose other options are not those of a check. */
-export function notePolicyIn(given: Arguments): NotePolicy | undefined {
+export function notePolicyIn(given: Arguments): GivenNotePolicy | undefined {
   const { strict, allowNotes } = rawOptions(given);
   return checkOptions({ strict, allowNotes }, "command").notePolicy;
 }

@@ -3,6 +3,7 @@
 import type { FinishedRun } from "../check/run/in-this-process.ts";
 import { checkApart } from "../check/run/runner.ts";
 import { type CheckedOptions, checkOptions, type RawOptions, withSelection } from "../options/options.ts";
+import { doubtsOf, isAbsence } from "../report/doubts.ts";
 import type { CheckReport } from "../report/formats/json.ts";
 import { distinctNotes, idOfNote, type Note } from "../report/notes.ts";
 import { UserError } from "../system/errors.ts";
@@ -71,13 +72,13 @@ export class FaultSearches {
     return [...combinations].flatMap((budgets) => this.#finished.get(budgets) ?? []);
   }
 
-  /** Returns the notes of all searches. A function counts as unused only if no combination of faults used it. */
-  notes(): Note[] {
-    const lists = [...this.#finished.values()].map(({ run }) => run.notes ?? []);
-    const isNeverUsed = (note: Note): boolean =>
+  /** Returns the doubts of all searches. Code counts as untested only if no combination of faults has tested it. */
+  doubts(): Note[] {
+    const lists = [...this.#finished.values()].map(({ run, result }) => doubtsOf(run, result));
+    const isInAll = (note: Note): boolean =>
       this.unsearched === null &&
       lists.every((list) => list.some((other) => idOfNote(other) === idOfNote(note)));
-    return distinctNotes(lists.flat().filter((note) => note.kind !== "unused" || isNeverUsed(note)));
+    return distinctNotes(lists.flat().filter((note) => !isAbsence(note) || isInAll(note)));
   }
 
   #showProgress(text: string): void {

@@ -88,13 +88,16 @@ export interface CheckOptions {
   /** The expected outcome, as for `--expect`. It changes only `exitCode`. */
   readonly expect?: string;
   /**
-   * TypeScript only: "note" (the default) lists likely type errors in the report's `types`. "error" also sets its
-   * `error` and `exitCode`, but not its `verdict`. "off" skips the type check.
+   * TypeScript only: with "error" (the default), a likely type error is a doubt that fails the check. With "note", it
+   * is only a warning. "off" skips the type check.
    */
   readonly types?: TypesMode;
-  /** A note sets the report's `error` and `exitCode`, but not its `verdict`. The default of `types` becomes "error". */
+  /**
+   * Whether a doubt sets the report's `error` and `exitCode`. It never changes `verdict`. Default: true, but false for
+   * TLA+.
+   */
   readonly strict?: boolean;
-  /** The notes to accept and hide. An entry is a kind, or an id of the form `kind:name`. */
+  /** The doubts to accept. An entry is a kind, or an id of the form `kind:name`. */
   readonly allowNotes?: readonly string[];
   /** Gets the counts while the search runs. */
   readonly onProgress?: (progress: Progress) => void;

@@ -38,8 +38,6 @@ export const COMMANDS = Object.keys(USAGES) as readonly Command[];
 /** The commands that can fail on a note, but check no types. */
 const UNTYPED_GATES = ["conform", "replay", "diff", "drive", "mutate"] as const;
 
-const STRICT_HELP = "fail on notes, which report likely mistakes in the spec";
-
 const EXPECT_HELP =
   "exit with 0 if the verdict is OUTCOME, and with 1 on any other verdict; OUTCOME is holds, holds-without-warnings, deadlock, violated[:NAME], unreached[:NAME] or stopped";
 
@@ -313,7 +311,7 @@ export const OPTION_TABLE = {
   types: {
     of: ["check", "resume", "ci", "spark"],
     value: "MODE",
-    help: "how to treat likely type errors in a TypeScript spec: 'error' fails the check, 'note' prints them (default), 'off' skips the type check",
+    help: "how to treat likely type errors in a TypeScript spec: 'error' fails the check (default), 'note' only warns, 'off' skips the type check",
     helpOf: { ci: "error, note or off: overrides the field types of the configuration and its checks" },
     // The types are checked anew in every run, so cached results and checkpoints do not depend on this option.
     decides: "nothing",
@@ -321,8 +319,8 @@ export const OPTION_TABLE = {
   // Both are applied to the finished result, so cached results and checkpoints do not depend on them.
   strict: {
     of: ["check", "resume", "ci", "spark", ...UNTYPED_GATES],
-    help: `${STRICT_HELP}; also makes 'error' the default of --types`,
-    helpOf: Object.fromEntries(UNTYPED_GATES.map((command) => [command, STRICT_HELP])),
+    help: "fail on doubts, such as a likely mistake or an action that never runs; the default, except for TLA+",
+    off: { of: ["check", "resume", "ci", "spark", ...UNTYPED_GATES], help: "print doubts only as warnings" },
     decides: "nothing",
   },
   allowNotes: {
@@ -330,7 +328,7 @@ export const OPTION_TABLE = {
     of: ["check", "resume", "ci", "spark", ...UNTYPED_GATES],
     value: "ID",
     repeatable: true,
-    help: "accept and hide the note with this id, or all notes of this kind (repeatable, or a list: A,B)",
+    help: "accept the doubt with this id, or all doubts of this kind (repeatable, or a list: A,B)",
     decides: "nothing",
   },
   workers: {

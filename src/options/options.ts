@@ -7,7 +7,7 @@
 
 import type { SwitchedOffShortcut } from "../plan/objection.ts";
 import { firstPlan } from "../plan/plan.ts";
-import type { NotePolicy, TlaFiles } from "../report/run-info.ts";
+import type { TlaFiles } from "../report/run-info.ts";
 import { TYPES_MODES, type TypesMode } from "../report/type-check.ts";
 import type { CheckpointOptions } from "../search/checkpoint/options.ts";
 import type { SearchOptions } from "../search/options.ts";
@@ -29,6 +29,12 @@ export type { Caller, RawOptions };
 export const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
 const SEED_MAX = 2 ** 31 - 1;
 
+/** The options `strict` and `allowNotes`. */
+export interface GivenNotePolicy {
+  readonly isStrict?: boolean;
+  readonly allowed: readonly string[];
+}
+
 export interface CheckedOptions {
   /** Set if a simulation has changed the parameters that the user gave. */
   readonly hasOtherParameters?: true;
@@ -46,7 +52,7 @@ export interface CheckedOptions {
   /** Null if the option is not given; types/type-request.ts then chooses the mode. */
   readonly types: TypesMode | null;
   /** Absent unless `strict` or `allowNotes` is given. */
-  readonly notePolicy?: NotePolicy;
+  readonly notePolicy?: GivenNotePolicy;
   /** The seed of a simulation; null for a complete search. */
   readonly seed: number | null;
   /** For a simulation: whether walks vary the parameters, and the searches to repeat. */
@@ -168,9 +174,10 @@ function readSimulation(reader: OptionReader): Pick<CheckedOptions, "varies" | "
 }
 
 function readNotePolicy(reader: OptionReader): Pick<CheckedOptions, "notePolicy"> {
-  const isStrict = reader.flag("strict", false);
+  const isStrict = reader.raw.strict === undefined ? undefined : reader.flag("strict", true);
   const allowed = reader.names("allowNotes") ?? [];
-  return isStrict || allowed.length > 0 ? { notePolicy: { isStrict, allowed } } : {};
+  if (isStrict === undefined && allowed.length === 0) return {};
+  return { notePolicy: { ...(isStrict !== undefined && { isStrict }), allowed } };
 }
 
 function readSearchOptions(reader: OptionReader, main: MainOptions): SearchOptions {

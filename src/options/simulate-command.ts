@@ -24,9 +24,8 @@ export function simulationOptions({ given, search }: CheckedOptions): CheckedOpt
   return { ...fitting("simulate", unlimited), deadlock: search.deadlock };
 }
 
-/** Returns the options that decide whether type errors and notes fail the check. A checkpoint stores them itself. */
+/** Returns the options that decide whether doubts fail the check. A checkpoint stores them itself. */
 export function strictnessWords({ types, notePolicy }: CheckedOptions): string[] {
-  const { isStrict = false, allowed = [] } = notePolicy ?? {};
-  const changesOutcome = types === "error" || (isStrict && types !== null);
-  return optionWords({ types: changesOutcome ? types : undefined, strict: isStrict, allowNotes: allowed });
+  const { isStrict, allowed } = notePolicy ?? {};
+  return optionWords({ types: types ?? undefined, strict: isStrict, allowNotes: allowed });
 }

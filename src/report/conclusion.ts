@@ -1,7 +1,7 @@
 /**
  * The claim of a check. All formats, the exit code, `--expect` and `ci` take that from `conclusionOf`, which is a pure
  * function of the last search and its settings. Read `judged`, `verdictOf` and then `kindOf`; the first match decides.
- * `--strict` and `--types error` may fail a command afterwards, but do not change its conclusion.
+ * A doubt changes the kind of a pass, but not its verdict.
  */
 
 import { stopTraits } from "../engine/stop.ts";
@@ -10,12 +10,13 @@ import { isOfProperty, type Violation, type ViolationKind } from "../step/trace.
 import { assumptionsOf } from "./assumptions.ts";
 import { queuedOf } from "./counts.ts";
 import { isTemporal } from "./lasso.ts";
+import { failingNotes } from "./notes.ts";
 import { REFINES, type RunInfo } from "./run-info.ts";
 
 /** The line `Verdict` starts with these words in capitals. It prints `-within` as `WITHIN BOUNDS`. */
 export type ConclusionKind =
   | Verdict
-  | ("counted" | "refines" | "refines-within" | "does-not-refine" | "vacuous")
+  | ("counted" | "refines" | "refines-within" | "does-not-refine" | "vacuous" | "in-doubt")
   | ("interrupted" | "undecided" | "nothing-found" | "nothing-new" | "no-evidence");
 
 export interface ReportedConclusion {
@@ -38,7 +39,7 @@ export interface ReportedConclusion {
 /** The part of a conclusion that follows from a search alone. A check also uses it to decide on further searches. */
 export interface Judgement {
   readonly verdict: Verdict;
-  /** Whether the exit code is 0 without `--expect`. A run that only counts passes too. */
+  /** Whether the search is complete and has found no failure. A doubt may still fail the check. */
   readonly isPass: boolean;
   /** Whether the search explored every state within the bounds. It is also complete if it found no violation. */
   readonly sawAll: boolean;
@@ -57,7 +58,7 @@ export interface Judgement {
 
 export interface Conclusion extends Judgement, ReportedConclusion {
   /** The verdict for headings and tables. */
-  readonly label: Verdict | "counted";
+  readonly label: Verdict | "counted" | "in-doubt";
 }
 
 /** Gives the result of a search its verdict. */
@@ -84,6 +85,7 @@ function verdictOf({ failure, violations: [first], stopped, verdict }: SearchRes
 function kindOf(run: RunInfo, result: SearchResult, { verdict, isPass }: Judgement): ConclusionKind {
   const { properties, violations } = result;
   if (verdict === "stopped") return kindOfStop(result);
+  if (isPass && failingNotes(run.doubts).length > 0) return "in-doubt";
   if (run.files?.refines !== undefined) {
     if (verdict === "violated" && isOfProperty(violations[0], REFINES)) return "does-not-refine";
     const refines = properties.some((one) => one.name === REFINES && one.verdict === "holds");
@@ -139,7 +141,7 @@ export function conclusionOf(run: RunInfo, result: SearchResult): Conclusion {
   return {
     ...judgement,
     kind,
-    label: kind === "counted" ? kind : judgement.verdict,
+    label: kind === "counted" || kind === "in-doubt" ? kind : judgement.verdict,
     bounds: bounds.length === 0 && (hasFailed || stopped !== null) ? null : bounds.filter(({ hit }) => hit),
     faults: Object.fromEntries([
       ...bounds.flatMap((one) => (one.kind === "fault" && one.limit ? [[one.name, one.limit]] : [])),

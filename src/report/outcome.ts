@@ -35,6 +35,7 @@ export const TONES: Readonly<Record<Outcome, "good" | "unsure" | "bad">> = {
   "no-progress": "bad",
   unreached: "bad",
   vacuous: "bad",
+  "in-doubt": "bad",
   "does-not-refine": "bad",
   failed: "bad",
   "claim-not-met": "bad",

@@ -11,6 +11,7 @@ import type {
 import type { Place, Subformula } from "../step/trace.ts";
 import { listed } from "./layout.ts";
 import type { LibraryVariables, Notation } from "./notation.ts";
+import type { NoteFields } from "./notes.ts";
 import type { Shortcuts } from "./shortcuts.ts";
 import type { TypeCheck } from "./type-check.ts";
 
@@ -53,6 +54,11 @@ export interface Declared {
     readonly meaning: string;
     readonly location: Place | null;
   }[];
+}
+
+/** Returns the place at which an action or a property is declared, or null. */
+export function placeOf(name: string | null, declared: Declared["actions" | "properties"]): Place | null {
+  return declared.find((one) => one.name === name)?.location ?? null;
 }
 
 /** The nodes, networks, variables and actions that a fault affects, by their names in the model. */
@@ -100,13 +106,6 @@ export interface Advice {
   readonly commands: readonly string[];
   /** A path in `reason`, which must stay on one line. */
   readonly path?: string;
-}
-
-/** The options `strict` and `allowNotes`. */
-export interface NotePolicy {
-  readonly isStrict: boolean;
-  /** Each entry is the id of a note, or a kind. */
-  readonly allowed: readonly string[];
 }
 
 export interface RunInfo {
@@ -239,12 +238,12 @@ export interface RunInfo {
   };
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
-  /** The suspicions about the spec; absent if there are none. Reports read them through `noteFields`. */
+  /** The suspicions about the spec; absent if there are none. Reports read `doubts` instead. */
   readonly notes?: readonly Note[];
   /** The notes of `m.noteIfUnused`. When the search has ended, those that apply move to `notes`. */
   readonly notesIfUnused?: readonly Note[];
-  /** Absent unless the user gave `strict` or `allowNotes`. */
-  readonly notePolicy?: NotePolicy;
+  /** All doubts of the check, once it is concluded. */
+  readonly doubts?: NoteFields;
   /** Set if the spec's code has an assertion that a search may evaluate. */
   readonly hasAssertions?: true;
   readonly deadlockChecked: boolean;

@@ -1,6 +1,7 @@
-/** The result of type-checking a spec, and its wording. It is no warning, so `--expect` ignores it. */
+/** The result of type-checking a spec, and the doubts that follow from it. */
 import type { Place } from "../step/trace.ts";
-import { listed, plural, truncated } from "./layout.ts";
+import { truncated } from "./layout.ts";
+import type { Note } from "./notes.ts";
 
 export const TYPES_MODES = ["error", "note", "off"] as const;
 
@@ -26,52 +27,50 @@ export interface TypeCheck {
   readonly notChecked: string | null;
 }
 
-/** The codes for "not assignable". One missing annotation can cause many of these, so a short list has only the first. */
+/** The codes for "not assignable". One missing annotation can cause many of these, so they come last. */
 export const MISMATCHES: ReadonlySet<number> = new Set([2322, 2345, 2769]);
 
-const SHORT_LIST_MAX = 5;
-const SHORT_MESSAGE_MAX = 240;
+const MESSAGE_MAX = 240;
 
-/** Returns why the types fail the check; null if they do not. */
-export function typeFailure(types: TypeCheck | undefined): string | null {
-  if (types?.mode !== "error") return null;
-  if (types.notChecked !== null) return 'the types were not checked, and the option types is "error"';
-  if (types.mistakes.length === 0) return null;
-  return `the spec has ${plural(types.mistakes.length, "type error")}, and the option types is "error"`;
-}
+const REMEDY = "If the code is right, write // @ts-expect-error above it";
 
-/** Returns a sentence about the code that the compiler did not check; null if it checked all. */
-export function uncheckedInWords({ notChecked, unresolved, unparsed }: TypeCheck): string | null {
-  if (notChecked !== null) return `Not checked: ${notChecked}.`;
-  if (unparsed !== undefined)
-    return `Partly checked: the compiler rejects the syntax at ${unparsed.file}:${unparsed.line}, so it checked no types.`;
-  if (unresolved.length === 0) return null;
-  return `Partly checked: the compiler cannot find ${listed(unresolved.map((name) => `"${name}"`))}.`;
-}
-
-/** Returns the paragraphs of the `Types` line; none if there is nothing to report. */
-export function typesInWords(types: TypeCheck | undefined, isShort: boolean): string[] {
-  const findings = findingsInWords(types, isShort);
-  const failure = typeFailure(types);
-  return failure === null ? findings : [...findings, `FAILED: ${failure}.`];
-}
-
-/** Returns a paragraph for each mistake, and one about code that was not checked. */
-export function findingsInWords(types: TypeCheck | undefined, isShort: boolean): string[] {
+/** Returns a doubt for each mistake, and for the code that the compiler did not check. */
+export function typeDoubts(types: TypeCheck | undefined): Note[] {
   if (types === undefined) return [];
-  const shown = isShort ? shortList(types.mistakes) : types.mistakes;
-  const texts = shown.map(({ location, message }) => `${location.file}:${location.line}: ${message}`);
-  const omitted = types.mistakes.length - shown.length;
-  if (omitted > 0) texts.push(`${plural(omitted, "more type error")}; --format json lists all.`);
-  const unchecked = uncheckedInWords(types);
-  if (unchecked !== null) texts.push(unchecked);
-  return texts;
+  const isMismatch = ({ code }: TypeMistake): number => Number(MISMATCHES.has(code));
+  const mistakes = types.mistakes.toSorted((a, b) => isMismatch(a) - isMismatch(b));
+  return [...uncheckedIn(types), ...mistakes.map(doubtOfMistake)];
 }
 
-function shortList(mistakes: readonly TypeMistake[]): TypeMistake[] {
-  const mismatches = mistakes.filter(({ code }) => MISMATCHES.has(code));
-  const others = mistakes.filter(({ code }) => !MISMATCHES.has(code));
-  return [...others, ...mismatches.slice(0, 1)]
-    .slice(0, SHORT_LIST_MAX)
-    .map((mistake) => ({ ...mistake, message: truncated(mistake.message, SHORT_MESSAGE_MAX) }));
+function doubtOfMistake({ message, location }: TypeMistake, at: number): Note {
+  const name = `${location.file.split(/[/\\]/).at(-1)}:${location.line}`;
+  return {
+    kind: "types",
+    name,
+    message: truncated(message, MESSAGE_MAX),
+    ...(at === 0 && { remedy: REMEDY }),
+    location,
+  };
+}
+
+function uncheckedIn({ notChecked, unresolved, unparsed }: TypeCheck): Note[] {
+  const doubt = (name: string, message: string, remedy: string, location: Place | null = null): Note[] => [
+    { kind: "types", name, message, remedy: `${remedy}, or give --types off`, location },
+  ];
+  if (notChecked !== null)
+    return doubt("compiler", `The types were not checked: ${notChecked}`, "Remove that cause");
+  if (unparsed !== undefined)
+    return doubt(
+      "syntax",
+      "The compiler rejects this syntax, so it checked no types",
+      "Rewrite it",
+      unparsed,
+    );
+  return unresolved.flatMap((name) =>
+    doubt(
+      name,
+      `The compiler cannot find "${name}", so it did not check the uses of that import`,
+      "Correct the import",
+    ),
+  );
 }

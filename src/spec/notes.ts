@@ -1,6 +1,6 @@
 /**
- * Notes are suspicions that can also hit a correct spec. dscheck refuses only what is certainly wrong. It prints a note
- * beside the verdict, and the note changes the exit code only under `--strict`.
+ * A note records a doubt: a suspicion that can also hit a correct spec. dscheck refuses only what is certainly wrong. A
+ * doubt lets the search continue, and then fails a pass unless the spec accepts it (src/check/notes/conclude.ts).
  *
  * Each thread that runs a spec has its own list, and passes every new observation to its listener at once, so a thread
  * that is terminated loses none. src/check/notes collects the observations of all threads. Memoization hides no note,
@@ -23,6 +23,8 @@ export interface Note {
   readonly within?: string;
   /** Says what is suspicious, and what to do about it. It has no final full stop. */
   readonly message: string;
+  /** What to do about it, if `message` does not say. */
+  readonly remedy?: string;
   readonly location: SourceLocation | null;
 }
 

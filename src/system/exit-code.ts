@@ -99,8 +99,7 @@ export function traceLengthOf(
   expect: string,
   violations: readonly (Pick<Violation, "property"> & { readonly kind: string; readonly steps: number })[],
 ): number | null {
-  const [outcome, ...rest] = expect.split(":");
-  const name = rest.length === 0 ? null : rest.join(":");
+  const { outcome, name } = expectationOf(expect);
   // As in `isMet`, a name that a property shares with an action means the property.
   const ofProperty = violations.filter((one) => name !== null && isOfProperty(one, name));
   const candidates = outcome === "violated" ? [...ofProperty, ...violations] : violations;
@@ -113,9 +112,19 @@ export function traceLengthOf(
   return found?.steps ?? null;
 }
 
-/** `warningCount` is the number of warnings in the report. */
-export function isMet({ outcome, name }: Expectation, { meets }: Judgement, warningCount = 0): boolean {
-  if (outcome === "holds-without-warnings") return meets.includes("holds") && warningCount === 0;
+/** Splits a valid value of `--expect`. */
+export function expectationOf(text: string): Expectation {
+  const [outcome, ...rest] = text.split(":");
+  return {
+    outcome: outcome as Expectation["outcome"],
+    name: rest.length === 0 ? null : rest.join(":"),
+    text,
+  };
+}
+
+/** Judges only the search. src/check/notes/conclude.ts adds the doubts. */
+export function isMet({ outcome, name }: Expectation, { meets }: Judgement): boolean {
+  if (outcome === "holds-without-warnings") return meets.includes("holds");
   return meets.includes(name === null ? outcome : `${outcome}:${name}`);
 }
 
@@ -130,15 +139,11 @@ const HAS_NO_VERDICT: ReadonlySet<number> = new Set([
  * Returns the exit code under `--expect`: 0 if the expectation is met, 1 for any other verdict. A run without a verdict
  * (a spec error, an interrupt, an unexpected stop at a limit) keeps its usual code.
  */
-export function expectedExitCode(
-  expectation: Expectation | null,
-  judged: Judgement,
-  warningCount = 0,
-): number {
+export function expectedExitCode(expectation: Expectation | null, judged: Judgement): number {
   const code = exitCodeOf(judged);
   const hasFailed = judged.error !== null && judged.error !== "condition";
   if (expectation === null || code === EXIT.interrupted || hasFailed) return code;
   if (HAS_NO_VERDICT.has(code)) return code;
-  if (isMet(expectation, judged, warningCount)) return EXIT.ok;
+  if (isMet(expectation, judged)) return EXIT.ok;
   return code === EXIT.stopped ? code : EXIT.different;
 }

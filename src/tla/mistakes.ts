@@ -33,13 +33,13 @@ function smallSymmetrySets(program: Program): Remark[] {
   const { name, term } = program.permutations;
   if (program.drawsInSearch) {
     const message = `SYMMETRY ${name} is not applied, because the spec draws random values, and two symmetric states could get different draws. dscheck may therefore report more states than TLC`;
-    return [{ name: "SYMMETRY", message, location: term.place }];
+    return [{ name: "SYMMETRY", message, location: term.place, isOfSearch: true }];
   }
   return flattened(term, "\\cup").flatMap((operand) => {
     if (operand.kind !== "native" || operand.native.name !== "Permutations") return [];
     const set = program.constant(operand.args[0]);
     if (!(set instanceof FiniteSet) || set.members.length > 1) return [];
     const message = `SYMMETRY ${name} saves no states for the set ${textOf(set)}, because this set has fewer than two members`;
-    return [{ name, message, location: term.place }];
+    return [{ name, message, location: term.place, isOfSearch: true }];
   });
 }

@@ -1,5 +1,6 @@
 /** Receives the notes of the commands that take a spec's steps without a search, such as `replay`. */
-import { type Note, type NotePolicy, noteFields, noteText } from "../../report/notes.ts";
+import type { GivenNotePolicy } from "../../options/options.ts";
+import { ACCEPTED, type Note, noteFields, noteText } from "../../report/notes.ts";
 import { oneLine } from "../../system/errors.ts";
 
 /**
@@ -8,15 +9,17 @@ import { oneLine } from "../../system/errors.ts";
  */
 export class NoteLog {
   readonly notes: Note[] = [];
-  readonly #policy: NotePolicy | undefined;
+  readonly #allowed: readonly string[];
 
-  constructor(policy: NotePolicy | undefined) {
-    this.#policy = policy;
+  constructor(given?: GivenNotePolicy) {
+    this.#allowed = given?.allowed ?? [];
   }
 
   readonly add = (note: Note): void => {
     this.notes.push(note);
-    if (noteFields([note], this.#policy).notes !== undefined) printNote(note);
+    const accepted = this.notes.filter(({ kind }) => kind === ACCEPTED);
+    const { notes } = noteFields([...accepted, note], { isStrict: false, allowed: this.#allowed });
+    if (notes !== undefined) printNote(note);
   };
 }
 
@@ -28,8 +31,8 @@ export function forgetPrintedNotes(): void {
   printed.clear();
 }
 
-export function printNote(note: Note): void {
+function printNote(note: Note): void {
   const text = noteText(note);
-  if (!printed.has(text)) process.stderr.write(`dscheck: note: ${oneLine(text)}\n`);
+  if (!printed.has(text)) process.stderr.write(`dscheck: doubt: ${oneLine(text)}\n`);
   printed.add(text);
 }

@@ -1,6 +1,7 @@
 /** The last remedy: the largest whole model whose search ends in a trial. If there is none, the suggestion says so. */
+
+import { neverEnabledOf } from "../../report/doubts.ts";
 import { listed } from "../../report/layout.ts";
-import { warningsOf } from "../../report/warnings.ts";
 import { type Searched, sizeOfTrial } from "../trials/tried.ts";
 import type { LargeCheck, Remedy, Suggestion } from "./remedy.ts";
 import { ownMethod, SmallerModels, type Values } from "./smaller-model.ts";
@@ -42,7 +43,7 @@ function outcomeOf(tried: Searched, values: Values): Pick<Suggestion, "evidence"
 
 /** A whole model may lack the actions that the asked model has never run either. */
 function actionsInWords({ run, result }: Searched): string {
-  const dead = warningsOf(run, result).flatMap(({ kind, name }) => (kind === "never-enabled" ? name : []));
+  const dead = neverEnabledOf(run, result).map(({ name }) => name);
   return dead.length === 0
     ? "Every action ran."
     : `Every action ran except ${listed(dead)}, which random walks at the asked size did not run either.`;

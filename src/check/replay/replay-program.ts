@@ -6,8 +6,8 @@ import { checkOptions } from "../../options/options.ts";
 import { FILE_FIELDS } from "../../options/tla-files.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { wrongOption } from "../../system/errors.ts";
+import { policyFor, withNotes } from "../notes/conclude.ts";
 import { NoteLog } from "../notes/note-log.ts";
-import { withNotes } from "../notes/note-policy.ts";
 import { releaseOfCaller } from "./generated-test.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
 import { scenarioIn } from "./scenario-fields.ts";
@@ -58,7 +58,7 @@ export async function replayFor(spec: string | URL, options: ReplayOptions, call
   const { report } = await thread.callOnce("runReplay", request, { nodes, set, faults }, "program");
   // `overridden` lists overridden parameters of a scenario file. `replay()` has no such file.
   return {
-    ...withNotes(report, log.notes, notePolicy),
+    ...withNotes(report, log.notes, policyFor(report.file, notePolicy)),
     overridden: [],
     failed: report.trace.at(-1)?.failed ?? [],
   };

@@ -10,7 +10,7 @@ import type { CheckpointOptions } from "../../search/checkpoint/options.ts";
 import { hasRoomForReuse } from "../../search/threads/pool.ts";
 import { orElse } from "../../system/errors.ts";
 import { withHugePages } from "../../system/huge-pages.ts";
-import { withNotePolicy } from "../notes/note-policy.ts";
+import { concluded, policyFor } from "../notes/conclude.ts";
 import { RunningTypeCheck } from "../types/beside-search.ts";
 import { typeRequest } from "../types/type-request.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
@@ -64,7 +64,7 @@ export async function runCheck(
     // After `onEnding`, an interrupt may end this process without removing the compiler's files.
     const all = { ...hooks, ...(onEnding && { onEnding: () => void types.compiled.then(onEnding) }) };
     const finished = await types.addTo(checkSomewhere(started, path, options, all));
-    return withNotePolicy(withWholeTime(finished, began), options.notePolicy);
+    return concluded(withWholeTime(finished, began), policyFor(path, options.notePolicy));
   } finally {
     release?.();
   }

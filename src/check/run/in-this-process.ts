@@ -6,20 +6,19 @@
 import { bundleSpec } from "../../load/bundle-spec.ts";
 import { type VariablesRead, variablesRead } from "../../load/content-hash.ts";
 import type { CheckedOptions } from "../../options/options.ts";
-import { conclusionOf } from "../../report/conclusion.ts";
 import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import { warningsOf } from "../../report/warnings.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { withoutPass } from "../../simulate/outcome.ts";
-import { errorOf, expectedExitCode, isMet } from "../../system/exit-code.ts";
+import { EXIT } from "../../system/errors.ts";
 import { displayPath } from "../../system/paths.ts";
 import { withEarlierAttempts } from "../attempts/earlier-attempts.ts";
 import { FailureProgress } from "../attempts/failure-progress.ts";
 import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
+import { concluded } from "../notes/conclude.ts";
 import { adviserFor } from "./adviser.ts";
 import { describeRun, explainResult } from "./explain.ts";
 import { secondsSince, type TimedRun, withWholeTime } from "./whole-time.ts";
@@ -70,7 +69,7 @@ export async function checkHere(
     const result = await explainResult(described, last, bundled, progress);
     const run = await adviser.advised({ run: described, result, options, repeating: last.repeating });
     const finished = {
-      ...concluded(run, options.neverPasses ? withoutPass(result) : result, options),
+      ...reported(run, options.neverPasses ? withoutPass(result) : result, options),
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,
       variablesRead: variablesRead(bundled),
       ...(recorder && { branches: recorder.branchesOf(bundled) }),
@@ -86,14 +85,9 @@ export async function checkHere(
   }
 }
 
-function concluded(run: RunInfo, result: SearchResult, { expect, fullStates }: CheckedOptions): ReportInput {
-  const conclusion = conclusionOf(run, result);
-  const warningCount = warningsOf(run, result).length;
-  const expected = expect && { outcome: expect.text, met: isMet(expect, conclusion, warningCount) };
-  const ending = {
-    exitCode: expectedExitCode(expect, conclusion, warningCount),
-    error: errorOf(result),
-    expected,
-  };
-  return { run, result, expected, fullStates, report: checkReport(run, result, ending, fullStates) };
+/** Doubts are only warnings here. A caller that gives the result to the user concludes it again, with the user's policy. */
+function reported(run: RunInfo, result: SearchResult, { expect, fullStates }: CheckedOptions): ReportInput {
+  const expected = expect && { outcome: expect.text, met: false };
+  const report = checkReport(run, result, { exitCode: EXIT.internal, error: null, expected }, fullStates);
+  return concluded({ run, result, expected, fullStates, report }, { isStrict: false, allowed: [] });
 }

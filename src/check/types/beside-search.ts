@@ -2,14 +2,12 @@
  * Adds a type check to a search. A command does so once for the user's spec. The search itself knows nothing of types,
  * so commands that search many times, such as `suite` and `mutate`, do not pay for them.
  */
-import { type ReportedError, withSummary } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { type TypeCheck, typeFailure } from "../../report/type-check.ts";
-import { EXIT } from "../../system/errors.ts";
+import type { TypeCheck } from "../../report/type-check.ts";
 import { type CheckedTypes, checkTypes } from "./check-types.ts";
 import type { TypeRequest } from "./type-request.ts";
 
-type ReportedRun = Pick<ReportInput, "run" | "result" | "report">;
+type ReportedRun = Pick<ReportInput, "run">;
 
 /** Create this before the search: a process that has reserved memory for a search may be unable to start another. */
 export class RunningTypeCheck {
@@ -36,17 +34,7 @@ export class RunningTypeCheck {
   }
 }
 
-/** Adds the types to a result. They never change its verdict, nor the exit code of an error or an interrupt. */
-export function withTypes<Run extends ReportedRun>(searched: Run, types: TypeCheck): Run {
-  const { run, report } = searched;
-  const error = report.error === null && report.exitCode !== EXIT.interrupted ? typeError(types) : null;
-  const ending = error && { error, exitCode: error.code };
-  return withSummary({ ...searched, run: { ...run, types }, report: { ...report, types, ...ending } });
-}
-
-/** Returns the error with which the types fail a check, or null. */
-export function typeError(types: TypeCheck): ReportedError | null {
-  const message = typeFailure(types);
-  if (message === null) return null;
-  return { code: types.notChecked === null ? EXIT.spec : EXIT.system, message, action: null };
+/** Adds the types to a result, which the caller must conclude again. */
+export function withTypes<Run extends ReportedRun>(searched: Run, types: TypeCheck | undefined): Run {
+  return types === undefined ? searched : { ...searched, run: { ...searched.run, types } };
 }

@@ -23,7 +23,8 @@ export function typeRequest(
   { types, files, caller, notePolicy }: Pick<CheckedOptions, "types" | "files" | "caller" | "notePolicy">,
   fallback: TypesMode | null = null,
 ): TypeRequest | null {
-  const mode = types ?? fallback ?? modeOfEnvironment() ?? (notePolicy?.isStrict === true ? "error" : "note");
+  const mode =
+    types ?? fallback ?? modeOfEnvironment() ?? (notePolicy?.isStrict === false ? "note" : "error");
   if (mode === "off") return null;
   const { refines, map } = foundFiles(path, files);
   const roots = [path, refines, map].filter(isTypeScript).map((file) => resolve(file));

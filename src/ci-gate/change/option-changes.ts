@@ -2,6 +2,7 @@
 
 import type { Difference } from "../../diff/outline/change.ts";
 import { changedPairs, changeOf } from "../../diff/paired.ts";
+import { isTla } from "../../options/tla-files.ts";
 import type { CheckConfig } from "../config.ts";
 import { CHECK_FIELDS, type CiCheck } from "../recorded-check.ts";
 import { secondsOf } from "../simulation.ts";
@@ -36,7 +37,7 @@ const HARMLESS: { readonly [Field in keyof CheckConfig]?: IsHarmless } = {
   messageFields: always,
   deadlock: (_, now) => now.deadlock !== false,
   audit: (_, now) => now.audit !== false,
-  strict: (old, now) => now.strict === true || !old.strict,
+  strict: (old, now) => isStrict(now) || !isStrict(old),
   types: (old, now) => failsOnTypes(now) || !failsOnTypes(old),
   requireProgress: (old, now) => now.requireProgress === true || !old.requireProgress,
   simulate: (_, now) => !now.simulate,
@@ -63,8 +64,12 @@ function isRaised(old: number | undefined, now: number | undefined): boolean {
   return old !== undefined && now !== undefined && now > old;
 }
 
+function isStrict({ strict, path }: CiCheck): boolean {
+  return strict ?? !isTla(path);
+}
+
 function failsOnTypes({ types, strict }: CiCheck): boolean {
-  return types === undefined ? strict === true : types === "error";
+  return types === undefined ? strict !== false : types === "error";
 }
 
 export function optionChanges(old: CiCheck, now: CiCheck): Difference[] {

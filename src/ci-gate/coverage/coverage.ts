@@ -1,21 +1,20 @@
 /**
- * Detects a check that holds vacuously, for example because a wrong guard keeps the protocol from starting. Every action
- * must be enabled in some state. Every property must have been evaluated, and its precondition must be true somewhere.
- * The configuration can allow exceptions by name. A check that does not expect "holds" is exempt, because it ends early
- * or is meant to show that something is impossible.
+ * The gaps of a check: the doubts that say that it has not tested an action or a property. Another check of the spec may
+ * close a gap (gaps.ts), and the configuration can allow one by name.
  */
 
 import { judgementOf } from "../../report/conclusion.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { levelOf, type WarningKind, warningsOf } from "../../report/warnings.ts";
+import { idOfNote, noteFields } from "../../report/notes.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { orElse, wrongOption } from "../../system/errors.ts";
 import type { Allowances } from "../config.ts";
+import type { CiRow } from "../gate-text.ts";
 import type { CiCheck } from "../recorded-check.ts";
 
-/** The kinds of warnings that fail a check, keyed by their field in `allow`. */
-const KINDS: Readonly<Record<keyof Allowances, WarningKind>> = {
+/** The kinds of gaps that a check can allow, keyed by their field in `allow`. */
+const KINDS: Readonly<Record<keyof Allowances, string>> = {
   neverEnabled: "never-enabled",
   vacuous: "vacuous",
 };
@@ -52,19 +51,32 @@ export function checkAllowances(
     }
 }
 
-export function coverageOf({ expect, allow = {} }: CiCheck, { run, result }: ReportInput) {
-  if (expect !== "holds" || !judgementOf(result).isPass) return { gaps: [], unused: [], allowed: {} };
-  const allowed = Object.fromEntries(ALLOWANCES.map((field) => [KINDS[field], allow[field] ?? []]));
-  const warnings = warningsOf(run, result);
+/** A gap of these kinds fails a check even without `strict`. */
+export const FAILING_GAPS: Readonly<Record<string, boolean>> = Object.fromEntries(
+  Object.values(KINDS).map((kind) => [kind, true]),
+);
+
+const GAP_KINDS: readonly string[] = [...Object.values(KINDS), "no-property", "unwritten"];
+
+/** Returns the ids of the doubts that the check's `allow` names. */
+export function allowedGaps({ allow = {} }: CiCheck): string[] {
+  return ALLOWANCES.flatMap((field) =>
+    (allow[field] ?? []).map((name) => idOfNote({ kind: KINDS[field], name })),
+  );
+}
+
+export function coverageOf(check: CiCheck, input: ReportInput): Pick<CiRow, "gaps" | "unusedAllowances"> {
+  const { allow = {}, allowNotes = [] } = check;
+  const doubts = input.run.doubts?.notes ?? [];
+  const policy = { isStrict: true, allowed: allowNotes, settled: allowedGaps(check) };
+  const isNeeded = (field: keyof Allowances, name: string): boolean =>
+    !judgementOf(input.result).isPass || doubts.some((one) => one.kind === KINDS[field] && one.name === name);
   return {
-    /** The gaps that are not allowed. gaps.ts decides whether they fail the check. */
-    gaps: warnings.filter((warning) => levelOf(warning, allowed) === "error"),
-    /** One message for each entry of the check's `allow` that is not needed. */
-    unused: ALLOWANCES.flatMap((field) =>
+    gaps: (noteFields(doubts, policy).notes ?? []).filter(({ kind }) => GAP_KINDS.includes(kind)),
+    unusedAllowances: ALLOWANCES.flatMap((field) =>
       (allow[field] ?? [])
-        .filter((name) => !warnings.some((one) => one.kind === KINDS[field] && one.name === name))
-        .map((name) => `allow.${field}: ${name} no longer causes a warning; remove it from this list`),
+        .filter((name) => !isNeeded(field, name))
+        .map((name) => `allow.${field}: ${name} no longer causes a doubt; remove it from this list`),
     ),
-    allowed,
   };
 }

@@ -1,15 +1,15 @@
 /**
- * Judges the gaps of a check over all checks of its spec. A gap is an action that is never enabled, or a vacuous
- * property. It fails the check only if no other check closes it, because one model need not be large enough for all.
+ * Judges the gaps of a check over all checks of its spec. A gap, such as an action that is never enabled,
+ * fails the check only if no other check closes it, because one model need not be large enough for all.
  */
 
 import { judgementOf } from "../../report/conclusion.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { type Warning, warningText } from "../../report/warnings.ts";
+import type { Note, ReportedNote } from "../../report/notes.ts";
 import type { CiRow } from "../gate-text.ts";
 import { expectsNoFinding } from "../uncovered.ts";
 
-type Gap = Pick<Warning, "kind" | "name">;
+type Gap = Pick<Note, "kind" | "name">;
 
 /** Whether a result shows that the action is enabled somewhere, or that the property applies. */
 export function closes({ result, run }: Pick<ReportInput, "run" | "result">, { kind, name }: Gap): boolean {
@@ -17,6 +17,7 @@ export function closes({ result, run }: Pick<ReportInput, "run" | "result">, { k
   // With any number of rounds, an added behaviour may take an action that the spec never enables. A premise has a real trace.
   const isExact = run.unlimitedRounds === undefined || (result.reduce?.rounds?.added ?? []).length === 0;
   if (kind === "never-enabled") return isExact && (result.coverage.actions[name]?.enabled ?? 0) > 0;
+  if (kind === "no-property") return result.properties.some(({ verdict }) => verdict !== "not-checked");
   const verdict = result.properties.find((property) => property.name === name)?.verdict;
   return verdict === "violated" || (verdict === "holds" && judgementOf(result).sawAll);
 }
@@ -30,40 +31,28 @@ function closerOf(gap: Gap, row: CiRow, others: readonly CiRow[]): CiRow | undef
   return others.find((other) => mayClose(other, row) && other.input !== null && closes(other.input, gap));
 }
 
-export function openGaps(row: CiRow, others: readonly CiRow[]): Warning[] {
+export function openGaps(row: CiRow, others: readonly CiRow[]): ReportedNote[] {
   return (row.gaps ?? []).filter((gap) => closerOf(gap, row, others) === undefined);
 }
 
-/** Returns a check's final result. `advice` has a remedy for each action or property that no other check covers. */
-export function rowWithGapsJudged(
-  row: CiRow,
-  others: readonly CiRow[],
-  advice: ReadonlyMap<Warning, string>,
-): CiRow {
-  const { input, gaps = [] } = row;
-  if (input === null) return row;
-  const allowed = { ...input.allowed };
-  const caveats = untakenInWords(row, others);
-  const missing: string[] = [];
-  for (const gap of gaps) {
+/** Returns the ids of the gaps that other checks close, and sentences on what a pass of this check leaves to others. */
+export function closedGaps(row: CiRow, others: readonly CiRow[]): { ids: string[]; caveats: string[] } {
+  const closed = (row.gaps ?? []).flatMap((gap) => {
     const closer = closerOf(gap, row, others);
-    if (closer === undefined) {
-      missing.push(`${warningText(gap)}; ${advice.get(gap)}`);
-      continue;
-    }
-    allowed[gap.kind] = [...(allowed[gap.kind] ?? []), gap.name];
-    const what = gap.kind === "vacuous" ? "vacuous" : "never enabled";
-    caveats.push(`${gap.name} is ${what} here, but ${closer.name} covers it.`);
-  }
-  const differences = [...row.differences, ...missing];
-  return {
-    ...row,
-    input: { ...input, allowed },
-    good: row.good && missing.length === 0,
-    differences,
-    caveats,
-  };
+    return closer === undefined ? [] : { gap, closer };
+  });
+  const sentences = closed.flatMap(({ gap: { kind, name }, closer }) =>
+    // The verdict already says that a check has no property.
+    kind === "no-property" ? [] : `${name} is ${GAP_WORDS[kind]} here, but ${closer.name} covers it.`,
+  );
+  return { ids: closed.map(({ gap }) => gap.id), caveats: [...untakenInWords(row, others), ...sentences] };
 }
+
+const GAP_WORDS: Readonly<Record<string, string>> = {
+  "never-enabled": "never enabled",
+  vacuous: "vacuous",
+  unwritten: "never written",
+};
 
 /** An action that no walk takes fails nothing, but a pass names it unless an earlier check has taken it. */
 function untakenInWords(row: CiRow, others: readonly CiRow[]): string[] {

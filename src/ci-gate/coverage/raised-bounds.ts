@@ -3,7 +3,7 @@
 import { hasSearched } from "../../check/trials/tried.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { listed } from "../../report/layout.ts";
-import type { Warning } from "../../report/warnings.ts";
+import type { ReportedNote } from "../../report/notes.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { type TrialSetting, withTrials } from "../trials.ts";
 import { closes } from "./gaps.ts";
@@ -19,15 +19,15 @@ export class BoundAdviser {
     this.#setting = setting;
   }
 
-  /** Returns the advice for each gap. `input` is the result that has these gaps. */
+  /** Returns the advice for each gap, by its id. `input` is the result that has these gaps. */
   async adviceFor(
     check: CiCheck,
     input: ReportInput,
-    gaps: readonly Warning[],
-  ): Promise<Map<Warning, string>> {
-    const advice = new Map<Warning, string>();
+    gaps: readonly ReportedNote[],
+  ): Promise<Map<string, string>> {
+    const advice = new Map<string, string>();
     for (const [name, value] of raisedValues(input)) {
-      const open = gaps.filter((gap) => !advice.has(gap));
+      const open = gaps.filter((gap) => !advice.has(gap.id));
       if (open.length === 0 || this.#secondsLeft <= 0) break;
       const field = Object.hasOwn(check.faults ?? {}, name) ? "faults" : "parameters";
       const started = performance.now();
@@ -36,9 +36,9 @@ export class BoundAdviser {
       );
       this.#secondsLeft -= (performance.now() - started) / 1000;
       for (const gap of open.filter((one) => tried !== null && hasSearched(tried) && closes(tried, one)))
-        advice.set(gap, `no other check covers it. To cover it, raise ${field}.${name} to ${value}`);
+        advice.set(gap.id, `No other check covers it. To cover it, raise ${field}.${name} to ${value}`);
     }
-    return new Map(gaps.map((gap) => [gap, advice.get(gap) ?? untestedAdvice(gap, input)]));
+    return new Map(gaps.map((gap) => [gap.id, advice.get(gap.id) ?? untestedAdvice(gap, input)]));
   }
 }
 
@@ -52,12 +52,12 @@ function raisedValues({ run }: ReportInput): [name: string, value: number][] {
     .sort(([a, x], [b, y]) => isOff(a) - isOff(b) || x - y);
 }
 
-function untestedAdvice({ kind }: Warning, { result }: ReportInput): string {
+function untestedAdvice({ kind }: ReportedNote, { result }: ReportInput): string {
   const [condition, field] = kind === "vacuous" ? ["premise", "vacuous"] : ["guard", "neverEnabled"];
   const reached = result.bounds
     .filter(({ hit }) => hit)
     .map(({ name, limit }) => (limit === null ? name : `${name}=${limit}`));
   const raise =
     reached.length === 0 ? "" : `, or raise a bound that the search reached (${listed(reached, "or")})`;
-  return `no other check covers it; correct its ${condition}${raise}. Add it to this check's allow.${field} only if it may stay untested`;
+  return `No other check covers it; correct its ${condition}${raise}. Add it to this check's allow.${field} only if it may stay untested`;
 }

@@ -1,7 +1,6 @@
 /** `dscheck <spec> --faults ... --minimal-faults`: runs and prints the analysis of minimal-faults.ts. */
 
-import { withNotePolicy } from "../../check/notes/note-policy.ts";
-import { typeError, withTypes } from "../../check/types/beside-search.ts";
+import { doubtError, judgedDoubts, policyFor, withJudgedDoubts } from "../../check/notes/conclude.ts";
 import { checkTypes } from "../../check/types/check-types.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
 import type { Arguments } from "../../io/arguments.ts";
@@ -27,10 +26,10 @@ import { type CheckedOptions, checkOptions, type RawOptions, withSelection } fro
 import { isTla } from "../../options/tla-files.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
-import { type Note, type NotePolicy, noteFailure, noteFields } from "../../report/notes.ts";
+import type { NoteFields } from "../../report/notes.ts";
 import { paintFor } from "../../report/text/style.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";
-import type { TypeCheck } from "../../report/type-check.ts";
+import { typeDoubts } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isAny } from "../../spec/faults/amounts.ts";
 import { isNameList, namesIn } from "../../spec/selection.ts";
@@ -45,7 +44,6 @@ const COMBINATIONS_MAX = 1_000;
 
 interface Outcome {
   readonly report: MinimalFaultsReport;
-  readonly notePolicy: NotePolicy | undefined;
   /** The searches that the report files describe. Never empty. */
   readonly searches: readonly ReportInput[];
 }
@@ -54,13 +52,12 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   const targets = await reportTargets(given);
   const outcome = await reportingFailure(given, () => analyse(given, json));
   await stopHandlingInterrupts();
-  const { report, notePolicy, searches } = outcome;
-  const exitCode = exitCodeOf(outcome);
+  const { report, searches } = outcome;
+  const exitCode = exitCodeOf(report);
   // These options are about a single search, so they add the report of the first decisive one.
   const [shown] = given.flags.has("coverage") || given.flags.has("full-states") ? searches : [];
   const textIn = async (style: Pick<TextOptions, "paint" | "width">): Promise<string> =>
-    (shown === undefined ? "" : `${await textOfRun(shown, style)}\n`) +
-    minimalFaultsText(report, notePolicy, style);
+    (shown === undefined ? "" : `${await textOfRun(shown, style)}\n`) + minimalFaultsText(report, style);
   const document = documentText({ ...report, ...(shown && { search: shown.report }), exitCode });
   const text = await textIn({ paint: paintFor(false), width: 80 });
   const printed = await writeAnalysis(targets, { text, json: document, searches });
@@ -69,13 +66,11 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   return exitCode;
 }
 
-function exitCodeOf({ report, notePolicy }: Outcome): number {
+function exitCodeOf(report: MinimalFaultsReport): number {
   if (interrupted.aborted) return EXIT.interrupted;
-  const failure = report.types && typeError(report.types);
-  if (failure) return failure.code;
   if (report.undecided !== null) return EXIT.stopped;
   if (report.properties.some(({ breaking }) => breaking.length > 0)) return EXIT.different;
-  return noteFailure(report.notes ?? [], notePolicy) === null ? EXIT.ok : EXIT.spec;
+  return doubtError(report)?.code ?? EXIT.ok;
 }
 
 async function analyse(given: Arguments, json: boolean): Promise<Outcome> {
@@ -97,12 +92,15 @@ async function analyse(given: Arguments, json: boolean): Promise<Outcome> {
   const namesProperties = given.values.has("property") || raw.only === "guarantees";
   const others = raw.deadlock !== false && !namesProperties ? [DEADLOCK] : [];
   const analysis = await minimalFaults(limits, { propertiesOf, check: runner.check }, others);
-  const { notePolicy } = options;
   const types = compiled?.types;
   const coverage = given.flags.has("coverage");
   const decisive = runner.decisive(analysis).map((search) => ({ ...search, coverage }));
-  const searches = withRemarks(decisive, { types, notes: runner.notes(), notePolicy });
-  const notes = noteFields(searches.at(-1)?.run.notes, notePolicy);
+  const notes = judgedDoubts(
+    [...typeDoubts(types), ...runner.doubts()],
+    types,
+    policyFor(path, options.notePolicy),
+  );
+  const searches = withDoubts(decisive, notes);
   if (runner.unsearched !== null) searches.push(await unsearchedRun(given, runner.unsearched));
   const { breaking, declared, ...found } = analysis;
   const properties = [...breaking].map(([property, combinations]) => ({ property, breaking: combinations }));
@@ -117,24 +115,12 @@ async function analyse(given: Arguments, json: boolean): Promise<Outcome> {
     ...notes,
     command,
   };
-  return { report, notePolicy, searches };
+  return { report, searches };
 }
 
-/** The type errors and notes of the whole analysis. */
-interface Remarks {
-  readonly types: TypeCheck | undefined;
-  readonly notes: readonly Note[];
-  readonly notePolicy: NotePolicy | undefined;
-}
-
-/** Gives the remarks to the last search, so that a report has each of them once. */
-function withRemarks(searches: readonly ReportInput[], { types, notes, notePolicy }: Remarks): ReportInput[] {
-  return searches.map((search, at) => {
-    const isLast = at === searches.length - 1;
-    const noted = { ...search, run: { ...search.run, notes: isLast ? notes : [] } };
-    const typed = isLast && types !== undefined ? withTypes(noted, types) : noted;
-    return withNotePolicy(typed, notePolicy ?? { isStrict: false, allowed: [] });
-  });
+/** Gives the doubts of the whole analysis to the last search, so that a report has each of them once. */
+function withDoubts(searches: readonly ReportInput[], doubts: NoteFields): ReportInput[] {
+  return searches.map((search, at) => withJudgedDoubts(search, at === searches.length - 1 ? doubts : {}));
 }
 
 /** Stands for the combinations that were not searched. Without it, a report could show only passed searches. */

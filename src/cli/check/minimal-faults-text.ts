@@ -3,10 +3,9 @@
 import type { Breaking, Budgets, MinimalFaults } from "../../minimal-faults/minimal-faults.ts";
 import { assumedInWords } from "../../report/assumptions.ts";
 import { columns, hang, plural } from "../../report/layout.ts";
-import type { NoteFields, NotePolicy } from "../../report/notes.ts";
+import type { NoteFields } from "../../report/notes.ts";
 import { noteLines } from "../../report/text/notes-text.ts";
 import type { TextOptions } from "../../report/text/trace-text.ts";
-import { typesLines } from "../../report/text/types-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import { ANY, type FaultAmount } from "../../spec/faults/amounts.ts";
 
@@ -24,7 +23,6 @@ export interface MinimalFaultsReport extends NoteFields, Omit<MinimalFaults, "br
 
 export function minimalFaultsText(
   report: MinimalFaultsReport,
-  notePolicy: NotePolicy | undefined,
   { paint, width }: Pick<TextOptions, "paint" | "width">,
 ): string {
   const { limits, checked, undecided, waiting, goals, properties, command } = report;
@@ -76,8 +74,7 @@ export function minimalFaultsText(
       `These reachability goals were not checked: ${goals.join(", ")}. To check them, run without --minimal-faults.`,
     );
   }
-  lines.push(...noteLines(report, notePolicy, { paint, width }));
-  lines.push(...typesLines(report.types, { paint, width, compact: true }));
+  lines.push(...noteLines(report, { paint, width }));
   if (command !== null) lines.push("", "To print the first trace:", command);
   return `${lines.join("\n")}\n`;
 }

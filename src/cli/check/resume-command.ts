@@ -24,7 +24,8 @@ function resumedArguments(given: Arguments): Arguments {
   const kept = optionWords({
     ...resources,
     types,
-    strict: notePolicy?.isStrict,
+    // Up to 0.10.0, a checkpoint has `false` even if the user has given no such option.
+    strict: notePolicy?.isStrict || undefined,
     allowNotes: notePolicy?.allowed,
   });
   const search = ["check", displayPath(about.path), ...about.words];

@@ -14,6 +14,7 @@ import {
 import { gateChangeOf, judgeChange, openingOf, recordingBranches } from "../../ci-gate/change/review.ts";
 import { type WeakerRule, weakerRuleOf } from "../../ci-gate/change/weaker-rule.ts";
 import { CiCheckpoints } from "../../ci-gate/checkpoints.ts";
+import { withNoteFlags } from "../../ci-gate/doubts.ts";
 import { rowWithNextSteps } from "../../ci-gate/failure/next-steps.ts";
 import { boundedCheck } from "../../ci-gate/fallback/bounded-check.ts";
 import { runGate } from "../../ci-gate/gate-run.ts";
@@ -22,7 +23,6 @@ import { configFile, type LoadedConfig, readConfig } from "../../ci-gate/load-co
 import { footnoteLines } from "../../ci-gate/log/footnotes.ts";
 import { progressOf } from "../../ci-gate/log/progress.ts";
 import { nameColumnsOf } from "../../ci-gate/log/table.ts";
-import { strictWarning, withNoteFlags } from "../../ci-gate/notes.ts";
 import type { CiCheck } from "../../ci-gate/recorded-check.ts";
 import { clearReports, isOnGithub, reportToGithub, writeReports } from "../../ci-gate/reports.ts";
 import { resultCache } from "../../ci-gate/result-cache.ts";
@@ -158,24 +158,19 @@ async function conclude(
   const annotations = reportToGithub(rows, files, config.reportDirectory, overview, process.env);
   for (const { place, name, input } of rows.filter(isWrongConfig))
     warn(`${place}: ${name}: ${input?.report.error?.message}`);
-  const warning = strictWarning(rows);
   const uncovered = uncoveredIn(rows);
   if (json) {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
     const changes = change && { changes: change.changes, branches: change.branches, mutants: change.mutants };
     const head = { config: displayPath(config.file), base: shownBase, ...changes };
     const gaps = uncovered.map(({ row, properties }) => ({ spec: row.file, properties }));
-    const warnings = { ...(warning !== null && { warning }), ...(gaps.length > 0 && { uncovered: gaps }) };
+    const warnings = gaps.length > 0 && { uncovered: gaps };
     await print(documentText({ ...head, ...ciReport(rows, files, isTooWeak), ...warnings, exitCode }));
     // Write annotations to standard error, where GitHub also reads them, to keep standard output pure JSON.
     process.stderr.write(annotations);
   } else {
     const reports = `Reports are in ${displayPath(config.reportDirectory)}\n`;
-    const warnings = [
-      ...(change === null ? [] : branchWarnings(change)),
-      ...uncovered.map(uncoveredText),
-      ...(warning === null ? [] : [warning]),
-    ];
+    const warnings = [...(change === null ? [] : branchWarnings(change)), ...uncovered.map(uncoveredText)];
     const warned = warnings.flatMap((text) => hang("Warning: ", text, width())).map(colours.unsure);
     const colour = isTooWeak ? colours.bad : colours.unsure;
     const separator = overview.end.length > width() ? ";\n" : "; ";

@@ -1,8 +1,8 @@
 /** `dscheck conform`: checks logs of a real system against a spec, several logs in parallel. */
 
 import { resolve } from "node:path";
+import { policyFor, withNotes } from "../../check/notes/conclude.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
-import { withNotes } from "../../check/notes/note-policy.ts";
 import { reportConditions } from "../../conform/logs/conditions.ts";
 import type { JudgedLog } from "../../conform/logs/conform-thread.ts";
 import { STANDARD_INPUT } from "../../conform/logs/json-lines.ts";
@@ -61,19 +61,22 @@ export async function conformCommand(typed: Arguments, json: boolean): Promise<n
   await stopHandlingInterrupts();
   const logs = judged.map(({ result }) => result);
   const seconds = Math.round(performance.now() - began) / 1000;
-  const report = withNotes(conformReport(info, setup.map.file, logs, seconds), noteLog.notes, notePolicy);
+  const report = withNotes(
+    conformReport(info, setup.map.file, logs, seconds),
+    noteLog.notes,
+    policyFor(info.run.file, notePolicy),
+  );
   const errors = logs.flatMap(({ verdict, error }) => (verdict === "failed" ? [error!] : []));
   for (const { file, line, message } of errors) warn(`${file}:${line}: ${message}`);
   const input: FormatInput = {
     report,
-    notePolicy,
     run: { ...info.run, command: shellCommand(["conform", ...specs, ...givenWords(given)]) },
     traces: judged.map(({ trace }) => trace),
     sourceRoot: sourceRoot(),
     category: categoryOfEnvironment(process.env),
   };
   const printed = writeTexts(targets, (kind) => FORMATS[kind](input));
-  const notes = notesText(report, notePolicy, { paint: paint(), width: width() });
+  const notes = notesText(report, { paint: paint(), width: width() });
   const text = errors.length === logs.length ? "" : conformText(report, paint(), width()) + notes;
   await print(json ? jsonText(report) : text + printed);
   return report.exitCode;

@@ -6,11 +6,12 @@ import { jsonText } from "../../io/terminal.ts";
 import { annotationLine } from "../../report/formats/github.ts";
 import { snapshotPage } from "../../report/formats/html.ts";
 import { SARIF_SCHEMA } from "../../report/formats/sarif.ts";
-import { type NoteFields, type NotePolicy, notesInWords } from "../../report/notes.ts";
+import { type NoteFields, notesWithFailure } from "../../report/notes.ts";
 import { leadOf } from "../../report/outcome.ts";
 import { printable } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { repositoryPath, type SourceRoot, uriOf } from "../../report/source-root.ts";
+import { noteSummary } from "../../report/text/summary.ts";
 import type { ReadValue, TraceStep } from "../../step/trace.ts";
 import type { ShownTrace } from "../../viewer/source.ts";
 import type { ConformReport } from "./conform-report.ts";
@@ -19,7 +20,6 @@ import { type Finding, findingsOf, sentencesOf } from "./findings.ts";
 
 export interface FormatInput {
   readonly report: ConformReport & NoteFields;
-  readonly notePolicy: NotePolicy | undefined;
   readonly run: RunInfo;
   /** One trace for each log. */
   readonly traces: readonly (readonly TraceStep[])[];
@@ -34,13 +34,13 @@ export const FORMATS: Readonly<Record<string, (input: FormatInput) => string>> =
   html,
 };
 
-function findingsAndNotes({ report, notePolicy }: FormatInput): Finding[] {
+function findingsAndNotes({ report }: FormatInput): Finding[] {
   const notes = (report.notes ?? []).map(
-    ({ id, message, location }): Finding => ({
+    ({ id, message, location, fails }): Finding => ({
       rule: "dscheck/note",
-      level: notePolicy?.isStrict === true ? "error" : "warning",
+      level: fails ? "error" : "warning",
       at: location ?? { file: report.file, line: 1 },
-      title: `Note ${id}`,
+      title: `Doubt ${id}`,
       rows: [["reason", message]],
       location: null,
     }),
@@ -100,7 +100,7 @@ function readsOf({ mismatches: [first], violation }: LogResult, steps: readonly 
 }
 
 /** Returns a page that shows the logs that do not conform, or the first log if all conform. */
-function html({ report, notePolicy, run, traces }: FormatInput): string {
+function html({ report, run, traces }: FormatInput): string {
   const shown = report.logs.flatMap((log, at): ShownTrace[] => {
     const [finding] = findingsOf(log);
     const trace = { steps: traces[at], omitsEnabled: true } as const;
@@ -122,10 +122,9 @@ function html({ report, notePolicy, run, traces }: FormatInput): string {
     const title = `${finding.at.file}:${finding.at.line}: ${finding.title}`;
     return [{ ...trace, title, failure: trace.steps.length === 0 ? null : failure }];
   });
-  const notes = notesInWords(report, notePolicy);
   const summary = [
     ...summaryOf(report).map(([label, text]) => ({ label, text: [text] })),
-    ...(notes.length === 0 ? [] : [{ label: "Note", text: notes }]),
+    ...noteSummary(notesWithFailure(report)),
   ];
   if (shown.length === 0) shown.push({ title: leadOf(summary), steps: [], failure: null });
   const subject = { ...run, verdict: null, summary, facts: [] };

@@ -14,7 +14,7 @@ import { scenarioOf } from "../../report/claim.ts";
 import { type Conclusion, conclusionOf } from "../../report/conclusion.ts";
 import { cutPage, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { columns, duration, grouped, hang, plural } from "../../report/layout.ts";
-import { notesInWords } from "../../report/notes.ts";
+import { notesWithFailure } from "../../report/notes.ts";
 import { noteLines } from "../../report/text/notes-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { paintFor } from "../../report/text/style.ts";
@@ -34,7 +34,7 @@ export function behaviourDiffText(input: DiffInput, report: DiffReport, paint: P
     const lines = behaviourLines(input, side, paint, width);
     if (lines.length > 0) blocks.push(lines);
   }
-  blocks.push([...lastLines(input, report, width), ...noteLines(report, input.notePolicy, { paint, width })]);
+  blocks.push([...lastLines(input, report, width), ...noteLines(report, { paint, width })]);
   blocks.push(hang("", verdictOf(input, report), width).map(colour));
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
@@ -147,6 +147,7 @@ function groupLines({ label, rows }: ChangeGroup, width: number): string[] {
 export const VERDICTS: Readonly<Record<Conclusion["label"], string>> = {
   counted: "counted",
   holds: "holds",
+  "in-doubt": "in doubt",
   "holds-within": "holds within bounds",
   violated: "VIOLATED",
   deadlock: "DEADLOCK",
@@ -317,7 +318,7 @@ export function behaviourDiffMarkdown(input: DiffInput, report: DiffReport): str
     "",
     `**${escaped(verdictOf(input, report))}**`,
     "",
-    ...notesInWords(report, input.notePolicy).flatMap((text) => [`Note: ${escaped(text)}`, ""]),
+    ...notesWithFailure(report).flatMap(({ label, text }) => [`${label}: ${escaped(text)}`, ""]),
     ...table,
     ...behaviours,
     `<sub>${escaped(settingsOf(input))}; dscheck ${report.dscheck}</sub>`,

@@ -1,7 +1,7 @@
 /** `dscheck diff`: compares the verdicts and behaviours of two versions of a spec. */
 
 import { setImmediate } from "node:timers/promises";
-import { withNotes } from "../../check/notes/note-policy.ts";
+import { policyFor, withNotes } from "../../check/notes/conclude.ts";
 import {
   type DiffInput,
   type DiffReport,
@@ -66,7 +66,7 @@ export async function diffCommand(given: Arguments, json: boolean): Promise<numb
   const input = await compare(given, observation, limits, sources);
   removeDirectory(scratch);
   await stopHandlingInterrupts();
-  const report = withNotes(diffReport(input), input.notes, input.notePolicy);
+  const report = withNotes(diffReport(input), input.notes, policyFor(sources[1].path, input.notePolicy));
   const printed = writeTexts(targets, (kind) => reportText(kind, input, report));
   await print((json ? jsonText(report) : behaviourDiffText(input, report, paint(), width())) + printed);
   return report.exitCode;

@@ -3,7 +3,7 @@
  * errors during the exploration are shown on the page.
  */
 import { isIP } from "node:net";
-import { printNote } from "../../check/notes/note-log.ts";
+import { NoteLog } from "../../check/notes/note-log.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { portOf } from "../../io/port.ts";
 import { rawOptions } from "../../io/raw-options.ts";
@@ -27,7 +27,7 @@ export async function exploreCommand(given: Arguments, json: boolean): Promise<n
   interruptible();
   const thread = new SpecThread<typeof import("./explore-thread.ts")>(
     new URL("./explore-thread.js", import.meta.url),
-    { onNote: printNote },
+    { onNote: new NoteLog().add },
   );
   const at = given.values.get("at")?.[0] ?? null;
   const { url, spec } = await thread.call("explore", given.spec!, options, { host, port, at });

@@ -12,16 +12,16 @@ const CODES_OF_CHECK: Codes = [
   [`${EXIT.invariant}`, "an invariant is violated"],
   [`${EXIT.step}`, "a step property, a temporal property or a refinement is violated"],
   [`${EXIT.assertion}`, "an assertion in an action failed"],
-  [`${EXIT.unreached}`, "a reachability goal was not reached"],
+  [`${EXIT.unreached}`, "a goal was not reached, or an action or a property was not tested"],
   [`${EXIT.actionThrew} to ${EXIT.temporalThrew}`, "an action or a property threw an error"],
   [`${EXIT.rule}`, "the spec is impure or treats interchangeable ids differently, or a driver failed"],
   [
     `${EXIT.stopped}`,
-    "no verdict: the search hit a limit, a simulation found nothing, or liveness is undecided",
+    "no verdict: the search hit a limit, a simulation found nothing, or a property is undecided",
   ],
   [`${EXIT.interrupted}`, "the search was interrupted, without a verdict"],
   [`${EXIT.assumption}`, "invalid combination of parameters, or a false ASSUME or POSTCONDITION"],
-  [`${EXIT.spec}`, "the spec is invalid, has a type error under --types error, or has a note under --strict"],
+  [`${EXIT.spec}`, "the spec is invalid, or has a type error or another likely mistake"],
 ];
 
 const INVALID_SPEC: Codes = [
@@ -35,7 +35,7 @@ const FAILING_SPEC: Codes = [
   [`${EXIT.actionThrew} to ${EXIT.rule}`, "the spec threw an error, or is impure or asymmetric"],
 ];
 
-const NOTED_SPEC: Codes = [[`${EXIT.spec}`, "the spec is invalid, or has a note under --strict"]];
+const NOTED_SPEC: Codes = [[`${EXIT.spec}`, "the spec is invalid, or has a likely mistake"]];
 
 const AS_RECORDED: Codes = [
   [`${EXIT.ok}`, "every result is as recorded"],
@@ -116,7 +116,7 @@ const CODES: Readonly<Record<Command, Codes>> = {
     [`${EXIT.ok}`, "every log conforms to the spec"],
     [`${EXIT.mismatch}`, "a log has a line that matches no behaviour of the spec"],
     [`${EXIT.invariant}, ${EXIT.step}`, "a log conforms, but violates an invariant or a step property"],
-    [`${EXIT.spec}`, "the spec or the --map file is invalid, or has a note under --strict"],
+    [`${EXIT.spec}`, "the spec or the --map file is invalid, or has a likely mistake"],
     [`${EXIT.option}`, "an option is invalid, or a path or a log line cannot be read"],
     [`${EXIT.stopped}`, "the search stopped at a limit, without a verdict"],
   ],
@@ -128,7 +128,7 @@ const CODES: Readonly<Record<Command, Codes>> = {
       `${EXIT.rule}`,
       "the driver ended, hung or gave an invalid answer, or the library crashed in another way",
     ],
-    [`${EXIT.spec}`, "the --map file is invalid, or there is a note under --strict"],
+    [`${EXIT.spec}`, "the --map file is invalid, or has a likely mistake"],
   ],
   diff: [
     ...FAILING_SPEC,

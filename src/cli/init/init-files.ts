@@ -4,7 +4,6 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { jsonText } from "../../io/terminal.ts";
 import { type Dependency, manifestMistake, packed, textsIn, wrongDependency } from "./dependency.ts";
-import { configLacks } from "./existing-config.ts";
 import type { Location } from "./location.ts";
 import { readmePath, readmeText } from "./readme.ts";
 import type { Start } from "./start.ts";
@@ -72,7 +71,10 @@ export function initFiles(project: Project, dscheck: Dependency, start: Start): 
       path: "dscheck.config.ts",
       content: () => start.config,
       what: "the checks that dscheck ci runs",
-      lacks: (present) => configLacks(present.toString(), start.spec),
+      lacks: (present) =>
+        present.includes(start.spec)
+          ? null
+          : `does not list ${start.spec}, so dscheck ci does not check that spec`,
     },
     ...readmeFiles(project, start),
     ...workflowFiles(project, start),

@@ -30,11 +30,6 @@ export interface Start {
 
 const SPEC = "specs/lock-service.ts";
 
-const STRICT = `  // A likely type error, such as a misspelt field, fails the check. With "note", it is only reported.
-  types: "error",
-  // A note about a likely mistake fails the check too. To accept a note, list its id in the check's allowNotes.
-  strict: true,`;
-
 const packaged = (file: string): string => readFileSync(new URL(file, SPECS), "utf8");
 
 export async function startOf(patternId: string | undefined): Promise<Start> {
@@ -116,7 +111,6 @@ function configText(comment: string, checks: readonly string[]): string {
 // The checks that \`npx dscheck ci\` runs. By default, a check passes if all properties hold.
 // ${comment}
 export default defineConfig({
-${STRICT}
   checks: [
 ${checks.join("")}  ],
 });
@@ -179,7 +173,6 @@ const CONFIG = `import { defineConfig } from "dscheck";
 // By default, a check passes if all properties hold (not just vacuously) and every action is enabled in some state.
 // To accept an action that is never enabled, add this to the check: allow: { neverEnabled: ["Expire"] }
 export default defineConfig({
-${STRICT}
   checks: [
     // Without fencing, the lock is not safe. This check passes only if dscheck finds a violation of NoStaleWrite.
     { name: "no-fencing", spec: "${SPEC}", expect: "violated:NoStaleWrite" },

@@ -20,7 +20,7 @@ export function tlaStart(directory: string): Start | null {
 // To look for bugs beyond a model's constants, add a second check with larger parameters and these fields:
 //   simulate: true, maxStates: 100000    take random walks, with the same result on every machine
 export default defineConfig({
-  // A note about a likely mistake fails the check. To accept a note, list its id in the check's allowNotes.
+  // A warning about a likely mistake fails the check. To accept one, list its id in the check's allowNotes.
   strict: true,
   checks: [
 ${specs.map((spec) => `    { spec: ${JSON.stringify(spec)} },\n`).join("")}  ],

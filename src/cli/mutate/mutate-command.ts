@@ -1,6 +1,6 @@
 /** `dscheck mutate`: checks a spec, then each of its mutants, and prints the mutants that no property catches. */
 
-import { withNotes } from "../../check/notes/note-policy.ts";
+import { policyFor, withNotes } from "../../check/notes/conclude.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { checkApart } from "../../check/run/runner.ts";
 import type { Arguments } from "../../io/arguments.ts";
@@ -33,8 +33,8 @@ export async function mutateCommand(given: Arguments, json: boolean): Promise<nu
   if (process.stderr.isTTY) process.stderr.write("\r\x1b[K");
   await stopHandlingInterrupts();
   // Only the notes of the unchanged spec count, because a mutant is wrong on purpose.
-  const document = withNotes(mutated, checked.run.notes, options.notePolicy);
-  const notes = notesText(document, options.notePolicy, { paint: paint(), width: width() });
+  const document = withNotes(mutated, checked.run.notes ?? [], policyFor(path, options.notePolicy));
+  const notes = notesText(document, { paint: paint(), width: width() });
   await print(json ? jsonText(document) : mutationText(document, paint(), width()) + notes);
   return document.exitCode;
 }

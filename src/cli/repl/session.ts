@@ -3,7 +3,7 @@
  * thread (repl-thread.ts), so that Ctrl-C can abort a spec function or an expression without ending the session.
  */
 
-import { printNote } from "../../check/notes/note-log.ts";
+import { NoteLog } from "../../check/notes/note-log.ts";
 import { linkText, type Path, type StateAnswer } from "../../explore/api.ts";
 import { writeOutput } from "../../files/outputs.ts";
 import { attempt } from "../../io/files.ts";
@@ -354,7 +354,7 @@ export class Session {
 }
 
 function startThread(): ReplThread {
-  return new SpecThread(new URL("./repl-thread.js", import.meta.url), { onNote: printNote });
+  return new SpecThread(new URL("./repl-thread.js", import.meta.url), { onNote: new NoteLog().add });
 }
 
 function numberIn(text: string, command: CommandName): number {

@@ -1,8 +1,8 @@
 /** `dscheck replay`: replays a scenario or a recorded trace step by step against the current spec. */
 
 import { mayHaveRepair } from "../../check/compare/repair.ts";
+import { policyFor, withNotes } from "../../check/notes/conclude.ts";
 import { NoteLog } from "../../check/notes/note-log.ts";
-import { withNotes } from "../../check/notes/note-policy.ts";
 import type { ReplayRun } from "../../check/replay/run-replay.ts";
 import type { Arguments } from "../../io/arguments.ts";
 import { inputsOfSpec } from "../../io/inputs.ts";
@@ -11,6 +11,7 @@ import { expectKinds, reportTargets, writeReports } from "../../io/report-files.
 import { jsonText, paint, print, width } from "../../io/terminal.ts";
 import { SpecThread } from "../../load/spec-thread.ts";
 import { LIMITED_REPORTS } from "../../options/option-table.ts";
+import { distinctNotes, noteFields } from "../../report/notes.ts";
 import { notesText } from "../../report/text/notes-text.ts";
 import { EXIT } from "../../system/errors.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts";
@@ -31,8 +32,9 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   // The JSON report of a replay has no explanation.
   const replayed = json && targets.length === 0 ? plain : await comparedWithRepair(plain);
   await stopHandlingInterrupts();
-  const report = withNotes(replayed.report, log.notes, notePolicy);
-  const run = { ...replayed.input.run, notes: log.notes, ...(notePolicy && { notePolicy }) };
+  const policy = policyFor(replayed.input.run.file, notePolicy);
+  const report = withNotes(replayed.report, log.notes, policy);
+  const run = { ...replayed.input.run, doubts: noteFields(distinctNotes(log.notes), policy) };
   // Only the replayed file names the spec.
   const ofSpec = targets.length === 0 ? [] : await inputsOfSpec(run.file, run.files);
   const guarded = targets.map((target) => ({ ...target, inputs: [...target.inputs, ...ofSpec] }));
@@ -41,7 +43,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   await print(
     json
       ? jsonText(report)
-      : replayText(run, report, replayed.ending, options) + notesText(report, notePolicy, options) + printed,
+      : replayText(run, report, replayed.ending, options) + notesText(report, options) + printed,
   );
   return report.exitCode;
 }

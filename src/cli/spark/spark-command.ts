@@ -1,6 +1,6 @@
 /** `dscheck spark`: the same check as `dscheck check`, on a cluster. */
 
-import { withNotePolicy } from "../../check/notes/note-policy.ts";
+import { concluded, policyFor } from "../../check/notes/conclude.ts";
 import { checkHere } from "../../check/run/in-this-process.ts";
 import { RunningTypeCheck } from "../../check/types/beside-search.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
@@ -43,7 +43,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
     const search = sparkSearch(spark, storage, notify);
     const types = new RunningTypeCheck(typeRequest(path, options), hooks.signal);
     const finished = await types.addTo(checkHere(path, options, hooks, search));
-    return withNotePolicy(continuedOnSpark(finished, given), options.notePolicy);
+    return concluded(continuedOnSpark(finished, given), policyFor(path, options.notePolicy));
   });
   return report.exitCode;
 }

@@ -9,7 +9,7 @@
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { withDebugCommand } from "../../check/debug/saved-failures.ts";
-import { withNotePolicy } from "../../check/notes/note-policy.ts";
+import { concluded, policyFor } from "../../check/notes/conclude.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { CheckProcess } from "../../check/run/process.ts";
 import { RunningTypeCheck } from "../../check/types/beside-search.ts";
@@ -99,7 +99,7 @@ async function watchUntilInterrupted(
         if (current === run && found?.types.notChecked === null) watchTyped(found.files);
       });
       const checked = await types.addTo(run.check(path, options, { onProgress, onRead }));
-      if (current === run) await done(withNotePolicy(checked, options.notePolicy));
+      if (current === run) await done(concluded(checked, policyFor(path, options.notePolicy)));
     } catch (error) {
       if (current === run) await fail(error);
     }

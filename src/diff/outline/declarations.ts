@@ -5,6 +5,7 @@ import { hashOf } from "../../load/content-hash.ts";
 import { inputText } from "../../load/encoding.ts";
 import { sourcePlace } from "../../load/source-map.ts";
 import { isTla } from "../../options/tla-files.ts";
+import { ACCEPTED } from "../../report/notes.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -46,6 +47,9 @@ export function declarationsOf(bundle: Bundle, model: Model): Declaration[] {
       ),
     ),
     ...[...model.assumed].map((name) => declared("assumption", { name, location: null }, plainCode(""))),
+    ...model.notes
+      .filter(({ kind }) => kind === ACCEPTED)
+      .map((one) => declared("accepted doubt", one, plainCode(""))),
   ];
 }
 

@@ -118,6 +118,7 @@ const WEAKENING: Readonly<Record<string, readonly Difference["change"][]>> = {
   "final state": ["added", "changed"],
   fairness: ["added", "changed"],
   assumption: ["added"],
+  "accepted doubt": ["added"],
 };
 
 type Code = Omit<Declaration, "location" | "assertions">;

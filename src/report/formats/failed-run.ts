@@ -2,7 +2,7 @@
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
 import type { Place } from "../../step/trace.ts";
 import type { RunInfo } from "../run-info.ts";
-import { type CheckReport, checkReport, type ReportedError, withSummary } from "./json.ts";
+import { type CheckReport, checkReport, type ReportedError, withEnding } from "./json.ts";
 import type { ReportInput } from "./report-input.ts";
 
 export interface FailedRun {
@@ -22,7 +22,14 @@ export function failedInput(failed: FailedRun): ReportInput {
   const report = { ...errorReport(version, { code: exitCode, message, action: null }), file, command };
   const result: SearchResult = { ...emptyResult(), failure: { kind, message, action: null, location } };
   const run = unknownRun(version, file, command);
-  return withSummary({ run, result, expected: null, fullStates: false, report });
+  const ending = { exitCode, error: report.error, expected: null };
+  return {
+    run,
+    result,
+    expected: null,
+    fullStates: false,
+    report: withEnding(report, { run, result }, ending),
+  };
 }
 
 /** Returns the report of a run that never began because of a wrong input. */

@@ -27,9 +27,10 @@ import {
   listChangesIn,
 } from "../changes.ts";
 import { conclusionOf, type ReportedConclusion } from "../conclusion.ts";
+import { type Warning, warningsOf } from "../doubts.ts";
 import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
-import { type NoteFields, noteFields } from "../notes.ts";
+import type { NoteFields } from "../notes.ts";
 import type { SummaryLine } from "../outcome.ts";
 import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
@@ -38,7 +39,6 @@ import { violatedBy } from "../text/findings.ts";
 import { summaryOf } from "../text/summary.ts";
 import { headline } from "../text/trace-text.ts";
 import type { TypeCheck } from "../type-check.ts";
-import { type Warning, warningsOf } from "../warnings.ts";
 import { scenarioFile } from "./scenario.ts";
 
 // The generator of docs/schemas needs the explicit type.
@@ -212,7 +212,7 @@ export interface CheckReport extends NoteFields, TlaFiles {
    * `StateDeque`, the search was depth-first: traces, `depth` and `levels` follow paths that need not be shortest.
    */
   readonly inOrder?: string;
-  /** Signs that the check covered less than intended, such as an action that is never enabled. */
+  /** Repeats those `notes` that have one of these kinds. */
   readonly warnings: readonly Warning[];
   /** The result of the type check; absent if it is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
@@ -240,7 +240,7 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly time: { readonly wallSeconds: number; readonly searchSeconds?: number };
   /** The memory of the run. If states are on disk, `diskBytes` is set, and `bytesPerState` measures disk space. */
   readonly memory: SearchResult["memory"];
-  /** The error of a failed search, or the failure under `--types error` or `--strict`; otherwise null. */
+  /** The error of a failed search, or the doubts that fail the check; otherwise null. */
   readonly error: ReportedError | null;
   /** The exit code; see docs/commands/CLI.md. */
   readonly exitCode: number;
@@ -314,8 +314,8 @@ export function checkReport(
     ...(result.spark && { spark: result.spark }),
     secondOpinion: result.crossCheck ?? null,
     ...(result.inOrder === undefined ? {} : { inOrder: result.inOrder }),
-    warnings: warningsOf(run, result),
-    ...noteFields(run.notes, run.notePolicy),
+    warnings: warningsOf(run),
+    ...run.doubts,
     stopped: result.stopped,
     ...(result.sampled === undefined ? {} : { sampled: result.sampled }),
     ...(result.simulation && { simulation: result.simulation }),
@@ -343,14 +343,20 @@ export function checkReport(
   };
 }
 
-/** Brings the summary up to date, after notes or types were added to the run. */
-export function withSummary<Run extends { run: RunInfo; result: SearchResult; report: CheckReport }>(
-  checked: Run,
-): Run {
-  const { run, result, report } = checked;
+/** Brings a report up to date, after the doubts of its run were judged. */
+export function withEnding(
+  { notes: _notes, hiddenNotes: _hidden, unmatchedNotes: _unmatched, ...report }: CheckReport,
+  { run, result }: { readonly run: RunInfo; readonly result: SearchResult },
+  ending: Ending,
+): CheckReport {
   return {
-    ...checked,
-    report: { ...report, summary: summaryOf({ run, result, expected: report.expected }) },
+    ...report,
+    ...(report.conclusion && { conclusion: { ...report.conclusion, kind: conclusionOf(run, result).kind } }),
+    summary: summaryOf({ run, result, expected: ending.expected }),
+    warnings: warningsOf(run),
+    ...run.doubts,
+    ...(run.types && { types: run.types }),
+    ...ending,
   };
 }
 

@@ -3,8 +3,8 @@
  * deadlock check, and for each failed assertion or error in an action. This is the only importer of xmlbuilder2.
  *
  * A case passes only if it was checked and held. It fails if its property is violated or unreached, and is an error if
- * the spec threw. It is skipped, with the reason, if it is undecided, vacuous, or needs larger parameters. In CI, a
- * warning that is not allowed is a failure. If the run has the outcome that `--expect` names, the cases that would
+ * the spec threw. It is skipped, with the reason, if it is undecided, vacuous, or needs larger parameters. Each doubt
+ * has a case of its own. If the run has the outcome that `--expect` names, the cases that would
  * fail are reported as passed, and still include their traces.
  */
 
@@ -13,9 +13,9 @@ import type { PropertyResult } from "../../search/result.ts";
 import { isOfAction, isOfProperty, type Place, type Violation } from "../../step/trace.ts";
 import { conclusionOf, judgementOf } from "../conclusion.ts";
 import { plural } from "../layout.ts";
-import { type NotePolicy, notesInWords, notesOf, type ReportedNote } from "../notes.ts";
+import { notesWithFailure, type ReportedNote } from "../notes.ts";
 import { printable } from "../printable.ts";
-import { type RunInfo, unsoundShortcut, whyNotChecked } from "../run-info.ts";
+import { placeOf, type RunInfo, unsoundShortcut, whyNotChecked } from "../run-info.ts";
 import { repositoryPath } from "../source-root.ts";
 import { paintFor } from "../text/style.ts";
 import { outcomeOf, summaryText } from "../text/summary.ts";
@@ -23,8 +23,6 @@ import { textReport } from "../text/text.ts";
 import { originOf } from "../text/trace-origin.ts";
 import { violationLines } from "../text/trace-text.ts";
 import { isError, verdictInWords } from "../text/verdict-text.ts";
-import { type TypeCheck, typeFailure, typesInWords } from "../type-check.ts";
-import { levelOf, placeOf, type Warning, warningsOf } from "../warnings.ts";
 import { lastPlace, shortTitle } from "./remarks.ts";
 import type { ReportInput } from "./report-input.ts";
 
@@ -180,9 +178,6 @@ function casesOf(input: ReportInput): Case[] {
     if (isOfAction(violation)) cases.push(violationCase(`action ${violation.property}`, violation, input));
   cases.push(...(result.findings ?? []).map((finding) => findingCase(finding, input)));
   if (failure !== null) cases.push(runCase("check", failure.kind, "error", failure.message, verdict));
-  // A "vacuous" warning gets no test case of its own, because its property's test case reports it.
-  for (const warning of refusedWarnings(input))
-    if (warning.kind !== "vacuous") cases.push(warningCase(`action ${warning.name}`, warning));
   if (expected !== null && !expected.met)
     cases.push(
       runCase(
@@ -193,8 +188,7 @@ function casesOf(input: ReportInput): Case[] {
         summaryText(input),
       ),
     );
-  cases.push(...notesOf(run).map((note) => noteCase(note, run.notePolicy)));
-  return run.types === undefined ? cases : [...cases, ...typesCases(run.types)];
+  return [...cases, ...(run.doubts?.notes ?? []).map(doubtCase)];
 }
 
 /** A finding that does not fail the check is a skipped case. */
@@ -203,24 +197,11 @@ function findingCase({ name, status, violation }: Finding, input: ReportInput): 
   return status === "new" ? made : { ...made, outcome: "skipped", message: `${status}: ${made.message}` };
 }
 
-/** A note that does not fail the check is a skipped case, which fails no build. */
-function noteCase(note: ReportedNote, policy: NotePolicy | undefined): Case {
-  const outcome = policy?.isStrict === true ? "failure" : "skipped";
-  // The entries of `allowNotes` concern other notes.
-  const text = notesInWords({ notes: [note] }, policy && { ...policy, allowed: [] }).join("\n");
-  return { ...runCase(`note ${note.id}`, "note", outcome, note.message, text), place: note.location };
-}
-
-/** Like a note, a type error that does not fail the check is a skipped case. Without an error, only the mode "error" has a case. */
-function typesCases(types: TypeCheck): Case[] {
-  const message = typesInWords(types, true).join(" ");
-  if (message === "") return types.mode === "error" ? [runCase("types", "types", "passed", "")] : [];
-  const failed = types.notChecked === null ? "failure" : "error";
-  const outcome = typeFailure(types) === null ? "skipped" : failed;
-  const text = typesInWords(types, false).join("\n");
-  return [
-    { ...runCase("types", "types", outcome, message, text), place: types.mistakes[0]?.location ?? null },
-  ];
+/** A doubt that does not fail the check is a skipped case, which fails no build. */
+function doubtCase(note: ReportedNote): Case {
+  const text = notesWithFailure({ notes: [note] }).map((line) => line.text);
+  const made = runCase(`doubt ${note.id}`, note.kind, note.fails ? "failure" : "skipped", note.message);
+  return { ...made, text: text.join("\n"), place: note.location };
 }
 
 function propertyCase(property: PropertyResult, input: ReportInput): Case {
@@ -254,11 +235,8 @@ function caseByVerdict({ name, kind, verdict, why }: PropertyResult, input: Repo
       return isComplete
         ? of("failure", `${name} is not true in any reachable state`)
         : of("skipped", `not reached so far: ${undecided(input)}`);
-    case "vacuous": {
-      const refused = refusedWarnings(input).find((one) => one.kind === "vacuous" && one.name === name);
-      if (refused !== undefined) return warningCase(name, refused);
+    case "vacuous":
       return of("skipped", `vacuous${sawAll ? `: ${why ?? "its premise was never true"}` : " so far"}`);
-    }
     case "not-checked":
       return of("skipped", `not checked: ${whyNotChecked({ name, kind, verdict, ...(why && { why }) })}`);
     case "undecided":
@@ -266,14 +244,6 @@ function caseByVerdict({ name, kind, verdict, why }: PropertyResult, input: Repo
     case "holds":
       return sawAll ? of("passed", "") : of("skipped", `holds so far: ${undecided(input)}`);
   }
-}
-
-function refusedWarnings({ run, result, allowed = {} }: ReportInput): Warning[] {
-  return warningsOf(run, result).filter((warning) => levelOf(warning, allowed) === "error");
-}
-
-function warningCase(name: string, { kind, message, location }: Warning): Case {
-  return { name, place: location, outcome: "failure", message, type: kind, text: message };
 }
 
 function violationCase(

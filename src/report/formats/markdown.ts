@@ -9,9 +9,10 @@ import { countFacts } from "../counts.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital, grouped, plural } from "../layout.ts";
 import { inNotation, stepName } from "../notation.ts";
-import { noteFields, notesInWords } from "../notes.ts";
+import { notesInWords } from "../notes.ts";
 import { leadOf, outcomeWords, type SummaryLine, withoutParagraph } from "../outcome.ts";
 import { printable } from "../printable.ts";
+import { placeOf } from "../run-info.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { storyOf } from "../story.ts";
 import { propertyVerdict } from "../text/coverage-text.ts";
@@ -20,8 +21,6 @@ import { resizedInWords } from "../text/simulation-text.ts";
 import { changeSummaries, messageSummaries, readSummaries } from "../text/step-summary.ts";
 import { outcomeOf, summaryOf } from "../text/summary.ts";
 import { stateLines } from "../text/trace-text.ts";
-import { type TypeCheck, typesInWords } from "../type-check.ts";
-import { placeOf, warningsOf } from "../warnings.ts";
 import { DIAGRAM_MAX, mermaidDiagram } from "./mermaid.ts";
 import { blocksWithin, bytesOf, cutPage, rowsWithin, SUMMARY_BYTES_MAX, WHY_LEFT_OUT } from "./page-size.ts";
 import { shortTitle } from "./remarks.ts";
@@ -79,7 +78,7 @@ function heading(input: ReportInput): string {
 }
 
 function head(input: ReportInput, room: number, hasFailed: boolean): string {
-  const { run, result, expected, replay, sourceRoot } = input;
+  const { run, result, expected, replay } = input;
   // The expectation has a row of its own.
   const summary = summaryOf({ ...input, expected: null });
   const lead = leadOf(summary);
@@ -96,22 +95,18 @@ function head(input: ReportInput, room: number, hasFailed: boolean): string {
     ...(replay === undefined ? countFacts(result) : []).map(({ label, value }) => [capital(label), value]),
     ...summaryRows(withoutParagraph(summary, lead)),
   ];
-  const warnings = warningsOf(run, result).map(
-    ({ message, location }) =>
-      `Warning: ${escaped(cutLine(message))}${location === null ? "" : ` ${placeCode(location, sourceRoot)}`}`,
-  );
-  const shown = rowsWithin(warnings, room, (text) => text);
+  const doubts = noteParagraphs({ run });
+  const shown = rowsWithin(doubts, room, (text) => text);
   return [
-    ...[...shown, ...leftOut(warnings.length - shown.length, "more warning")].flatMap((text) => [text, ""]),
     isMisleading ? verdict : `**${verdict}**`,
     "",
-    ...[...noteParagraphs({ run }), ...typesParagraphs(run.types)].flatMap((text) => [text, ""]),
+    ...[...shown, ...leftOut(doubts.length - shown.length, "more doubt")].flatMap((text) => [text, ""]),
     ...table(["", ""], rows),
   ].join("\n");
 }
 
 /** The lines of the summary that get paragraphs of their own, outside the table. */
-const OWN_PARAGRAPHS = ["Warning", "Note", "Types"];
+const OWN_PARAGRAPHS = ["Accepted", "Warning", "Doubt"];
 
 function summaryRows(lines: readonly SummaryLine[]): string[][] {
   return lines
@@ -120,13 +115,7 @@ function summaryRows(lines: readonly SummaryLine[]): string[][] {
 }
 
 export function noteParagraphs({ run }: Pick<ReportInput, "run">): string[] {
-  return notesInWords(noteFields(run.notes, run.notePolicy), run.notePolicy).map(
-    (text) => `Note: ${escaped(cutLine(text))}`,
-  );
-}
-
-export function typesParagraphs(types: TypeCheck | undefined): string[] {
-  return typesInWords(types, true).map((text) => `Types: ${escaped(cutLine(text))}`);
+  return notesInWords(run.doubts, true).map(({ label, text }) => `${label}: ${escaped(cutLine(text))}`);
 }
 
 function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): string {

@@ -1,24 +1,22 @@
 /**
- * Remarks are a run's findings, each with a location in the spec: failures, undecided properties and warnings. SARIF
+ * Remarks are a run's findings, each with a location in the spec: failures, undecided properties and doubts. SARIF
  * and GitHub annotations are built from them. If `--expect` was met, the expected failures become notices.
  */
 
 import { type Ending, meaningOf, type Place, type TraceStep, type Violation } from "../../step/trace.ts";
 import { assumedInWords } from "../assumptions.ts";
 import { conclusionOf } from "../conclusion.ts";
+import { isWarningKind, type WarningKind } from "../doubts.ts";
 import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
 import { inNotation, stepName } from "../notation.ts";
-import { notesOf } from "../notes.ts";
-import { type RunInfo, whyNotChecked } from "../run-info.ts";
+import { placeOf, type RunInfo, whyNotChecked } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { resizedInWords } from "../text/simulation-text.ts";
 import { readSummaries } from "../text/step-summary.ts";
 import { summaryText } from "../text/summary.ts";
 import { headline } from "../text/trace-text.ts";
 import { isError, skippingInWords, verdictInWords } from "../text/verdict-text.ts";
-import { type TypeCheck, typeFailure, uncheckedInWords } from "../type-check.ts";
-import { levelOf, placeOf, type WarningKind, warningsOf } from "../warnings.ts";
 import type { ReportInput } from "./report-input.ts";
 
 export type RemarkKind =
@@ -53,7 +51,7 @@ export interface Remark {
 }
 
 export function remarksOf(input: ReportInput): Remark[] {
-  const { run, result, expected, allowed = {} } = input;
+  const { run, result, expected } = input;
   const remarks: Remark[] = [];
   const { isComplete, assumed } = conclusionOf(run, result);
   const met = expected?.met === true;
@@ -114,21 +112,7 @@ export function remarksOf(input: ReportInput): Remark[] {
       say({ kind: verdict, level: "notice", name, title: `${name} is not checked`, message, place });
     }
   }
-  for (const warning of warningsOf(run, result)) {
-    const { kind, name, message: title, location } = warning;
-    const level = levelOf(warning, allowed);
-    const message = lines(`${title}.`, sentence(run.meanings[name] ?? ""));
-    if (level !== null) say({ kind, level, name, title, message, place: location ?? top });
-  }
-  for (const note of notesOf(run))
-    say({
-      kind: "note",
-      level: run.notePolicy?.isStrict === true ? "error" : "warning",
-      name: note.id,
-      title: `Note ${note.id}`,
-      message: `${note.message}.`,
-      place: note.location ?? top,
-    });
+  remarks.push(...doubtRemarks(run, top));
   for (const message of assumedInWords(assumed))
     say({ kind: "assumed", level: "notice", title: "The verdict rests on assumptions", message });
   const skipping = skippingInWords({ run, result }).join(" ");
@@ -143,28 +127,32 @@ export function remarksOf(input: ReportInput): Remark[] {
     const message = `Expected ${expected.outcome}, but got: ${summaryText({ ...input, expected: null })}`;
     say({ kind: "unexpected", level: "error", title: "not the expected outcome", message });
   }
-  return run.types === undefined ? remarks : [...remarks, ...typeRemarks(run.types, top)];
+  return remarks;
 }
 
-function typeRemarks(types: TypeCheck, top: Place): Remark[] {
-  const level = typeFailure(types) === null ? "warning" : "error";
-  const common = { kind: "types", level, name: null, violation: null, expected: false } as const;
+function doubtRemarks({ doubts, meanings }: RunInfo, top: Place): Remark[] {
   const counts = new Map<string, number>();
-  const remarks = types.mistakes.map(({ code, message, location }): Remark => {
-    const count = (counts.get(message) ?? 0) + 1;
-    counts.set(message, count);
+  return (doubts?.notes ?? []).map((note): Remark => {
+    const { id, kind, name, message, remedy = "" } = note;
+    const common = {
+      level: note.fails ? "error" : "warning",
+      message: lines(sentence(message), sentence(meanings[name] ?? ""), sentence(remedy)),
+      place: note.location ?? top,
+      violation: null,
+      expected: false,
+    } as const;
+    if (isWarningKind(kind)) return { ...common, kind, name, title: message };
+    if (kind !== "types") return { ...common, kind: "note", name: id, title: `Doubt ${id}` };
+    // The id of a type error has its line, which an unrelated edit would change.
+    counts.set(message, (counts.get(message) ?? 0) + 1);
     return {
       ...common,
-      title: `Type error TS${code}`,
-      message,
-      place: location,
-      instance: `${count} ${message}`,
+      kind,
+      name: null,
+      title: "Type error",
+      instance: `${counts.get(message)} ${message}`,
     };
   });
-  const unchecked = uncheckedInWords(types);
-  if (unchecked !== null)
-    remarks.push({ ...common, title: "Unchecked types", message: unchecked, place: top });
-  return remarks;
 }
 
 function kindOf({ kind }: Violation): RemarkKind {

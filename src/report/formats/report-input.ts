@@ -2,7 +2,6 @@
 import type { Place } from "../../step/trace.ts";
 import type { SourceRoot } from "../source-root.ts";
 import type { Concluded } from "../text/summary.ts";
-import type { AllowedWarnings } from "../warnings.ts";
 import type { CheckReport } from "./json.ts";
 
 /** A branch in the source of a spec, from its first to its last token. */
@@ -28,8 +27,6 @@ export interface ReportInput extends Concluded {
   readonly name?: string;
   /** Set in CI, if `run.command` would pass: the command that fails again. */
   readonly gateCommand?: string;
-  /** Set in CI, where warnings that are not allowed count as errors. */
-  readonly allowed?: AllowedWarnings;
   /** Set in CI, to make paths relative to the repository's root. */
   readonly sourceRoot?: SourceRoot | undefined;
   /** The user's category for GitHub code scanning. By default it is derived from the spec and its parameters. */

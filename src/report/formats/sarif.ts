@@ -15,12 +15,11 @@ import type { Place, TraceStep, Violation } from "../../step/trace.ts";
 import { afterLast, isTemporal } from "../lasso.ts";
 import { truncated } from "../layout.ts";
 import { stepName } from "../notation.ts";
-import { noteFailure, notesOf } from "../notes.ts";
+import { failingNotes } from "../notes.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
 import { changeSummaries, messageSummaries } from "../text/step-summary.ts";
 import { outcomeOf, summaryText } from "../text/summary.ts";
-import { typeFailure } from "../type-check.ts";
 import { type Remark, type RemarkKind, remarksOf } from "./remarks.ts";
 import type { ReportInput } from "./report-input.ts";
 
@@ -77,7 +76,7 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
   ),
   note: rule(
     "dscheck/note",
-    "Note",
+    "Doubt",
     "The spec has a construct that is often a mistake, and can then hide a violation. A correct spec can have it too.",
     "warning",
   ),
@@ -135,8 +134,8 @@ export function sarifDocument(input: ReportInput, identity: "parameters" | "spec
   const isResult = ({ kind }: Remark): boolean => !["stopped", "not-checked", "assumed"].includes(kind);
   const results = remarks.filter(isResult);
   const rules = [...propertyRules(input), ...ownRules(results)];
-  const strictFailure = typeFailure(run.types) ?? noteFailure(notesOf(run), run.notePolicy);
-  const failsOnlyByStrictness = strictFailure !== null && !remarks.some(({ kind }) => kind === "error");
+  const failsOnlyByDoubt =
+    failingNotes(run.doubts).length > 0 && !remarks.some(({ kind }) => kind === "error");
   const notified = remarks.filter((remark) => remark.kind === "error" || !isResult(remark));
   return {
     $schema: SARIF_SCHEMA,
@@ -158,7 +157,7 @@ export function sarifDocument(input: ReportInput, identity: "parameters" | "spec
           {
             commandLine: run.command,
             // GitHub may reject an unsuccessful run, so a stop at a limit counts as successful and gets a notification.
-            executionSuccessful: report.error === null || failsOnlyByStrictness,
+            executionSuccessful: report.error === null || failsOnlyByDoubt,
             exitCode: report.exitCode,
             exitCodeDescription: summaryText(input),
             toolExecutionNotifications: notified.map((remark) => notification(remark, input)),

@@ -2,11 +2,10 @@
 
 import type { SearchResult } from "../../search/result.ts";
 import { type Conclusion, conclusionOf } from "../conclusion.ts";
+import { searchRemarks } from "../doubts.ts";
 import { listed, plural } from "../layout.ts";
-import { noteFailure, notesOf } from "../notes.ts";
+import { acceptingInWords } from "../notes.ts";
 import type { Advice, Expected, RunInfo } from "../run-info.ts";
-import { typeFailure } from "../type-check.ts";
-import { warningsOf, warningText } from "../warnings.ts";
 import {
   assumptionsInWords,
   boundsInWords,
@@ -25,10 +24,7 @@ import { isError, verdictParagraphs } from "./verdict-text.ts";
 
 /** The paragraphs of each line. A line without paragraphs is omitted. */
 export type ClaimParagraphs = Readonly<
-  Record<
-    "found" | "checked" | "bounds" | "faults" | "assumed" | "search" | "warnings" | "verdict",
-    readonly Paragraph[]
-  >
+  Record<"found" | "checked" | "bounds" | "faults" | "assumed" | "search" | "verdict", readonly Paragraph[]>
 >;
 
 export function claimParagraphs(
@@ -52,13 +48,21 @@ export function claimParagraphs(
         ? []
         : [`but not checked: ${assumed.join("; ")}`, ...(compact ? [] : shortcutsInWords(run))],
     search: searchInWords(run, result, compact),
-    warnings: warningsOf(run, result).map(warningText),
     verdict: [
       ...verdictParagraphs(run, result),
       ...(caveats.length === 0 ? [] : [caveats.join(" ")]),
       ...(expected === null ? [] : [`Expected ${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]),
+      ...doubtedInWords(run, conclusion, expected),
     ],
   };
+}
+
+/** Beside a failure that the user does not expect, doubts do not decide the exit code. */
+function doubtedInWords({ doubts }: RunInfo, { isPass }: Conclusion, expected: Expected | null): string[] {
+  const accepting = acceptingInWords(doubts);
+  if (accepting === null) return [];
+  if (isPass) return [accepting];
+  return expected?.met ? [`A doubt still fails the check. ${accepting}`] : [];
 }
 
 function caveatsInWords(
@@ -68,7 +72,6 @@ function caveatsInWords(
   hasAssumptions: boolean,
 ): string[] {
   const { violations } = result;
-  const failsAnyway = (noteFailure(notesOf(run), run.notePolicy) ?? typeFailure(run.types)) !== null;
   const isOnlyError =
     kind === "failed" &&
     result.failure?.kind !== "assertion" &&
@@ -81,7 +84,6 @@ function caveatsInWords(
     isOnlyError && !claimsAbsence && "This error does not say whether the properties hold.",
     (isPass || kind === "nothing-found") && lacksFaults(run, result) && "No faults were injected.",
     hasAssumptions && kind !== "stopped" && `${assuming} on the assumptions above.`,
-    isPass && failsAnyway && "The command still fails; see above.",
   ].filter((sentence) => sentence !== false);
 }
 
@@ -119,6 +121,7 @@ function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Pa
     ...pathsInWords(result, compact),
     ...effortInWords(result),
     ...sparkInWords(result),
+    ...searchRemarks(run, result),
   ];
   if (inOrder !== undefined && !sampled?.walks)
     texts.push(

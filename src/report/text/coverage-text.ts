@@ -2,6 +2,7 @@
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import { assumedOfShortcuts, hideNothing, quoted } from "../assumptions.ts";
 import { type Conclusion, conclusionOf } from "../conclusion.ts";
+import { neverEnabledOf } from "../doubts.ts";
 import { grouped, listed, plural } from "../layout.ts";
 import { dependencyText, isLeftOut, type RunInfo, reduceOption, unsoundShortcut } from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
@@ -163,18 +164,20 @@ function onlyFailed(result: SearchResult): boolean {
   return (result.violations.length > 0 || result.failure !== null) && named(result, "holds").length === 0;
 }
 
-/** Lists what the search did not cover, unless a warning reports it. The verbose form also lists what it did cover. */
+/** Lists what the search did not cover, unless a doubt reports it. The verbose form also lists what it did cover. */
 export function coverageInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
   const added = run.selected?.added ?? [];
   const whyAdded = ({ property, reductions }: (typeof added)[number]): string =>
     `${property} is checked too, because ${dependencyText(reductions)}`;
   if (compact && onlyFailed(result))
     return added.filter(({ property }) => named(result, "violated").includes(property)).map(whyAdded);
-  const { sawAll, notChecked } = conclusionOf(run, result);
+  const { sawAll, isPass, notChecked } = conclusionOf(run, result);
   const actions = Object.entries(result.coverage.actions);
   const never = actions
     .filter(([name, { enabled }]) => enabled === 0 && !result.effort?.actions.includes(name))
     .map(([name]) => name);
+  const isBuiltInFault = (name: string): boolean =>
+    run.declared.actions.some((one) => one.name === name && one.isBuiltIn && !one.isOptional);
   const reached = result.reached
     .filter(({ steps }) => steps !== null)
     .map(({ property, steps }) => `${property} in ${plural(steps!, "step")}`);
@@ -190,7 +193,11 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
     // The lines on the walks list these actions.
     if (!result.simulation?.walks) list("actions never enabled so far", never);
     list("premise never true so far", named(result, "vacuous"));
+  } else if (!isPass) {
+    texts.push(...neverEnabledOf(run, result).map(({ message }) => message));
+    list("premise never true", named(result, "vacuous"));
   }
+  if (sawAll) list("built-in steps that were never possible", never.filter(isBuiltInFault));
   const unchecked = result.properties.filter((one) => one.verdict === "not-checked" && !isLeftOut(one));
   list(
     "not checked, because the parameters are too small",

@@ -1,30 +1,28 @@
-/** The `Note` lines of a text report. */
+/** The lines of a text report that list doubts. */
 import { keepingWhole } from "../layout.ts";
-import { type NoteFields, type NotePolicy, notesInWords } from "../notes.ts";
+import { type NoteFields, type NoteLine, notesWithFailure } from "../notes.ts";
 import { labelled } from "./labels.ts";
 import type { TextOptions } from "./trace-text.ts";
 
+type Style = Pick<TextOptions, "paint" | "width">;
+
+/** `lines` is the wording of `fields`. */
 export function noteLines(
   fields: NoteFields,
-  policy: NotePolicy | undefined,
-  { paint, width }: Pick<TextOptions, "paint" | "width">,
+  { paint, width }: Style,
+  lines: readonly NoteLine[] = notesWithFailure(fields),
 ): string[] {
   const { notes = [] } = fields;
   const whole = notes.flatMap((note) => [note.id, ...(note.location ? [note.location.file] : [])]);
-  const lines = keepingWhole(whole, () =>
-    notesInWords(fields, policy).flatMap((text) => labelled("Note", [text], width)),
+  const colours = { Accepted: String, Warning: paint.unsure, Doubt: paint.bad };
+  return keepingWhole(whole, () =>
+    lines.flatMap(({ label, text }) => labelled(label, [text], width).map((line) => colours[label](line))),
   );
-  if (notes.length === 0) return lines;
-  return lines.map(policy?.isStrict === true ? paint.bad : paint.unsure);
 }
 
 /** Returns the lines as a text to append to the output of a command. */
-export function notesText(
-  fields: NoteFields,
-  policy: NotePolicy | undefined,
-  style: Pick<TextOptions, "paint" | "width">,
-): string {
-  return noteLines(fields, policy, style)
+export function notesText(fields: NoteFields, style: Style): string {
+  return noteLines(fields, style)
     .map((line) => `${line}\n`)
     .join("");
 }

@@ -4,14 +4,13 @@ import type { SearchResult } from "../../search/result.ts";
 import { conclusionOf } from "../conclusion.ts";
 import { setsInWords } from "../counts.ts";
 import { bytes, duration, grouped, plural } from "../layout.ts";
-import { noteFields } from "../notes.ts";
+import { notesInWords } from "../notes.ts";
 import { type Expected, type RunInfo, usersCommand } from "../run-info.ts";
 import { adviceInWords, claimParagraphs } from "./claim-text.ts";
 import { type Label, labelled, type Paragraph } from "./labels.ts";
 import { noteLines } from "./notes-text.ts";
 import { sizeInWords } from "./size-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
-import { typesLines } from "./types-text.ts";
 
 /** Only `--verbose` prints more advice. A search without a verdict has room for a second remedy. */
 const ADVICE_MAX = { usual: 2, stopped: 3 };
@@ -25,7 +24,8 @@ export function summaryLines(
   const { paint, width, compact = false } = options;
   const row = (label: Label, paragraphs: readonly Paragraph[]) => labelled(label, paragraphs, width);
   const { violations } = result;
-  const { verdict, isPass } = conclusionOf(run, result);
+  const { verdict, kind, ...judgement } = conclusionOf(run, result);
+  const isPass = judgement.isPass && kind !== "in-doubt";
   const colour = isPass ? paint.good : verdict === "stopped" ? paint.unsure : paint.bad;
   const claim = claimParagraphs(run, result, expected, compact);
   const explained =
@@ -45,9 +45,7 @@ export function summaryLines(
     ...row("Next", adviceInWords(next.slice(0, nextMax))),
     ...row("Command", !isPass || expected?.met === false ? [{ code: usersCommand(run) }] : []),
     ...row("Debug", run.debugCommand === undefined ? [] : [{ code: run.debugCommand }]),
-    ...claim.warnings.flatMap((text) => row("Warning", [text]).map(paint.unsure)),
-    ...noteLines(noteFields(run.notes, run.notePolicy), run.notePolicy, options),
-    ...typesLines(run.types, options),
+    ...noteLines(run.doubts ?? {}, options, notesInWords(run.doubts, compact)),
     ...explained.flatMap((one) => causeLines(one, run, options)),
     ...row("Verdict", claim.verdict).map(colour),
   ];

@@ -4,11 +4,11 @@
  */
 
 import type { SearchResult } from "../../search/result.ts";
+import { groups } from "../../util/maps.ts";
 import { conclusionOf } from "../conclusion.ts";
-import { noteFields, notesInWords } from "../notes.ts";
+import { type NoteLine, notesInWords, notesWithFailure } from "../notes.ts";
 import { leadOf, type Outcome, type SummaryLine, withoutParagraph } from "../outcome.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
-import { typesInWords } from "../type-check.ts";
 import { claimParagraphs, measurementsInWords } from "./claim-text.ts";
 import type { Paragraph } from "./labels.ts";
 import { type Replayed, replayLines } from "./replay-lines.ts";
@@ -29,11 +29,8 @@ export function outcomeOf({ run, result, replay }: Concluded): Outcome {
 
 /** Returns the lines in the terminal's order, without counts, times and advice. */
 export function summaryOf({ run, result, expected, replay }: Concluded): SummaryLine[] {
-  const remarks = [
-    lineOf("Note", notesInWords(noteFields(run.notes, run.notePolicy), run.notePolicy)),
-    lineOf("Types", typesInWords(run.types, true)),
-  ];
-  if (replay !== undefined) return [...replayLines(run, replay, result.violations[0]), ...remarks.flat()];
+  if (replay !== undefined)
+    return [...replayLines(run, replay, result.violations[0]), ...noteSummary(notesWithFailure(run.doubts))];
   const claim = claimParagraphs(run, result, expected, true);
   const measurements = new Set<Paragraph>(measurementsInWords(result));
   return [
@@ -46,10 +43,16 @@ export function summaryOf({ run, result, expected, replay }: Concluded): Summary
       "Search",
       claim.search.filter((one) => !measurements.has(one)),
     ),
-    lineOf("Warning", claim.warnings),
-    ...remarks,
+    noteSummary(notesInWords(run.doubts, true)),
     lineOf("Verdict", claim.verdict),
   ].flat();
+}
+
+export function noteSummary(lines: readonly NoteLine[]): SummaryLine[] {
+  return groups(lines, ({ label }) => label).map((same) => ({
+    label: same[0].label,
+    text: same.map(({ text }) => text),
+  }));
 }
 
 function lineOf(label: string, paragraphs: readonly Paragraph[]): SummaryLine[] {

@@ -8,6 +8,7 @@ import { type ConclusionKind, conclusionOf, lacksTemporal, onlyAssumes } from ".
 import { formerModelInWords } from "../former-model.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
+import { failingNotes } from "../notes.ts";
 import { inLine } from "../printable.ts";
 import { isLeftOut, REFINES, type RunInfo, reduceOption } from "../run-info.ts";
 import { oneOfEachGroup } from "../shortcuts.ts";
@@ -87,7 +88,7 @@ function leftOutInWords({ selected }: RunInfo): string[] {
   return [`${names} ${leftOut.length === 1 ? "was" : "were"} NOT CHECKED (${flags.join(", ")}).`];
 }
 
-/** Such a run is no error, so that a gate can have a check that waits for the spec's first temporal property. */
+/** In a gate, another check of the spec settles this doubt, so that a check can wait for the first temporal property. */
 function noTemporalInWords(run: RunInfo, result: SearchResult): string[] {
   if (!lacksTemporal(run, result)) return [];
   const { requiresProgress, declared } = run;
@@ -152,6 +153,8 @@ function outcomeInWords(kind: ConclusionKind, run: RunInfo, result: SearchResult
     case "holds":
     case "holds-within":
       return holdsInWords(kind === "holds-within", run, result);
+    case "in-doubt":
+      return inDoubtInWords(run, result);
     case "counted":
       return run.limitReaders === undefined
         ? "COUNTED the states only: no property was checked, and the deadlock check was off."
@@ -197,6 +200,12 @@ function holdsInWords(isBounded: boolean, run: RunInfo, result: SearchResult): s
   const others = hasOthers ? `. The other properties hold in every reachable state${fair}` : "";
   const said = `${listed(initial)} ${initial.length === 1 ? "holds" : "hold"} in the initial states (later states are not checked)${others}`;
   return isBounded ? `HOLDS WITHIN BOUNDS: ${said}, within the listed bounds.` : `HOLDS: ${said}.`;
+}
+
+function inDoubtInWords({ doubts }: RunInfo, { verdict }: SearchResult): string {
+  const { length } = failingNotes(doubts);
+  const within = verdict === "holds-within" ? " within the listed bounds" : "";
+  return `IN DOUBT: no violation was found${within}, but ${plural(length, "doubt")} ${length === 1 ? "fails" : "fail"} the check.`;
 }
 
 function inFairBehaviours({ properties }: SearchResult): string {

@@ -1,11 +1,22 @@
-/** Implements `m.note` and `m.noteIfUnused`. */
+/** Implements `m.note`, `m.noteIfUnused` and `m.accept`. */
 import { callSite } from "../call-site.ts";
 import { SpecError } from "../errors.ts";
 import { type Note, recordingUse } from "../notes.ts";
+import { show } from "../values/show.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
 
 export function addNote(model: Declarations, name: string, message: string): void {
   model.notes.push(declaredNote(model, "note", { kind: "spec", name, message }));
+}
+
+/** An acceptance is a note too, so that it reaches every command that gets the notes. It comes before them. */
+export function addAcceptance(model: Declarations, id: string, reason: string): void {
+  expectDeclaring(model, "an accepted doubt");
+  if (typeof id !== "string" || !/^[a-z-]+:./.test(id) || typeof reason !== "string" || reason.trim() === "")
+    throw new SpecError(
+      `m.accept() takes the id from the end of a doubt, and a reason, such as "never-enabled:Retry" and "only a lost message needs a retry"; got ${show(id)} and ${show(reason)}`,
+    );
+  model.notes.unshift({ kind: "accepted", name: id, message: reason, location: callSite() });
 }
 
 export function addNoteIfUnused<Given extends readonly unknown[], Result>(

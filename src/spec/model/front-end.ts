@@ -116,6 +116,8 @@ export interface Remark {
   readonly name: string;
   readonly message: string;
   readonly location: SourceLocation | null;
+  /** Set if the remark only describes the search, and so is no doubt. */
+  readonly isOfSearch?: true;
 }
 
 /** A VIEW of TLA+. Of several states with equal views, the search may expand only one. */

@@ -47,7 +47,7 @@ import {
   isNetwork,
   switchIgnoreOff,
 } from "./declare-actions.ts";
-import { addNote, addNoteIfUnused } from "./declare-notes.ts";
+import { addAcceptance, addNote, addNoteIfUnused } from "./declare-notes.ts";
 import * as variables from "./declare-variables.ts";
 import { checkDeclaration } from "./declared.ts";
 import type { Strength } from "./definitions.ts";
@@ -413,7 +413,12 @@ export class Model extends PropertyMethods {
     if (!this.assumed.includes(claim)) this.assumed.push(claim);
   }
 
-  /** Prints a suspicion beside the verdict. It fails the check only under `--strict`. */
+  /** Accepts a doubt, so that it no longer fails a check. `id` is the text in brackets at the end of the doubt. */
+  accept(id: string, reason: string): void {
+    addAcceptance(this, id, reason);
+  }
+
+  /** Raises a doubt with the id `spec:NAME`. It fails the check unless it is accepted. */
   note(name: string, message: string): void {
     addNote(this, name, message);
   }

@@ -6,9 +6,9 @@ import { refusalOf } from "../../files/outputs.ts";
 import { removeIfEmpty } from "../../files/store.ts";
 import { refuseInMode } from "../../options/combinations/refuse.ts";
 import type { RawOptions } from "../../options/option-reader.ts";
+import type { GivenNotePolicy } from "../../options/options.ts";
 import type { SwitchedOffShortcut } from "../../plan/objection.ts";
 import { grouped } from "../../report/layout.ts";
-import type { NotePolicy } from "../../report/notes.ts";
 import type { TypesMode } from "../../report/type-check.ts";
 import { CheckpointError, isResumable } from "../../search/checkpoint/checkpoint.ts";
 import {
@@ -37,7 +37,7 @@ export interface CheckpointAbout extends SearchedSpec {
   /** The value of `--types`, if it was given. `dscheck resume` keeps it, but accepts another. */
   readonly types?: TypesMode;
   /** `--strict` and `--allow-note`, if they were given. `dscheck resume` keeps them. */
-  readonly notePolicy?: NotePolicy;
+  readonly notePolicy?: GivenNotePolicy;
   /** `--max-memory` and `--checkpoint-minutes`, if they were given. `dscheck resume` keeps them, but accepts others. */
   readonly resources?: Pick<RawOptions, "maxMemory" | "checkpointMinutes">;
   /** The observations from which the notes follow. Checkpoints of releases before 0.5.0 have none. */

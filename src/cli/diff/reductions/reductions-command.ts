@@ -1,6 +1,6 @@
 /** `dscheck diff SPEC --reductions`: tests on a small model whether the reductions of `m.reduces` lose a behaviour. */
 
-import { withNotes } from "../../../check/notes/note-policy.ts";
+import { policyFor, withNotes } from "../../../check/notes/conclude.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../../../diff/diff-version.ts";
 import {
   type ComparedSearch,
@@ -41,13 +41,17 @@ export async function reductionsCommand(
   const thread = versionThread(source, { notePolicy }, source.name);
   const input = await compare(given, thread, statesMax).finally(thread.end);
   await stopHandlingInterrupts();
-  const report = withNotes(reductionsReport(input), input.run.notes ?? [], notePolicy);
+  const report = withNotes(
+    reductionsReport(input),
+    input.run.notes ?? [],
+    policyFor(source.path, notePolicy),
+  );
   const printed = writeTexts(targets, (kind) => {
     if (kind === "json") return jsonText(report);
-    const text = reductionsText(input, report, { paint: paintFor(false), width: 80, notePolicy });
+    const text = reductionsText(input, report, { paint: paintFor(false), width: 80 });
     return kind === "text" ? text : `\`\`\`text\n${text}\`\`\`\n`;
   });
-  const style = { paint: paint(), width: width(), notePolicy };
+  const style = { paint: paint(), width: width() };
   await print((json ? jsonText(report) : reductionsText(input, report, style)) + printed);
   return report.exitCode;
 }

@@ -9,7 +9,6 @@ import {
 } from "../../../diff/reductions/reductions-report.ts";
 import { conclusionOf } from "../../../report/conclusion.ts";
 import { columns, grouped, hang, listed } from "../../../report/layout.ts";
-import type { NotePolicy } from "../../../report/notes.ts";
 import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
 import { violationLines } from "../../../report/text/trace-text.ts";
@@ -18,11 +17,10 @@ import { traceLines, VERDICTS } from "../behaviour-diff-text.ts";
 interface Style {
   readonly paint: Paint;
   readonly width: number;
-  readonly notePolicy: NotePolicy | undefined;
 }
 
 export function reductionsText(input: ReductionsInput, report: ReductionsReport, style: Style): string {
-  const { paint, width, notePolicy } = style;
+  const { paint, width } = style;
   const colour = report.same === null ? paint.unsure : report.same ? paint.good : paint.bad;
   const losing = losingSearches(input);
   const blocks = [
@@ -37,7 +35,7 @@ export function reductionsText(input: ReductionsInput, report: ReductionsReport,
       ),
       ...hang("Verdict   ", verdictOf(input, report), width).map(colour),
       ...remediesOf(input).flatMap((text) => hang("Next      ", text, width)),
-      ...noteLines(report, notePolicy, style),
+      ...noteLines(report, style),
     ],
   ];
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;

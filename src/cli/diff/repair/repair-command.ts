@@ -1,7 +1,7 @@
 /** `--max-nodes` of `diff` and `reproduce`, and `diff` with a known trace: shows that a repair holds in models in which its bug fails. */
 
 import { isDeepStrictEqual } from "node:util";
-import { withNotes } from "../../../check/notes/note-policy.ts";
+import { policyFor, withNotes } from "../../../check/notes/conclude.ts";
 import { type VersionSource, type VersionThread, versionThread } from "../../../diff/diff-version.ts";
 import { Growth, type RowListener } from "../../../diff/repair/growth.ts";
 import type { KnownTrace } from "../../../diff/repair/known-trace.ts";
@@ -85,7 +85,7 @@ export async function repairCommand(
   const key = keyIn(given);
   const options = searchOptionsIn(given);
   const notePolicy = notePolicyIn(given);
-  const style = { paint: paint(), width: width(), notePolicy };
+  const style = { paint: paint(), width: width() };
   const printing: RowListener = {
     onBug: async (row, sizeParameter) => (json ? undefined : print(bugText(row, sizeParameter, style))),
     onRow: async (row) => (json ? undefined : print(restOfRow(row, style))),
@@ -102,10 +102,10 @@ export async function repairCommand(
     })
     .finally(() => Promise.all(threads.map((thread) => thread.end())));
   await stopHandlingInterrupts();
-  const report = withNotes(reportOf(table), notes, notePolicy);
+  const report = withNotes(reportOf(table), notes, policyFor(sources[1].path, notePolicy));
   const printed = writeTexts(targets, (kind) => {
     if (kind === "json") return jsonText(report);
-    const text = repairText(report, { paint: paintFor(false), width: 80, notePolicy });
+    const text = repairText(report, { paint: paintFor(false), width: 80 });
     return kind === "text" ? text : `\`\`\`text\n${text}\`\`\`\n`;
   });
   await print((json ? jsonText(report) : verdictText(report, style)) + printed);

@@ -13,7 +13,6 @@ import {
 } from "../../../diff/repair/repair-report.ts";
 import { assumedInWords } from "../../../report/assumptions.ts";
 import { columns, hang, listed, plural } from "../../../report/layout.ts";
-import type { NotePolicy } from "../../../report/notes.ts";
 import { noteLines } from "../../../report/text/notes-text.ts";
 import type { Paint } from "../../../report/text/style.ts";
 import { groups } from "../../../util/maps.ts";
@@ -22,7 +21,6 @@ import { VERDICTS } from "../behaviour-diff-text.ts";
 interface Style {
   readonly paint: Paint;
   readonly width: number;
-  readonly notePolicy: NotePolicy | undefined;
 }
 
 const SEARCHES: Readonly<Record<RepairSearch, string>> = {
@@ -41,10 +39,10 @@ export function repairText(report: RepairReport, style: Style): string {
 }
 
 export function verdictText(report: RepairReport, style: Style): string {
-  const { paint, width, notePolicy } = style;
+  const { paint, width } = style;
   const colour = report.repaired === null ? paint.unsure : report.repaired ? paint.good : paint.bad;
   const verdict = [verdictOf(report), ...caveatsOf(report)].join(" ");
-  const lines = [...hang("Verdict   ", verdict, width).map(colour), ...noteLines(report, notePolicy, style)];
+  const lines = [...hang("Verdict   ", verdict, width).map(colour), ...noteLines(report, style)];
   return `${lines.join("\n")}\n`;
 }
 

@@ -1,0 +1,150 @@
+/**
+ * Lists all doubts of a check: the mistakes that the compiler or the search has noticed, and the ways in which a pass
+ * has tested less than the spec declares. src/check/notes/conclude.ts decides what they mean for the exit code.
+ */
+import type { PropertyResult, SearchResult } from "../search/result.ts";
+import type { Place } from "../step/trace.ts";
+import { judgementOf, lacksTemporal } from "./conclusion.ts";
+import { isTemporal } from "./lasso.ts";
+import { distinctNotes, type Note } from "./notes.ts";
+import { isLeftOut, placeOf, type RunInfo } from "./run-info.ts";
+import { typeDoubts } from "./type-check.ts";
+
+const WARNING_KINDS = ["never-enabled", "vacuous", "slip", "stuck", "configuration"] as const;
+
+export type WarningKind = (typeof WARNING_KINDS)[number];
+
+/** A doubt of one of the kinds that the JSON field `warnings` repeats. */
+export interface Warning {
+  readonly kind: WarningKind;
+  /** The name of the action, property or variable. */
+  readonly name: string;
+  /** A sentence without its full stop. */
+  readonly message: string;
+  readonly location: Place | null;
+}
+
+export function isWarningKind(kind: string): kind is WarningKind {
+  return WARNING_KINDS.some((one) => one === kind);
+}
+
+export function warningsOf({ doubts }: RunInfo): Warning[] {
+  return (doubts?.notes ?? []).flatMap(({ kind, name, message, location }) =>
+    isWarningKind(kind) ? { kind, name, message, location } : [],
+  );
+}
+
+/** Returns the doubts, likely causes before their effects, and the calls of `m.accept`. */
+export function doubtsOf(run: RunInfo, result: SearchResult): Note[] {
+  const { isPass, foundNothing } = judgementOf(result);
+  return [
+    ...typeDoubts(run.types),
+    ...distinctNotes(run.notes ?? []).filter((note) => !describesSearch(note)),
+    ...slipsOf(run, result),
+    ...(foundNothing && run.declared.notation === undefined ? uncheckedOf(run, result) : []),
+    // A search that has found a failure needs no other sign that it has tested something.
+    ...(isPass ? [...neverEnabledOf(run, result), ...vacuousOf(run, result), ...cutOffOf(run, result)] : []),
+  ];
+}
+
+/** Whether a doubt says that something never happens. A search of another size may then remove it. */
+export function isAbsence({ kind }: Pick<Note, "kind">): boolean {
+  return ["never-enabled", "vacuous", "no-property", "unwritten", "unused"].includes(kind);
+}
+
+function describesSearch({ kind }: Note): boolean {
+  return kind === "depth-first";
+}
+
+/** Returns the remarks that only describe the search, and so are no doubts. */
+export function searchRemarks(
+  { notes = [], remarks = [] }: RunInfo,
+  { symmetryOff }: SearchResult,
+): string[] {
+  return [
+    ...(symmetryOff === undefined ? [] : [symmetryOff]),
+    ...remarks.filter(({ isOfSearch }) => isOfSearch),
+    ...distinctNotes(notes).filter(describesSearch),
+  ].map(({ message, location }) =>
+    location === null ? message : `${message} (${location.file}:${location.line})`,
+  );
+}
+
+function slipsOf({ remarks = [] }: RunInfo, { specWarnings }: SearchResult): Note[] {
+  return [
+    ...specWarnings.filter(({ kind }) => kind !== "unsent").map((one) => ({ ...one, kind: "slip" })),
+    ...remarks.filter(({ isOfSearch }) => !isOfSearch).map((one) => ({ ...one, kind: "configuration" })),
+  ];
+}
+
+/** Reports the properties that dscheck has left out by itself, or else that the check has no property. */
+function uncheckedOf(run: RunInfo, result: SearchResult): Note[] {
+  const leftOut = result.properties.filter((one) => isLeftOut(one) && one.why !== undefined);
+  if (leftOut.length > 0) return leftOut.map((one) => leftOutDoubt(run, one));
+  if (lacksTemporal(run, result)) {
+    const message = "The check tested no temporal property";
+    const remedy = "Declare one, for example with m.eventually, or remove the option that asks for one";
+    return [{ kind: "no-property", name: "temporal", message, remedy, location: null }];
+  }
+  const hasTested = run.hasAssertions || result.properties.some(({ verdict }) => verdict !== "not-checked");
+  if (run.selected?.isEmpty || (hasTested && !run.limitReaders?.hasSteps)) return [];
+  const remedy = "Declare one, for example with m.invariant. To check only deadlocks, give --no-properties";
+  return [
+    { kind: "no-property", name: "all", message: "The check tested no property", remedy, location: null },
+  ];
+}
+
+function leftOutDoubt({ declared }: RunInfo, { name, why }: PropertyResult): Note {
+  return {
+    kind: "not-checked",
+    name,
+    message: `${name} was not checked, because ${why}`,
+    remedy: `Remove that cause, or give --skip-property ${name} and cover the property in another check`,
+    location: placeOf(name, declared.properties),
+  };
+}
+
+/** A built-in fault that can change nothing, such as a restart that loses no data, is no mistake of the spec. */
+export function neverEnabledOf({ declared }: RunInfo, result: SearchResult): Note[] {
+  const { coverage, specWarnings, whyNever } = result;
+  const expected = declared.actions.filter(({ isOptional, isBuiltIn }) => !isOptional && !isBuiltIn);
+  return expected
+    .filter(({ name }) => coverage.actions[name]?.enabled === 0)
+    .map(({ name, location }) => {
+      const unsent = specWarnings.find((warning) => warning.kind === "unsent" && warning.name === name);
+      const why = whyNever?.[name] === undefined ? "" : `: ${whyNever[name]}`;
+      const message = unsent?.message ?? `Action ${name} is never enabled${why}`;
+      return { kind: "never-enabled", name, message, ...remedyFor(declared, "guard"), location };
+    });
+}
+
+function vacuousOf({ declared }: RunInfo, { properties }: SearchResult): Note[] {
+  return properties
+    .filter(({ verdict }) => verdict === "vacuous")
+    .map(({ name, kind, why }) => {
+      const what = isTemporal(kind) ? "Temporal property" : kind === "step" ? "Step property" : "Invariant";
+      const message = `${what} ${name} is vacuous: ${why ?? "its premise is never true"}`;
+      const location = placeOf(name, declared.properties);
+      return { kind: "vacuous", name, message, ...remedyFor(declared, "premise"), location };
+    });
+}
+
+function remedyFor({ notation }: RunInfo["declared"], condition: string): Pick<Note, "remedy"> {
+  return notation === undefined
+    ? { remedy: `Correct its ${condition}, or raise the size, bound or fault that it needs` }
+    : {};
+}
+
+/** As in TLC, a TLA+ temporal formula is checked only on behaviours within the constraints. */
+function cutOffOf({ declared }: RunInfo, { bounds, properties }: SearchResult): Note[] {
+  const cutting = bounds.filter(({ name, hit }) => hit && !name.startsWith("VIEW ")).map(({ name }) => name);
+  if (cutting.length === 0) return [];
+  return properties
+    .filter(({ kind, verdict }) => kind === "temporal" && verdict === "holds")
+    .map(({ name }) => ({
+      kind: "configuration",
+      name,
+      message: `Temporal property ${name} holds for the fair behaviours that stay within the model's bounds (${cutting.join(", ")}); other behaviours may violate it`,
+      location: placeOf(name, declared.properties),
+    }));
+}
