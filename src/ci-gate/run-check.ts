@@ -1,5 +1,6 @@
 /** Runs one check of a configuration, unless its result is cached. It has its own process, so a crash affects no other. */
 
+import { concluded } from "../check/notes/conclude.ts";
 import { checkApart } from "../check/run/runner.ts";
 import type { Resources } from "../io/raw-options.ts";
 import { keyedHashes } from "../load/keyed-hashes.ts";
@@ -189,7 +190,10 @@ function unfinished(
   return stopped.growing === "" ? [reported] : [reported, stopped.growing];
 }
 
-function differencesOf(check: CiCheck, { run, result, report }: ReportInput): string[] {
+/** Doubts are judged later, when other checks have closed gaps. Here they matter only to "holds-without-warnings". */
+function differencesOf(check: CiCheck, input: ReportInput): string[] {
+  const policy = { isStrict: false, allowed: check.allowNotes ?? [] };
+  const { run, result, report } = concluded(input, policy);
   return differencesFrom(check, report, {
     outcome: (expected) => {
       const isWarned = judgementOf(result).isPass && expected === "holds-without-warnings";

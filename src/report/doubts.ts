@@ -118,14 +118,16 @@ export function neverEnabledOf({ declared }: RunInfo, result: SearchResult): Not
     });
 }
 
-function vacuousOf({ declared }: RunInfo, { properties }: SearchResult): Note[] {
+function vacuousOf({ declared, implementation }: RunInfo, { properties }: SearchResult): Note[] {
   return properties
     .filter(({ verdict }) => verdict === "vacuous")
     .map(({ name, kind, why }) => {
       const what = isTemporal(kind) ? "Temporal property" : kind === "step" ? "Step property" : "Invariant";
       const message = `${what} ${name} is vacuous: ${why ?? "its premise is never true"}`;
       const location = placeOf(name, declared.properties);
-      return { kind: "vacuous", name, message, ...remedyFor(declared, "premise"), location };
+      const ofLibrary = `If the driver cannot report what it needs, give --skip-property ${name}`;
+      const remedy = implementation === undefined ? remedyFor(declared, "premise") : { remedy: ofLibrary };
+      return { kind: "vacuous", name, message, ...remedy, location };
     });
 }
 

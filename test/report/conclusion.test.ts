@@ -42,10 +42,22 @@ const KNOWN = {
   seconds: 1,
 } as const;
 
+const DOUBT = { id: "spec:a", kind: "spec", name: "a", message: "A", location: null, fails: true };
+
+const WARNING = {
+  ...DOUBT,
+  id: "unused:helper",
+  kind: "unused",
+  name: "helper",
+  message: "helper is never used",
+  fails: false,
+};
+
 const CASES: Record<ConclusionKind, [Verdict, exitCode: number, Facts, Partial<RunInfo>?]> = {
   holds: ["holds", 0, {}],
   "holds-within": ["holds-within", 0, { bounds: [BOUND] }],
   counted: ["holds-within", 0, { bounds: [BOUND] }, { deadlockChecked: false }],
+  "in-doubt": ["holds", 0, {}, { doubts: { notes: [DOUBT] } }],
   refines: ["holds", 0, { properties: [REFINES] }, REFINING],
   "refines-within": ["holds-within", 0, { properties: [REFINES], bounds: [BOUND] }, REFINING],
   "does-not-refine": ["violated", 13, found({ kind: "step", property: "Refines" }), REFINING],
@@ -82,7 +94,7 @@ function withLimits({ run: info, result: searched }: ReportInput): ReportInput {
       faultsOff: ["restart"],
       assumed: ["disks work"],
       shortcuts: { ...shortcuts, isRecorded: true },
-      notes: [{ kind: "unused", name: "helper", message: "helper is never used", location: null }],
+      doubts: { notes: [...(info.doubts?.notes ?? []), WARNING] },
     },
   );
 }

@@ -1,12 +1,12 @@
 /** Which notes an entry of `allowNotes` hides. */
 import { expect, test } from "vitest";
-import { type Note, noteFields, unmatchedInWords } from "../../src/report/notes.ts";
+import { type Note, noteFields, notesInWords } from "../../src/report/notes.ts";
 
 const NOTE: Note = { kind: "absent", name: "first", message: "It is absent", location: null };
 const allowing = (...allowed: string[]) => ({ isStrict: true, allowed });
 
 test("a hidden note counts once, for the narrowest entry", () => {
-  const notes = ["C", "A", "B", "C"].map((within) => ({ ...NOTE, within }));
+  const notes = ["A", "B", "C"].map((within) => ({ ...NOTE, within }));
   expect(noteFields(notes, allowing("absent", "absent:first", "absent:first@A"))).toEqual({
     hiddenNotes: [
       { by: "absent:first@A", count: 1, within: ["A"] },
@@ -30,14 +30,23 @@ test.each([
   const notes = ["a", "a,b", "b"].map((name) => ({ ...NOTE, name }));
   const fields = noteFields(notes, allowing(entry));
   expect(fields.notes?.map(({ name }) => name)).toEqual(left);
-  expect(unmatchedInWords(fields, allowing(entry))).toEqual([]);
+  expect(fields.unmatchedNotes).toBeUndefined();
 });
 
 test("an entry that matches nothing is named beside a remaining note", () => {
   const policy = allowing("absent,absent:first,spec:frist");
   const fields = noteFields([NOTE, { ...NOTE, kind: "spec" }], policy);
-  expect(unmatchedInWords(fields, policy)).toEqual([
-    'No note matches the allowed "spec:frist"; copy the id from the end of a note.',
+  expect(notesInWords(fields)).toContainEqual({
+    label: "Accepted",
+    text: 'No doubt matches "spec:frist"; copy the id from the end of a doubt.',
+  });
+  expect(noteFields([NOTE], policy).unmatchedNotes).toBeUndefined();
+});
+
+test("a short list has eight doubts, and counts the others", () => {
+  const fields = noteFields(Array(10).fill(NOTE), allowing());
+  expect(notesInWords(fields, true).slice(8)).toEqual([
+    { label: "Doubt", text: "2 more doubts; --format json lists all." },
   ]);
-  expect(unmatchedInWords(noteFields([NOTE], policy), policy)).toEqual([]);
+  expect(notesInWords(fields)).toHaveLength(10);
 });

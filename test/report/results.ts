@@ -1,8 +1,10 @@
 /** Search results made by hand, for tests of what is made of them. */
 
 import type { CiRow } from "../../src/ci-gate/gate-text.ts";
+import { doubtsOf } from "../../src/report/doubts.ts";
 import { checkReport } from "../../src/report/formats/json.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
+import { noteFields } from "../../src/report/notes.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
 import { paintFor } from "../../src/report/text/style.ts";
 import type { TextOptions } from "../../src/report/text/text.ts";
@@ -145,3 +147,8 @@ export function ciRow(index: number, input: ReportInput | null, changes: Partial
 
 /** As for a file: no colour, 80 columns. */
 export const PLAIN: TextOptions = { paint: paintFor(false), width: 80, fullStates: false, quiet: false };
+
+/** Returns the run with the doubts of a result, as a concluded check has them. */
+export function withDoubts(info: RunInfo, found: SearchResult, isStrict = true): RunInfo {
+  return { ...info, doubts: noteFields(doubtsOf(info, found), { isStrict, allowed: [] }) };
+}

@@ -92,7 +92,10 @@ export function judgedDoubts(
 export function withJudgedDoubts<Run extends Checked>(checked: Run, doubts: NoteFields): Run {
   const { result, report } = checked;
   const run = { ...checked.run, doubts };
-  const ending = endingOf(run, result, report.expected?.outcome ?? null);
+  const { exitCode, error, expected } = report;
+  // The error of a check that never began may have a code that no failure of a search has.
+  const hasError = result.failure !== null && error !== null;
+  const ending = hasError ? { exitCode, error, expected } : endingOf(run, result, expected?.outcome ?? null);
   return { ...checked, run, expected: ending.expected, report: withEnding(report, { run, result }, ending) };
 }
 

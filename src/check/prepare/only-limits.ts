@@ -8,7 +8,6 @@ import { afterEdits } from "../../sanitizer/lint/edits.ts";
 import { readPrinted } from "../../sanitizer/printed.ts";
 import { needsNumber } from "../../spec/faults/amounts.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
-import type { Model } from "../../spec/model/model.ts";
 import type { Note } from "../../spec/notes.ts";
 import type { IntegerParameter } from "../../spec/parameters.ts";
 import { mentionsRounds } from "../../spec/unlimited/parameters.ts";
@@ -36,11 +35,11 @@ export function otherUsesIn(
   });
 }
 
-/** Adds the affected properties to the description of a run, and a note for each parameter. A deliberate use gets only the note. */
+/** Adds the affected ones of the selected `properties` to the description of a run, and a note for each parameter. A deliberate use gets only the note. */
 export function withOtherUses(
   run: RunInfo,
   uses: readonly ParameterUse[],
-  { properties }: Model,
+  properties: readonly PropertyDefinition[],
   { file }: BundleFile,
 ): RunInfo {
   const relevant = uses.filter((use) => use.changesModel || properties.some((one) => affects(use, one)));

@@ -12,6 +12,7 @@ import { watchEnvironment } from "../../sanitizer/patches/environment-reads.ts";
 import type { Prepared } from "../../search/worker-messages.ts";
 import { neighboursOf } from "../../simulate/vary.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { selectedAmong } from "../../spec/selection.ts";
 import { undeclaredAny, unlimitedIntegers } from "../../spec/unlimited/parameters.ts";
 import { asInRelease } from "../../spec/variants/former-models.ts";
 import { errorData } from "../../system/error-data.ts";
@@ -58,7 +59,8 @@ async function checkOnlyLimits(
   if (unlimited.length === 0) return (run) => run;
   const { otherUsesIn, withOtherUses } = await import("./only-limits.ts");
   const uses = otherUsesIn(bundle, unlimited);
-  return (run, model) => withOtherUses(run, uses, model, bundle);
+  return (run, model) =>
+    withOtherUses(run, uses, selectedAmong(model.properties, options.search.properties), bundle);
 }
 
 async function checkUnlimited(loaded: LoadedFile, options: CheckedOptions): Promise<void> {

@@ -59,6 +59,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "weaker-label",
     "types",
     "strict",
+    "no-strict",
     "allow-note",
   ],
   "Real systems": ["real", "driver", "unseen", "merge", "skew"],

@@ -1,4 +1,4 @@
-/** Implements `m.note`, `m.noteIfUnused` and `m.accept`. */
+/** Implements `m.note`, `m.noteIfUnused`, `m.accept` and `m.assume`, which add remarks to a verdict. */
 import { callSite } from "../call-site.ts";
 import { SpecError } from "../errors.ts";
 import { type Note, recordingUse } from "../notes.ts";
@@ -7,6 +7,13 @@ import { type Declarations, expectDeclaring } from "./declarations.ts";
 
 export function addNote(model: Declarations, name: string, message: string): void {
   model.notes.push(declaredNote(model, "note", { kind: "spec", name, message }));
+}
+
+export function addAssumption(model: Declarations, claim: string): void {
+  expectDeclaring(model, "an assumption");
+  if (typeof claim !== "string" || claim === "")
+    throw new SpecError('m.assume() takes a sentence, such as m.assume("merging votes hides no violation")');
+  if (!model.assumed.includes(claim)) model.assumed.push(claim);
 }
 
 /** An acceptance is a note too, so that it reaches every command that gets the notes. It comes before them. */

@@ -47,7 +47,7 @@ import {
   isNetwork,
   switchIgnoreOff,
 } from "./declare-actions.ts";
-import { addAcceptance, addNote, addNoteIfUnused } from "./declare-notes.ts";
+import { addAcceptance, addAssumption, addNote, addNoteIfUnused } from "./declare-notes.ts";
 import * as variables from "./declare-variables.ts";
 import { checkDeclaration } from "./declared.ts";
 import type { Strength } from "./definitions.ts";
@@ -405,12 +405,7 @@ export class Model extends PropertyMethods {
 
   /** States a claim that the model relies on but no property checks. The report prints it when the properties hold. */
   assume(claim: string): void {
-    expectDeclaring(this, "an assumption");
-    if (typeof claim !== "string" || claim === "")
-      throw new SpecError(
-        'm.assume() takes a sentence, such as m.assume("merging votes hides no violation")',
-      );
-    if (!this.assumed.includes(claim)) this.assumed.push(claim);
+    addAssumption(this, claim);
   }
 
   /** Accepts a doubt, so that it no longer fails a check. `id` is the text in brackets at the end of the doubt. */

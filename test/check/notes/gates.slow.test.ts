@@ -1,4 +1,4 @@
-/** Every command and function that can serve as a gate reports notes, and fails on them if it is strict. */
+/** Every command and function that can serve as a gate reports notes, and fails on them unless it is lenient. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { inflateRawSync } from "node:zlib";
@@ -56,15 +56,16 @@ test.each([
   ["diff", "old.ts", "votes.ts", "--workers", "1"],
   ["drive", "bug/vote.yaml", "--driver", DRIVER, "--map", "drive-map.ts"],
   ["mutate", "votes.ts", "--workers", "1"],
-])("%s fails on a note only under --strict", (...words) => {
-  const lenient = run(...words, "--allow-note", "comparison:List-Set");
+])("%s fails on a note, but not with --no-strict", (...words) => {
+  const lenient = run(...words, "--no-strict", "--allow-note", "comparison:List-Set");
   expect(lenient.code, lenient.stderr).toBe(0);
   expect(unwrapped(lenient.stdout)).toContain(
-    "votes.ts:7: The model is tiny. [spec:tiny] Note 2 notes are allowed and hidden; comparison:List-Set hides 2, in Open and Vote.",
+    "Accepted comparison:List-Set (2 doubts, in Open and Vote) Warning ",
   );
+  expect(unwrapped(lenient.stdout)).toContain("votes.ts:7: The model is tiny. [spec:tiny]");
   expect(lenient.stderr).not.toContain("comparison");
 
-  const strict = run(...words, "--strict", "--allow-note", IDS[1], "--format", "json");
+  const strict = run(...words, "--allow-note", IDS[1], "--format", "json");
   expect(strict.code).toBe(150);
   expect(JSON.parse(strict.stdout)).toMatchObject({
     notes: [
@@ -82,16 +83,14 @@ test.each([
   });
 });
 
-test("a strict diff accepts the change that removes a note", () => {
+test("diff accepts the change that removes a note", () => {
   scratch.write("repaired.ts", TEXT.replace("List([1])", "Set([3])"));
-  expect(
-    run("diff", "old.ts", "repaired.ts", "--strict", "--allow-note", "spec", "--workers", "1").code,
-  ).toBe(0);
+  expect(run("diff", "old.ts", "repaired.ts", "--allow-note", "spec", "--workers", "1").code).toBe(0);
 });
 
 test("the reports of conform have the notes", () => {
   const reports = ["sarif", "github", "html"].flatMap((kind) => ["--report", `${kind}=conform.${kind}`]);
-  expect(run(...CONFORM, "--strict", ...reports).stderr).toContain("dscheck: note: votes.ts:3: ");
+  expect(run(...CONFORM, ...reports).stderr).toContain("dscheck: doubt: votes.ts:3: ");
   expect(JSON.parse(read("conform.sarif")).runs[0].results).toMatchObject(
     IDS.map(() => ({ ruleId: "dscheck/note", level: "error" })),
   );
@@ -101,7 +100,7 @@ test("the reports of conform have the notes", () => {
 });
 
 test("each call of replay() returns its notes", async () => {
-  const options = { steps: ["Vote(n1)"], strict: true };
+  const options = { steps: ["Vote(n1)"] };
   const allowed = await replay(SPEC, { ...options, allowNotes: IDS });
   expect([allowed.exitCode, idsOf(allowed)]).toEqual([0, []]);
   const failed = await replay(SPEC, options);
@@ -111,26 +110,6 @@ test("each call of replay() returns its notes", async () => {
 test("a note that is allowed in an action still fails a check in an invariant", {
   tags: "costly",
 }, async () => {
-  const report = await check(SPEC, { workers: 2, types: "off", strict: true, allowNotes: IDS.slice(1) });
+  const report = await check(SPEC, { workers: 2, types: "off", allowNotes: IDS.slice(1) });
   expect([report.exitCode, idsOf(report)]).toEqual([150, [IDS[0]]]);
-});
-
-test.each([
-  ["", "", true],
-  ["strict: false,", "", false],
-  ["", "strict: false", false],
-  ["", 'allowNotes: ["comparison", "spec"]', false],
-])("ci with { %s checks: [{ %s }] } passes; it warns about strict: %s", (top, own, warns) => {
-  scratch.write(
-    "dscheck.config.ts",
-    `import { defineConfig } from "dscheck";
-export default defineConfig({ ${top} types: "off", checks: [{ spec: "votes.ts", ${own} }] });`,
-  );
-  const github = { GITHUB_ACTIONS: "true", GITHUB_STEP_SUMMARY: scratch.write("summary.md", "") };
-  const { code, stdout } = dscheck(["ci", "--workers", "1"], scratch.directory, github);
-  expect(code).toBe(0);
-  expect(/checks as expected.*\nWarning: 1 check has a note/.test(stdout)).toBe(warns);
-  expect(/^::warning file=\S*dscheck\.config\.ts.*does not set "strict"/m.test(stdout)).toBe(warns);
-  expect(read("summary.md").includes("**Warning:** 1 check has a note")).toBe(warns);
-  expect(stdout.includes("3 notes are allowed and hidden")).toBe(own.includes("allowNotes"));
 });

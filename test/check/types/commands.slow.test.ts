@@ -4,7 +4,6 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from "node:
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CheckReport } from "../../../src/check.ts";
-import { startOf } from "../../../src/cli/init/start.ts";
 import { Repository } from "../../ci-gate/repository.ts";
 import { cleanEnvironment, dscheck, type Ran, ROOT, Scratch, specText } from "../../cli/binary.ts";
 import { MESSAGES, MISSPELT, TYPO_LINE, VIOLATED } from "./specs.ts";
@@ -33,32 +32,32 @@ const node = (...words: string[]) =>
     encoding: "utf8",
   });
 
-test("by default a typo is noted under the verdict and in every report, and is no warning", () => {
-  const { code, stdout } = run(`typo.ts --expect holds-without-warnings ${REPORTS}`);
-  expect(stdout).toMatch(/^Types +typo.ts:12: Property 'trem' does not exist.*^Verdict +HOLDS/ms);
+test("with --types note, a typo is only a warning in every report", () => {
+  const { code, stdout } = run(`typo.ts --types note --expect holds-without-warnings ${REPORTS}`);
+  expect(stdout).toMatch(/^Warning +typo.ts:12: Property 'trem' does not exist.*^Verdict +HOLDS/ms);
   expect(code).toBe(0);
   expect(JSON.parse(written("json"))).toMatchObject({
     error: null,
     types: { mode: "note", mistakes: [{ code: 2339, location: { file: "typo.ts", line: TYPO_LINE } }] },
   });
-  expect(written("junit")).toMatch(/name="types".* line="12">\s*<skipped message="typo.ts:12: /);
+  expect(written("junit")).toMatch(/name="doubt types:typo.ts:12".* line="12">\s*<skipped /);
   expect(JSON.parse(written("sarif")).runs[0].results).toMatchObject([
     { ruleId: "dscheck/types", level: "warning" },
   ]);
   expect(written("github")).toMatch(/^::warning file=.*typo.ts,line=12,/m);
-  expect(written("markdown")).toContain("Types: typo.ts:12: ");
+  expect(written("markdown")).toContain("Warning: typo.ts:12: ");
   expect(readdirSync(TMPDIR)).toEqual([]);
 });
 
-test("--types error fails the check in every report, even if the verdict is the expected one", () => {
-  const { code, stdout } = run(`typo.ts --types error --expect holds ${REPORTS}`);
+test("by default a typo fails the check in every report, even if the verdict is the expected one", () => {
+  const { code, stdout } = run(`typo.ts --expect holds ${REPORTS}`);
   expect(code).toBe(150);
-  expect(stdout).toContain("FAILED: the spec has 1 type error");
+  expect(stdout).toContain("IN DOUBT");
   expect(JSON.parse(written("json"))).toMatchObject({ exitCode: 150, error: { code: 150 } });
-  expect(written("junit")).toContain('failures="1"');
+  expect(written("junit")).toContain('name="doubt types:typo.ts:12"');
   expect(JSON.parse(written("sarif")).runs[0]).toMatchObject({
     invocations: [{ executionSuccessful: true }],
-    results: [{ level: "error" }],
+    results: [{ ruleId: "dscheck/types", level: "error" }, { ruleId: "dscheck/unexpected" }],
   });
   expect(written("github")).toMatch(/^::error /m);
 });
@@ -66,14 +65,14 @@ test("--types error fails the check in every report, even if the verdict is the 
 test("without the typo there is a violation, and no line about types", () => {
   const { code, stdout } = run("violated.ts --types error");
   expect(code).toBe(12);
-  expect(stdout).not.toContain("Types");
+  expect(stdout).not.toContain("Doubt");
 });
 
 test("the environment sets the default, and the flag overrides it", { tags: "costly" }, () => {
-  expect(run("typo.ts", { DSCHECK_TYPES: "error" }).code).toBe(150);
+  expect(run("typo.ts", { DSCHECK_TYPES: "note" }).code).toBe(0);
   expect(run("typo.ts --types off", { DSCHECK_TYPES: "error" })).toMatchObject({
     code: 0,
-    stdout: expect.not.stringContaining("Types"),
+    stdout: expect.not.stringContaining("Doubt"),
   });
   expect(run("typo.ts", { DSCHECK_TYPES: "no" })).toMatchObject({
     code: 151,
@@ -105,7 +104,7 @@ test("check() reports the types", () => {
   const spec = JSON.stringify(join(scratch.directory, "typo.ts"));
   const program = `import { check } from "dscheck"; console.log(JSON.stringify(await check(${spec}, { workers: 1 })));`;
   expect(JSON.parse(node("--input-type=module", "-e", program).stdout)).toMatchObject({
-    exitCode: 0,
+    exitCode: 150,
     types: { mistakes: [{ code: 2339 }] },
   });
 });
@@ -133,10 +132,12 @@ export default defineRefinement({ state: (s, { on }) => ({ on: s.get(on) }) });`
 test("--minimal-faults reports the types once", () => {
   const { code, stdout, stderr } = run("typo.ts --faults loss=1 --minimal-faults --types error");
   expect([code, stderr]).toEqual([150, ""]);
-  expect(stdout.match(/^Types +typo.ts:12: /gm)).toHaveLength(1);
+  expect(stdout.match(/^Doubt +typo.ts:12: /gm)).toHaveLength(1);
 });
 
-test("without the compiler the report says so, and only --types error fails", { tags: "costly" }, () => {
+test("without the compiler the report says so, and fails unless the user accepts that", {
+  tags: "costly",
+}, () => {
   const copy = join(scratch.directory, "installed");
   for (const name of ["bin", "dist", "package.json"])
     cpSync(join(ROOT, name), join(copy, name), { recursive: true });
@@ -144,9 +145,9 @@ test("without the compiler the report says so, and only --types error fails", { 
   for (const name of ["esbuild", "immutable"])
     symlinkSync(join(ROOT, "node_modules", name), join(copy, "node_modules", name), "junction");
   const words = [join(copy, "bin/dscheck.js"), join(scratch.directory, "typo.ts"), "--workers", "1"];
-  const stdout = expect.stringMatching(/^Types +Not checked: the TypeScript compiler is missing/m);
-  expect(node(...words)).toMatchObject({ status: 0, stdout });
-  expect(node(...words, "--types", "error")).toMatchObject({ status: 153, stdout });
+  const stdout = expect.stringMatching(/The types were not checked: the TypeScript compiler is missing/);
+  expect(node(...words, "--types", "note")).toMatchObject({ status: 0, stdout });
+  expect(node(...words)).toMatchObject({ status: 153, stdout });
 });
 
 describe("dscheck ci", () => {
@@ -182,8 +183,8 @@ export default defineConfig({ types: "${types}", checks: [{ spec: "ping.ts", exp
     configure("error", 'types: "note"');
     const { code, stdout } = repository.ci([], { GITHUB_ACTIONS: "true" });
     expect(code).toBe(0);
-    expect(stdout).toMatch(/types: ping.ts:12: .*2 from the cache.*::warning file=ping.ts,line=12,/s);
-    expect(repository.read("dscheck-report/summary.md")).toContain("Types: ping.ts:12: ");
+    expect(stdout).toMatch(/warning: ping.ts:12: .*2 from the cache.*::warning file=ping.ts,line=12,/s);
+    expect(repository.read("dscheck-report/summary.md")).toContain("Warning: ping.ts:12: ");
     expect(repository.read("dscheck-report/results.sarif")).toContain("dscheck/types");
     expect(repository.ci(["--types", "error"]).code).toBe(1);
   });
@@ -194,9 +195,5 @@ export default defineConfig({ types: "${types}", checks: [{ spec: "ping.ts", exp
       code: 151,
       stderr: expect.stringContaining('dscheck.config.ts:2: types: unknown value "strict"'),
     });
-  });
-
-  test("fails on type errors in a new project", async () => {
-    expect((await startOf(undefined)).config).toContain('\n  types: "error",\n');
   });
 });

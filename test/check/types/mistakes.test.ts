@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { withVariance } from "../../../src/build/immutable-types.js";
 import { checkTypes } from "../../../src/check/types/check-types.ts";
-import { type TypeCheck, typesInWords } from "../../../src/report/type-check.ts";
+import { type TypeCheck, typeDoubts } from "../../../src/report/type-check.ts";
 import { ROOT, Scratch } from "../../cli/binary.ts";
 
 const scratch = new Scratch();
@@ -92,11 +92,6 @@ describe("in a spec without tsconfig.json and node_modules", () => {
   test.each(CORRECT)("%s is accepted", (text) => {
     expect({ ...types, mistakes: mistakesIn(text) }).toEqual(CLEAN);
   });
-
-  test("a short list has five mistakes, and counts the others", () => {
-    expect(typesInWords(types, true).slice(5)).toEqual(["15 more type errors; --format json lists all."]);
-    expect(typesInWords(types, false)).toHaveLength(MISTAKES.length);
-  });
 });
 
 test("the aliases of tsconfig.json are followed, and an import that is not found is named", async () => {
@@ -131,12 +126,12 @@ test("an import through baseUrl is followed, also to find a method that is not c
 
 test("syntax that only the compiler rejects does not make the other code look clean", async () => {
   const text = 'import data from "./data.json" assert { type: "json" }; export const size = data;';
-  const words = /^Partly checked: the compiler rejects the syntax at .*index.ts:1, so it checked no types.$/;
+  const doubt = { name: "syntax", location: { file: expect.stringContaining("index.ts"), line: 1 } };
   const own = await typesOf(scratch.write("asserting/node_modules/other/index.ts", text));
   expect(own.mistakes).toMatchObject([{ code: 2880 }]);
-  expect(typesInWords(own, true)[1]).toMatch(words);
+  expect(typeDoubts(own)[0]).toMatchObject(doubt);
   const using = await typesOf(scratch.write("asserting/spec.ts", 'export * from "other"; [1].size;'));
-  expect(typesInWords({ ...using, mode: "error" }, true)).toEqual([expect.stringMatching(words)]);
+  expect(typeDoubts(using)).toMatchObject([doubt]);
 });
 
 test("mistakes in a package are reported only for a spec of that package", async () => {

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { errorReport } from "../../../src/report/formats/failed-run.ts";
 import { checkReport } from "../../../src/report/formats/json.ts";
-import { result, run, step, violation } from "../results.ts";
+import { result, run, step, violation, withDoubts } from "../results.ts";
 
 const ending = { exitCode: 0, error: null, expected: null };
 
@@ -51,7 +51,7 @@ test("warnings have their subject and location", () => {
     properties: [{ name: "ElectionSafety", kind: "invariant", verdict: "vacuous" }],
     coverage: { actions: { Timeout: { enabled: 0, generated: 0 }, Restart: { enabled: 1, generated: 1 } } },
   });
-  expect(checkReport(run(), found, ending, false).warnings).toEqual([
+  expect(checkReport(withDoubts(run(), found), found, ending, false).warnings).toEqual([
     {
       kind: "never-enabled",
       name: "Timeout",

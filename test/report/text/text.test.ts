@@ -10,7 +10,7 @@ import { paintFor, wantsColour } from "../../../src/report/text/style.ts";
 import { textReport } from "../../../src/report/text/text.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
 import type { Itf, TraceMessage, Violation } from "../../../src/step/trace.ts";
-import { PLAIN, result, run, step, violation } from "../results.ts";
+import { PLAIN, result, run, step, violation, withDoubts } from "../results.ts";
 
 const golden = async (name: string, text: string): Promise<void> => {
   await expect(text).toMatchFileSnapshot(`golden/${name}.txt`);
@@ -267,7 +267,8 @@ const CASES: readonly (readonly [string, RunInfo, SearchResult])[] = [
   ["assertion", run(), assertion("assertion", "the log has no gap")],
   ["action-error", run(), assertion("action-error", "Cannot read properties of undefined (reading 'term')")],
   ["holds", run(), HOLDS],
-  ["holds-within", run(), WITHIN],
+  ["holds-within", withDoubts(run(), WITHIN, false), WITHIN],
+  ["in-doubt", withDoubts(run(), WITHIN), WITHIN],
   ["unreached", run(), UNREACHED],
   ["stopped-states", LIMITS, stopped("states")],
   ["stopped-depth", LIMITS, stopped("depth")],
@@ -379,11 +380,12 @@ test("colour is for terminals, unless NO_COLOR says otherwise", () => {
   expect(wantsColour({}, {})).toBe(false);
 });
 
-test("an action that was never enabled gets a warning, or is listed under Checked if the search is incomplete", () => {
-  const told = (found: SearchResult): string => textReport(run(), found, null, { ...PLAIN, quiet: true });
+test("an action that was never enabled is a doubt, or is listed under Checked if the search is incomplete", () => {
+  const told = (found: SearchResult): string =>
+    textReport(withDoubts(run(), found), found, null, { ...PLAIN, quiet: true });
   const coverage = { actions: { Timeout: { enabled: 0, generated: 0 } } };
   expect(told({ ...HOLDS, coverage })).toMatch(
-    /\nWarning {3}Action Timeout is never enabled \(specs\/raft\.ts:60\)\nVerdict {3}HOLDS/,
+    /\nDoubt {5}specs\/raft\.ts:60: Action Timeout is never enabled\..*\nVerdict {3}IN DOUBT/s,
   );
   const early = told({ ...stopped("seconds"), coverage });
   expect(early).toMatch(/\nVerdict {3}STOPPED/);
