@@ -107,10 +107,11 @@ function leftOutDoubt({ declared }: RunInfo, { name, why }: PropertyResult): Not
 /** A built-in fault that can change nothing, such as a restart that loses no data, is no mistake of the spec. */
 export function neverEnabledOf({ declared }: RunInfo, result: SearchResult): Note[] {
   const { coverage, specWarnings, whyNever } = result;
-  const expected = declared.actions.filter(({ isOptional, isBuiltIn }) => !isOptional && !isBuiltIn);
-  return expected
-    .filter(({ name }) => coverage.actions[name]?.enabled === 0)
-    .map(({ name, location }) => {
+  const exempt = declared.actions.filter(({ isOptional, isBuiltIn }) => isOptional || isBuiltIn);
+  return Object.keys(coverage.actions)
+    .filter((name) => coverage.actions[name].enabled === 0 && !exempt.some((one) => one.name === name))
+    .map((name) => {
+      const location = placeOf(name, declared.actions);
       const unsent = specWarnings.find((warning) => warning.kind === "unsent" && warning.name === name);
       const why = whyNever?.[name] === undefined ? "" : `: ${whyNever[name]}`;
       const message = unsent?.message ?? `Action ${name} is never enabled${why}`;
@@ -133,7 +134,7 @@ function vacuousOf({ declared, implementation }: RunInfo, { properties }: Search
 
 function remedyFor({ notation }: RunInfo["declared"], condition: string): Pick<Note, "remedy"> {
   return notation === undefined
-    ? { remedy: `Correct its ${condition}, or raise the size, bound or fault that it needs` }
+    ? { remedy: `Repair its ${condition}, or raise the size, bound or fault that it needs` }
     : {};
 }
 

@@ -330,7 +330,8 @@ describe.each(CASES)("%s", (name, info, found) => {
   });
 
   test("has the command that repeats it, unless it passes", () => {
-    expect(text.includes(`\nCommand   ${info.command}\n`)).toBe(!found.verdict.startsWith("holds"));
+    const passes = found.verdict.startsWith("holds") && !text.includes("IN DOUBT");
+    expect(text.includes(`\nCommand   ${info.command}\n`)).toBe(!passes);
   });
 
   test.each([true, false])("has its labels in order, with the verdict last (compact: %s)", (compact) => {
