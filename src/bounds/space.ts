@@ -16,8 +16,6 @@ export type VariedChoice = "nodes" | "cluster" | readonly string[];
 
 /** The rules that a caller adds to those of the space. */
 export interface SpacePolicy {
-  /** Returns the parameters that must change together with others. */
-  readonly dependents?: (changed: ParameterValues) => ParameterValues;
   readonly accepts?: (sized: SizedModel, space: ModelSpace) => boolean;
 }
 
@@ -83,8 +81,7 @@ export class ModelSpace {
 
   /** Like `with`, for several parameters at once. */
   withValues({ parameters }: SizedModel, values: ParameterValues): SizedModel | null {
-    const changed = { ...parameters, ...values };
-    const sized = declaredWith(this.spec, { ...changed, ...this.#policy.dependents?.(changed) });
+    const sized = declaredWith(this.spec, { ...parameters, ...values });
     if (sized === null || !this.#isComparable(sized.model)) return null;
     return this.#policy.accepts?.(sized, this) !== false && canStart(sized) ? sized : null;
   }

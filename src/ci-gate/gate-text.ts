@@ -126,12 +126,10 @@ function effortInWords({ input }: CiRow): string[] {
 /** The findings of a simulation, including those that do not fail it. */
 function findingLines({ input }: CiRow): string[] {
   if (input === null) return [];
-  const { noProgress = [], ruleWarnings = [], findings = [], simulation } = input.result;
+  const { noProgress = [], ruleWarnings = [], findings = [] } = input.result;
   return [
     ...said(toleratedInWords(input.result)),
-    ...[...noProgress, ...ruleWarnings, ...(simulation?.explained ?? [])].map(
-      ({ command }) => INDENT + command,
-    ),
+    ...[...noProgress, ...ruleWarnings].map(({ command }) => INDENT + command),
     ...said(findings.flatMap(({ name, status }) => (status === "new" ? `new finding: "${name}"` : []))),
     ...said(causesInWords(input.result)),
   ];

@@ -15,7 +15,6 @@ import type { Census } from "./census/census-data.ts";
 import type { AddedBehaviour } from "./methods/relaxed.ts";
 import type { Sample } from "./methods/search-kind.ts";
 import type {
-  ExplainedFailure,
   Finding,
   RepairSearch,
   SearchedNeighbour,
@@ -325,8 +324,6 @@ export interface SearchResult {
     readonly exhaustive?: { readonly [Field in keyof RepairSearch]: RepairSearch[Field] };
     /** With `--vary`: the exhaustive searches with one parameter raised by one. */
     readonly neighbours?: readonly SearchedNeighbour[];
-    /** With `--vary`: the failures that are only warnings; absent if none. */
-    readonly explained?: readonly ExplainedFailure[];
     /** Set if a trace keeps the messages that `m.ignore` drops. */
     readonly keepsIgnored?: true;
     /** Set if `--repeat` was given, but led to no violation. */

@@ -112,12 +112,6 @@ export class Findings {
     this.tolerated.push({ violation, parameters, repeating });
   }
 
-  /** Forgets the confirmed failures, so that walks look for them again. */
-  withdrawViolations(): void {
-    this.violations = [];
-    this.#keys.length = 0;
-  }
-
   /** A run continues after a failing stall only without `--vary`, so such a stall has the parameters of every later search. */
   withdrawStalls(holding: readonly Holding[]): void {
     const stays = ({ kind, property }: Violation, names: readonly string[]): boolean =>

@@ -9,7 +9,6 @@ import { withoutVary, withSelection } from "../options/options.ts";
 import { type DepthKey, keysText } from "../options/repeat-keys.ts";
 import type { SearchedNeighbour } from "../search/methods/simulation-result.ts";
 import type { SearchResult } from "../search/result.ts";
-import { dispensable } from "../walks/dependencies/dependencies.ts";
 import { type Ending, endedBy, type Outcome } from "./ending.ts";
 import { withParameters } from "./findings.ts";
 import { record, type SearchChanges, searchWith } from "./one-search.ts";
@@ -37,21 +36,6 @@ export function findNeighbours(state: SimulationState): void {
   for (const neighbour of state.widest?.loadedInfo?.neighbours ?? [])
     state.neighbours.push({ ...neighbour, ...NOT_BEGUN });
   state.raisesLimits = state.neighbours.some(({ others }) => others === undefined);
-}
-
-/** After a failure was explained: gives the neighbours the retries that they need, and drops those that are of no more use. */
-export function reviseNeighbours(state: SimulationState): void {
-  state.neighbours = state.neighbours.flatMap((neighbour) => {
-    const changes = Object.entries({ [neighbour.parameter]: neighbour.value, ...neighbour.others });
-    const off = changes.filter(([, value]) => value === 0).map(([name]) => name);
-    const stillOff = dispensable(off, state.dependencies.retries);
-    if (stillOff.length === off.length) return neighbour.outcome === "failed" ? [] : [neighbour];
-    if (stillOff.length === 0) return [];
-    const [[parameter, value], ...others] = changes.filter(
-      ([name]) => !off.includes(name) || stillOff.includes(name),
-    );
-    return [{ ...neighbour, parameter, value, others: Object.fromEntries(others), ...NOT_BEGUN }];
-  });
 }
 
 /** Returns the neighbours for which more time, or the whole budget of states, would cover more. */

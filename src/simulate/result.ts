@@ -101,11 +101,8 @@ function openStalls({ findings }: SimulationState, { violations }: SearchResult)
 }
 
 /** Returns whether the result of the last search needs no addition from the walks or the other searches. */
-function standsAlone(
-  { findings, totals, neighbours, explained }: SimulationState,
-  timed: SearchResult,
-): boolean {
-  if (findings.suspect !== null || explained.length > 0) return false;
+function standsAlone({ findings, totals, neighbours }: SimulationState, timed: SearchResult): boolean {
+  if (findings.suspect !== null) return false;
   if (findings.causes !== null && !findings.isEmpty) return false;
   if (neighbours.some(({ outcome }) => outcome === "failed")) return false;
   // Walks ignore a VIEW, so they can find a violation that even an exhaustive search misses.
@@ -146,7 +143,6 @@ function combined(state: SimulationState, searched: SearchResult): SearchResult 
     simulation: {
       ...totals.coverage(result),
       ...(neighbours.length > 0 && { neighbours }),
-      ...(state.explained.length > 0 && { explained: state.explained }),
       ...(repeat !== "" && { repeat }),
       // An exhaustive search cannot decide a stall, which needs steps beyond the bounds.
       ...(violations.some(({ kind }) => kind !== "no-progress") && { spent: spentBudgets(result) }),

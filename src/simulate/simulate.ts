@@ -16,10 +16,9 @@ import type { Key } from "../options/repeat-keys.ts";
 import { MODEL_OF } from "../spec/variants/former-models.ts";
 import { withModelOf } from "../stored/upgrade/former-model.ts";
 import { endedBy, endedByThrow, type Outcome } from "./ending.ts";
-import { withdrawIfExplained } from "./explained.ts";
 import { searchAlong } from "./guided.ts";
 import { searchLevels, searchNarrowLevels } from "./levels.ts";
-import { searchNeighbours, searchToDepth } from "./neighbours.ts";
+import { searchToDepth } from "./neighbours.ts";
 import { resultOf, type Simulated } from "./result.ts";
 import { alternate } from "./schedule.ts";
 import { type Search, type SimulationHooks, SimulationState } from "./state.ts";
@@ -51,20 +50,10 @@ export async function simulate(
 
 /** Runs the stages until one returns an ending. Returns null if the time or the budget of states runs out first. */
 async function runStages(state: SimulationState): Promise<Outcome> {
-  const ending = (await searchNarrowLevels(state)) ?? (await explore(state));
+  const ending = (await searchNarrowLevels(state)) ?? (await alternate(state));
   if (ending === null) return finishProgressTests(state);
   // Walks may still find more than a search that has covered the model.
   return (await walkBeyondBounds(state, ending)) ?? (await walkForOtherCauses(state, ending)) ?? ending;
-}
-
-/** Alternates between walks and searches, and continues after a failure that is only a warning. */
-async function explore(state: SimulationState): Promise<Outcome> {
-  const given = state.options;
-  let ending = await alternate(state);
-  // If the walks have spent their budget, `alternate` does not reach the neighbours.
-  while (ending !== null && (await withdrawIfExplained(state, ending, given)))
-    ending = (await alternate(state)) ?? (await searchNeighbours(state, state.secondsMax));
-  return ending;
 }
 
 /** Each search loads the spec again. That fails if a driver no longer starts, and must not hide a finding. */

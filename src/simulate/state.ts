@@ -2,12 +2,11 @@
 
 import type { CheckedOptions } from "../options/options.ts";
 import type { NeighbourToSearch, RunInfo } from "../report/run-info.ts";
-import type { ExplainedFailure, SearchedNeighbour } from "../search/methods/simulation-result.ts";
+import type { SearchedNeighbour } from "../search/methods/simulation-result.ts";
 import type { SearchHooks, SearchOptions } from "../search/options.ts";
 import type { FoundFailure, SearchResult } from "../search/result.ts";
 import { isTargeted } from "../spec/selection.ts";
 import { type Candidate, type Holding, holdingWith, type SeenHashes } from "../walks/batch.ts";
-import { type Dependencies, NO_DEPENDENCIES } from "../walks/dependencies/dependencies.ts";
 import { isStallName } from "../walks/failure-names.ts";
 import { Findings, type Suspect } from "./findings.ts";
 import { WalkTotals } from "./totals.ts";
@@ -89,9 +88,6 @@ export class SimulationState {
   readonly holding: Holding[] = [];
   readonly refuted = new Set<string>();
   patience = 1;
-  dependencies: Dependencies = NO_DEPENDENCIES;
-  /** The failures from which `dependencies` were learned. */
-  readonly explained: ExplainedFailure[] = [];
   /** Set if a search has switched `m.ignore` off. Later walks then keep all messages. */
   ignoreOff: SearchResult["ignoreOff"];
   peakBytes = 0;

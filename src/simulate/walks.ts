@@ -3,8 +3,13 @@ import { randomUUID } from "node:crypto";
 import { type CheckedOptions, dropsFaults } from "../options/options.ts";
 import type { WalkKey } from "../options/repeat-keys.ts";
 import type { WalkBatchKind } from "../search/methods/search-kind.ts";
-import { BATCH_STATES_MAX, type Candidate, type WalkBatch, type WalkReport } from "../walks/batch.ts";
-import type { Dependencies, VariedFailure } from "../walks/dependencies/dependencies.ts";
+import {
+  BATCH_STATES_MAX,
+  type Candidate,
+  type VariedFailure,
+  type WalkBatch,
+  type WalkReport,
+} from "../walks/batch.ts";
 import { mayHaveTurns } from "../walks/turns/turn-walks.ts";
 import { BatchEnds } from "./batch-ends.ts";
 import { CauseQueue } from "./cause-queue.ts";
@@ -134,26 +139,6 @@ export async function walkForOtherCauses(state: SimulationState, { by, searched 
   return walkUntil(state, { until: state.secondsMax, untilStates: totals.stateCount + COVERED_STATES });
 }
 
-/** Asks a worker for the dependencies that explain a failure. After an error or a limit it has none, so the failure stands. */
-export async function explanationOf(
-  state: SimulationState,
-  explains: VariedFailure,
-): Promise<Dependencies | null> {
-  const { latest, findings, ignoreOff } = state;
-  const batch = { ...batchOf(state, onlyWalk(0)), explains };
-  const task: WalkBatchKind = {
-    name: "walk-batch",
-    batch,
-    keepsIgnored: findings.keepsIgnored || ignoreOff !== undefined,
-  };
-  const reports: WalkReport[] = [];
-  await searchWith(state, { task, workers: 1 }, state.confirmUntil, {
-    onWalks: (report: WalkReport) => reports.push(report),
-  });
-  state.latest = latest;
-  return reports.at(0)?.explanation ?? null;
-}
-
 /**
  * Asks a worker for the shortest route that it finds along a trace. Returns null if it cannot follow the
  * trace.
@@ -189,7 +174,6 @@ export function batchOf(state: SimulationState, walks: Walks): WalkBatch {
   return {
     choice: options.varied ?? "cluster",
     dropsFaults: dropsFaults(options),
-    dependencies: state.dependencies,
     ...walks,
     seed: state.seed,
     shrinkSecondsMax: options.search.secondsMax === null ? null : SHRINK_SECONDS_MAX,

@@ -5,8 +5,7 @@
 import type { SizedModel } from "../bounds/declare.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL } from "../engine/store/memory.ts";
-import { emptyReport, type WalkBatch } from "./batch.ts";
-import type { VariedFailure } from "./dependencies/dependencies.ts";
+import { emptyReport, type VariedFailure, type WalkBatch } from "./batch.ts";
 import { engineMemory } from "./model-subject.ts";
 import { keepMessages, ModelSystem } from "./model-system.ts";
 import { Random } from "./random.ts";
@@ -25,7 +24,7 @@ export function reportRoutesOf(
   batch: WalkBatch,
 ): void {
   const { spec, given, options, keepsIgnored } = setup;
-  const { choice, dependencies, known, seed } = batch;
+  const { choice, known, seed } = batch;
   const newSystem = ({ model }: SizedModel): ModelSystem => {
     keepMessages(model, keepsIgnored);
     const memory = engineMemory(model, options, ENGINE_COUNT);
@@ -35,7 +34,7 @@ export function reportRoutesOf(
   const system = newSystem(sized);
   const path = failingPathAlong(system, violation);
   if (path === null) return;
-  const space = new VariedModels(spec, given, options.properties, { choice, dependencies });
+  const space = new VariedModels(spec, given, options.properties, { choice });
   const endAt = performance.now() + 1000 * (batch.shrinkSecondsMax ?? Number.POSITIVE_INFINITY);
   shrinkToRoutes(
     { sized, system, path },

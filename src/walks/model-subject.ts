@@ -75,15 +75,13 @@ export class ModelSubject implements Subject<Ids> {
     this.#last = { sized: given, keepsIgnored: false };
     const isStopped = (): boolean => setup.memory.control[CONTROL.interrupt] !== STOP.none;
     this.#progress = new ProgressSampling(given.model, options, batch, isStopped);
-    const { choice, dependencies } = batch;
-    this.#space = batch.varies
-      ? new VariedModels(spec, given, options.properties, { choice, dependencies })
-      : null;
+    const { choice } = batch;
+    this.#space = batch.varies ? new VariedModels(spec, given, options.properties, { choice }) : null;
     // Generous budgets may outlast a walk, which then misses a bug that needs a spent budget.
     this.#untested = [...new Set([given, ...(this.#space?.generous() ?? [])])];
     const variesLiveness = batch.varies && testedProperties(given.model, options).length > 0;
     this.#liveSpace = variesLiveness
-      ? new VariedModels(spec, given, options.properties, { choice, dependencies, isForLiveness: true })
+      ? new VariedModels(spec, given, options.properties, { choice, isForLiveness: true })
       : null;
     const tolerable = this.#liveSpace?.generous().map((one) => sameIn(this.#untested, one) ?? one);
     this.#tested = tolerable === undefined ? this.#untested : [...new Set([given, ...tolerable])];

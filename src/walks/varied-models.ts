@@ -5,7 +5,6 @@ import { ModelSpace, type VariedChoice } from "../bounds/space.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import type { PropertySelection } from "../spec/selection.ts";
 import { firstByKey } from "../util/maps.ts";
-import { type Dependencies, NO_DEPENDENCIES, scaledQuorums } from "./dependencies/dependencies.ts";
 
 /** Walks try these numbers of nodes besides the given one, if the spec allows them. */
 const NODE_COUNTS = [3, 4, 5, 7];
@@ -24,23 +23,19 @@ export interface VaryingOptions {
   readonly isForLiveness?: boolean;
   /** If set, a small given value does not make the generous models smaller. */
   readonly isWide?: boolean;
-  readonly dependencies?: Dependencies | undefined;
 }
 
 export class VariedModels extends ModelSpace {
-  readonly dependencies: Dependencies;
   /** Whether the user has named the parameters. */
   readonly #areNamed: boolean;
   readonly #isWide: boolean;
 
   constructor(spec: Spec, given: SizedModel, selected: PropertySelection, options: VaryingOptions = {}) {
-    const { choice = "nodes", isForLiveness = false, dependencies = NO_DEPENDENCIES } = options;
+    const { choice = "nodes", isForLiveness = false } = options;
     super(spec, given, selected, {
       choice,
-      dependents: (changed) => scaledQuorums(dependencies.quorums, given.parameters, changed),
       accepts: (sized, space) => !isForLiveness || isTolerable(sized, space),
     });
-    this.dependencies = dependencies;
     this.#areNamed = typeof choice !== "string";
     this.#isWide = options.isWide === true;
   }

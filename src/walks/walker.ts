@@ -9,10 +9,9 @@
  */
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, STATS, statsOf } from "../engine/store/memory.ts";
-import { emptyReport, type Route, type WalkBatch, type WalkScope } from "./batch.ts";
+import type { Route, WalkBatch, WalkScope } from "./batch.ts";
 import { CauseChannel } from "./causes/cause-channel.ts";
 import { Coverage } from "./coverage.ts";
-import { explain } from "./dependencies/explain.ts";
 import { warningsOf } from "./failure-names.ts";
 import { Finder } from "./finder/finder.ts";
 import { reportRoutesOf } from "./followed-trace.ts";
@@ -27,8 +26,6 @@ import { type Schedule, walk } from "./walk.ts";
 import { WalkNumbers } from "./walk-numbers.ts";
 
 export function walkBatch(setup: WalkerSetup, batch: WalkBatch): void {
-  if (batch.explains !== undefined)
-    return setup.post({ ...emptyReport(), explanation: explain(setup, batch, batch.explains) });
   if (batch.follows !== undefined) return reportRoutesOf(batch.follows, setup, batch);
   if (batch.finder !== undefined) return new Finder(setup, batch, batch.finder).run();
   const { driverHooks, frontEnd } = setup.given.model;

@@ -253,7 +253,6 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/search/disk/directory-watch.ts",
   "src/search/ordered/walk-team.ts",
   "src/walks/causes/cause-channel.ts",
-  "src/walks/dependencies/missing-retries.ts",
   "src/walks/lowering/along-trace.ts",
   "src/walks/lowering/similar-paths.ts",
   "src/search/system/",

@@ -64,7 +64,7 @@ function fixedInWords({ parameters, idSets, limits = {} }: NonNullable<WalkCover
   return `left fixed: ${sizes.join(", ")}${hint}`;
 }
 
-/** Says that a trace has another size. It never advises to keep the given size, because that could hide a real bug. */
+/** Says that a trace has another size. Only the spec can say whether the protocol must work with it. */
 export function resizedInWords({ parameters }: RunInfo, { simulation, violations }: SearchResult): string[] {
   const { givenSizes = {} } = simulation ?? {};
   const changes = Object.entries(givenSizes)
@@ -72,7 +72,7 @@ export function resizedInWords({ parameters }: RunInfo, { simulation, violations
     .map(([name, size]) => `${name}=${parameters[name]} instead of ${size}`);
   if (violations.length === 0 || changes.length === 0) return [];
   return [
-    `The trace has ${listed(changes)}. Many real bugs need that. If the spec has a fixed quorum, compute it from the size, and check again.`,
+    `The trace has ${listed(changes)}. Many real bugs need that. If the protocol forbids these parameters, exclude them in defineSpec, as in assumptions: [{ holds: (p) => 2 * p.quorum > p.nodes, meaning: "quorums overlap" }].`,
   ];
 }
 
@@ -95,7 +95,6 @@ export function toleratedInWords(result: SearchResult): string[] {
   return [
     ...toleratedStallsInWords(result),
     ...ruleWarningsInWords(result),
-    ...explainedInWords(result),
     ...unfinishedRunsInWords(result),
   ];
 }
@@ -128,18 +127,6 @@ function ruleWarningsInWords({ ruleWarnings }: SearchResult): string[] {
   return [
     `Also seen, WARNING: the library breaks ${listed(rules)}. A warning fails the check only with --property.`,
   ];
-}
-
-function explainedInWords({ simulation }: SearchResult): string[] {
-  return (simulation?.explained ?? []).map(({ failure, parameters, cause, needs }) => {
-    const values = Object.entries(parameters)
-      .map((entry) => entry.join("="))
-      .join(", ");
-    const names = listed(needs);
-    return cause === "fixed-quorum"
-      ? `Also seen, WARNING: a failure (${failure}) with ${values}, but only while ${names} stayed fixed. Later walks scaled ${names} with the cluster.`
-      : `Also seen, WARNING: a deadlock with ${values}, from which the spec recovers by ${names}. Later walks kept ${names} on.`;
-  });
 }
 
 function toleratedStallsInWords({ noProgress }: SearchResult): string[] {

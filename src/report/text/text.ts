@@ -58,10 +58,6 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
       options.paint.unsure("Warning, which does not fail the check:"),
       ...toleratedLines(warning, run, options),
     ]),
-    ...(result.simulation?.explained ?? []).map(({ failure, command }) => [
-      options.paint.unsure(`Warning, which does not fail the check: ${failure}. To repeat it as a failure:`),
-      command,
-    ]),
     ...suspicionBlocks(result, options.width),
     ...findingBlocks(run, result, options),
     ...(hasTable ? [propertyLines(run, result, options)] : []),

@@ -133,19 +133,6 @@ export interface FixedSizes {
   readonly limits?: Readonly<Record<string, number>>;
 }
 
-/** A failure that occurs only because `--vary` has changed one parameter without another. */
-export interface ExplainedFailure {
-  /** The name of the property or action, or "deadlock". */
-  readonly failure: string;
-  /** The parameters that differ from those of the run. */
-  readonly parameters: Readonly<Record<string, number | boolean | string>>;
-  readonly cause: "fixed-quorum" | "missing-retry";
-  /** The parameters of the quorums or retries. */
-  readonly needs: readonly string[];
-  /** The command that repeats the failure. */
-  readonly command: string;
-}
-
 /** The reason why the search for lower parameters has ended early. */
 export type LoweringEnd = "interrupt" | "seconds" | "memory" | "attempts" | "error";
 

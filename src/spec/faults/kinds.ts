@@ -8,26 +8,24 @@ export interface KindTraits {
   readonly leaves: "same" | "unpaused" | "running";
   /** A correct protocol continues after it without another fault, except a retry. Only a restart ends a crash. */
   readonly isTransient: boolean;
-  /** It is never a retry: a protocol that continues only after such a fault is really stuck. */
-  readonly isHarmful: boolean;
 }
 
 /** The kinds of fault. A faulty step carries its kind, so that reports need not guess it from the action's name. */
 // biome-ignore format: the columns of a table
 export const FAULT_KINDS = {
-  crash:         { hits: "up",        leaves: "unpaused", isTransient: false, isHarmful: true },
-  restart:       { hits: "undamaged", leaves: "running",  isTransient: true,  isHarmful: true },
-  amnesia:       { hits: "any",       leaves: "running",  isTransient: true,  isHarmful: true },
-  partition:     { hits: "network",   leaves: "same",     isTransient: false, isHarmful: true },
-  heal:          { hits: "network",   leaves: "same",     isTransient: false, isHarmful: false },
-  disconnect:    { hits: "network",   leaves: "same",     isTransient: false, isHarmful: true },
-  loss:          { hits: "network",   leaves: "same",     isTransient: true,  isHarmful: true },
-  duplication:   { hits: "network",   leaves: "same",     isTransient: true,  isHarmful: false },
-  "write-error": { hits: "running",   leaves: "same",     isTransient: false, isHarmful: true },
-  pause:         { hits: "running",   leaves: "same",     isTransient: true,  isHarmful: true },
-  "clock-jump":  { hits: "any",       leaves: "same",     isTransient: false, isHarmful: false },
-  corruption:    { hits: "any",       leaves: "same",     isTransient: false, isHarmful: true },
-  other:         { hits: "running",   leaves: "same",     isTransient: false, isHarmful: false },
+  crash:         { hits: "up",        leaves: "unpaused", isTransient: false },
+  restart:       { hits: "undamaged", leaves: "running",  isTransient: true },
+  amnesia:       { hits: "any",       leaves: "running",  isTransient: true },
+  partition:     { hits: "network",   leaves: "same",     isTransient: false },
+  heal:          { hits: "network",   leaves: "same",     isTransient: false },
+  disconnect:    { hits: "network",   leaves: "same",     isTransient: false },
+  loss:          { hits: "network",   leaves: "same",     isTransient: true },
+  duplication:   { hits: "network",   leaves: "same",     isTransient: true },
+  "write-error": { hits: "running",   leaves: "same",     isTransient: false },
+  pause:         { hits: "running",   leaves: "same",     isTransient: true },
+  "clock-jump":  { hits: "any",       leaves: "same",     isTransient: false },
+  corruption:    { hits: "any",       leaves: "same",     isTransient: false },
+  other:         { hits: "running",   leaves: "same",     isTransient: false },
 } satisfies Readonly<Record<string, KindTraits>>;
 /** The kind of fault that a step is, such as a crash or the loss of a message. */
 export type FaultKind = keyof typeof FAULT_KINDS;

@@ -36,11 +36,11 @@ export class Tracks {
 
   constructor(setup: WalkerSetup, batch: WalkBatch, order: FinderOrder) {
     const { spec, given, options } = setup;
-    const { varies, choice, dependencies } = batch;
+    const { varies, choice } = batch;
     this.#setup = setup;
     this.#batch = batch;
     this.#order = order;
-    const varying = { choice, dependencies, isWide: true };
+    const varying = { choice, isWide: true };
     this.space = varies ? new VariedModels(spec, given, options.properties, varying) : null;
     const whole = sharesOf(this.space?.generous() ?? [given]);
     const shares = withSubsets(whole, batch.seed);

@@ -46,7 +46,7 @@ export function lowestFor(
 }
 
 /** Takes steps with the texts of the trace. Returns the states to which they lead, and the last steps. */
-export function endOfTrace(stepper: Stepper, violation: Violation): { states: Parts[]; last: Successor[] } {
+function endOfTrace(stepper: Stepper, violation: Violation): { states: Parts[]; last: Successor[] } {
   let states = stepper.initialStates();
   let last: Successor[] = [];
   for (const step of violation.trace.slice(1)) {

@@ -140,14 +140,14 @@ describe("the advice after a pass", () => {
   });
 });
 
-test("a trace of --vary with other nodes warns of a fixed quorum", () => {
+test("a trace of --vary with other nodes says how to exclude that size", () => {
   writeSpec(fixedQuorum("nodes"));
   const text = (...words: string[]) =>
     run(["counter.ts", "--simulate", "--max-states", "200", ...words]).stdout.replaceAll(/\s+/g, " ");
   const kinds = ["markdown", "sarif", "html"];
   const reports = kinds.flatMap((kind) => ["--report", `${kind}=report.${kind}`]);
   expect(text("--vary=nodes,steps", ...reports)).toMatch(
-    /The trace has nodes=4 instead of 3\. .*quorum, compute it from the size/,
+    /The trace has nodes=4 instead of 3\. .*exclude them in defineSpec, as in assumptions/,
   );
   const [markdown, sarif, html] = kinds.map((kind) =>
     readFileSync(join(scratch.directory, `report.${kind}`), "utf8"),
