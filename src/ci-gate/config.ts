@@ -117,8 +117,9 @@ export interface CiConfig {
   /** The checks to run. */
   readonly checks: readonly CheckConfig[];
   /**
-   * Scenario files, relative to the configuration file. A saved counterexample passes if it no longer fails. A scenario
-   * that claims `holds` or `reached` passes if it meets that claim.
+   * Scenario files, relative to the configuration file. A saved counterexample passes if it no longer fails. If the spec
+   * refuses a step before its last, the file must name that step with `refusedAt`. A scenario that claims `holds` or `reached`
+   * passes if it meets that claim.
    */
   readonly scenarios?: readonly string[];
   /**

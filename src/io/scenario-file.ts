@@ -2,7 +2,13 @@
 
 import { dirname, resolve } from "node:path";
 import type { FileRequest, Part } from "../check/replay/run-replay.ts";
-import { expectFields, type Keys, scenarioIn, textIn } from "../check/replay/scenario-fields.ts";
+import {
+  expectFields,
+  type Keys,
+  refusedStepIn,
+  scenarioIn,
+  textIn,
+} from "../check/replay/scenario-fields.ts";
 import { FORMATS } from "../formats.ts";
 import { FILE_FIELDS } from "../options/tla-files.ts";
 import { faultOfMessageFields } from "../spec/front-end/guesses.ts";
@@ -19,12 +25,18 @@ const FIELDS = [
   "initial",
   "steps",
   "expect",
+  "refusedAt",
   ...FILE_FIELDS,
   "library",
   "messageFields",
 ] as const;
 
-export function readScenario(file: string, text: string): FileRequest {
+export interface ScenarioFile extends FileRequest {
+  /** For `dscheck ci`: the first step of a counterexample that the repaired spec may refuse. */
+  readonly refusedAt?: number;
+}
+
+export function readScenario(file: string, text: string): ScenarioFile {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, logLevel: "error" });
   const [error] = document.errors;
@@ -66,6 +78,7 @@ export function readScenario(file: string, text: string): FileRequest {
   const { messageFields } = fields;
   const fault = messageFields === undefined ? null : faultOfMessageFields(messageFields);
   if (fault !== null) throw wrong(`messageFields: ${show(messageFields)} ${fault}`, "messageFields");
+  const claimed = scenarioIn(fields, wrong);
   return {
     spec: resolve(dirname(file), spec),
     files: {
@@ -74,7 +87,8 @@ export function readScenario(file: string, text: string): FileRequest {
       ...(typeof messageFields === "string" && { messageFields }),
     },
     parameters: parameters as FileRequest["parameters"],
-    ...scenarioIn(fields, wrong),
+    ...claimed,
+    ...("refusedAt" in fields && { refusedAt: refusedStepIn(fields.refusedAt, claimed, wrong) }),
     source: file,
     placeOf: (part: Part) => {
       if (part === "expect") return placeAt([part]);

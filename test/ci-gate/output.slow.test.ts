@@ -113,12 +113,20 @@ describe("scenarios", () => {
     );
   });
 
+  const VIOLATED = "expect: violated:Fits";
+
   test.each([
     ["steps: [Put, Put, TakeTwo]\r\nexpect: holds", 0, "holds is met, 3 steps"],
     ["steps: [Put, TakeTwo]\nexpect: holds", 1, "step 2, TakeTwo, is not enabled"],
     ["steps: [Put]\nexpect: reached:Empty", 1, "Empty is false in the last state"],
     ["steps: [Put]", 1, "this scenario claims nothing"],
-  ])("any other scenario must meet its claim: %j", (text, code, message) => {
+    [`steps: [Put, TakeTwo, Put]\n${VIOLATED}`, 1, 'write the line "refusedAt: 2"'],
+    [`steps: [TakeTwo]\n${VIOLATED}`, 1, 'write the line "refusedAt: 1"'],
+    [`steps: [Put, TakeTwo, Put]\n${VIOLATED}\nrefusedAt: 2`, 0, "the spec refuses step 2 of 3, TakeTwo"],
+    [`steps: [TakeTwo, Put, Put]\n${VIOLATED}\nrefusedAt: 2`, 1, 'write the line "refusedAt: 1"'],
+    [`steps: [Put]\n${VIOLATED}\nrefusedAt: 2`, 1, "a.yaml:4: refusedAt: expected the number of a step"],
+    ["steps: [Put]\nexpect: holds\nrefusedAt: 1", 1, "refusedAt needs a scenario that claims a failure"],
+  ])("a scenario must meet its claim, or say where the spec refuses it: %j", (text, code, message) => {
     const repository = queueRepository([LARGE]);
     repository.write(
       "queue.ts",

@@ -4,7 +4,7 @@ import { show } from "../../spec/values/show.ts";
 import { isFields } from "../../step/pattern.ts";
 import type { ScenarioStep } from "../../step/scenario.ts";
 import type { Itf } from "../../step/trace.ts";
-import { CLAIM_FORMS, parseClaim } from "./run-replay.ts";
+import { CLAIM_FORMS, type FileRequest, parseClaim } from "./run-replay.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -28,6 +28,21 @@ export function scenarioIn({ initial, steps, expect }: Fields, wrong: Wrong) {
   const stepAt = (step: unknown, at: number): ScenarioStep =>
     stepOf(step, (message, ...keys) => wrong(message, "steps", at, ...keys));
   return { scenario: { initial: initial ?? null, steps: steps.map(stepAt) }, claim };
+}
+
+/** Returns the value of the field `refusedAt`. */
+export function refusedStepIn(
+  value: unknown,
+  { scenario: { steps }, claim }: Pick<FileRequest, "scenario" | "claim">,
+  wrong: Wrong,
+): number {
+  if (claim === null || claim.outcome === "holds" || claim.outcome === "reached")
+    throw wrong("refusedAt needs a scenario that claims a failure; remove that line", "refusedAt");
+  if (isPosition(value) && value <= steps.length) return value;
+  throw wrong(
+    `refusedAt: expected the number of a step, from 1 to ${steps.length}, got ${show(value)}`,
+    "refusedAt",
+  );
 }
 
 function stepOf(step: unknown, wrong: Wrong): ScenarioStep {

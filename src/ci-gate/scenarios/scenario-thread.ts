@@ -3,6 +3,7 @@
  *
  * A scenario that claims `holds` or `reached` must meet its claim. One that claims a failure is the counterexample of a
  * repaired bug: nothing may fail along it. The spec may refuse one of its steps, because most repairs do just that.
+ * But an unrelated change can do so too, and the remaining steps then test nothing. So the file must name an early step.
  */
 
 import { type FileRequest, runReplay } from "../../check/replay/run-replay.ts";
@@ -53,11 +54,14 @@ export async function replayScenario(file: string): Promise<Replayed> {
     return { message: why, failed: { ...input, expected, replay } };
   }
   const { length } = scenario.steps;
-  const message =
-    end.step === length
-      ? `nothing fails in ${plural(length, "step")}`
-      : `the spec refuses step ${end.step + 1} of ${length}, ${scenario.steps[end.step].action}`;
-  return { message, failed: null };
+  if (end.step === length) return { message: `nothing fails in ${plural(length, "step")}`, failed: null };
+  const refused = end.step + 1;
+  const message = `the spec refuses step ${refused} of ${length}, ${scenario.steps[end.step].action}`;
+  // A refusal of the failing step is the repair itself, unless no step has run at all.
+  if (refused >= (request.refusedAt ?? Math.max(2, length))) return { message, failed: null };
+  throw wrongOption(
+    `${file}: ${message}, so the scenario stops before its failure. If the repair forbids that step, write the line "refusedAt: ${refused}" in this file; otherwise update the steps`,
+  );
 }
 
 /** The step of the first failure, or else the last step that the spec takes. */
