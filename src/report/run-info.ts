@@ -284,7 +284,7 @@ export interface Expected {
   readonly met: boolean;
 }
 
-/** Whether `--reduce` or "any" has left a property out. Any other property that is not checked needs larger parameters. */
+/** Whether dscheck has left a property out by itself. Any other property that is not checked needs larger parameters. */
 export function isLeftOut({ kind, verdict, why }: SearchResult["properties"][number]): boolean {
   return verdict === "not-checked" && (kind !== "reachable" || why !== undefined);
 }

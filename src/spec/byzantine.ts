@@ -2,13 +2,17 @@
  * Quorums with Byzantine nodes. The spec declares only the honest nodes. A faulty node has no state and takes no step:
  * it may have signed any vote, so it counts towards every quorum (docs/guides/RECIPES.md).
  */
-import type { SourceLocation } from "./call-site.ts";
+import { callSite, type SourceLocation } from "./call-site.ts";
 import { RuleError, SpecError } from "./errors.ts";
+import type { Note } from "./notes.ts";
 import { factsAt } from "./source-facts.ts";
 import { type Id, IdSet } from "./values/ids.ts";
 
 /** For each set of honest nodes that has a quorum test: whether some test counts faulty nodes. */
 const hasFaulty = new WeakMap<IdSet, boolean>();
+
+/** For each set of honest nodes: the note about a quorum that they cannot form alone. */
+const tooLarge = new WeakMap<IdSet, Note>();
 
 /**
  * Returns a test for a quorum of `size` nodes, to which the `faulty` nodes add their votes for free. The default size
@@ -33,6 +37,13 @@ export function byzantineQuorum<Node extends Id>(
       `${call} has the size ${String(size)}; pass an integer from 1 to ${total}, the number of honest and faulty nodes`,
     );
   if (hasFaulty.get(honest) !== true) hasFaulty.set(honest, faulty > 0);
+  if (needed > honest.size && !tooLarge.has(honest))
+    tooLarge.set(honest, {
+      kind: "quorum",
+      name: honest.name,
+      message: `${call} needs ${needed} votes, but the honest nodes have only ${honest.size}. So silent faulty nodes block this quorum forever, which the deadlock check does not see. Lower the quorum, add honest nodes, or check only safety with --no-deadlock`,
+      location: callSite(),
+    });
   return (voters) => {
     const votes = typeof voters === "function" ? honest.count(voters) : voters;
     if (!Number.isInteger(votes) || votes < 0 || votes > honest.size)
@@ -41,6 +52,11 @@ export function byzantineQuorum<Node extends Id>(
       );
     return votes + faulty >= needed;
   };
+}
+
+/** Returns the notes about quorums that need the vote of a faulty node. @internal */
+export function notesOfQuorums(idSets: readonly IdSet[]): Note[] {
+  return idSets.flatMap((set) => tooLarge.get(set) ?? []);
 }
 
 /**

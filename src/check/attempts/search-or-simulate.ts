@@ -22,6 +22,7 @@ import type { FailureProgress } from "./failure-progress.ts";
 import { withRefusal } from "./false-ignore.ts";
 import { withObservedReaders, withoutLimitReaders } from "./limit-readers.ts";
 import { runAttempts, type SearchOnce, SPLIT_FROM } from "./run-attempts.ts";
+import { withoutByzantineLiveness } from "./silent-nodes.ts";
 import { withBoundedCheck } from "./unlimited-rounds.ts";
 
 export interface Surroundings {
@@ -70,7 +71,8 @@ export async function searchOrSimulate(
       searchOnce,
     ).catch((error) => Promise.reject(refusal(file, error)));
     loadedInfo &&= withObservedReaders(loadedInfo, notebook.observations);
-    const covered = withoutLimitReaders(withBoundedCheck(last, loadedInfo, given), loadedInfo);
+    const bounded = withoutLimitReaders(withBoundedCheck(last, loadedInfo, given), loadedInfo);
+    const covered = withoutByzantineLiveness(bounded, loadedInfo);
     const found = withoutRefuted(covered, loadedInfo);
     return { found, loadedInfo, plan: last.plan, objection: last.objection };
   }

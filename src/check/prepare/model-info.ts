@@ -11,7 +11,7 @@ import { storedFiles } from "../../options/tla-files.ts";
 import { suitsReduce } from "../../reduce/reduce-off.ts";
 import { capital } from "../../report/layout.ts";
 import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
-import { assumedOfQuorums } from "../../spec/byzantine.ts";
+import { assumedOfQuorums, notesOfQuorums } from "../../spec/byzantine.ts";
 import { ANY, asAmount } from "../../spec/faults/amounts.ts";
 import { lacksIgnore } from "../../spec/model/declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
@@ -37,6 +37,7 @@ export function runInfo(
   const unlimitedFaults = model.unlimitedBudgets.filter(({ fault }) => fault).map(({ name }) => name);
   const roundsBudget = unlimitedRoundsOf(model);
   const ofQuorums = assumedOfQuorums(model.idSets, spec.location, progressChecks(model, options));
+  const notes = [...model.notes, ...(search.deadlock ? notesOfQuorums(model.idSets) : [])];
   const assumed = [
     ...(roundsBudget !== null && search.plan.method === "reduce" ? [LARGE_ROUNDS] : []),
     ...model.assumed,
@@ -83,7 +84,7 @@ export function runInfo(
     ...(faultsOff.length > 0 && { faultsOff }),
     ...(ofQuorums.length > 0 && { hasByzantineQuorum: true }),
     ...(assumed.length === 0 ? {} : { assumed }),
-    ...(model.notes.length === 0 ? {} : { notes: model.notes }),
+    ...(notes.length === 0 ? {} : { notes }),
     ...(model.notesIfUnused.length === 0 ? {} : { notesIfUnused: model.notesIfUnused }),
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),

@@ -68,7 +68,7 @@ export function blindSpotsInWords({ run, result }: { run: RunInfo; result: Searc
   const untested = result.failure === null ? noTemporalInWords(run, result) : [];
   return [
     ...untested,
-    ...limitReadersInWords(run, result),
+    ...withdrawnInWords(run, result),
     ...skipIdleInWords(result),
     ...reduceInWords(run, result),
   ];
@@ -98,11 +98,12 @@ function noTemporalInWords(run: RunInfo, result: SearchResult): string[] {
   ];
 }
 
-function limitReadersInWords(run: RunInfo, { properties, failure }: SearchResult): string[] {
+function withdrawnInWords(run: RunInfo, { properties, failure }: SearchResult): string[] {
   const withdrawn = properties.filter((one) => isLeftOut(one) && one.why !== undefined);
   if (withdrawn.length === 0 || failure !== null) return [];
   const names = `${listed(withdrawn.map(({ name }) => name))} ${withdrawn.length === 1 ? "was" : "were"}`;
-  return [`${names} NOT CHECKED (${reduceOption(run)}), because ${withdrawn[0].why}.`];
+  const option = run.unlimitedRounds === undefined ? "" : ` (${reduceOption(run)})`;
+  return [`${names} NOT CHECKED${option}, because ${withdrawn[0].why}.`];
 }
 
 function shortAuditInWords({ shortAudit }: SearchResult): string[] {
