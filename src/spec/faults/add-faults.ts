@@ -13,6 +13,7 @@ import { Environment, type FaultContext } from "./environment.ts";
 import { STANDARD_FAULT_NAMES, STANDARD_FAULTS, type StandardFaultName } from "./index.ts";
 import { Outages } from "./outages.ts";
 import { declaresPersistence } from "./restart.ts";
+import { notesOfScope } from "./skipped.ts";
 import { addTransport } from "./transport.ts";
 
 export type FaultBudgets = Readonly<Partial<Record<StandardFaultName, FaultAmount>>>;
@@ -41,13 +42,16 @@ export function addFaults(model: Declarations, spec: string, budgets: FaultBudge
       `${spec} cannot have the fault ${Object.keys(budgets)[0]}: built-in faults are not supported for TLA+ specs; write the fault as an action, and bound it with a constant`,
     );
   const nodes = nodesOf(model);
-  for (const name of Object.keys(budgets) as StandardFaultName[]) {
+  const names = Object.keys(budgets) as StandardFaultName[];
+  for (const name of names) {
     const lack = nodes === null ? "it has no nodes" : STANDARD_FAULTS[name].lacks(contextOf(model, nodes));
     if (lack !== null) throw new ParameterError(`${spec} cannot have the fault ${name}: ${lack}`);
     // The spec's `m.ignore` rules assume that nodes keep their memory, so such a fault switches the rules off.
     if (STANDARD_FAULTS[name].changes === "memory" && asLimit(budgets[name] ?? 0) > 0)
       model.building.forgets = true;
   }
+  const on = names.filter((name) => asLimit(budgets[name] ?? 0) > 0);
+  if (model.building.faults === null) model.notes.push(...notesOfScope(model, nodes!, on));
   setFaults(model, nodes!, budgets);
 }
 
