@@ -150,7 +150,7 @@ export function repeatAction(instance: Instance, argument: unknown, parts: PartA
   perform({ ...instance, action, bound }, argument, parts, null, null).source.close();
 }
 
-/** This is no error, because the action may mean the other messages, such as the next one in a queue. */
+/** This is no error, because the action may mean the other messages. */
 export function noteMissedMessage({ name, receive, location }: ActionDefinition): void {
   note(
     "mailbox",

@@ -188,7 +188,7 @@ function messageSlips(
         location,
       }),
     );
-  if (received.includes(null)) return specWarnings;
+  if (isRead || received.includes(null)) return specWarnings;
   for (const type of [...sent].sort()) {
     if (received.includes(type)) continue;
     const near = received.find((one) => type !== null && !sent.has(one) && isNear(one!, type));

@@ -199,27 +199,19 @@ export class ActionGroups {
     this.disabled = new DisabledGroups(this.all.length, this.#slotCount);
   }
 
-  /** Whether any action has read a state variable so far. */
-  isRead({ firstSlot, slotCount }: StateVariable): boolean {
-    for (let n = 0; n < this.#instances.length; n++) {
-      const base = this.#readsAt + n * this.#noteWords;
-      // Test the reads of whole parts, then the reads of channel heads.
-      for (const first of [firstSlot, firstSlot + this.#slotCount])
-        if (this.#hasBit(base, first, first + slotCount)) return true;
-    }
-    return false;
+  /** Whether an action of the spec has read a network so far. A delivery or a built-in fault does not count. */
+  isRead({ slots }: StateVariable): boolean {
+    return this.#instances.some(({ ordinal, action, slot: link }) => {
+      if (action.isStandardFault || action.transport !== null) return false;
+      const base = this.#readsAt + ordinal * this.#noteWords;
+      // A delivery reads the whole link, or only the head of a channel, which has another bit.
+      const delivering = action.receive?.network.role === "mailbox" ? link : -1;
+      return slots.some((slot) => slot !== delivering && this.#hasBit(base, slot));
+    });
   }
 
-  /** Whether the bitmap at `base` has a bit set in the range [first, end). */
-  #hasBit(base: number, first: number, end: number): boolean {
-    const { tables } = this.#memory;
-    for (let at = first; at < end; ) {
-      const bits = tables[base + (at >>> 5)] >>> (at & 31);
-      const left = end - at;
-      if ((left >= 32 ? bits : bits & ((1 << left) - 1)) !== 0) return true;
-      at += 32 - (at & 31);
-    }
-    return false;
+  #hasBit(base: number, at: number): boolean {
+    return (this.#memory.tables[base + (at >>> 5)] & (1 << (at & 31))) !== 0;
   }
 
   #readsOf(instance: Instance): number[] {
@@ -276,7 +268,7 @@ export class ActionGroups {
     if (owner === undefined || !Object.values(instance.bound).includes(owner)) return;
     if (reads.some((read) => this.#ownerAt[this.#partRead(read) % this.#slotCount] !== undefined)) return;
     if (typeof this.#parts.value(this.#parts.kindAt[slot], -1 - steps[1]) === "object") return;
-    if (this.#hasBit(this.#readsAt + instance.ordinal * this.#noteWords, slot, slot + 1)) return;
+    if (this.#hasBit(this.#readsAt + instance.ordinal * this.#noteWords, slot)) return;
     this.noteReads(instance, [slot]);
     this.#memory.control[CONTROL.groupsGrew] = 1;
   }

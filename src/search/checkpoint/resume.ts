@@ -64,7 +64,8 @@ function restoreEngine(context: WorkerContext, schema: CheckpointSchema, checkpo
   const { engine, control } = context;
   restore(engine, schema, checkpoint);
   for (const action of engine.model.actions)
-    if (engine.transitions.refused.hasMissedMessage(action)) noteMissedMessage(action);
+    if (action.receive?.network.role === "mailbox" && engine.transitions.refused.hasMissedMessage(action))
+      noteMissedMessage(action);
   engine.clearEvaluations();
   limitStates(context);
   context.audit.restore();

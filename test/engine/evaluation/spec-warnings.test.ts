@@ -82,6 +82,33 @@ describe("messages", () => {
     ]);
   });
 
+  test.each(["bag", "fifo"] as const)(
+    "of a type without a handler, unless an action reads the %s network",
+    (kind) => {
+      const slipsWhen = (isRead: boolean): string[] =>
+        explore(
+          modelOf((m) => {
+            const nodes = m.scalarset("node", 2);
+            const net = m.network<{ from: Node; to: Node; type: "Ask" | "Reply" }>("net", nodes, { kind });
+            const asks = m.budget("asks", 1);
+            m.action("Ask", { from: nodes, to: nodes }, (s, ends) =>
+              s.spend(asks).send(net, { type: "Ask", ...ends }),
+            );
+            m.receive("Answer", net, "Ask", (s, { from, to }) =>
+              s.send(net, { type: "Reply", from: to, to: from }),
+            );
+            m.action("Count", { to: nodes }, (s, { to }) => isRead && s.mailbox(net, to).size > 1 && s);
+            m.faults(nodes, { loss: 1 });
+          }),
+          { deadlock: false },
+        ).specWarnings.map(({ message }) => message);
+      expect(slipsWhen(false)).toEqual([
+        "Messages of type Reply are sent on net, but no action receives them",
+      ]);
+      expect(slipsWhen(true)).toEqual([]);
+    },
+  );
+
   test("on a network that no action receives from or looks into", () => {
     const slipsWhen = (isRead: boolean) =>
       explore(
@@ -129,7 +156,10 @@ describe("a receiver that looks into its own mailbox", () => {
     expect(notesOf("bag", (s, net, to) => s.mailbox(net, to).some((_, { type }) => type === "Go"))).toEqual([
       note,
     ]);
-    expect(notesOf("fifo", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([note]);
+  });
+
+  test("gets none on a FIFO link, where it sees the next message", () => {
+    expect(notesOf("fifo", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([]);
   });
 
   test("for something else gets none", () => {
