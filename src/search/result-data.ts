@@ -14,7 +14,6 @@ import { type ActionDefinition, isTemporal } from "../spec/model/definitions.ts"
 import { appliedView } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";
-import { note } from "../spec/notes.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
@@ -31,6 +30,7 @@ import type {
   UntracedViolation,
 } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
+import { noteCuttingConstraints, noteUntested } from "./untested.ts";
 
 /** A variable is reported as slow if it has at least this many values, and at least one value per ten states. */
 const SLOW_VALUES_MIN = 20_000;
@@ -147,6 +147,7 @@ export class ResultData {
     const actionNames = model.actions.map(({ name }) => name);
     const networks = [...model.learnedNetworks].map(({ name }) => name);
     const { rounds, keptTypes } = this.#options.plan.learned ?? FIRST_ATTEMPT;
+    if (this.stop === STOP.none && findings.violations().length === 0) noteCuttingConstraints(this.#engine);
     return {
       stop: this.stop,
       ...given,
@@ -322,7 +323,8 @@ export class ResultData {
         } else if (isTemporal(kind))
           verdict = (isGrounded && findings.decisionOf(check)?.verdict) || "undecided";
         else if (complete && (!isAsked || reason !== null)) verdict = "vacuous";
-        if (verdict === "holds" && !this.isUnverified) this.#noteUnreturned(check);
+        if (verdict === "holds" && this.#seesAllEvaluations && !this.isUnverified)
+          noteUntested(this.#engine, check);
         const why = verdict === "vacuous" ? (reason ?? check.property!.whyVacuous ?? null) : null;
         const isInitial = model.properties.every((one) => one.name !== check.name || one.isInitial);
         return {
@@ -333,14 +335,6 @@ export class ResultData {
           ...(isInitial ? { isInitial } : {}),
         };
       });
-  }
-
-  /** Notes the types of operation whose results `m.linearizable` never checks. A protocol may never answer its writes. */
-  #noteUnreturned({ name, property }: Check): void {
-    const types = this.#seesAllEvaluations ? this.#engine.parts.clientCalls.unreturned(name) : [];
-    if (types.length === 0) return;
-    const message = `No operation of type ${types.join(" or ")} ever returns, so ${name} checks no result of that type. If such operations should return, call returns() where they end`;
-    note("unreturned", name, message, property!.location);
   }
 
   /** Returns the reason why a property is vacuous regardless of its predicate, e.g. an empty range; else null. */

@@ -17,6 +17,11 @@ export function computesWith(fault: string): string {
   return `amount of ${fault}`;
 }
 
+/** Returns the word for the declaration of a state variable that no code can write. */
+export function onlyRead(variable: string): string {
+  return `only reads of ${variable}`;
+}
+
 /** Line and column in the bundle. */
 export type Point = readonly [line: number, column: number];
 /** The range of columns in which a stack trace may locate a call. */
@@ -29,8 +34,8 @@ export interface SourceFacts {
   readonly optionalParameters: readonly string[];
   readonly callsWithUndefined: readonly CallRange[];
   /**
-   * The first location of each field name, of `byzantineQuorum()`, of ASSERT_CALL, of `computesWith`, and of each
-   * message type in the form `type: "Ask"`.
+   * The first location of each field name, of `byzantineQuorum()`, of ASSERT_CALL, of `computesWith`, of `onlyRead`,
+   * and of each message type in the form `type: "Ask"`.
    */
   readonly words: readonly (readonly [word: string, at: Point])[];
   /**
@@ -108,6 +113,17 @@ export function saysUndefined(place: SourceLocation | null): boolean {
 export function placeOfWord(word: string, near: SourceLocation | null): SourceLocation | null {
   const at = factsAt(near)?.words.find(([known]) => known === word)?.[1];
   return at === undefined ? near : { file: near!.file, line: at[0], column: at[1] };
+}
+
+/** Whether the code of the spec can only read a state variable. */
+export function isOnlyRead({
+  name,
+  place,
+}: {
+  readonly name: string;
+  readonly place: SourceLocation | null;
+}): boolean {
+  return factsAt(place)?.words.some(([word]) => word === onlyRead(name)) ?? false;
 }
 
 /** Whether the bundle that contains `place` has an assertion that a search may evaluate. */

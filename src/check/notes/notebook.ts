@@ -11,6 +11,9 @@ import type { SourceLocation } from "../../spec/call-site.ts";
 import type { Note, Observation } from "../../spec/notes.ts";
 import { withoutPackagedPlace } from "./declared-notes.ts";
 
+/** These notes say that something never happens. With `--vary`, a search of a smaller model may have made them. */
+const KINDS_OF_WHOLE_MODEL = ["unwritten", "unreturned", "constraint"];
+
 export class Notebook {
   /** The directory of the spec. Stored locations are relative to it, so that a project can be moved. */
   readonly #directory: string;
@@ -57,7 +60,9 @@ export class Notebook {
     result: SearchResult,
     bundle: Locator,
   ): RunInfo {
-    const observed = [...this.#observations.values()].flatMap((one) => (one.type === "note" ? one.note : []));
+    const observed = [...this.#observations.values()]
+      .flatMap((one) => (one.type === "note" ? one.note : []))
+      .filter(({ kind }) => judgementOf(result).sawAll || !KINDS_OF_WHOLE_MODEL.includes(kind));
     const unused = couldUseAll(result) ? notesIfUnused.filter(({ name }) => !this.#mayBeUsed(name)) : [];
     const declared = [...notes, ...unused].map((note) => withoutPackagedPlace(note, bundle));
     const all = [...declared, ...observed].map(

@@ -1,11 +1,13 @@
 /**
- * Finds the types of operation that the clients of `m.linearizable` call, but that never return. The property checks
- * no result of such a type. Keeping the types in the monitor would multiply the states, so the workers save notes.
+ * Finds the types of operation that the clients of `m.linearizable` call, but that never return, or stay open in a final
+ * state. The property checks no result of those. Keeping the types in the monitor would multiply the states, so the
+ * workers save notes.
  */
 import { isRecord } from "immutable";
-import type { Monitor, MonitorEvent } from "../../spec/linearizable/monitor.ts";
+import { type Monitor, type MonitorEvent, possibleResults } from "../../spec/linearizable/monitor.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
+import { inAnyOrder } from "../../spec/values/order-reads.ts";
 import { recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 import { NOTE_TAGS } from "./note-tags.ts";
@@ -32,10 +34,12 @@ export class ClientCalls {
   readonly #parts: PartValues;
   /** By the name of the property, which is also the name of the variable. */
   readonly #monitors: ReadonlyMap<string, StateVariable>;
+  readonly #faultBudgets: readonly StateVariable[];
 
   constructor(parts: PartValues, model: Model) {
     this.#parts = parts;
     this.#monitors = new Map([...model.monitors].map((variable) => [variable.name, variable]));
+    this.#faultBudgets = model.variables.filter(({ role, fault }) => role === "budget" && fault);
   }
 
   /** Notes the open calls of a state in which a property is evaluated. A call that a budget disables is in no state. */
@@ -44,6 +48,27 @@ export class ClientCalls {
     if (variable === undefined) return;
     const { open } = this.#parts.value(variable.ordinal, ids[variable.firstSlot]) as Monitor;
     for (const operation of open.values()) this.#note(NOTE.open, variable, operation);
+  }
+
+  /** Notes the open calls of a final state, unless a fault may have interrupted them, or they must wait. */
+  noteFinalState(ids: Int32Array): void {
+    if (this.#monitors.size === 0) return;
+    const partOf = ({ ordinal, firstSlot }: StateVariable): unknown =>
+      this.#parts.value(ordinal, ids[firstSlot]);
+    if (this.#faultBudgets.some((budget) => partOf(budget) !== budget.initial([]))) return;
+    for (const variable of this.#monitors.values()) {
+      const monitor = partOf(variable) as Monitor;
+      for (const [client, operation] of inAnyOrder(monitor.open))
+        if (possibleResults(monitor, client).length > 0) this.#note(NOTE.openAtEnd, variable, operation);
+    }
+  }
+
+  /** Notes a faulty step, unless it spends a fault budget. No state shows such a fault. `steps` has its (slot, code) pairs. */
+  noteFault(steps: Int32Array): void {
+    if (this.#monitors.size === 0) return;
+    const slots = steps.filter((_, at) => at % 2 === 0);
+    if (!this.#faultBudgets.some(({ firstSlot }) => slots.includes(firstSlot)))
+      this.#parts.saveNote([NOTE.uncountedFault]);
   }
 
   /** Notes an event that is applied to the value `before` of any variable. */
@@ -56,13 +81,23 @@ export class ClientCalls {
 
   /** Returns the types of operation that were open in some state, and never returned. */
   unreturned(property: string): string[] {
+    const returned = this.#typesNoted(NOTE.returned, property);
+    return this.#typesNoted(NOTE.open, property).filter((type) => !returned.includes(type));
+  }
+
+  /** Returns the types of operation that `noteFinalState` has found; none if any of them may be due to a fault. */
+  openAtEnd(property: string): string[] {
+    if ([...this.#parts.notes()].some(([tag]) => tag === NOTE.uncountedFault)) return [];
+    return this.#typesNoted(NOTE.openAtEnd, property);
+  }
+
+  #typesNoted(wanted: number, property: string): string[] {
     const variable = this.#monitors.get(property);
     if (variable === undefined) return [];
-    const [open, returned] = [new Set<string>(), new Set<string>()];
-    for (const [tag, ordinal, ...type] of this.#parts.notes())
-      if ((tag === NOTE.open || tag === NOTE.returned) && ordinal === variable.ordinal)
-        (tag === NOTE.open ? open : returned).add(String.fromCodePoint(...type));
-    return [...open].filter((type) => !returned.has(type)).sort();
+    return [...this.#parts.notes()]
+      .filter(([tag, ordinal]) => tag === wanted && ordinal === variable.ordinal)
+      .map((words) => String.fromCodePoint(...words.slice(2)))
+      .sort();
   }
 
   #note(tag: number, { ordinal }: StateVariable, operation: unknown): void {

@@ -220,12 +220,14 @@ export class Checks {
 
   /** Whether a `final` test of the spec accepts a state without successors, so that it is no deadlock. */
   isFinal(ids: Int32Array): boolean {
-    return this.all.some((check) => {
+    const isFinal = this.all.some((check) => {
       if (check.kind !== "final") return false;
       const answer = this.some(check, ids);
       if (typeof answer === "boolean") return answer;
       throw finalThrew(check.name, this.observe(check, {}, ids, ids).answer as Error);
     });
+    if (isFinal) this.#parts.clientCalls.noteFinalState(ids);
+    return isFinal;
   }
 
   #answer(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {

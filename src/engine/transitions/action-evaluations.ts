@@ -262,6 +262,8 @@ export class ActionEvaluations {
     const wrote = mapped(evaluation.outcomes, (outcome) => outcome.wrote);
     const limits = evaluation.boundsHit | this.#spentBy(evaluation);
     this.refused.note(instance.action.ordinal, wrote, limits);
+    for (const { fault, steps } of evaluation.outcomes)
+      if (fault !== null) this.parts.clientCalls.noteFault(steps);
     this.onReads?.(instance.action.ordinal, evaluation);
     for (const watch of this.outcomeWatchers) watch(instance, message, evaluation.outcomes);
     const beyond = this.onEvaluation?.(instance, message, ids, evaluation) ?? [];

@@ -14,6 +14,7 @@ import { idTexts } from "./id-texts.ts";
 import { identity } from "./identity.ts";
 import { missingMembers } from "./missing-members.ts";
 import { names } from "./names.ts";
+import { onlyReadVariables } from "./only-read.ts";
 import { ParsedModule, type SourceFile } from "./parsed-module.ts";
 import { places } from "./places.ts";
 import { printedClocks } from "./printed-clocks.ts";
@@ -37,6 +38,7 @@ const RULES: readonly Rule[] = [
   missingMembers,
   idTexts,
   faultAmounts,
+  onlyReadVariables,
   places,
   selfContained,
 ];

@@ -7,6 +7,7 @@ import {
   keyValueStore,
   type Model,
   register,
+  type State,
   value,
 } from "../../../src/index.ts";
 import { eventText } from "../../../src/report/timeline.ts";
@@ -128,6 +129,60 @@ describe("a type of operation that never returns", () => {
   test("does not count if a budget disables its call, or if another call of the type returns", () => {
     expect(verdictOf(forgetting(WRITE, READ, 0))).toBe("holds");
     expect(verdictOf(forgetting(WRITE, { ...WRITE, value: 2 }, 1))).toBe("holds");
+    expect(notesMade()).toEqual([]);
+  });
+});
+
+describe("an operation that is open in a final state", () => {
+  type Skip = (m: Model, skip: (s: State) => State | false) => void;
+
+  /** A read returns on one path. `declare` adds another path, which ends without a return. */
+  function notesWith(declare: Skip): string[] {
+    const model = modelOf((m) => {
+      const ops = m.linearizable("L", register<number>(0));
+      const phase = m.cell("phase", "idle");
+      m.action("Ask", (s) => s.get(phase) === "idle" && ops.call(s, "c", READ).set(phase, "asked"));
+      m.action("Answer", (s) => s.get(phase) === "asked" && ops.returns(s, "c", 0).set(phase, "done"));
+      declare(m, (s) => s.get(phase) === "asked" && s.set(phase, "done"));
+      m.final("Done", (s) => s.get(phase) === "done");
+    });
+    notesMade();
+    expect(explore(model).properties[0].verdict).toBe("holds");
+    return notesMade();
+  }
+
+  const counted: Skip = (m, skip) => {
+    const losses = m.faultBudget("losses", 1);
+    m.action("Drop", (s) => skip(s.spend(losses)), { fault: "loss" });
+  };
+
+  test("gets a note, also beside a fault", () => {
+    expect(notesWith((m, skip) => m.action("FromCache", skip))).toEqual(["unreturned:L"]);
+    expect(
+      notesWith((m, skip) => {
+        m.action("FromCache", skip);
+        counted(m, skip);
+      }),
+    ).toEqual(["unreturned:L"]);
+  });
+
+  test("gets none if a fault has interrupted it", () => {
+    expect(notesWith(counted)).toEqual([]);
+    expect(notesWith((m, skip) => m.action("Drop", skip, { fault: "loss" }))).toEqual([]);
+    expect(notesWith((m, skip) => m.action("Drop", (s) => skip(s.asFault("loss"))))).toEqual([]);
+  });
+
+  test("gets none if it must wait", () => {
+    const model = modelOf((m) => {
+      const ops = m.linearizable("L", { initial: 1, apply: (n, _: string) => n > 0 && [n - 1, "ok"] });
+      const isDone = m.cell("isDone", false);
+      m.action("TakeTwice", (s) => {
+        const once = ops.returns(ops.call(s, "c", "take"), "c", "ok");
+        return !s.get(isDone) && ops.call(once, "c", "take").set(isDone, true);
+      });
+      m.final("Done", (s) => s.get(isDone));
+    });
+    expect(explore(model).properties[0].verdict).toBe("holds");
     expect(notesMade()).toEqual([]);
   });
 });
