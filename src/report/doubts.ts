@@ -49,7 +49,7 @@ export function doubtsOf(run: RunInfo, result: SearchResult): Note[] {
 
 /** Whether a doubt says that something never happens. A search of another size may then remove it. */
 export function isAbsence({ kind }: Pick<Note, "kind">): boolean {
-  return ["never-enabled", "vacuous", "no-property", "unwritten", "unused"].includes(kind);
+  return ["never-enabled", "vacuous", "no-property", "unused"].includes(kind);
 }
 
 function describesSearch({ kind }: Note): boolean {
@@ -104,10 +104,23 @@ function leftOutDoubt({ declared }: RunInfo, { name, why }: PropertyResult): Not
   };
 }
 
-/** A built-in fault that can change nothing, such as a restart that loses no data, is no mistake of the spec. */
+/** Whether an action may stay disabled. A built-in fault may have nothing to change, as in a restart that loses no data. */
+function isExempt(
+  action: RunInfo["declared"]["actions"][number],
+  { bounds, whyNever }: SearchResult,
+): boolean {
+  if (action.isOptional || action.isBuiltIn) return true;
+  // The line `Faults` names the spec's own faults that are off.
+  const budgets = bounds.filter(({ kind }) => kind === "fault");
+  const off = budgets.filter(({ limit }) => limit === 0);
+  if (!action.fault || off.length === 0) return false;
+  const blocking: readonly string[] = whyNever?.[action.name]?.match(/[^\s(]+(?==0[,)])/g) ?? [];
+  return off.length === budgets.length || off.some(({ name }) => blocking.includes(name));
+}
+
 export function neverEnabledOf({ declared }: RunInfo, result: SearchResult): Note[] {
   const { coverage, specWarnings, whyNever } = result;
-  const exempt = declared.actions.filter(({ isOptional, isBuiltIn }) => isOptional || isBuiltIn);
+  const exempt = declared.actions.filter((action) => isExempt(action, result));
   return Object.keys(coverage.actions)
     .filter((name) => coverage.actions[name].enabled === 0 && !exempt.some((one) => one.name === name))
     .map((name) => {

@@ -136,21 +136,21 @@ describe("a check that holds must have covered its spec", () => {
     expect(ran.stdout).toContain("1 of 2 checks as expected, 1 failed\n");
     const text = ran.stdout.replaceAll(/\s+/g, " ");
     expect(text).toContain(
-      `Action Jump is never enabled: its guard is false in every reachable state (specs/light.ts:${jump}); no other check covers it; correct its guard. Add it to this check's allow.neverEnabled only`,
+      `specs/light.ts:${jump}: Action Jump is never enabled: its guard is false in every reachable state. No other check covers it; correct its guard. Add it to this check's allow.neverEnabled only`,
     );
     expect(text).toContain(
-      `its premise is never true (specs/light.ts:${lost}); no other check covers it; correct its premise. Add it to this check's allow.vacuous only`,
+      `specs/light.ts:${lost}: Invariant NothingLost is vacuous: its premise is never true. No other check covers it; correct its premise. Add it to this check's allow.vacuous only`,
     );
     expect(ran.stdout.match(/^::error file=specs\/light.ts,line=\d+/gm)).toEqual([
       `::error file=specs/light.ts,line=${jump}`,
       `::error file=specs/light.ts,line=${lost}`,
     ]);
     expect(repository.read("dscheck-report/summary.md")).toContain(
-      "- Action Jump is never enabled: its guard is false in every reachable state (specs/",
+      "Action Jump is never enabled: its guard is false in every reachable state. No other check",
     );
     const junit = repository.read("dscheck-report/junit.xml");
-    expect(junit).toMatch(/<testsuites name="dscheck" tests="\d+" failures="2" errors="0" skipped="0"/);
-    expect(junit).toMatch(new RegExp(`name="action Jump" [^>]*line="${jump}"`));
+    expect(junit).toMatch(/<testsuites name="dscheck" tests="\d+" failures="2" errors="0" skipped="1"/);
+    expect(junit).toMatch(new RegExp(`name="doubt never-enabled:Jump" [^>]*line="${jump}"`));
     const sarif = repository.read("dscheck-report/results.sarif");
     expect(sarifErrors(sarif)).toEqual([]);
     const { runs } = JSON.parse(sarif) as SarifText;
@@ -171,12 +171,12 @@ describe("a check that holds must have covered its spec", () => {
     const ran = ci(`properties: ["On"], allow: { neverEnabled: ["Jump", "Switch"] }`);
     expect(ran.code).toBe(0);
     expect(ran.stdout).toContain(
-      "allow.neverEnabled: Switch no longer causes a warning; remove it from this list",
+      "allow.neverEnabled: Switch no longer causes a doubt; remove it from this list",
     );
     expect(ran.stdout).toMatch(
-      /^::warning file=dscheck\.config\.ts,line=5,[^\n]+Switch no longer causes a warning/m,
+      /^::warning file=dscheck\.config\.ts,line=5,[^\n]+Switch no longer causes a doubt/m,
     );
-    expect(repository.read("dscheck-report/summary.md")).toContain("Switch no longer causes a warning");
+    expect(repository.read("dscheck-report/summary.md")).toContain("Switch no longer causes a doubt");
   });
 
   test("where a violation is expected, coverage is not judged, and nothing can be allowed", () => {

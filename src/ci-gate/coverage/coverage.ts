@@ -56,7 +56,7 @@ export const FAILING_GAPS: Readonly<Record<string, boolean>> = Object.fromEntrie
   Object.values(KINDS).map((kind) => [kind, true]),
 );
 
-const GAP_KINDS: readonly string[] = [...Object.values(KINDS), "no-property", "unwritten"];
+const GAP_KINDS: readonly string[] = [...Object.values(KINDS), "no-property"];
 
 /** Returns the ids of the doubts that the check's `allow` names. */
 export function allowedGaps({ allow = {} }: CiCheck): string[] {

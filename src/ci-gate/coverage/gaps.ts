@@ -43,16 +43,10 @@ export function closedGaps(row: CiRow, others: readonly CiRow[]): { ids: string[
   });
   const sentences = closed.flatMap(({ gap: { kind, name }, closer }) =>
     // The verdict already says that a check has no property.
-    kind === "no-property" ? [] : `${name} is ${GAP_WORDS[kind]} here, but ${closer.name} covers it.`,
+    kind === "no-property" ? [] : `${name} is ${kind.replace("-", " ")} here, but ${closer.name} covers it.`,
   );
   return { ids: closed.map(({ gap }) => gap.id), caveats: [...untakenInWords(row, others), ...sentences] };
 }
-
-const GAP_WORDS: Readonly<Record<string, string>> = {
-  "never-enabled": "never enabled",
-  vacuous: "vacuous",
-  unwritten: "never written",
-};
 
 /** An action that no walk takes fails nothing, but a pass names it unless an earlier check has taken it. */
 function untakenInWords(row: CiRow, others: readonly CiRow[]): string[] {

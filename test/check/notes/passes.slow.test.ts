@@ -23,11 +23,16 @@ export default defineSpec({ name: "${name}", model(m) {
 const LOW = 'm.invariant("Low", (s) => s.get(x) < 2);';
 const NEVER = 'm.action("Never", (s) => s.get(x) === 2 && s.set(x, 0));';
 const VACUOUS = 'm.invariant("High", (s) => s.get(x) < 3, { premise: (s) => s.get(x) === 2 });';
+const fault = (name: string, limit: number, from: number) =>
+  `const ${name} = m.faultBudget("${name}s", ${limit});
+  m.action("${name}", (s) => s.get(x) === ${from} && s.spend(${name}).set(x, 0), { fault: true });`;
 const NOTE = 'm.note("tiny", "The model is tiny");';
 
 const CASES: [name: string, body: string, options: CheckOptions, code: number, ids: string[]][] = [
   ["clean", LOW, {}, 0, []],
   ["never", LOW + NEVER, {}, 15, ["never-enabled:Never"]],
+  ["fault-off", LOW + fault("a", 0, 1), {}, 0, []],
+  ["one-fault-off", LOW + fault("a", 0, 1) + fault("b", 1, 2), {}, 15, ["never-enabled:b"]],
   ["vacuous", VACUOUS, {}, 15, ["vacuous:High"]],
   ["empty", "", {}, 15, ["no-property:all"]],
   ["counted", "", { deadlock: false }, 15, ["no-property:all"]],

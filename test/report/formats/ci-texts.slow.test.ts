@@ -2,6 +2,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { concluded } from "../../../src/check/notes/conclude.ts";
 import { githubReport } from "../../../src/report/formats/github.ts";
 import { junitDocument, junitReport } from "../../../src/report/formats/junit.ts";
 import { markdownReport } from "../../../src/report/formats/markdown.ts";
@@ -247,18 +248,21 @@ test("an expectation that was not met is a failure of its own", async () => {
 });
 
 test("a vacuous property is skipped in JUnit, and reported in the other formats", async () => {
-  const given = input({
+  const searched = input({
     properties: [
       { name: "ElectionSafety", kind: "invariant", verdict: "vacuous" },
       { name: "Large", kind: "reachable", verdict: "not-checked" },
     ],
     coverage: { actions: { Timeout: { enabled: 0, generated: 0 } } },
   });
+  const given = concluded(searched, { isStrict: false, allowed: [] });
   const suite = junitSuite(await junitReport(given));
   expect(suite.testcase.map(({ skipped }) => skipped?.["@message"])).toEqual([
     "vacuous: its premise was never true",
     "not checked: the model's parameters are too small for this property",
     undefined,
+    "Action Timeout is never enabled",
+    "Invariant ElectionSafety is vacuous: its premise is never true",
   ]);
   const told = githubReport(given);
   expect(told).toContain(
@@ -268,9 +272,7 @@ test("a vacuous property is skipped in JUnit, and reported in the other formats"
     "::warning file=specs/raft.ts,line=60,col=5,title=Action Timeout is never enabled (raft)::",
   );
   expect(sarif(given).results.map(({ level }) => level)).toEqual(["warning", "warning"]);
-  expect(markdownReport(given)).toContain(
-    "\nWarning: Action Timeout is never enabled <code>specs/raft.ts:60</code>\n",
-  );
+  expect(markdownReport(given)).toContain("\nWarning: specs/raft.ts:60: Action Timeout is never enabled. ");
 });
 
 describe("fingerprints", () => {
