@@ -58,7 +58,7 @@ test("--vary finds figure 8 beyond the default budgets, and its command gives th
   timeout: 400_000,
 }, () => {
   const words =
-    "specs/raft.ts --set bug=commit-old-term --property StateMachineSafety --simulate --vary --max-seconds 150 --format json";
+    "specs/raft.ts --set bug=commit-old-term --property StateMachineSafety --simulate --vary --max-states 20000 --format json";
   const report = JSON.parse(dscheck(words.split(" ")).stdout);
   expect(report.parameters).toMatchObject({ nodes: 3, maxElections: 4, requests: 2, restart: 0 });
   expect(report.simulation.spent).toEqual({ elections: 4, requests: 2 });
