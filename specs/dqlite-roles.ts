@@ -14,7 +14,8 @@
  * LeaderFound shows the symptom. The invariant LeaderIsVoter fails earlier, so pass `--skip-property LeaderIsVoter`.
  */
 import { defineSpec, faultBudget, flag, integer, type Model, type StateView } from "dscheck";
-import { declareCluster, hasFault } from "./raft/cluster.ts";
+import { hasFault } from "./raft/cluster/options.ts";
+import { declareCluster } from "./raft/cluster.ts";
 import type { Cluster } from "./raft/cluster-interface.ts";
 import { declareDisks } from "./raft/features/dqlite-disk.ts";
 import { type Membership, membership } from "./raft/features/members.ts";

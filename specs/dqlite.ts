@@ -7,7 +7,8 @@
  * published facts from our inferences; bugs/cr-372.ts and bugs/cr-450.ts show two of the defects.
  */
 import { choice, defineSpec, faultBudget, integer, value } from "dscheck";
-import { declareCluster, hasFault } from "./raft/cluster.ts";
+import { hasFault } from "./raft/cluster/options.ts";
+import { declareCluster } from "./raft/cluster.ts";
 import { DEFECTS, declareDisks } from "./raft/features/dqlite-disk.ts";
 import { batches } from "./raft/modules/batches.ts";
 import { declareProperties } from "./raft/properties.ts";

@@ -7,7 +7,8 @@
 import { choice, defineSpec, faultBudget, flag, integer } from "dscheck";
 import { declareAvailability } from "./raft/availability.ts";
 import { BUG_NAMES, withBug } from "./raft/bugs.ts";
-import { declareCluster, hasFault } from "./raft/cluster.ts";
+import { hasFault } from "./raft/cluster/options.ts";
+import { declareCluster } from "./raft/cluster.ts";
 import { declareClients } from "./raft/features/clients.ts";
 import { batches } from "./raft/modules/batches.ts";
 import { declareProperties } from "./raft/properties.ts";

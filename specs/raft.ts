@@ -56,9 +56,10 @@
  */
 import { choice, defineSpec, faultBudget, flag, integer, type State } from "dscheck";
 import { BUG_NAMES, withBug } from "./raft/bugs.ts";
+import { hasFault } from "./raft/cluster/options.ts";
 import { declareRounds } from "./raft/cluster/rounds.ts";
-import { declareCluster, hasFault } from "./raft/cluster.ts";
-import { FORMER_VALUES, withFormer } from "./raft/former-parameters.ts";
+import { declareCluster } from "./raft/cluster.ts";
+import { FORMER_VALUES } from "./raft/former-parameters.ts";
 import { declareGivingUp } from "./raft/giving-up.ts";
 import { declareLiveness } from "./raft/liveness.ts";
 import { batches } from "./raft/modules/batches.ts";
@@ -84,7 +85,7 @@ export default defineSpec({
   name: "raft",
   summary: "Raft: leader election and log replication, with faults and seeded bugs",
   source: "Ongaro, Ousterhout: In search of an understandable consensus algorithm (extended version), 2014",
-  parameters: withFormer({
+  parameters: {
     nodes: integer({ default: 3, min: 1, max: 9, meaning: "number of servers" }),
     maxElections: integer({
       default: 2,
@@ -117,7 +118,7 @@ export default defineSpec({
       meaning: "assume that faults eventually stop, and check liveness; see raft/liveness.ts",
     }),
     bug: choice(BUG_NAMES, { default: "none", meaning: "a seeded bug; see specs/manifest/raft-bugs.ts" }),
-  }),
+  },
   ...FORMER_VALUES,
   assumptions: [
     {

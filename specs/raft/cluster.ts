@@ -17,8 +17,6 @@ import { declareElection, declareFollower, declareLeader } from "./handlers.ts";
 import { declareGrounds, declareIgnored, REDUCTIONS } from "./reductions.ts";
 import type { Message, Node } from "./server.ts";
 
-export { hasFault } from "./cluster/options.ts";
-
 export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOptions): Cluster {
   const c = declareContext(m, nodes, planOf(m, options, nodes));
   declareIgnored(m, {

@@ -33,8 +33,6 @@ import {
   termOf,
 } from "./server.ts";
 
-export { entryOf } from "./histories.ts";
-
 export interface Variables {
   readonly nodes: IdSet<Node>;
   readonly server: PerNode<Node, ServerRecord>;

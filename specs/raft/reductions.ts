@@ -74,9 +74,6 @@ import {
   type ServerRecord,
 } from "./server.ts";
 
-export { heartbeat, nextMessage } from "./sending.ts";
-export { named };
-
 export const REDUCTIONS = ["ignored", "refusals", "sending", "heartbeats", "steps", "entries"] as const;
 /** The name of a shortcut. */
 export type Reduction = (typeof REDUCTIONS)[number];

@@ -1,6 +1,8 @@
 /** Raft: the advice that reports give about a variant's reductions. */
+
+import { named } from "../../variant/wording.ts";
 import type { AnyFeature, Replacement } from "../feature.ts";
-import { named, type Reduction, RULES_OF_IGNORED } from "../reductions.ts";
+import { type Reduction, RULES_OF_IGNORED } from "../reductions.ts";
 
 const inWords = (features: readonly AnyFeature[]): string =>
   features.map(({ name }) => `the feature ${name}`).join(" and ");

@@ -1,9 +1,10 @@
 /** Rules of Raft (Ongaro, Ousterhout 2014, figure 2) that fail at the wrong step, long before any data is lost. */
 import type { Model, StateView } from "dscheck";
 import { is, List } from "immutable";
+import { isDown } from "../../library/outages.ts";
 import type { PropertyName } from "./plan.ts";
 import { planIn } from "./shapes.ts";
-import { isDown, nodesIn, type System } from "./system.ts";
+import { nodesIn, type System } from "./system.ts";
 import { committedIn, leads, type RaftView, staysLeader, votersIn, writesIn } from "./view.ts";
 
 export function declareEarlyProperties(m: Model, system: System): void {

@@ -1,9 +1,11 @@
 /** The actions that give a node an input: timers, requests of clients, and requests of an operator. */
 import type { Budget, Cell, Model, StateView } from "dscheck";
 import type { Set } from "immutable";
+import { spending } from "../../library/budgets.ts";
+import { isDown } from "../../library/outages.ts";
 import type { Plan } from "./plan.ts";
 import { planIn } from "./shapes.ts";
-import { actionName, isDown, nodesIn, type System, spending } from "./system.ts";
+import { actionName, nodesIn, type System } from "./system.ts";
 import { leads, membersIn, type Node, type RaftView, votersIn } from "./view.ts";
 
 export function declareInputs(m: Model, system: System): void {

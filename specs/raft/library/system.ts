@@ -17,9 +17,6 @@ import type { Plan } from "./plan.ts";
 import { declareShapes, declareStarts, type Shapes } from "./shapes.ts";
 import { expectOptionalFields, expectRaftView, type Node, type Output, type RaftView } from "./view.ts";
 
-export { spending } from "../../library/budgets.ts";
-export { isClosed, isDown, powerOf } from "../../library/outages.ts";
-
 /** A variable is null if the check has no step that would change it. */
 export interface System extends Outages<Node> {
   readonly plan: Plan;

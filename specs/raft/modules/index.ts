@@ -1,6 +1,6 @@
 /** Raft's modules: their switches, their bounds, and the feature that each switch enables. */
 import { faultBudget, flag, integer, type Model, type ParameterValues } from "dscheck";
-import { hasFault } from "../cluster.ts";
+import { hasFault } from "../cluster/options.ts";
 import type { AnyFeature } from "../feature.ts";
 import { batches } from "./batches.ts";
 import { checkQuorum } from "./check-quorum.ts";

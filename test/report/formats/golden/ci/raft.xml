@@ -9,8 +9,8 @@
       <property name="distinct" value="872"/>
       <property name="depth" value="7"/>
     </properties>
-    <testcase name="ElectionSafety" classname="dscheck.raft (nodes=3, maxElections=2, maxTerm=20, requests=2, entriesMax=1, restart=1, powerLoss=0, stepDown=0, retry=0, loss=0, duplication=0, unreduced=nothing, lemmas=true, ghosts=true, calm=false, bug=vote-not-persisted)" time="0.000" file="specs/raft/properties.ts" line="162">
-      <failure message="Invariant ElectionSafety(n3, n3) is violated after 7 steps" type="invariant">Invariant ElectionSafety(n3, n3) is violated after 7 steps (specs/raft/properties.ts:162)
+    <testcase name="ElectionSafety" classname="dscheck.raft (nodes=3, maxElections=2, maxTerm=20, requests=2, entriesMax=1, restart=1, powerLoss=0, stepDown=0, retry=0, loss=0, duplication=0, unreduced=nothing, lemmas=true, ghosts=true, calm=false, bug=vote-not-persisted)" time="0.000" file="specs/raft/properties.ts" line="160">
+      <failure message="Invariant ElectionSafety(n3, n3) is violated after 7 steps" type="invariant">Invariant ElectionSafety(n3, n3) is violated after 7 steps (specs/raft/properties.ts:160)
   at most one leader is elected in a term (Raft paper, 5.2)
 
 A shortest trace, with 1 fault (!). Steps show only changes. * marks the steps that led to the
