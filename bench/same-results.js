@@ -18,9 +18,6 @@ import { describeRevision, withRevision } from "./revision.js";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 
-/** Revisions up to 0.7.0 lack this field. */
-const NEW_FIELD = /^(conclusion|attempts): nothing ->/;
-
 async function main() {
   const { values: given } = parseArgs({
     options: { against: { type: "string" }, only: { type: "string", default: "" } },
@@ -38,7 +35,7 @@ async function main() {
   await withRevision(ROOT, revision, interrupt.signal, async (tree) => {
     for (const words of commands) {
       const [old, now] = await Promise.all([tree, ROOT].map((one) => reportOf(one, words, interrupt.signal)));
-      const differences = differencesIn(old, now).filter((line) => !NEW_FIELD.test(line));
+      const differences = differencesIn(old, now);
       if (differences.length === 0) continue;
       different++;
       console.log(`\n${words.join(" ")}\n${differences.map((line) => `  ${line}`).join("\n")}`);
