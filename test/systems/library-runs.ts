@@ -1,4 +1,4 @@
-/** Runs dscheck on a driver, and returns the facts that the tests of PySyncObj and MicroRaft compare. */
+/** Runs dscheck on a driver, and returns the facts that the tests of real libraries compare. */
 import { expect } from "vitest";
 import { dscheck } from "../cli/binary.ts";
 

@@ -3,20 +3,13 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { realAnswers } from "./library-runs.ts";
 import { output } from "./programs.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 const EXAMPLE = join(ROOT, "examples/drivers/etcd");
-
-function answers(id: string): string[] {
-  const { code, stdout, stderr } = dscheck(["reproduce", id, "--real", "--format", "json"]);
-  expect(code, stderr).toBe(0);
-  return JSON.parse(stdout).real.map(
-    ({ library, answer }: Record<string, string>) => `${library}: ${answer}`,
-  );
-}
 
 /** Builds the driver for a version of etcd's library, and searches it. */
 function search(version: string, words: readonly string[]) {
@@ -39,7 +32,7 @@ const TWO_NODES = ["--nodes", "2", "--set", "elections=2", "--set", "reads=1"];
 
 describe("etcd", () => {
   test("quick: the spec's counterexample is a stale read in v3.1.1, and impossible in v3.1.2", () => {
-    expect(answers("et-7331")).toEqual([
+    expect(realAnswers("et-7331")).toEqual([
       "github.com/coreos/etcd v3.1.1: reproduced",
       "github.com/coreos/etcd v3.1.2: cannot follow",
     ]);
@@ -60,5 +53,5 @@ describe("etcd", () => {
 });
 
 test.each(["cr-372", "cr-fig8"])("Debian 12's libraft has %s", (id) => {
-  expect(answers(id)).toEqual(["the installed libraft: reproduced"]);
+  expect(realAnswers(id)).toEqual(["the installed libraft: reproduced"]);
 });
