@@ -62,6 +62,7 @@ export default defineSpec({
     const canElect = (s: StateView): boolean => !p.preVote && !s.get(hasLeader);
     if (!p.preVote) m.action("Elect", {}, (s) => canElect(s) && s.set(hasLeader, true));
 
+    m.final("Finished", (s) => s.get(entry) === "committed");
     m.fair("weak", p.preVote ? ["Return"] : ["Timeout", "Return", "Elect"]);
     m.fair(p.steady ? "strong" : "weak", ["Accept", "Commit"]);
     m.eventually("Committed", (s) => s.get(entry) === "committed", {

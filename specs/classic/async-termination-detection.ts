@@ -73,6 +73,7 @@ export default defineSpec({
       meaning: "a computation that has terminated does not resume",
     });
     m.reachable("Detected", (s) => s.get(detected));
+    m.final("Over", (s) => s.get(detected));
 
     m.limit("maxPending", p.maxPending);
     m.simplifies({

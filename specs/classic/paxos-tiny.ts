@@ -104,6 +104,8 @@ export default defineSpec({
       meaning: "a value can be chosen in the first ballot",
     });
 
+    m.final("AllVotedInLastBallot", (s) => acceptors.every((a) => s.get(sent2b, a).has(p.ballots - 1)));
+
     m.limit("values", p.values);
     m.limit("ballots", p.ballots);
     m.simplifies({

@@ -103,6 +103,8 @@ export default defineSpec({
 
     m.reachable("Decided", (s) => s.get(decision) !== null, { meaning: "a value can be decided" });
 
+    m.final("HasDecision", (s) => s.get(decision) !== null);
+
     m.limit("values", p.values);
     m.limit("maxBallot", p.maxBallot);
     m.simplifies({

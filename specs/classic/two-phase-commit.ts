@@ -83,6 +83,8 @@ export default defineSpec({
       { meaning: "no resource manager has committed while another has aborted" },
     );
 
+    m.final("AllDecided", (s) => managers.every((i) => ["committed", "aborted"].includes(s.get(phase, i))));
+
     m.reachable("AllCommitted", (s) => managers.every((i) => s.get(phase, i) === "committed"), {
       meaning: "all resource managers can commit",
     });

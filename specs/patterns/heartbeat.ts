@@ -91,6 +91,8 @@ export default defineSpec({
     m.reachable("DoneAfterReassignment", (s) => s.get(attempts) > 1 && s.get(commits) === 1, {
       expected: p.pause + p.crash > 0,
     });
+    // The protocol may stop here. Any other state in which it cannot continue is a deadlock.
+    m.final("Done", (s) => s.get(commits) > 0);
 
     m.simplifies({
       "no messages": "Heartbeats and commits arrive at once.",
