@@ -155,9 +155,7 @@ function warningLines({ input, unusedAllowances, place, fellBack }: CiRow): stri
   if (input === null) return [];
   const { run, result, report } = input;
   // The other kinds of warnings are gaps, which `differences` or `caveats` have.
-  const warnings = warningsOf(run, result).filter(({ kind }) =>
-    ["slip", "stuck", "configuration"].includes(kind),
-  );
+  const warnings = warningsOf(run, result).filter(({ kind }) => ["slip", "configuration"].includes(kind));
   return said([
     ...(fellBack === undefined ? [] : [`warning: ${fellBack}`]),
     ...warnings.map((warning) => `warning: ${warningText(warning)}`),

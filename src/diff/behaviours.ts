@@ -12,7 +12,7 @@
 import type { Parts, Stepper, Successor } from "../step/stepper.ts";
 import { BreadthFirst } from "../util/breadth-first.ts";
 import { cached } from "../util/maps.ts";
-import { MemoizedSteps, type Numbers } from "./memoized-steps.ts";
+import { MemoizedSteps, type NumberedSuccessor, type Numbers } from "./memoized-steps.ts";
 
 export const BEFORE = 0;
 export const ENDED = 1;
@@ -90,11 +90,14 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
     expandedCount++;
     const parts = memoized.partsOf(state);
     const isInside = stepper.isInside(parts);
-    const { successors, cut } = isInside ? memoized.expand(state) : { successors: [], cut: true };
-    if (successors.length === 0) {
-      const label = labels.idOf(observer.end(cut ? "bound" : stepper.isFinal(parts) ? "final" : "deadlock"));
-      addState(label === HIDDEN ? [] : [[label, ENDED]]);
-    } else addState(successors.map((one) => [labels.idOf(observer.step(parts, one)), enter(one.numbers)]));
+    const successors = isInside ? memoized.expand(state) : [];
+    const taken = successors.map((one): [number, number] => [
+      labels.idOf(observer.step(parts, one)),
+      enter(one.numbers),
+    ]);
+    const end = isInside ? endIn(stepper, parts, state, successors) : "bound";
+    const label = end === null ? HIDDEN : labels.idOf(observer.end(end));
+    addState(label === HIDDEN ? taken : [...taken, [label, ENDED]]);
   }
   for (let at = expandedCount; at < states.size; at++) addState([]);
   return {
@@ -106,6 +109,21 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
     choice: Int32Array.from(steps.choice),
     labels: labels.texts,
   };
+}
+
+/** Says how a behaviour ends in a state; null if the protocol continues. */
+function endIn(
+  stepper: Stepper,
+  parts: Parts,
+  numbers: Numbers,
+  successors: readonly NumberedSuccessor[],
+): End | null {
+  // This test spares most states the rule, which calls the spec without memoization.
+  const isProgress = (one: NumberedSuccessor): boolean =>
+    one.fault === null && one.numbers.some((number, slot) => number !== numbers[slot]);
+  if (successors.some(isProgress)) return null;
+  // A state in which an action throws has no standstill, but the behaviour ends there too.
+  return stepper.deadlocks.standstillIn(parts) ?? (successors.length === 0 ? "deadlock" : null);
 }
 
 /** Replays step indexes from the root state. Returns the initial state and each successor. Omits a step to ENDED. */

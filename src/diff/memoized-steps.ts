@@ -30,7 +30,6 @@ export interface NumberedSuccessor extends Successor {
 interface Memoized {
   readonly outcomes: readonly (ActionOutcome & { readonly text: string })[];
   /** Whether a bound blocked an outcome. */
-  readonly isCut: boolean;
 }
 
 /**
@@ -46,7 +45,6 @@ interface TreeNode {
 }
 
 const NOT_POSSIBLE = -1;
-const BUDGET_SPENT = -2;
 
 export class MemoizedSteps {
   readonly #stepper: Stepper;
@@ -75,28 +73,24 @@ export class MemoizedSteps {
   }
 
   /**
-   * Returns the successors in the order of `Stepper.expand`, and whether a bound or budget blocked a step. An action
-   * that throws has no outcomes. Throws a RuleError on a spec error, and an objection if an action depends on
-   * ignored messages.
+   * Returns the successors in the order of `Stepper.expand`. An action that throws has no outcomes. Throws a RuleError
+   * on a spec error, and an objection if an action depends on ignored messages.
    */
-  expand(numbers: Numbers): { readonly successors: readonly NumberedSuccessor[]; readonly cut: boolean } {
+  expand(numbers: Numbers): NumberedSuccessor[] {
     const successors: NumberedSuccessor[] = [];
     const from = this.partsOf(numbers);
-    let cut = false;
     for (const instance of this.#stepper.instances) {
-      const { outcomes, isCut } = this.#outcomesOf(instance, numbers);
-      cut ||= isCut;
+      const { outcomes } = this.#outcomesOf(instance, numbers);
       for (const outcome of outcomes) {
         const applied = this.#apply(numbers, outcome.operations);
-        if (applied === BUDGET_SPENT) cut = true;
-        else if (applied !== NOT_POSSIBLE) {
+        if (applied !== NOT_POSSIBLE) {
           const ignored = this.#dropIgnored(applied);
           const parts = this.partsOf(applied);
           successors.push({ from, instance, ...outcome, numbers: applied, parts, ignored });
         }
       }
     }
-    return { successors, cut };
+    return successors;
   }
 
   #outcomesOf(instance: Instance, numbers: Numbers): Memoized {
@@ -123,31 +117,24 @@ export class MemoizedSteps {
 
   #evaluate(instance: Instance, numbers: Numbers, recorder: Recorder): Memoized {
     const outcomes: Memoized["outcomes"][number][] = [];
-    let isCut = false;
     const partAt = (slot: number): unknown => this.#values[numbers[slot]];
     if (instance.action.receive !== null) recorder.note(0, instance.slot, null);
     for (const message of messagesFor(instance, partAt)) {
       const evaluation = evaluateAction(instance, message, partAt, recorder);
-      isCut ||= evaluation.boundsHit.length > 0;
       for (const outcome of evaluation.outcomes)
         outcomes.push({ ...outcome, text: actionText(instance, outcome.argument) });
     }
-    return { outcomes, isCut };
+    return { outcomes };
   }
 
-  #apply(
-    numbers: Numbers,
-    operations: readonly Operation[],
-  ): number[] | typeof NOT_POSSIBLE | typeof BUDGET_SPENT {
+  #apply(numbers: Numbers, operations: readonly Operation[]): number[] | typeof NOT_POSSIBLE {
     const made = [...numbers];
-    let isSpent = false;
     for (const operation of operations) {
       const number = this.#applyOne(operation, made[operation.slot]);
       if (number === NOT_POSSIBLE) return NOT_POSSIBLE;
-      if (number === BUDGET_SPENT) isSpent = true;
-      else made[operation.slot] = number;
+      made[operation.slot] = number;
     }
-    return isSpent ? BUDGET_SPENT : made;
+    return made;
   }
 
   /** Removes ignored messages from the links in `numbers`, in place, and returns these messages. */
@@ -168,13 +155,12 @@ export class MemoizedSteps {
     return all;
   }
 
-  /** Applies an operation to the value `number`. Returns the new value's number, NOT_POSSIBLE or BUDGET_SPENT. */
+  /** Applies an operation to the value `number`. Returns the new value's number, or NOT_POSSIBLE. */
   #applyOne(operation: Operation, number: number): number {
     const known = cached(this.#applied, operation, () => new Map());
     return cached(known, number, () => {
       const part = this.#stepper.applied(this.#values[number], operation);
-      if (!(part instanceof Disabled)) return this.#numberOf(part);
-      return part.budget === null ? NOT_POSSIBLE : BUDGET_SPENT;
+      return part instanceof Disabled ? NOT_POSSIBLE : this.#numberOf(part);
     });
   }
 

@@ -140,14 +140,7 @@ export class Session {
       failures,
       relevant: [...relevant].filter((step) => step > 0).sort((a, b) => a - b),
       reached: reachedAt(this.#stepper, { states }),
-      end:
-        successors.length > 0 || errors.length > 0
-          ? null
-          : this.#stepper.isFinal(here)
-            ? "final"
-            : cut
-              ? "bound"
-              : "deadlock",
+      end: successors.length > 0 || errors.length > 0 ? null : this.#stepper.deadlocks.standstillIn(here),
       isCut: cut,
       outside: this.#stepper.constraintsBroken(here),
       offers: this.#choicesAt(here).map((one) => {

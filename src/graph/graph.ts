@@ -82,10 +82,9 @@ export function exploreGraph(model: Model, options: GraphOptions): StateGraph | 
   const states = found.map(({ parts, expansion, targets: _, ...place }): GraphState => {
     const broken = stepper.violatedInvariants(parts).filter(wanted).map(nameOf);
     const thrown = (expansion?.errors ?? []).map(({ text, message }) => `${text}: ${message.split("\n")[0]}`);
-    const isEnd = expansion?.successors.length === 0 && expansion.errors.length === 0;
-    const cut = isEnd && expansion.cut;
-    const final = isEnd && !cut && stepper.isFinal(parts);
-    const deadlock = options.deadlock && isEnd && !cut && !final;
+    const standstill = expansion === null ? null : stepper.deadlocks.standstillIn(parts);
+    const [cut, final] = [standstill === "bound", standstill === "final"];
+    const deadlock = options.deadlock && standstill === "deadlock";
     return {
       ...place,
       state: stepper.stateOf(parts),

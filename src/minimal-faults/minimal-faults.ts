@@ -44,8 +44,8 @@ export interface MinimalFaults {
    * limit, or when a reduction of the spec relies on a property that is violated.
    */
   readonly undecided: Budgets | null;
-  /** The first combination that reaches a state in which no step is possible without one more fault; else null. */
-  readonly waiting: Budgets | null;
+  /** The most stuck states that a bound or budget excused in one combination. */
+  readonly excused: number;
 }
 
 /** The name under which a deadlock is reported. */
@@ -76,7 +76,7 @@ export async function minimalFaults(
   const assumed = new Set<string>();
   let checked = 0;
   let undecided: Budgets | null = null;
-  let waiting: Budgets | null = null;
+  let excused = 0;
   for (const budgets of combinations) {
     const isBroken = (name: string): boolean =>
       (breaking.get(name) ?? []).some(({ faults }) => isWithin(faults, budgets));
@@ -97,9 +97,9 @@ export async function minimalFaults(
       ({ kind, verdict }) => kind !== "reachable" && verdict === "undecided",
     );
     if (isOpen || report.stopped !== null) undecided ??= budgets;
-    if (report.warnings.some(({ kind }) => kind === "stuck")) waiting ??= budgets;
+    excused = Math.max(excused, report.excused ?? 0);
   }
-  return { breaking, declared, checked, undecided, waiting, goals, partlyDeclared, assumed: [...assumed] };
+  return { breaking, declared, checked, undecided, excused, goals, partlyDeclared, assumed: [...assumed] };
 }
 
 /** Returns all combinations within the limits, sorted by their total number of faults. */

@@ -31,7 +31,7 @@ export interface CheckOptions {
   readonly workers?: number;
   /** False turns symmetry reduction off. */
   readonly symmetry?: boolean;
-  /** False: a state without a successor is not an error. */
+  /** False: a deadlock is not an error. */
   readonly deadlock?: boolean;
   /** Skip losses, and deliveries that change nothing, if no property can depend on them. Implies `deadlock: false`. */
   readonly skipIdle?: boolean;

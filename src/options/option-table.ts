@@ -203,7 +203,7 @@ export const OPTION_TABLE = {
   deadlock: {
     off: {
       of: ["check", "diff", "mutate", "spark"],
-      help: "do not report a state without successors as a deadlock",
+      help: "do not check for deadlocks",
     },
   },
   skipIdle: {

@@ -3,7 +3,6 @@ import type { SearchResult } from "../search/result.ts";
 import type { Place } from "../step/trace.ts";
 import { judgementOf } from "./conclusion.ts";
 import { isTemporal } from "./lasso.ts";
-import { plural } from "./layout.ts";
 import type { RunInfo } from "./run-info.ts";
 
 export type WarningKind = "never-enabled" | "vacuous" | "slip" | "stuck" | "configuration";
@@ -17,13 +16,8 @@ export interface Warning {
   readonly location: Place | null;
 }
 
-const ONLY_FAULTS =
-  "no step other than a fault is possible. These states may be deadlocks; if the protocol should stop there, declare them final with m.final()";
-const ONLY_STUTTERING =
-  "no enabled action changes anything. These states may be deadlocks. To disable an action, return nothing instead of the unchanged state. If the protocol should stop in these states, declare them final with m.final()";
-
 export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchResult): Warning[] {
-  const { specWarnings, symmetryOff, coverage, properties, bounds, waitingForFaults = 0, idle = 0 } = result;
+  const { specWarnings, symmetryOff, coverage, properties, bounds } = result;
   const warnings: Warning[] = [];
   const warn = (kind: WarningKind, name: string, message: string, among: Declared): void => {
     warnings.push({ kind, name, message, location: placeOf(name, among) });
@@ -54,9 +48,6 @@ export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchRe
     const message = `Temporal property ${name} holds for the fair behaviours that stay within the model's bounds (${cutting.join(", ")}); other behaviours may violate it`;
     warn("configuration", name, message, declared.properties);
   }
-  if (waitingForFaults > 0)
-    warn("stuck", "deadlock", `In ${plural(waitingForFaults, "state")}, ${ONLY_FAULTS}`, []);
-  if (idle > 0) warn("stuck", "deadlock", `In ${plural(idle, "state")}, ${ONLY_STUTTERING}`, []);
   return warnings;
 }
 

@@ -57,10 +57,8 @@ export interface Outcomes extends StateCounts, CopiedFields {
   readonly stop: number;
   /** Names the variables that kept growing, if a limit ended the search; see bfs/unbounded.ts. */
   readonly growing: string;
-  /** The number of non-final states in which only faults are enabled. */
-  readonly faultTerminal: number;
-  /** The number of non-final states with only stuttering steps; 0 unless some action has returned its input state. */
-  readonly idle: number;
+  /** See `SearchResult.excused`. */
+  readonly excused: number;
   readonly undecided: readonly Undecided[];
   readonly actions: Record<string, { enabled: number; generated: number }>;
   readonly storedBytes: number;
@@ -154,10 +152,7 @@ export class ResultData {
       distinct,
       queued: distinct - this.total(STATS.expanded),
       boundTerminal: this.total(STATS.boundTerminal),
-      faultTerminal: this.total(STATS.faultTerminal),
-      // TLA+ specs report 0, because a stuttering step is their usual way to mark an intended end.
-      idle:
-        memory.control[CONTROL.returnedSame] === 0 || model.frontEnd !== null ? 0 : this.total(STATS.idle),
+      excused: this.total(STATS.excused),
       depth,
       levels: Array.from({ length: depth + 1 }, (_, at) => levels[2 * at + 1]),
       properties: joinedByName(this.#properties()),

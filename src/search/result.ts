@@ -171,10 +171,8 @@ export interface SearchResult {
     readonly boundTerminal: number;
     readonly depth: number;
   };
-  /** The number of non-final states in which only faults are enabled; absent if 0. */
-  readonly waitingForFaults?: number;
-  /** The number of non-final states that have steps, but only stuttering steps; absent if 0. */
-  readonly idle?: number;
+  /** The number of stuck states that are not final, and no deadlocks only because of a bound or budget; absent if 0. */
+  readonly excused?: number;
   /** Distinct states of each depth. */
   readonly levels: readonly number[];
   readonly properties: readonly PropertyResult[];

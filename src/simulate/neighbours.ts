@@ -1,7 +1,7 @@
 /**
  * With `--vary`, exhaustive searches of the neighbours of the given parameters. A neighbour has one budget or bound raised
  * by one. Walks may miss a bug that needs a rare order of steps, even if the bug is that close. Further neighbours have
- * fewer faults, which could hide a deadlock. reduced-neighbours.ts has the searches with `--reduce`.
+ * fewer faults. reduced-neighbours.ts has the searches with `--reduce`.
  */
 
 import type { CheckedOptions } from "../options/options.ts";
@@ -165,7 +165,6 @@ function noteOutcome(neighbour: Neighbour, found: SearchResult): void {
   if (isCut && found.states.distinct < neighbour.states) return;
   neighbour.states = found.states.distinct;
   neighbour.depth = found.states.depth;
-  if (neighbour.others && found.waitingForFaults) neighbour.waitingForFaults = found.waitingForFaults;
 }
 
 function outcomeOf(found: SearchResult): SearchedNeighbour["outcome"] {

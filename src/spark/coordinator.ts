@@ -39,6 +39,7 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
   function schema(): CountsSchema {
     return {
       model: schemaOf(engine).model,
+      hasFaults: model.actions.some(({ fault }) => fault !== null),
       statCount: memory.stats.length,
       noteCount: tables.notes.length,
       notes: findings.persisted.map((table) => ({ ...table, at: table.at - engine.findingsAt })),
@@ -66,7 +67,6 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
       progressed: {
         stats: [...stats],
         boundsHit: control[BFS.boundsHit],
-        returnedSame: false,
         notes: [...tables.notes],
         failure: null,
         levels: [roots.idCount],
@@ -75,13 +75,12 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
   }
 
   /** Loads the totals and findings of all processes into the local engine. */
-  function know({ levels, stats, notes, boundsHit, returnedSame }: Progressed): void {
+  function know({ levels, stats, notes, boundsHit }: Progressed): void {
     memory.stats.set(stats);
     memory.stats[STATS.distinct] = levels.reduce((sum, width) => sum + width, 0);
     for (const [depth, width] of levels.entries()) memory.levels[2 * depth + 1] = width;
     control[CONTROL.levelCount] = levels.length;
     control[BFS.boundsHit] = boundsHit;
-    control[CONTROL.returnedSame] = returnedSame ? 1 : 0;
     tables.notes.set(notes);
   }
 

@@ -11,8 +11,6 @@ export interface Counted {
   readonly stats: readonly number[];
   /** A bit for each bound that was hit. */
   readonly boundsHit: number;
-  /** Whether any action has returned its input state. If none has, the report gives 0 stuttering steps. */
-  readonly returnedSame: boolean;
   /** For each possible finding, the depth at which it was found, or 0. Indexed like the findings in `memory.tables`. */
   readonly notes: readonly number[];
   /** The failure that prevents a verdict, or null. If there are several, the first by message text is kept. */
@@ -28,20 +26,21 @@ export interface Progressed extends Counted {
 /** Describes the model that the numbers in a Counted refer to. */
 export interface CountsSchema {
   readonly model: CheckpointSchema["model"];
+  /** Whether an action is a fault. The commits of dscheck 0.10.0 and earlier lack this field. */
+  readonly hasFaults?: boolean;
   readonly statCount: number;
   readonly noteCount: number;
   /** The tables within `Counted.notes`. */
   readonly notes: readonly NamedWords[];
 }
 
-export const NOTHING: Counted = { stats: [], boundsHit: 0, returnedSame: false, notes: [], failure: null };
+export const NOTHING: Counted = { stats: [], boundsHit: 0, notes: [], failure: null };
 
 /** Combines the counts of two processes. Commutative. */
 export function sumOf(a: Counted, b: Counted): Counted {
   return {
     stats: longer(a.stats, b.stats).map((_, at) => (a.stats[at] ?? 0) + (b.stats[at] ?? 0)),
     boundsHit: a.boundsHit | b.boundsHit,
-    returnedSame: a.returnedSame || b.returnedSame,
     notes: longer(a.notes, b.notes).map((_, at) => first(a.notes[at] ?? 0, b.notes[at] ?? 0)),
     failure: firstFailure(a.failure, b.failure),
   };

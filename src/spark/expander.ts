@@ -88,7 +88,6 @@ export class Expander {
     return {
       stats: [...stats],
       boundsHit: control[BFS.boundsHit],
-      returnedSame: control[CONTROL.returnedSame] !== 0,
       notes: [...this.#tables.notes],
       failure: null,
     };

@@ -65,10 +65,20 @@ export function obstacleTo(committed: Committed, now: PresentSearch): Obstacle |
   );
   const evidence = evidenceFrom({ model: schema.model, tables }, about, now);
   const mayBeContinued = (committed.parquetLevels ?? 0) > 0;
-  const subjects = correctionsSince(about.engine, { ...evidence, mayBeContinued });
+  const mayHaveStuckStates = !about.words.includes("--no-deadlock") && mayHaveMetStuck(progressed, now);
+  const subjects = correctionsSince(about.engine, { ...evidence, mayBeContinued, mayHaveStuckStates });
   return subjects.length === 0
     ? null
     : ofOtherBuild(committed, `and may be affected by later corrections to: ${subjects.join("; ")}`);
+}
+
+/** Where engines up to 18 counted the states with only faults, and those with only stuttering steps. */
+const FORMER_STUCK_STATS = [4, 5];
+
+/** Those counters omit a stuck state in which a limit blocks a step, and one with both a fault and a stuttering step. */
+function mayHaveMetStuck({ stats, boundsHit }: Progressed, { schema, code }: PresentSearch): boolean {
+  const hasFaults = schema.hasFaults === true || code.includes(".asFault(");
+  return hasFaults || boundsHit !== 0 || FORMER_STUCK_STATS.some((at) => stats[at] > 0);
 }
 
 /** Returns the names that give the slots, counts and findings their meaning. */

@@ -55,7 +55,7 @@ export interface Claim {
  * - `reached:NAME`: the same, and the reachability property NAME is true at the end.
  * - `violated:NAME`: the invariant or step property NAME, or an assertion in the action NAME, first fails at the end.
  * - `throws:NAME`: the action or property NAME first throws at the end, and the error is not a failed assertion.
- * - `deadlock`: no action is enabled at the end, and neither a bound nor the spec's `final` explains that.
+ * - `deadlock`: the last state is a deadlock (engine/evaluation/deadlock.ts).
  */
 export const CLAIMS = ["holds", "violated", "reached", "deadlock", "throws"] as const;
 
@@ -171,10 +171,10 @@ export function findingsAt(
   const findings = [...failed];
   // The search does not expand a state that violates a constraint.
   if (stepper.constraintsBroken(parts).length > 0) return findings;
-  const { successors, errors, cut } = evaluated("an m.history update", () => stepper.expand(parts));
+  const { errors } = evaluated("an m.history update", () => stepper.expand(parts));
   if (errors.length > 0) findings.push(...failedActions(stepper, path));
-  else if (successors.length === 0 && !cut && !evaluated("m.final()", () => stepper.isFinal(parts)))
-    findings.push(deadlock(path.states.length - 1));
+  else if (evaluated("m.final()", () => stepper.isDeadlock(parts)))
+    findings.push(deadlock(path.states.length - 1, stepper.deadlocks.whyStuck(parts)));
   return findings;
 }
 
@@ -188,8 +188,8 @@ function evaluated<T>(what: string, evaluate: () => T): T {
   }
 }
 
-function deadlock(step: number): Failure {
-  return { step, kind: "deadlock", name: "deadlock", instance: "", message: "", reads: [], location: null };
+function deadlock(step: number, message: string): Failure {
+  return { step, kind: "deadlock", name: "deadlock", instance: "", message, reads: [], location: null };
 }
 
 function initialState(stepper: Stepper, wanted: Scenario["initial"], recording: Recording): Parts {

@@ -6,6 +6,7 @@
  * of their encoding, outcomes as the action returns them.
  */
 
+import { DeadlockRule } from "../engine/evaluation/deadlock.ts";
 import {
   applied,
   ask,
@@ -36,6 +37,7 @@ import type { StateView } from "../spec/state/state.ts";
 import { Disabled, SENDING, type StateVariable } from "../spec/state/state-variable.ts";
 import { withNames } from "../spec/values/ids.ts";
 import { cached } from "../util/maps.ts";
+import { PlainAttempts } from "./attempts.ts";
 import { startsOf } from "./starts.ts";
 import { actionText, boundText, messageToItf, stateToItf } from "./step-text.ts";
 import type { ItfState, TraceMessage } from "./trace.ts";
@@ -98,6 +100,7 @@ export class Stepper {
   readonly codec: Codec;
   readonly instances: readonly Instance[];
   readonly ignoringLinks: readonly IgnoringLink[];
+  readonly deadlocks: DeadlockRule<Parts>;
   readonly #variableAt: readonly StateVariable[];
   readonly #isPlain: boolean;
   readonly #bound = new Map<PropertyDefinition, Record<string, unknown>[]>();
@@ -113,6 +116,7 @@ export class Stepper {
     this.ignoringLinks = keepsIgnored ? [] : ignoringLinks(model);
     this.#isPlain = isPlain;
     this.#variableAt = model.variables.flatMap((variable) => variable.slots.map(() => variable));
+    this.deadlocks = new DeadlockRule(model, new PlainAttempts(this));
   }
 
   /**
@@ -306,7 +310,11 @@ export class Stepper {
     return found;
   }
 
-  /** Whether the spec declares the state final, so that having no successors is not a deadlock. */
+  isDeadlock(parts: Parts): boolean {
+    return this.deadlocks.standstillIn(parts) === "deadlock";
+  }
+
+  /** Whether the spec declares the state final, so that being stuck there is no deadlock. */
   isFinal(parts: Parts): boolean {
     return isFinal(this.model, readerOf(parts));
   }

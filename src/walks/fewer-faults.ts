@@ -1,7 +1,4 @@
-/**
- * The models of `--vary` that have no faults, or only one kind. A state is no deadlock while a fault is possible or
- * only its budget blocks it. So a fault that is always possible, such as a restart, hides every deadlock.
- */
+/** The models of `--vary` that have no faults, or only one kind. */
 import type { SizedModel } from "../bounds/declare.ts";
 import { FAULT_KINDS, isFaultKind, kindOf } from "../spec/faults/kinds.ts";
 import { dispensable } from "./dependencies/dependencies.ts";

@@ -108,8 +108,8 @@ export function guidedStates(
     });
     const states = statesOf(system, guide);
     for (const ids of states) hashes.add(hashOfState(system.engine.parts, ids, seed));
-    // This finds a step from the last state, if there is one, so that confinement causes no deadlock.
-    if (states.length > 0) system.checkEnd(states.at(-1)!);
+    // This finds a step of the protocol from each state, if there is one, so that confinement causes no deadlock.
+    for (const ids of states) system.checkEnd(ids);
   };
   if (confining === null) follow();
   else confining.confineTo(follow);

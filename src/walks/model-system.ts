@@ -152,13 +152,10 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
   }
 
   checkEnd(state: Ids): string | null {
-    const { transitions, checks } = this.engine;
     const { deadlock, known } = this.#options;
     if (!deadlock || known.includes(DEADLOCK)) return null;
-    if (this.offers(state).some((offer) => this.steps(state, offer).length > 0)) return null;
-    if (transitions.replay.cutBy(state) !== "nothing" || checks.isFinal(state)) return null;
-    // Unlike `steps`, this includes stuttering steps, which also prevent a deadlock.
-    return transitions.replay.successors(state).length === 0 ? DEADLOCK : null;
+    this.makeRoom();
+    return this.engine.transitions.deadlocks.standstillIn(state) === "deadlock" ? DEADLOCK : null;
   }
 
   changedValues(from: Ids, to: Ids): number[] {

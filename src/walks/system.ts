@@ -71,7 +71,7 @@ export interface System<State> {
   /** Returns the facts that may make a step rare. */
   traitsOf?(from: State, step: Step<State>): readonly Trait[];
   check(from: State, step: Step<State>): Checked;
-  /** Checks a state in which a walk ends. Returns the name of a failure, such as a deadlock, or null. */
+  /** Checks a state in which a walk ends, or takes a fault. Returns the name of a failure, such as a deadlock, or null. */
   checkEnd(state: State): string | null;
   /** Checks a whole path whose steps have all passed. Set while a finding of the progress test is shrunk. */
   readonly checkPath?: ((path: Path<State>) => string | null) | null;

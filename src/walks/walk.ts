@@ -22,6 +22,9 @@ export function walk<State>(
   for (let outsideCount = 0; steps.length < depthMax && outsideCount < OUTSIDE_MAX; ) {
     const step = schedule.next(system, state);
     if (step === null) return endedPath(system, { start, steps, failure: system.checkEnd(state) });
+    // A fault may lead out of a deadlock.
+    const stuck = step.isFault ? system.checkEnd(state) : null;
+    if (stuck !== null) return { start, steps, failure: stuck };
     const checked = system.check(state, step);
     if (checked === "outside") {
       outsideCount++;

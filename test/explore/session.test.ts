@@ -181,7 +181,8 @@ describe("the present state", () => {
     expect(
       ending((m) => {
         const tries = m.budget("tries", 0);
-        m.action("Try", {}, (s) => s.spend(tries));
+        const hasTried = m.cell<boolean>("hasTried", false);
+        m.action("Try", {}, (s) => s.spend(tries).set(hasTried, true));
       }),
     ).toEqual(["bound", true, []]);
   });

@@ -1,4 +1,4 @@
-/** The fairness of a network, the unfair actions in a report, and the deadlocks that faults would hide. */
+/** The fairness of a network, the unfair actions in a report, and the deadlocks that a fault would end. */
 import { afterAll, expect, test } from "vitest";
 import { ANSWERED, FINAL, pingText, WIDE } from "../ci-gate/ping.ts";
 import { dscheck, Scratch } from "../cli/binary.ts";
@@ -56,24 +56,12 @@ test.each([
 
 const VARY = "--simulate --vary --expect deadlock --max-states";
 
-test("a walk without faults finds a deadlock that restarts hide, and its number repeats it", () => {
-  for (const more of ["", "--repeat n2"]) {
-    const { verdict, parameters, simulation } = reportOf(
-      pingText(),
-      `--faults restart=1 ${VARY} 100 ${more}`,
-    );
-    expect([verdict, parameters.restart, simulation.isNotRepeated]).toEqual(["deadlock", 0, undefined]);
-  }
-});
-
-test("a neighbour with one kind of fault finds a deadlock that the other kind hides", () => {
-  // This seed's walks miss the deadlock.
-  const { verdict, simulation } = reportOf(
-    pingText({ after: FINAL }),
-    `--faults restart=1,loss=1 ${VARY} 40`,
-  );
-  expect(verdict).toBe("deadlock");
-  expect(simulation.neighbours.at(-1)).toMatchObject({ parameter: "restart", value: 0, outcome: "failed" });
+test.each([
+  ["restart=any", ""],
+  ["restart=1,loss=1", FINAL],
+])("a simulation with %s finds a deadlock that a restart would end", (faults, after) => {
+  const words = `--faults ${faults} --simulate --expect deadlock --max-states 400`;
+  expect(reportOf(pingText({ after }), words).verdict).toBe("deadlock");
 });
 
 test("a crash is never tried without the restart that ends it", () => {

@@ -355,16 +355,18 @@ test.each<[string, string]>([
   expect(code).toBe(14);
 });
 
-test("states that only a fault can leave are reported as possible deadlocks", () => {
+test("a state that only a fault can leave is a deadlock, and the report says why", () => {
   const { path } = specWith(`const crashes = m.faultBudget("crashes", 1);
     m.action("Crash", {}, (s) => s.spend(crashes).set(x, s.get(x) + 1), { fault: true });
-    m.action("Work", {}, (s) => (s.get(x) === 0 ? s.spend(sends) : undefined));`);
+    m.action("Work", {}, (s) => (s.get(x) === 1 ? s.spend(sends) : undefined));`);
   const text = readFileSync(path, "utf8").replace('m.final("End", () => true);', "");
   const { code, stdout } = dscheck([scratch.write("stuck.ts", text)]);
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "Warning In 3 states, no step other than a fault is possible. These states may be deadlocks; if",
+  const said = stdout.replaceAll(/\s+/g, " ");
+  expect(said).toContain(
+    "DEADLOCK: the protocol is stuck after 0 steps: Crash is a fault, which need not happen.",
   );
-  expect(code).toBe(0);
+  expect(said).toContain("declare that with m.final(), or use --no-deadlock");
+  expect(code).toBe(11);
 });
 
 test("several messages may be given as an array, a List or a Set; a mailbox is there on every network", () => {
@@ -608,7 +610,7 @@ describe("mistakes that escape the type check and make a property hold", () => {
     expect(code).toBe(14);
   });
 
-  test("a field that no value object has, and states in which nothing changes, are warnings", () => {
+  test("a field that no value object has is a warning, and a state in which nothing changes is a deadlock", () => {
     const { report, line } = check(`${ZXID.replace("=> s.set", "=> s.get(zxid, i).epoch === 1 ? s : s.set")}
       m.invariant("I", { i: nodes }, (s, { i }) => {
         const { leads } = s.get(zxid, i); // wrong
@@ -623,7 +625,7 @@ describe("mistakes that escape the type check and make a property hold", () => {
     const { path } = specWith('m.action("Count", (s) => (s.get(x) < 2 ? s.set(x, s.get(x) + 1) : s));');
     const text = readFileSync(path, "utf8").replace('m.final("End", () => true);', "");
     expect(dscheck([scratch.write("idle.ts", text)]).stdout.replaceAll(/\s+/g, " ")).toContain(
-      "Warning In 1 state, no enabled action changes anything. These states may be deadlocks. To disable an action, return nothing instead of the unchanged state",
+      "DEADLOCK: the protocol is stuck after 2 steps: Count changes nothing.",
     );
   });
 

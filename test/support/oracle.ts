@@ -54,7 +54,6 @@ interface Node {
   /** Fewest faults on a shortest path to it. */
   readonly faults: number;
   expansion: Expansion | null;
-  isFinal: boolean;
 }
 
 /** Something that happens at a depth first, with the fewest faults with which it can then happen. */
@@ -132,7 +131,7 @@ export class Oracle {
       const known = this.states.get(key);
       if (known === undefined) {
         if (this.states.size >= options.statesMax) throw new TooManyStates(depth);
-        const node: Node = { key, parts, depth, faults, expansion: null, isFinal: false };
+        const node: Node = { key, parts, depth, faults, expansion: null };
         this.states.set(key, node);
         into.push(node);
       } else if (known.depth === depth && known.faults > faults) {
@@ -146,7 +145,6 @@ export class Oracle {
       const next: Node[] = [];
       for (const node of level) {
         node.expansion = this.expand(node.parts);
-        node.isFinal = model.finals.some((final) => final.test(this.#view(node.parts)));
         for (const step of node.expansion.next) {
           const { parts, fault } = step;
           const faults = node.faults + (fault ? 1 : 0);
@@ -458,20 +456,13 @@ export class Oracle {
     const deadlocks = new Map<string, First>();
     const errors = new Map<string, First>();
     const assertions = new Set<string>();
-    for (const { expansion, depth, faults, isFinal } of this.states.values()) {
+    for (const { expansion, depth, faults, parts } of this.states.values()) {
       if (expansion === null) continue;
       for (const [action, isAssertion] of expansion.errors) {
         if (isAssertion) assertions.add(action);
         first(errors, action, depth, faults);
       }
-      if (
-        expansion.next.length === 0 &&
-        !expansion.isCut &&
-        expansion.errors.size === 0 &&
-        !isFinal &&
-        options.deadlock
-      )
-        first(deadlocks, "deadlock", depth, faults);
+      if (options.deadlock && this.stepper.isDeadlock(parts)) first(deadlocks, "deadlock", depth, faults);
     }
     for (const [property, { depth, faults }] of deadlocks)
       found.push({ kind: "deadlock", property, steps: depth, faults, levelDepth: depth });

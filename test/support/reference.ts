@@ -71,10 +71,9 @@ export class Reference {
       const level = frontier;
       frontier = [];
       for (const parts of level) {
-        const { successors, errors, cut } = stepper.expand(parts);
+        const { successors, errors } = stepper.expand(parts);
         if (errors.length > 0) throw new Error(errors[0].message);
-        if (successors.length === 0 && !cut && !stepper.isFinal(parts) && options.deadlock !== false)
-          note(violated, "deadlock", depth);
+        if (options.deadlock !== false && stepper.isDeadlock(parts)) note(violated, "deadlock", depth);
         for (const name of new Set(successors.map(({ instance }) => instance.action.name)))
           actions.get(name)!.enabled++;
         for (const successor of successors) {

@@ -79,18 +79,19 @@ export function resumedOnDisk(
   model: Model,
   options: Options,
   statesInMemory: number,
-  limit: Options,
+  limit: Options & { readonly changed?: (search: StoredSearch) => StoredSearch },
 ): Explored {
+  const { changed = (search) => search, ...limits } = limit;
   const storage = new MemoryStorage();
   const first = reusedMemory(model, 3, true);
-  explore(model, { ...options, ...limit, checkpoint: keeping(statesInMemory) }, first, storage);
-  const kept = keptIn(model, options, first);
+  explore(model, { ...options, ...limits, checkpoint: keeping(statesInMemory) }, first, storage);
+  const { search, fill } = keptIn(model, options, first)();
   return explore(
     model,
     { ...options, checkpoint: keeping(statesInMemory, true) },
     reusedMemory(model, 4, true),
     new MemoryStorage(storage),
-    kept,
+    () => ({ search: changed(search), fill }),
   );
 }
 

@@ -27,7 +27,7 @@ export function minimalFaultsText(
   notePolicy: NotePolicy | undefined,
   { paint, width }: Pick<TextOptions, "paint" | "width">,
 ): string {
-  const { limits, checked, undecided, waiting, goals, properties, command } = report;
+  const { limits, checked, undecided, excused, goals, properties, command } = report;
   const fixed: Record<string, FaultAmount> = { ...report.fixed };
   for (const name of report.unlimitedFaults ?? []) fixed[name] = ANY;
   const { partlyDeclared, assumed } = report;
@@ -56,14 +56,10 @@ export function minimalFaultsText(
     paragraph(
       `The spec declares these properties only for some combinations of faults, so only those combinations were checked against them: ${partlyDeclared.join(", ")}.`,
     );
-  if (waiting !== null) {
-    lines.push(paint.unsure("Warning"));
-    paragraph(
-      `With ${inWords(waiting)}, the system can get stuck in a state where no step is possible until another fault occurs. This may be a deadlock. If the protocol is meant to stop in such a state, declare the state with m.final().`,
-      "  ",
-    );
-  } else if (names.includes("deadlock"))
-    lines.push(`No deadlock ${undecided === null ? "with any combination" : "found so far"}.`, "");
+  if (names.includes("deadlock")) {
+    const doubt = excused === 0 ? "" : `, but a bound may hide one in up to ${plural(excused, "state")}`;
+    paragraph(`No deadlock ${undecided === null ? "with any combination" : "found so far"}${doubt}.`);
+  }
   say(
     undecided === null
       ? "Each property holds, within the model's bounds, when there are fewer faults than listed above."

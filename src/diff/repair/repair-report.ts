@@ -30,8 +30,6 @@ export interface RepairCheck {
   readonly earlierSearch?: RepairSearch;
   /** Whether `--reduce` applied, which checks no deadlock and no temporal property. */
   readonly isReduced: boolean;
-  /** The number of states in which only a fault is possible, and which may be deadlocks; absent if 0. */
-  readonly waitingForFaults?: number;
   /** The unchecked claims on which a pass depends. */
   readonly assumed: readonly string[];
   /** The command that repeats the check; null for a version from git. */

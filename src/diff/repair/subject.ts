@@ -116,7 +116,6 @@ export function summarized(subject: Subject, checked: CheckedVersion): CheckedSu
     ...(unreached.length > 0 && { unreached }),
     search: searchOf(checked, options),
     isReduced: result.reduce?.applied === true,
-    ...(result.waitingForFaults && { waitingForFaults: result.waitingForFaults }),
     assumed: assumptionsOf(run, result),
     command: thread.source.root === null ? commandOf({ ...subject, options: { ...options, repeat } }) : null,
   };

@@ -416,7 +416,7 @@ export function ignores(
   throw new EvaluationError("action", `m.ignore(${name}) threw: ${answer.error.message}`, answer.error);
 }
 
-/** Whether a `final` test of the spec accepts a state without successors, so that it is no deadlock. */
+/** Whether a `final` test of the spec accepts a stuck state, so that it is no deadlock. */
 export function isFinal(model: Model, partAt: PartAt): boolean {
   return model.finals.some((of) => {
     const answer = ask({ kind: "final", of }, {}, partAt);

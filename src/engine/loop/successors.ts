@@ -43,6 +43,9 @@ const NO_OPERATION = -2;
 const MET_ERROR = 1;
 const MET_STUTTERING = 2;
 
+/** The steps of a stuck state. With "stuttering", it may have faults too. */
+export type StuckSteps = "none" | "faults" | "stuttering";
+
 /**
  * The events that the loop reports to a pass. `slot` is the index of a state in the batch's `parents`.
  * The array `ids` is valid only during the call.
@@ -53,12 +56,11 @@ export interface LoopEvents {
    * another one. `generated` and `enabled` still count them.
    */
   readonly skipsStuttering?: boolean;
-  /** Called for a state without successors. `boundsHit` is a bit mask of the bounds and budgets that blocked steps. */
-  readonly onEnd: (slot: number, ids: Int32Array, boundsHit: number) => void;
-  /** Called for a state in which only faults are enabled. */
-  readonly onFaultsAlone?: (ids: Int32Array, boundsHit: number) => void;
-  /** Called for a state that has only stuttering steps. */
-  readonly onStuttering?: (ids: Int32Array) => void;
+  /**
+   * Called for a state whose steps, if it has any, are all faults or change nothing. `boundsHit` is a bit mask of the
+   * bounds and budgets that blocked steps.
+   */
+  readonly onStuck?: (slot: number, ids: Int32Array, steps: StuckSteps, boundsHit: number) => void;
   readonly onError: (slot: number, action: number) => void;
 }
 
@@ -155,7 +157,6 @@ export function createSuccessors(
               continue;
             }
           }
-          // A fault stays in the batch even if it changes nothing, because `reportEnd` looks for faults.
           const mayBeLeftOut = skipsStuttering && flags === action && operations === flips;
           const operation = mayBeLeftOut && deltas === flips + 2 ? effects[flips + 1] : NO_OPERATION;
           // An operation's id includes its slot, so this step equals the last one. Each quorum often gives such a step.
@@ -197,8 +198,8 @@ export function createSuccessors(
       short |= own.short;
       batch.count = k;
       batch.boundsHit |= short;
-      if (met === 0) reportEnd(slot, n, first, short, events);
-      else if (met === MET_STUTTERING) reportStuttering(slot, n, first, short, events);
+      if ((met & MET_ERROR) !== 0 || hasProgress(first, from)) continue;
+      events.onStuck?.(slot, idsOf(n), met === 0 ? stepsFrom(first) : "stuttering", short);
     }
   }
 
@@ -331,31 +332,19 @@ export function createSuccessors(
     return 0;
   }
 
-  /** Reports a state that has no successors, only fault steps, or only stuttering steps. */
-  function reportEnd(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
+  /** Whether a successor from `first` on is no fault, and differs from the parent whose values begin at `from`. */
+  function hasProgress(first: number, from: number): boolean {
     const { flags: flagsOf } = batch;
-    if (batch.count === first) events.onEnd(slot, idsOf(n), short);
-    else if ((flagsOf[first] & FAULT_FLAG) !== 0 && events.onFaultsAlone !== undefined && areFaults(first))
-      events.onFaultsAlone(idsOf(n), short);
-    else reportStuttering(slot, n, first, short, events);
+    for (let k = first; k < batch.count; k++)
+      if ((flagsOf[k] & FAULT_FLAG) === 0 && !isParent(k * table.wordCount, from)) return true;
+    return false;
   }
 
-  /** Reports a state that has only stuttering steps, unless a bound or a budget blocked another step. */
-  function reportStuttering(slot: number, n: number, first: number, short: number, events: LoopEvents): void {
-    if (short === 0 && events.onStuttering !== undefined && isStuttering(first, slot * table.valueCount))
-      events.onStuttering(idsOf(n));
-  }
-
-  function areFaults(first: number): boolean {
+  /** Describes the successors from `first` on, none of which is progress. */
+  function stepsFrom(first: number): StuckSteps {
     const { flags: flagsOf } = batch;
-    for (let k = first; k < batch.count; k++) if ((flagsOf[k] & FAULT_FLAG) === 0) return false;
-    return true;
-  }
-
-  /** Whether all successors from `first` on equal the parent whose values begin at `from`. */
-  function isStuttering(first: number, from: number): boolean {
-    for (let k = first; k < batch.count; k++) if (!isParent(k * table.wordCount, from)) return false;
-    return true;
+    for (let k = first; k < batch.count; k++) if ((flagsOf[k] & FAULT_FLAG) === 0) return "stuttering";
+    return batch.count === first ? "none" : "faults";
   }
 
   /** Whether the successor whose words begin at `base` equals the parent whose values begin at `from`. */

@@ -218,7 +218,7 @@ export class Checks {
     return found;
   }
 
-  /** Whether a `final` test of the spec accepts a state without successors, so that it is no deadlock. */
+  /** Whether a `final` test of the spec accepts a stuck state, so that it is no deadlock. */
   isFinal(ids: Int32Array): boolean {
     return this.all.some((check) => {
       if (check.kind !== "final") return false;

@@ -36,8 +36,6 @@ export const CONTROL = {
   reindex: 47,
   /** Set when a worker has found a spec error; see engine/evaluation/spec-errors.ts. */
   refused: 66,
-  /** 1 if an action other than a delivery has returned its input state. */
-  returnedSame: 71,
   /** The table that is full, if that ends the search; see FULL in engine/stop.ts. */
   full: 59,
   /**
@@ -89,8 +87,8 @@ export const STATS = {
   distinct: 1,
   boundTerminal: 2,
   expanded: 3,
-  faultTerminal: 4,
-  idle: 5,
+  excused: 4,
+  // Stored searches of Spark hold these rows, so the unused offset 5 must stay.
   first: 6,
 } as const;
 

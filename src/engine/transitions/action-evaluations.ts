@@ -25,7 +25,7 @@ import { mapped } from "../mapped.ts";
 import { PartCache } from "../parts/part-cache.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import { StateValues } from "../parts/state-values.ts";
-import { CONTROL, type SharedMemory } from "../store/memory.ts";
+import type { SharedMemory } from "../store/memory.ts";
 import { ActionGroups } from "./action-groups.ts";
 
 /** Limit on an outcome's operations. The count must fit 16 bits even if each operation adds a DROP_IGNORED. */
@@ -248,8 +248,6 @@ export class ActionEvaluations {
     const rows = [outcomes.length, 0, 0, 0, 0, reads.length];
     for (const read of reads) rows.push(read);
     for (const steps of outcomes) {
-      // The flag is read only after the search has ended.
-      if (steps.length === 0) Atomics.store(this.memory.control, CONTROL.returnedSame, 1);
       rows.push(0, steps.length / 2);
       for (const word of steps) rows.push(word);
     }
@@ -386,9 +384,6 @@ export class ActionEvaluations {
       action.name,
       () => this.values.writesOf(withoutOverwritten(all), source),
     );
-    // The flag is read only after the search has ended.
-    if (all.length === 0 && action.receive === null)
-      Atomics.store(this.memory.control, CONTROL.returnedSame, 1);
     // Without splitting, these changes would be one assignment. A RuleError makes the search retry without splitting.
     if (operations.length > OPERATIONS_MAX && this.values.isSplit)
       throw new RuleError(

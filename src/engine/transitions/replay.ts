@@ -8,8 +8,6 @@ import type { ActionEvaluation, ActionEvaluations, CompiledOutcome } from "./act
 /** The `#observed` cache is emptied when it holds more evaluations than this. */
 const OBSERVED_MAX = 2 ** 16;
 
-type Limit = "nothing" | "faults" | "bounds";
-
 export interface ReplayedStep {
   readonly instance: Instance;
   readonly outcome: CompiledOutcome;
@@ -19,10 +17,9 @@ export interface ReplayedStep {
 export class Replay {
   readonly #actions: ActionEvaluations;
   readonly #ignored: IgnoredMessages;
-  /** The bits of a `boundsHit` mask that stand only for bounds, and the bits that stand only for fault budgets. */
+  /** The bits of a `boundsHit` mask that stand only for bounds. */
   readonly #bitsOfBounds: number;
-  readonly #bitsOfFaults: number;
-  /** The instance that `cutBy` tries first, because an instance blocked in one state is usually blocked in the next. */
+  /** The instance that `isCut` tries first, because an instance blocked in one state is usually blocked in the next. */
   #lastCut = 0;
   readonly #after: Int32Array;
   /** Caches full evaluations, including their arguments, by the position of their row in the decision tree. */
@@ -38,8 +35,6 @@ export class Replay {
     const bitsOf = (those: readonly { readonly name: string }[]): number =>
       those.reduce((bits, { name }) => bits | boundBit(name), 0);
     this.#bitsOfBounds = bitsOf(model.bounds) & ~bitsOf(budgets);
-    const others = budgets.filter(({ fault }) => !fault);
-    this.#bitsOfFaults = bitsOf(budgets) & ~bitsOf([...model.bounds, ...others]);
   }
 
   /** Evaluates an instance for each message that it can receive. Reuses this worker's cached results where possible. */
@@ -100,15 +95,9 @@ export class Replay {
     return code < 0 ? -1 - code : this.#actions.parts.operations.apply(code, part);
   }
 
-  /**
-   * Says why a state has no successor. Returns "bounds" if a bound or a non-fault budget blocked a step, "faults" if
-   * only fault budgets blocked steps, and "nothing" if no limit blocked any. `boundsHit` is the mask of the limits that
-   * were hit when the state was expanded, if the caller knows it.
-   */
-  cutBy(ids: Int32Array, boundsHit = ~this.#bitsOfBounds): Limit {
-    if ((boundsHit & this.#bitsOfBounds) !== 0) return "bounds";
-    const isByFaultsAtMost = (boundsHit & ~this.#bitsOfFaults) === 0;
-    let byFaults = false;
+  /** Whether a bound or a budget blocks an otherwise possible step. `boundsHit`: the limits that the loop met there. */
+  isCut(ids: Int32Array, boundsHit: number): boolean {
+    if ((boundsHit & this.#bitsOfBounds) !== 0) return true;
     const count = this.#actions.instances.length;
     for (let asked = 0, at = this.#lastCut; asked < count; asked++, at = (at + 1) % count) {
       this.#lastCut = at;
@@ -116,19 +105,16 @@ export class Replay {
       for (const message of this.#actions.messagesFor(instance, ids)) {
         const evaluation = this.#actions.evaluate(instance, message, ids);
         const { rows } = this.#actions.trees;
-        if (rows[evaluation + ROW.boundsHit] !== 0) return "bounds";
+        if (rows[evaluation + ROW.boundsHit] !== 0) return true;
         let next = evaluation + ROW.reads + rows[evaluation + ROW.readCount];
         for (let n = rows[evaluation + ROW.outcomes]; n > 0; n--) {
           const stepsEnd = next + 2 + 2 * rows[next + 1];
-          const short = this.#budgetsShort(rows, next + 2, stepsEnd, ids);
-          if (short === "bounds") return short;
-          byFaults ||= short === "faults";
-          if (byFaults && isByFaultsAtMost) return "faults";
+          if (this.#lacksBudget(rows, next + 2, stepsEnd, ids)) return true;
           next = stepsEnd;
         }
       }
     }
-    return byFaults ? "faults" : "nothing";
+    return false;
   }
 
   /** Returns the exhausted budgets that block an outcome, as bits; 0 if the outcome is impossible anyway. */
@@ -145,11 +131,11 @@ export class Replay {
     return refused;
   }
 
-  /** Says what blocks an otherwise possible outcome: "faults" if any fault budget does, "bounds" for other budgets. */
-  #budgetsShort(rows: Int32Array, start: number, end: number, ids: Int32Array): Limit {
-    const { model, parts, isBudget } = this.#actions;
+  /** Whether only budgets block the outcome whose writes are `rows[start..end)`. */
+  #lacksBudget(rows: Int32Array, start: number, end: number, ids: Int32Array): boolean {
+    const { parts, isBudget } = this.#actions;
     const to = this.#after;
-    let short: Limit = "nothing";
+    let isShort = false;
     let mayRefuse = false;
     for (let n = start; n < end; n += 2) to[rows[n]] = ids[rows[n]];
     for (let n = start; n < end; n += 2) {
@@ -161,16 +147,16 @@ export class Replay {
       }
       const result = parts.operations.apply(code, to[slot]);
       if (result >= 0) to[slot] = result;
-      else if (short !== "faults") short = model.variables[parts.kindAt[slot]].fault ? "faults" : "bounds";
+      else isShort = true;
     }
-    if (short === "nothing" || !mayRefuse) return short;
+    if (!isShort || !mayRefuse) return isShort;
     for (let n = start; n < end; n += 2) {
       const slot = rows[n];
       if (isBudget[slot] === 1) continue;
       const result = this.#applyStep(rows[n + 1], to[slot]);
-      if (result === NOT_POSSIBLE) return "nothing";
+      if (result === NOT_POSSIBLE) return false;
       to[slot] = result;
     }
-    return short;
+    return true;
   }
 }

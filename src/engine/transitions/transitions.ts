@@ -14,6 +14,7 @@
 
 import type { Model } from "../../spec/model/model.ts";
 import type { Basis } from "../basis.ts";
+import { DeadlockRule, type Standstill } from "../evaluation/deadlock.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
 import { ROW } from "../evaluation/evaluation-tree.ts";
 import type { Instance } from "../evaluation/instances.ts";
@@ -27,6 +28,7 @@ import { CONTROL, headerOf } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import { ActionEvaluations } from "./action-evaluations.ts";
 import { type ActionGroup, ActionGroups } from "./action-groups.ts";
+import { MemoizedAttempts } from "./attempts.ts";
 import {
   DROP_IGNORED,
   EFFECT_CHANGES,
@@ -53,6 +55,7 @@ const NOTHING_READ = -2;
 export class Transitions extends ActionEvaluations {
   readonly entries: EntryTable;
   readonly replay: Replay;
+  readonly deadlocks: DeadlockRule<Int32Array>;
   readonly operations: Memo;
   readonly effects: Int32Array;
   layout: Layout;
@@ -107,6 +110,7 @@ export class Transitions extends ActionEvaluations {
     super(basis, tablesAt + 2 * count);
     this.entries = entries;
     this.replay = new Replay(this, ignored);
+    this.deadlocks = new DeadlockRule(model, new MemoizedAttempts(this, checks));
     this.#checks = checks;
     this.#ignored = ignored;
     this.effects = memory.effects;
@@ -144,6 +148,13 @@ export class Transitions extends ActionEvaluations {
     const variable = this.model.variables[this.parts.kindAt[slot]];
     this.bitsUsed[bitsAt(variable, slot)] = 1;
     this.memory.control[CONTROL.layoutOverflow] = 1;
+  }
+
+  /** Judges a state that the loop reports to `onStuck`. The loop takes the sending of an ignored message for stuttering. */
+  standstillIn(ids: Int32Array, stutters: boolean): Standstill | null {
+    return stutters && this.#ignored.links.length > 0
+      ? this.deadlocks.standstillIn(ids)
+      : this.deadlocks.standstillWithoutProgress(ids);
   }
 
   resetOperations(): void {

@@ -149,6 +149,8 @@ export interface CheckReport extends NoteFields, TlaFiles {
    * expanded. `boundTerminal` counts the states that have no successor because of a bound. `depth` counts steps.
    */
   readonly states: SearchResult["states"];
+  /** The stuck states that are not final, and no deadlocks only because of a bound or budget; absent if none. */
+  readonly excused?: number;
   /** The number of distinct states at each depth. */
   readonly levels: readonly number[];
   /** The verdict of each property. */
@@ -280,6 +282,7 @@ export function checkReport(
     conclusion: { kind, bounds, faults, notChecked, assumed },
     summary: summaryOf({ run, result, expected: ending.expected }),
     states: result.states,
+    ...(result.excused === undefined ? {} : { excused: result.excused }),
     levels: result.levels,
     properties: result.properties,
     ...(run.selected?.added === undefined ? {} : { added: run.selected.added }),

@@ -37,9 +37,15 @@ export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
     ...(sawAll && result.violations.length > 0
       ? named(result, "unreached").map((name) => `${name} is NOT REACHED`)
       : []),
-    ...(!notChecked.deadlocks && isComplete ? ["no deadlock"] : []),
+    ...(!notChecked.deadlocks && isComplete ? [noDeadlock(result)] : []),
   ];
   return [...(parts.length === 0 ? [] : [parts.join("; ")]), ...undecidedInWords(run, result)];
+}
+
+function noDeadlock({ excused }: SearchResult): string {
+  return excused === undefined
+    ? "no deadlock"
+    : `no deadlock, but a bound may hide one in ${plural(excused, "state")}`;
 }
 
 /** Returns the entry of a property in the table. `complete` is whether the search saw every state. */

@@ -205,14 +205,11 @@ export function changesOf({ parameter, value, others }: SearchedNeighbour): stri
 }
 
 function neighbourInWords(neighbour: SearchedNeighbour): string {
-  const { outcome, states, depth, waitingForFaults, isReduced } = neighbour;
+  const { outcome, states, depth, isReduced } = neighbour;
   const end = outcome === "interrupt" ? "an interrupt" : `--max-${outcome}`;
   const extent = outcome === "complete" ? "for safety only" : `until ${end}`;
   if (isReduced) return `${changesOf(neighbour)} (by --reduce, ${extent})`;
   if (states === 0) return `${changesOf(neighbour)} (not begun)`;
   const cut = outcome === "complete" ? "" : ` to depth ${grouped(depth)}, until ${end}`;
-  const waiting = waitingForFaults
-    ? `; a fault may hide a deadlock in ${grouped(waitingForFaults)} of them`
-    : "";
-  return `${changesOf(neighbour)} (${plural(states, "state")}${cut}${waiting})`;
+  return `${changesOf(neighbour)} (${plural(states, "state")}${cut})`;
 }

@@ -214,7 +214,7 @@ export function headline(violation: Violation): string {
     case "no-progress":
       return `No progress towards ${which}${steps === 0 ? " from an initial state" : when}${place}`;
     case "deadlock":
-      return `Deadlock${when}: no action is enabled${notation() === undefined ? ", and the state is not declared final" : ""}`;
+      return `Deadlock${when}: ${violation.message === "" ? "no action is enabled" : "the protocol is stuck"}${notation() === undefined ? ", and the state is not declared final" : ""}`;
     case "assertion":
       return `An assertion in action ${which} failed${when}${place}`;
     case "action-error":
@@ -424,6 +424,8 @@ export function whyLines(violation: Violation, run: TracedModel, options: TextOp
   return explanation === undefined ? values : [...values, "", ...hangProse("", explanation, options.width)];
 }
 
+const DEADLOCK_REMEDY = "If the protocol may end here, declare that with m.final(), or use --no-deadlock.";
+
 /**
  * Explains the failure by the values that the property or action read. A deadlock gets the full state instead, and so
  * does a failed action in the verbose form.
@@ -438,12 +440,14 @@ function failureValueLines(violation: Violation, run: TracedModel, options: Text
       paint.strong("The fair runs began in this state:"),
       ...stateLines(trace.at(-1)!.state, run, width, "  "),
     ];
-  if (kind === "deadlock" || (isAction && (!options.compact || reads.length === 0))) {
-    const why =
-      kind === "deadlock" ? "No action is enabled in this state:" : "The action failed in this state:";
-    const last = trace[trace.length - 1];
-    return [paint.strong(why), ...stateLines(last.state, run, width, "  ")];
+  const lastState = (): string[] => stateLines(trace.at(-1)!.state, run, width, "  ");
+  if (kind === "deadlock") {
+    const why = violation.message === "" ? "No action is enabled" : "No step of the protocol has an effect";
+    const remedy = notation() === undefined ? hang("", DEADLOCK_REMEDY, width) : [];
+    return [paint.strong(`${why} in this state:`), ...lastState(), ...remedy];
   }
+  if (isAction && (!options.compact || reads.length === 0))
+    return [paint.strong("The action failed in this state:"), ...lastState()];
   if (trace.at(-1)?.operations?.some((one) => one.property === property))
     return timelineLines(violation, options);
   if (reads.length === 0) return hang("", `${property}${instance} read no part of the state.`, width);

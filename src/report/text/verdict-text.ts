@@ -204,9 +204,10 @@ function inFairBehaviours({ properties }: SearchResult): string {
 }
 
 function whatHolds(run: RunInfo, result: SearchResult): string {
+  const noDeadlock = result.excused === undefined ? "no deadlock" : "no certain deadlock";
   if (result.properties.length === 0 && run.hasAssertions)
-    return run.deadlockChecked ? "no deadlock, and every assertion holds" : "every assertion holds";
-  if (result.properties.length === 0) return "no deadlock (no property was checked)";
+    return run.deadlockChecked ? `${noDeadlock}, and every assertion holds` : "every assertion holds";
+  if (result.properties.length === 0) return `${noDeadlock} (no property was checked)`;
   if (result.properties.some(isLeftOut)) return "every checked property holds";
   if (run.selected === null || run.selected.leftOut?.length === 0) return "every property holds";
   return run.selected.checked === 1
@@ -259,7 +260,7 @@ const KIND_IN_WORDS: Readonly<Record<Violation["kind"], (violation: Violation) =
   step: ({ property }) => `step property ${property}`,
   temporal: ({ property }) => `temporal property ${property}`,
   "no-progress": ({ property }) => `also, without proof, no progress towards ${property}`,
-  deadlock: () => "no action is enabled",
+  deadlock: ({ message }) => (message === "" ? "no action is enabled" : "the protocol is stuck"),
   assertion: ({ property }) => `an assertion in action ${property}`,
   "action-error": ({ property }) => `action ${property} threw`,
   "property-error": (violation) => `${thrower({ ...violation, instance: "" })} threw`,

@@ -85,17 +85,10 @@ export class StateCheck {
         from,
         ids,
       );
-    const { successors, errors, cut } = this.#stepper.expand(from);
+    const { successors, errors } = this.#stepper.expand(from);
     const error = errors.find(({ action }) => !this.#reported.has(`action-error ${action}`));
     if (error !== undefined) return this.disagreementIn(`${error.text} throws, ${UNREPORTED}`, from, ids);
-    if (
-      this.#deadlock &&
-      successors.length === 0 &&
-      errors.length === 0 &&
-      !cut &&
-      !this.#reported.has("deadlock deadlock") &&
-      !this.#stepper.isFinal(settled)
-    )
+    if (this.#deadlock && !this.#reported.has("deadlock deadlock") && this.#stepper.isDeadlock(settled))
       return this.disagreementIn(`a state is a deadlock, ${UNREPORTED}`, from, ids);
     const reached: Reached[] = [];
     for (const successor of this.#withFaultsOf(settled, from, successors)) {

@@ -4,10 +4,10 @@
  */
 
 import type { Engine } from "../../engine/engine.ts";
+import type { StuckSteps } from "../../engine/loop/successors.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import type { Check } from "../../engine/properties/check.ts";
-import type { Checks } from "../../engine/properties/checks.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, statsOf } from "../../engine/store/memory.ts";
@@ -49,7 +49,6 @@ export class BreadthFirst implements Pass {
   readonly #engine: Engine;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
-  readonly #checks: Checks;
   readonly #batchChecks: BatchChecks;
   readonly #deadlock: boolean;
   readonly #isFull: () => boolean;
@@ -58,8 +57,7 @@ export class BreadthFirst implements Pass {
 
   // The counts and findings of the current batch. They take effect in `#commit`.
   #boundTerminal = 0;
-  #faultTerminal = 0;
-  #stuttering = 0;
+  #excused = 0;
   readonly #staged: (() => void)[] = [];
 
   // A sampling search expands only the states whose random number is below `#drawLimit`.
@@ -77,7 +75,6 @@ export class BreadthFirst implements Pass {
       this.#onSteps === null && checks.all.every(({ stuttering }) => stuttering.size === 0);
     this.#space = space;
     this.#memory = memory;
-    this.#checks = checks;
     this.#deadlock = options.deadlock;
     this.#sample = options.sample;
     this.#guided = options.guided ?? null;
@@ -108,29 +105,13 @@ export class BreadthFirst implements Pass {
     return hashOfState(this.#engine.parts, ids, this.#sample!.seed);
   }
 
-  onEnd(_: number, ids: Int32Array, boundsHit: number): void {
-    const by = boundsHit === 0 ? "nothing" : this.#engine.transitions.replay.cutBy(ids, boundsHit);
-    if (by !== "nothing") {
-      this.#boundTerminal++;
-      if (by === "faults" && this.#deadlock && !this.#checks.isFinal(ids)) this.#faultTerminal++;
-      return;
-    }
-    if (this.#deadlock && !this.#checks.isFinal(ids))
-      this.#staged.push(() => this.#engine.findings.noteDeadlock());
-  }
-
-  /**
-   * Handles a state in which only faults are enabled. Faults need not happen, so the state is counted as stuck, unless
-   * a bound or a budget blocks another step.
-   */
-  onFaultsAlone(ids: Int32Array, boundsHit: number): void {
-    if (!this.#deadlock || this.#checks.isFinal(ids)) return;
-    if (boundsHit === 0 || this.#engine.transitions.replay.cutBy(ids, boundsHit) !== "bounds")
-      this.#faultTerminal++;
-  }
-
-  onStuttering(ids: Int32Array): void {
-    if (this.#deadlock && !this.#checks.isFinal(ids)) this.#stuttering++;
+  onStuck(_: number, ids: Int32Array, steps: StuckSteps, boundsHit: number): void {
+    const { transitions, findings } = this.#engine;
+    const standstill = this.#deadlock ? transitions.standstillIn(ids, steps === "stuttering") : null;
+    if (standstill === "bound") this.#excused++;
+    if (standstill === "deadlock") this.#staged.push(() => findings.noteDeadlock());
+    if (steps !== "none" || boundsHit === 0) return;
+    if (standstill === "bound" || transitions.replay.isCut(ids, boundsHit)) this.#boundTerminal++;
   }
 
   onError(_: number, action: number): void {
@@ -174,8 +155,7 @@ export class BreadthFirst implements Pass {
 
   clear(): void {
     this.#boundTerminal = 0;
-    this.#faultTerminal = 0;
-    this.#stuttering = 0;
+    this.#excused = 0;
     this.#staged.length = 0;
   }
 
@@ -184,8 +164,7 @@ export class BreadthFirst implements Pass {
     const { parentCount, enabled, generated, boundsHit } = this.#space.batch;
     stats[STATS.expanded] += parentCount;
     stats[STATS.boundTerminal] += this.#boundTerminal;
-    stats[STATS.faultTerminal] += this.#faultTerminal;
-    stats[STATS.idle] += this.#stuttering;
+    stats[STATS.excused] += this.#excused;
     for (let action = 0; action < generated.length; action++) {
       stats[STATS.generated] += generated[action];
       stats[STATS.first + 2 * action] += enabled[action];

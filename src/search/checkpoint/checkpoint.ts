@@ -41,11 +41,10 @@ const PERSISTED = {
   storedBefore: BFS.storedBefore,
   boundsHit: BFS.boundsHit,
   onDisk: DISK.onDisk,
-  returnedSame: CONTROL.returnedSame,
   askedBySender: AUDIT.askedBySender,
 } as const;
 
-const COUNTED = ["generated", "distinct", "boundTerminal", "expanded", "faultTerminal", "idle"] as const;
+const COUNTED = ["generated", "distinct", "boundTerminal", "expanded", "excused"] as const;
 
 /** Describes the model that wrote a checkpoint. A search can resume the checkpoint only if its own schema is equal. */
 interface ModelSchema {
@@ -173,7 +172,7 @@ export function restore(engine: Engine, { tables }: CheckpointSchema, { search, 
   const { memory, parts, checks } = engine;
   const { control, levels, stats } = memory;
   for (const [name, at] of Object.entries(PERSISTED)) control[at] = search.control[name] ?? 0;
-  for (const name of COUNTED) stats[STATS[name]] = search.counted[name];
+  for (const name of COUNTED) stats[STATS[name]] = search.counted[name] ?? 0;
   for (const [at, counts] of search.actions.entries()) stats.set(counts, STATS.first + 2 * at);
   for (const { name, at } of tables) memory.tables.set(search.tables[name] ?? [], at);
   checks.reads.restore();

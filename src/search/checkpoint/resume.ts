@@ -15,6 +15,7 @@ import {
   restore,
   restoreStates,
 } from "./checkpoint.ts";
+import { findEarlierDeadlocks } from "./earlier-deadlocks.ts";
 import { withGoalRanges } from "./goal-ranges.ts";
 
 /** The number of restored states that `expectRepresentatives` tests. */
@@ -35,6 +36,7 @@ export function resume(context: WorkerContext, schema: CheckpointSchema, stored:
     throw asCheckpointError(options.checkpoint!.directory, error as Error);
   }
   context.audit.checkArrangement();
+  findEarlierDeadlocks(context, checkpoint.search);
   if (context.isOnDisk) {
     control[BFS.statesMax] = 0;
     context.enter(

@@ -23,8 +23,6 @@ export abstract class TemporalPass implements Pass {
     return this.late.pop() ?? -1;
   }
 
-  onEnd(): void {}
-
   onError(): void {}
 
   mustPause(): boolean {

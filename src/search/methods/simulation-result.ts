@@ -105,8 +105,6 @@ export interface SearchedNeighbour {
   readonly others?: Readonly<Record<string, number>>;
   /** "failed": the search found a violation or an error. The other values besides "complete" say what stopped it. */
   readonly outcome: "complete" | "failed" | "states" | "depth" | "seconds" | "memory" | "interrupt";
-  /** With fewer faults: the states in which a fault, or its spent budget, may still hide a deadlock; absent if none. */
-  readonly waitingForFaults?: number;
   /** Set if `--reduce` has searched it. That checks no deadlock, and `states` may count sets of states. */
   readonly isReduced?: true;
   /** The distinct states and the depth that the search has reached. */

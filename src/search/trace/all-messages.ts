@@ -69,6 +69,6 @@ export function withAllMessages(
     while (!possible().some(isSame)) take(possible().filter(isInTheWay).find(deliversDropped));
     take(possible().find(isSame));
   }
-  while (!isEnd(ids)) take(possible().find(deliversDropped));
+  while (!keeping(() => isEnd(ids))) take(possible().find(deliversDropped));
   return { start, steps };
 }

@@ -281,13 +281,8 @@ function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | nu
 }
 
 /** Returns whether a finding occurs in a state: the state is a deadlock, or the finding's action throws in it. */
-function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext, ids: Int32Array): boolean {
-  if (kind === "deadlock")
-    return (
-      transitions.replay.successors(ids).length === 0 &&
-      transitions.replay.cutBy(ids) === "nothing" &&
-      !checks.isFinal(ids)
-    );
+function endsSo({ kind, action }: Finding, { transitions }: TraceContext, ids: Int32Array): boolean {
+  if (kind === "deadlock") return transitions.deadlocks.standstillIn(ids) === "deadlock";
   return transitions.instances.some(
     (instance) =>
       instance.action.ordinal === action &&
@@ -323,6 +318,7 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Pat
     instance,
     message:
       error?.message ??
+      (finding.kind === "deadlock" ? context.transitions.deadlocks.whyStuck(states.at(-1)!) : null) ??
       (explain ? stepper.look(before, (s) => stepper.look(after, (t) => explain(s, t))) : ""),
     ...(finding.kind === "invariant" && falseConjunctIn(stepper, finding.name, after)),
     ...(finding.kind === "invariant" &&

@@ -5,6 +5,7 @@
  */
 
 import type { Engine } from "../../engine/engine.ts";
+import type { StuckSteps } from "../../engine/loop/successors.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
@@ -23,10 +24,10 @@ export class Marking implements Pass {
     this.#engine = engine;
   }
 
-  onEnd(slot: number, ids: Int32Array, boundsHit: number): void {
+  onStuck(slot: number, ids: Int32Array, steps: StuckSteps): void {
     if (this.target!.kind !== "deadlock" || !this.#isLast()) return;
-    if (boundsHit !== 0 && this.#engine.transitions.replay.cutBy(ids, boundsHit) !== "nothing") return;
-    if (!this.#engine.checks.isFinal(ids)) this.#mark(slot, 0);
+    if (this.#engine.transitions.standstillIn(ids, steps === "stuttering") === "deadlock")
+      this.#mark(slot, 0);
   }
 
   onError(slot: number, action: number): void {

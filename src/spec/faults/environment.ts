@@ -25,6 +25,10 @@ export interface Clocks {
   readonly shown: PerNode<Id, number>;
   /** Whether time waits for nodes that are busy. */
   readonly hasBusy: boolean;
+  /** The name of the action that lets time pass. */
+  readonly tick: string;
+  /** The names of the variables that hold the true time and the clocks. */
+  readonly readings: readonly string[];
   /** The largest jump, in ticks. */
   readonly jump: number;
 }

@@ -75,12 +75,13 @@ export function addClocks<Owner extends Id>(
     );
   };
   addAction(model, "Tick", [tick, { meaning: "time passes", by: null }]);
+  const names = { tick: model.actions.at(-1)!.name, readings: [time.kind.name, shown.kind.name] };
   if (lead !== null) {
     const drift = (s: State, { i }: { readonly i: Owner }): Outcome =>
       s.get(lead, i) < skew && s.update(lead, i, (n) => n + 1).update(shown, i, (n) => n + 1);
     addAction(model, "Drift", [{ i: owners }, drift, { meaning: "the node's clock ticks early", by: null }]);
   }
-  building.clocks = { owners, shown, jump, hasBusy: busy !== undefined };
+  building.clocks = { owners, shown, jump, hasBusy: busy !== undefined, ...names };
   return { ...building.clocks, now: (s, i) => s.get(shown, i), time: (s) => s.get(time) };
 }
 

@@ -451,7 +451,7 @@ export class Model extends PropertyMethods {
     this.constraints.push({ name, test, location: callSite() });
   }
 
-  /** Declares final states. A state without successors is no deadlock if it satisfies `test`. */
+  /** Declares final states. A state that no step of the protocol changes is a deadlock, unless it satisfies `test`. */
   final(name: string, test: (state: StateView) => boolean): void {
     expectDeclaring(this, `the final states ${name}`);
     checkDeclaration({ method: "final", name, run: test });

@@ -111,7 +111,14 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
         search.model.actions.some((name) => ["Restart fault", "LosePower fault", "Corrupt"].includes(name)),
     },
   ],
-  19: [{ subject: "duplication on set and fifo-no-repeat networks", affects: duplicatesAmongNetworks }],
+  19: [
+    { subject: "duplication on set and fifo-no-repeat networks", affects: duplicatesAmongNetworks },
+    {
+      // A checkpoint needs no restart, because search/checkpoint/earlier-deadlocks.ts judges its states again.
+      subject: "the definition of a deadlock",
+      affects: ({ tla, mayHaveStuckStates = false }) => tla === null && mayHaveStuckStates,
+    },
+  ],
 };
 
 /** Whether a search has the module for membership, sessions, reads or compaction, and selects that module's properties. */

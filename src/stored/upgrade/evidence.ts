@@ -43,6 +43,8 @@ export interface Evidence {
   readonly mayBeContinued?: boolean;
   /** Set if the search would continue on the model of its release. */
   readonly keepsModel?: boolean;
+  /** Set for a search on Spark that checks deadlocks, unless its counters show that it has accepted no stuck state. */
+  readonly mayHaveStuckStates?: boolean;
 }
 
 export interface Correction {

@@ -205,7 +205,9 @@ function FairTable({ ui, ending }: { readonly ui: UiState; readonly ending: Endi
 
 function withoutReads(kind: string): string {
   if (kind === "deadlock")
-    return `No action is enabled in the last state${notation() === undefined ? ", and the state is not declared final" : ""}.`;
+    return notation() === undefined
+      ? "No step of the protocol changes the last state, and it is not declared final."
+      : "No action is enabled in the last state.";
   if (kind === "assertion" || kind === "action-error") return "The action failed in the last state.";
   return "No state variable was read.";
 }

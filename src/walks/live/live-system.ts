@@ -105,14 +105,7 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
     const { deadlock, known } = this.#options;
     if (!deadlock || known.includes(DEADLOCK)) return null;
     if (supposing(() => this.stepper.isFinal(state.parts)) === true) return null;
-    if (
-      this.offers(state).some(
-        (offer) => this.lacksBudget(state, offer) || this.steps(state, offer).length > 0,
-      )
-    )
-      return null;
-    const { successors, cut } = this.stepper.expand(state.parts);
-    return successors.length === 0 && !cut ? DEADLOCK : null;
+    return this.stepper.isDeadlock(state.parts) ? DEADLOCK : null;
   }
 
   /** Only the views of nodes count, because hashing every history would take as long as the step. */

@@ -93,8 +93,7 @@ function successorsLike(stepper: Stepper, states: readonly Parts[], step: TraceS
 
 /** Returns whether a state is the deadlock of the violation, or lets its action throw. */
 function endsIn(stepper: Stepper, parts: Parts, { kind, property }: Violation): boolean {
-  if (kind !== "deadlock" && kind !== "assertion" && kind !== "action-error") return false;
-  const { successors, errors, cut } = stepper.expand(parts);
-  if (kind !== "deadlock") return errors.some(({ action }) => action === property);
-  return successors.length === 0 && !cut && !stepper.isFinal(parts);
+  if (kind === "deadlock") return stepper.isDeadlock(parts);
+  if (kind !== "assertion" && kind !== "action-error") return false;
+  return stepper.expand(parts).errors.some(({ action }) => action === property);
 }

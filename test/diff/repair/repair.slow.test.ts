@@ -234,13 +234,13 @@ test.each([
   expect(reportOf("diff", scratch.write("goal.ts", text), ...FIXED, "--max-nodes", "3").exitCode).toBe(code);
 });
 
-test("a repair that blocks the last node gets a caveat", () => {
+test("a repair that blocks the last node is refused for its deadlock", () => {
   const blocking = scratch.write(
     "blocking.ts",
     SURVIVOR.replace("m.budget", "m.faultBudget")
       .replace(": undefined))", ": undefined), { fault: true })")
       .replace("=> s.set(lost,", "=> (s.get(alive) > 1 || !p.fixed) && s.set(lost,"),
   );
-  const { stdout } = dscheck(["diff", blocking, ...FIXED, "--max-nodes", "2"]);
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain("These states may be deadlocks.");
+  const { code, stdout } = dscheck(["diff", blocking, ...FIXED, "--max-nodes", "2"]);
+  expect([code, stdout]).toEqual([1, expect.stringMatching(/deadlock/i)]);
 });

@@ -47,7 +47,7 @@ test("a scenario keeps them if that shows another result, or if a step takes one
   expect([keeps("Wake(n1)"), keeps("Wake(n1)", "Greet(n1)")]).toEqual([false, true]);
 });
 
-test("a message that stays deliverable leaves no deadlock", () => {
+test("a deadlock with a message that stays deliverable is found with that message", () => {
   const model = modelOf((m) => {
     const nodes = m.scalarset("node", 1);
     const done = m.perNode("done", nodes, false);
@@ -56,6 +56,6 @@ test("a message that stays deliverable leaves no deadlock", () => {
     m.action("End", { i: nodes }, (s, { i }) => !s.get(done, i) && s.set(done, i, true).send(net, { to: i }));
     m.receive("Peek", net, (s) => s, { keep: true });
   });
-  expect(explore(model).violations).toEqual([]);
+  expect(explore(model).violations).toMatchObject([{ kind: "deadlock", message: "Peek changes nothing" }]);
   expect(model.ignoreOff).toHaveLength(1);
 });

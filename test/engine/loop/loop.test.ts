@@ -59,41 +59,42 @@ describe("steps that change nothing", () => {
       const other = m.cell("other", 0);
       m.action("Next", (s) => s.get(phase) < 2 && s.set(phase, s.get(phase) + 1));
       m.action("Idle", (s) => [idle(s, { phase, other }), idle(s, { phase, other })]);
-      // The search counts idle states only if some action returns the state itself.
       m.action("First", (s) => s.get(phase) === 0 && s);
       more(m, phase);
     });
 
-  test.each(Object.entries(IDLE_STEPS))("one that %s is counted, and is no deadlock", (_, idle) => {
+  const DEADLOCK = [{ kind: "deadlock", trace: { length: 3 } }];
+
+  test.each(Object.entries(IDLE_STEPS))("one that %s is counted, and is no progress", (_, idle) => {
     const found = explore(modelWith(idle));
-    expect(found).toMatchObject({ violations: [], distinct: 3, generated: 1 + 2 + 6 + 1, idle: 1 });
+    expect(found).toMatchObject({ violations: DEADLOCK, distinct: 3, generated: 1 + 2 + 6 + 1 });
     expect(found.actions.Idle).toEqual({ enabled: 3, generated: 6 });
   });
 
-  test.each(Object.entries(IDLE_STEPS))("beside one that %s, a state does not wait for faults", (_, idle) => {
+  test.each(Object.entries(IDLE_STEPS))("beside one that %s, a fault is no progress either", (_, idle) => {
     const found = explore(
       modelWith(idle, (m, phase) => m.action("Reset", {}, (s) => s.set(phase, 0), { fault: true })),
     );
-    expect(found).toMatchObject({ violations: [], distinct: 3, faultTerminal: 0, idle: 0 });
+    expect(found).toMatchObject({ violations: DEADLOCK, distinct: 3 });
   });
 
-  test.each(Object.entries(IDLE_STEPS))("beside one that %s, a budget ends no path", (_, idle) => {
+  test.each(Object.entries(IDLE_STEPS))("beside one that %s, a budget excuses a stuck state", (_, idle) => {
     const found = explore(
-      modelWith(idle, (m) => {
+      modelWith(idle, (m, phase) => {
         const tries = m.budget("tries", 0);
-        m.action("Try", (s) => s.spend(tries));
+        m.action("Try", (s) => s.spend(tries).set(phase, 0));
       }),
     );
-    expect(found).toMatchObject({ violations: [], distinct: 3, boundTerminal: 0, idle: 0 });
+    expect(found).toMatchObject({ violations: [], distinct: 3, boundTerminal: 0, excused: 1 });
     expect(found.bounds).toMatchObject([{ name: "tries", hit: true }]);
   });
 
-  test("a fault that changes nothing leaves a state waiting for faults", () => {
+  test("a fault that changes nothing is counted, and is no progress", () => {
     const model = modelOf((m) => {
       const other = m.cell("other", 0);
       m.action("Wipe", {}, (s) => s.set(other, 0), { fault: true });
     });
-    expect(explore(model)).toMatchObject({ violations: [], distinct: 1, generated: 2, faultTerminal: 1 });
+    expect(explore(model)).toMatchObject({ violations: [{ kind: "deadlock" }], distinct: 1, generated: 2 });
   });
 
   test("an assignment that changes nothing in one state is a step in the next", () => {

@@ -41,7 +41,7 @@ test("a partition is refused where messages do not say who sends them", () => {
 
 test("a stuck state that a fault could end is reported, whether or not that fault is still possible", () => {
   expect(run(deadlockAfterFault, { volatile: false }).violations).toHaveLength(1);
-  expect(run(deadlockAfterFault, { volatile: true }).faultTerminal).toBeGreaterThan(0);
+  expect(run(deadlockAfterFault, { volatile: true }).violations).toMatchObject([{ kind: "deadlock" }]);
   expect(run(faultThatRescues, { restart: 0 }).violations).toHaveLength(1);
-  expect(run(faultThatRescues, { restart: 1 }).faultTerminal).toBeGreaterThan(0);
+  expect(run(faultThatRescues, { restart: 1 }).violations).toMatchObject([{ kind: "deadlock" }]);
 });

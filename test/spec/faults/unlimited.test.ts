@@ -117,7 +117,7 @@ test("a fault that only spends its budget hides neither a stuck state nor a step
     m.stepProperty("Counted", (s, next) => next.get(count) > s.get(count));
   });
   notesMade();
-  expect([explore(model).faultTerminal, notesMade()]).toEqual([1, ["any:Counted"]]);
+  expect([explore(model).violations, notesMade()]).toMatchObject([[{ kind: "deadlock" }], ["any:Counted"]]);
 });
 
 test.for<[string, boolean]>([

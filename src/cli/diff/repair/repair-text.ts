@@ -134,7 +134,6 @@ function caveatsOf(report: RepairReport): string[] {
   const { repaired, rows, refusedSizes } = report;
   if (repaired === false) return [];
   const counted = rows.filter(isCounted);
-  const passes = counted.map(({ repair }) => repair!);
   const inCounted = (namesOf: (row: RepairRow) => readonly string[] | undefined): string[] => [
     ...new Set(counted.flatMap((row) => namesOf(row) ?? [])),
   ];
@@ -167,8 +166,6 @@ function caveatsOf(report: RepairReport): string[] {
     texts.push(
       `A parameter that differs between the versions is read by ${listed(switched)}. Make sure that the repair does not just check less.`,
     );
-  if (passes.some(({ waitingForFaults }) => waitingForFaults !== undefined))
-    texts.push("In some states of the repair, only a fault is possible. These states may be deadlocks.");
   if (repaired === null && rows.some(({ repair }) => repair?.verdict === "stopped"))
     texts.push(
       "To finish a stopped search, run its command, which has no limit on time or states. If it does not end, only --simulate can test the repair at that size.",

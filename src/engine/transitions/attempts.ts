@@ -1,0 +1,103 @@
+/** Gives the rule for deadlocks what it needs to know about a state of part ids, from memoized evaluations. */
+
+import type { StateVariable } from "../../spec/state/state-variable.ts";
+import type { Attempt, AttemptedOutcome, Attempts } from "../evaluation/deadlock.ts";
+import { BEYOND } from "../evaluation/decision-tree.ts";
+import { ROW } from "../evaluation/evaluation-tree.ts";
+import type { Instance } from "../evaluation/instances.ts";
+import { NOT_POSSIBLE } from "../parts/operations.ts";
+import type { Checks } from "../properties/checks.ts";
+import type { ActionEvaluations } from "./action-evaluations.ts";
+import { finish, mix } from "./entry-layout.ts";
+
+/** Each entry of the cache of results has these words: 1 + the operation, the part, and the result. */
+const RESULT_WORDS = 3;
+const RESULTS_MAX = 2 ** 14;
+
+/** No part has this id. */
+const UNKNOWN = -1;
+
+export class MemoizedAttempts implements Attempts<Int32Array> {
+  readonly instances: readonly Instance[];
+  readonly #actions: ActionEvaluations;
+  readonly #checks: Checks;
+  readonly #variableAt: readonly StateVariable[];
+  readonly #after: Int32Array;
+  /** The search's own cache lacks the operations of blocked steps. A new result replaces the one in its place. */
+  readonly #results = new Int32Array(RESULT_WORDS * RESULTS_MAX);
+  #resultsVersion = -1;
+
+  constructor(actions: ActionEvaluations, checks: Checks) {
+    const { model, instances } = actions;
+    this.instances = instances;
+    this.#actions = actions;
+    this.#checks = checks;
+    this.#variableAt = model.variables.flatMap((variable) => variable.slots.map(() => variable));
+    this.#after = new Int32Array(model.slotCount);
+  }
+
+  isFinal(ids: Int32Array): boolean {
+    return this.#checks.isFinal(ids);
+  }
+
+  attemptsOf(instance: Instance, ids: Int32Array): Attempt[] {
+    const { version } = this.#actions.trees;
+    if (version !== this.#resultsVersion) this.#results.fill(0);
+    this.#resultsVersion = version;
+    return this.#actions
+      .messagesFor(instance, ids)
+      .map((message) => this.#attempt(this.#actions.evaluate(instance, message, ids), ids));
+  }
+
+  #attempt(evaluation: number, ids: Int32Array): Attempt {
+    const { rows } = this.#actions.trees;
+    const reads: StateVariable[] = [];
+    let at = evaluation + ROW.reads;
+    for (const end = at + rows[evaluation + ROW.readCount]; at < end; at++)
+      if (rows[at] < BEYOND) reads.push(this.#variableAt[rows[at] % ids.length]);
+    const outcomes: AttemptedOutcome[] = [];
+    for (let left = rows[evaluation + ROW.outcomes]; left > 0; left--) {
+      const end = at + 2 + 2 * rows[at + 1];
+      const outcome = this.#outcome(rows, at, end, ids);
+      if (outcome !== null) outcomes.push(outcome);
+      at = end;
+    }
+    const threw = rows[evaluation + ROW.error] !== 0;
+    return { threw, isBounded: rows[evaluation + ROW.boundsHit] !== 0, reads, outcomes };
+  }
+
+  /** Applies the outcome in `rows[at..end)`. Returns null if it is impossible with any budgets. */
+  #outcome(rows: Int32Array, at: number, end: number, ids: Int32Array): AttemptedOutcome | null {
+    const to = this.#after;
+    for (let n = at + 2; n < end; n += 2) to[rows[n]] = ids[rows[n]];
+    const lacks: StateVariable[] = [];
+    for (let n = at + 2; n < end; n += 2) {
+      const slot = rows[n];
+      if (this.#variableAt[slot].role === "history") continue;
+      const result = this.#applied(rows[n + 1], to[slot]);
+      if (result === NOT_POSSIBLE) return null;
+      if (result < 0) lacks.push(this.#variableAt[slot]);
+      else to[slot] = result;
+    }
+    for (let n = at + 2; n < end; n += 2)
+      if (this.#variableAt[rows[n]].role === "history")
+        to[rows[n]] = lacks.length > 0 ? UNKNOWN : this.#applied(rows[n + 1], to[rows[n]]);
+    const changes: StateVariable[] = [];
+    for (let n = at + 2; n < end; n += 2)
+      if (to[rows[n]] !== ids[rows[n]]) changes.push(this.#variableAt[rows[n]]);
+    return { isFault: rows[at] === 1, lacks, changes };
+  }
+
+  /** Returns the result of one write of an outcome; see `CompiledOutcome.steps`. */
+  #applied(code: number, part: number): number {
+    if (code < 0) return -1 - code;
+    const results = this.#results;
+    const at = RESULT_WORDS * (finish(mix(mix(0, code), part)) & (RESULTS_MAX - 1));
+    if (results[at] !== code + 1 || results[at + 1] !== part) {
+      results[at + 2] = this.#actions.parts.operations.apply(code, part);
+      results[at] = code + 1;
+      results[at + 1] = part;
+    }
+    return results[at + 2];
+  }
+}

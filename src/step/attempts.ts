@@ -1,0 +1,58 @@
+/** Gives the rule for deadlocks what it needs to know about a decoded state, by calling the spec's functions. */
+
+import type { Attempt, AttemptedOutcome, Attempts } from "../engine/evaluation/deadlock.ts";
+import { evaluateAction } from "../engine/evaluation/evaluate-spec.ts";
+import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
+import { Recorder } from "../engine/evaluation/observe.ts";
+import type { Operation } from "../spec/state/made.ts";
+import { Disabled, type StateVariable } from "../spec/state/state-variable.ts";
+import type { Parts, Stepper } from "./stepper.ts";
+
+export class PlainAttempts implements Attempts<Parts> {
+  readonly instances: readonly Instance[];
+  readonly #stepper: Stepper;
+
+  constructor(stepper: Stepper) {
+    this.instances = stepper.instances;
+    this.#stepper = stepper;
+  }
+
+  isFinal(parts: Parts): boolean {
+    return this.#stepper.isFinal(parts);
+  }
+
+  attemptsOf(instance: Instance, parts: Parts): Attempt[] {
+    const partAt = (slot: number): unknown => parts[slot];
+    return messagesFor(instance, partAt).map((message) => {
+      const recorder = new Recorder();
+      const { outcomes, boundsHit, error } = evaluateAction(instance, message, partAt, recorder);
+      return {
+        threw: error !== null,
+        isBounded: boundsHit.length > 0,
+        reads: recorder.reads.map(({ slot }) => this.#stepper.variableAt(slot)),
+        outcomes: outcomes.flatMap(
+          ({ operations, fault }) => this.#outcome(operations, fault !== null, parts) ?? [],
+        ),
+      };
+    });
+  }
+
+  /** Returns null if the outcome is impossible with any budgets. */
+  #outcome(operations: readonly Operation[], isFault: boolean, from: Parts): AttemptedOutcome | null {
+    const stepper = this.#stepper;
+    const to = [...from];
+    const lacks: StateVariable[] = [];
+    for (const operation of operations.filter(({ kind }) => kind.role !== "history")) {
+      const part = stepper.applied(to[operation.slot], operation);
+      if (!(part instanceof Disabled)) to[operation.slot] = part;
+      else if (part.budget === null) return null;
+      else lacks.push(part.budget);
+    }
+    const isBlocked = lacks.length > 0;
+    for (const operation of isBlocked ? [] : operations.filter(({ kind }) => kind.role === "history"))
+      to[operation.slot] = stepper.applied(to[operation.slot], operation);
+    const isChanged = ({ kind, slot }: Operation): boolean =>
+      (isBlocked && kind.role === "history") || !stepper.isEqual(from[slot], to[slot]);
+    return { isFault, lacks, changes: operations.filter(isChanged).map(({ kind }) => kind) };
+  }
+}
