@@ -6,7 +6,17 @@ import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
 import { Recorder } from "../engine/evaluation/observe.ts";
 import type { Operation } from "../spec/state/made.ts";
 import { Disabled, type StateVariable } from "../spec/state/state-variable.ts";
-import type { Parts, Stepper } from "./stepper.ts";
+
+type Parts = readonly unknown[];
+
+/** The members of the Stepper that this file needs. */
+interface Stepper {
+  readonly instances: readonly Instance[];
+  isFinal(parts: Parts): boolean;
+  variableAt(slot: number): StateVariable;
+  applied(part: unknown, operation: Operation): unknown;
+  isEqual(one: unknown, other: unknown): boolean;
+}
 
 export class PlainAttempts implements Attempts<Parts> {
   readonly instances: readonly Instance[];

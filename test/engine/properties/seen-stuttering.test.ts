@@ -85,7 +85,9 @@ describe.each<[string, Omit<Reads, "isStale">]>([
   });
 
   test("a fresh read holds, and is not vacuous", () => {
-    expect(explore(readsModel({ isStale: false, ...reads }), { symmetry: false })).toMatchObject({
+    expect(
+      explore(readsModel({ isStale: false, ...reads }), { symmetry: false, deadlock: false }),
+    ).toMatchObject({
       distinct: 4,
       // One initial state, two writes, two copies, and two reads in each state.
       generated: 13,
@@ -100,9 +102,9 @@ test.each([
   [false, {}, []],
 ])("a read by a helper (stale: %s) with %o has the notes %j", (isStale, options, notes) => {
   const model = readsModel({ isStale, read: byHelper, options });
-  expect(explore(model).violations).toEqual([]);
+  expect(explore(model, { deadlock: false }).violations).toEqual([]);
   expect(notesMade()).toEqual(notes);
-  expect(new Reference(model).run().violated.size).toBe(0);
+  expect(new Reference(model).run({ deadlock: false }).violated.size).toBe(0);
   expect(notesMade()).toEqual(notes);
 });
 
@@ -121,7 +123,11 @@ describe("an action that has nothing to do", () => {
     ["throws", (before, after) => after > before || JSON.parse("")],
     ["breaks a rule", (before, after, s) => after > before || s.left({ kind: {} } as never) > 0],
   ])("only causes a note if the property %s there", (_, isGrowing) => {
-    expect(explore(counter(isGrowing))).toMatchObject({ distinct: 3, generated: 4, violations: [] });
+    expect(explore(counter(isGrowing), { deadlock: false })).toMatchObject({
+      distinct: 3,
+      generated: 4,
+      violations: [],
+    });
     expect(notesMade()).toEqual(["stuttering:Grows"]);
   });
 

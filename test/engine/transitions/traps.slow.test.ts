@@ -741,7 +741,7 @@ describe("rules", () => {
       m.action("Count", (s) => s.get(cell) < 2 && s.set(cell, s.get(cell) + 1), { fault: true });
       m.action("Reset", {}, (s) => s.get(cell) === 2 && s.set(cell, 0));
     });
-    expect(explore(model)).toMatchObject({ distinct: 3, generated: 4, violations: [] });
+    expect(explore(model, { deadlock: false })).toMatchObject({ distinct: 3, generated: 4, violations: [] });
     expect(model.actions.map(({ fault }) => fault)).toEqual(["other", null]);
   });
 
@@ -1037,7 +1037,7 @@ describe("restarted", () => {
 
   test("a node with its own initial value restarts with that value", () => {
     expectAgreement(restarting(true));
-    expect(explore(restarting(true)).violations).toEqual([]);
+    expect(explore(restarting(true), { deadlock: false }).violations).toEqual([]);
   });
 
   test("the node must be given if the initial values differ", () => {
@@ -1057,7 +1057,7 @@ test("a literal becomes a value object when it is recorded, as it does when it i
     m.invariant("Once", (s) => s.get(seen).size <= 1);
   });
   expectAgreement(model);
-  expect(explore(model).violations).toEqual([]);
+  expect(explore(model, { deadlock: false }).violations).toEqual([]);
 });
 
 describe("functions that throw", () => {

@@ -24,7 +24,7 @@ test.each(["mailbox", "unignored", "sent"] as const)(
         (s, { i, j }) => i === j || s[method](net, i, j).isEmpty(),
       );
     });
-    expect(explore(model).violations).toEqual([]);
+    expect(explore(model, { deadlock: false }).violations).toEqual([]);
     expect(notesMade()).toEqual(["sender:net"]);
   },
 );
@@ -38,7 +38,10 @@ test("a network may mix messages with and without senders", () => {
     );
   });
   // Any subset of two pings and two notes.
-  expect(explore(model, { symmetry: false })).toMatchObject({ distinct: 16, violations: [] });
+  expect(explore(model, { symmetry: false, deadlock: false })).toMatchObject({
+    distinct: 16,
+    violations: [],
+  });
   expect(notesMade()).toEqual([]);
 });
 
@@ -53,6 +56,7 @@ test.each([
     state: (s, { net }) => ({ net: (from: Id, to: Id) => s.mailbox(net, to, from) }),
   });
   const { violations, properties } = explore(refiningSpec(concrete, abstract, map).instantiate({}), {
+    deadlock: false,
     keepGoing: true,
   });
   expect(violations.map(({ property }) => property)).toEqual(violated);
