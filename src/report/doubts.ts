@@ -10,7 +10,7 @@ import { distinctNotes, type Note } from "./notes.ts";
 import { isLeftOut, placeOf, type RunInfo } from "./run-info.ts";
 import { typeDoubts } from "./type-check.ts";
 
-const WARNING_KINDS = ["never-enabled", "vacuous", "slip", "stuck", "configuration"] as const;
+const WARNING_KINDS = ["never-enabled", "vacuous", "slip", "configuration"] as const;
 
 export type WarningKind = (typeof WARNING_KINDS)[number];
 

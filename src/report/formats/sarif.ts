@@ -56,12 +56,6 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
     "An action is not enabled in any reachable state.",
     "warning",
   ),
-  stuck: rule(
-    "dscheck/waits-for-fault",
-    "Possible deadlock",
-    "In some states, only faults or stuttering steps are enabled. If the protocol is not meant to wait in these states, they are deadlocks.",
-    "warning",
-  ),
   configuration: rule(
     "dscheck/configuration",
     "TLA+ configuration",
