@@ -40,7 +40,8 @@ export function concludedRow(
     const remedy = advice.get(note.id);
     return `doubt: ${noteText(remedy === undefined ? note : { ...note, remedy })}`;
   });
-  const accepting = row.good ? acceptingInWords(doubts) : null;
+  const unadvised = failingNotes(doubts).filter(({ id }) => !advice.has(id));
+  const accepting = row.good ? acceptingInWords({ notes: unadvised }) : null;
   return {
     ...row,
     // The gate's expectation includes the counts.
