@@ -64,16 +64,11 @@ describe("cached steps", () => {
           const expected = stepper.expand(parts);
           const numbers = remembered.numbersOf(parts);
           const found = remembered.expand(numbers);
-          expect(found.cut).toBe(expected.cut);
-          expect(found.successors.map(({ text }) => text)).toEqual(
-            expected.successors.map(({ text }) => text),
-          );
-          expect(found.successors.map((one) => stepper.keyOf(one.parts))).toEqual(
+          expect(found.map(({ text }) => text)).toEqual(expected.successors.map(({ text }) => text));
+          expect(found.map((one) => stepper.keyOf(one.parts))).toEqual(
             expected.successors.map((one) => stepper.keyOf(one.parts)),
           );
-          expect(found.successors.map(({ fault }) => fault)).toEqual(
-            expected.successors.map(({ fault }) => fault),
-          );
+          expect(found.map(({ fault }) => fault)).toEqual(expected.successors.map(({ fault }) => fault));
           expect(stepper.keyOf(remembered.partsOf(numbers))).toBe(key);
           queue.push(...expected.successors.map((one) => one.parts));
           states++;

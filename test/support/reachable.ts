@@ -19,7 +19,7 @@ export function reachableTexts<Server>(
   for (let state = left.pop(); state !== undefined; state = left.pop()) {
     const servers = steps.partsOf(state).slice(firstSlot, firstSlot + slotCount) as Server[];
     told.add(servers.map(textOf).sort().join("; "));
-    for (const { numbers } of steps.expand(state).successors) {
+    for (const { numbers } of steps.expand(state)) {
       const key = numbers.join();
       if (seen.has(key)) continue;
       seen.add(key);

@@ -64,7 +64,7 @@ function expectSameSteps(setting: Setting): void {
   const memoized = new MemoizedSteps(stepper);
   const found = graphOf(
     memoized.numbersOf(stepper.initialStates()[0]),
-    (state) => memoized.expand(state).successors.map(({ numbers }) => numbers),
+    (state) => memoized.expand(state).map(({ numbers }) => numbers),
     (state) => stepper.look(memoized.partsOf(state), (s) => visible(s, protocol, budgets)),
   );
   const wanted = graphOf(
