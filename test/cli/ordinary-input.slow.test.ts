@@ -22,6 +22,7 @@ export default defineSpec({
     m.action("Go", (s) => (s.get(x) < p.limit ? s.update(x, (n) => n + 1) : undefined));
     if (p.crash > 0) m.action("Crash", (s) => (s.get(x) > 0 ? s.spend(crashes).set(x, 0) : undefined));
     m.final("end", () => true);
+    m.invariant("Low", (s) => s.get(x) <= p.limit);
   },
 });
 `;

@@ -142,7 +142,9 @@ describe("its examples", () => {
   test.each(examples)("of $title hold, and each of their actions is enabled", ({ file, parts }) => {
     // What the rows of a table do to the state, the protocol would not.
     const only = parts.includes(ROWS) ? ["--no-properties"] : [];
-    const { verdict, error, coverage } = project.check([file, "--no-deadlock", ...only]);
+    // These examples only declare something, which a whole spec would also use.
+    const unused = ["--allow-note", "vacuous:Linearizable,unused:onRestart"];
+    const { verdict, error, coverage } = project.check([file, "--no-deadlock", ...unused, ...only]);
     expect({ error, verdict }).toEqual({ error: null, verdict: expect.stringMatching(/^holds/) });
     const idle = Object.entries(coverage!.actions).filter(([, { enabled }]) => enabled === 0);
     expect(idle.map(([name]) => name)).toEqual([]);

@@ -163,7 +163,7 @@ export default defineSpec({ name: "sender", model(m) {
   m.invariant("NoSelfSend", { i: nodes }, (s, { i }) => s.get(time) > 3 || s.mailbox(net, i, i).isEmpty());
 } });`,
   );
-  const options = { workers: 1, checkpoint: join(scratch.directory, "asked") };
+  const options = { workers: 1, deadlock: false, checkpoint: join(scratch.directory, "asked") };
   expect((await check(file, { ...options, maxStates: 100 })).verdict).toBe("stopped");
-  expect(idsOf(await check(file, { ...options, resume: true }))).toEqual(["sender:net"]);
+  expect(idsOf(await check(file, { ...options, resume: true }))).toEqual(["sender:net", "slip:net"]);
 });
