@@ -2,8 +2,9 @@
  * Confines a guided search to the commands of its path. The search would otherwise try every action in every state of
  * the path, and rebuild a node for each. This only removes steps, and a guided search never says that a property holds.
  */
-import { allOf } from "../spec/faults/disable.ts";
+
 import type { ActionDefinition } from "../spec/model/definitions.ts";
+import { allOf } from "../spec/state/outcomes.ts";
 import { isId, nameOfId } from "../spec/values/ids.ts";
 import type { Step } from "./node-graph.ts";
 

@@ -5,6 +5,7 @@
  */
 import { type FunctionKind, watchCalls } from "../engine/evaluation/call-frame.ts";
 import { callBegins, callEnds } from "../search/spec-calls.ts";
+import { toleratesMistakes } from "../spec/values/mistakes.ts";
 import { cached } from "../util/maps.ts";
 import { EXECUTED, SWITCH } from "./switched-source.ts";
 
@@ -29,6 +30,7 @@ export class MutantSwitches {
   #active: ActiveMutants = { inRules: null };
 
   constructor(mutantCount: number) {
+    toleratesMistakes.value = true;
     this.executed = new Uint8Array(mutantCount);
     watchCalls({
       begins: (kind, name) => {

@@ -5,7 +5,6 @@ import { specWarningsIn, VALUES_MAX } from "../engine/evaluation/spec-warnings.t
 import { handlesMessages, needsMessages, off, reducedNetworks } from "../engine/ignore/ignore-off.ts";
 import { FIRST_ATTEMPT } from "../engine/ignore/learner.ts";
 import type { Check } from "../engine/properties/check.ts";
-import { perNodeValuesOf, storedValuesOf } from "../engine/split/stored-values.ts";
 import { STOP, stopTraits } from "../engine/stop.ts";
 import { CONTROL, coverageOf, STATS, total } from "../engine/store/memory.ts";
 import type { PathCounts } from "../plan/paths.ts";
@@ -38,9 +37,6 @@ const STATES_PER_SLOW_VALUE = 10;
 
 /** A function that reads a whole split collection is reported as slow only after at least this many evaluations. */
 const SLOW_EVALUATIONS_MIN = 5000;
-
-/** Collecting the values of a split variable reads all states, so it is skipped above this number of states. */
-const JOINED_STATES_MAX = 100_000;
 
 /** The fields that the main thread copies into the SearchResult, unless they are empty. */
 type CopiedFields = Required<
@@ -173,7 +169,7 @@ export class ResultData {
           ? model.frontEnd.slips.remarksOf(findings.slips).map((remark) => ({ kind: "field", ...remark }))
           : specWarningsIn(
               values.declared,
-              (variable) => this.#valuesOf(variable, given.isOnDisk),
+              (variable) => parts.valuesOf(variable.ordinal, VALUES_MAX),
               (variable) => transitions.groups.isRead(variable),
             ),
       whyNever: model.frontEnd === null ? this.#whyNever() : {},
@@ -213,17 +209,6 @@ export class ResultData {
         if (model.actions.some((one) => !except.includes(one.name) && handlesMessages(one, network)))
           throw needsMessages(off([network], `step property ${name} would be vacuous`, name));
     }
-  }
-
-  /** Returns the values that a declared variable has had, or null if there are too many to inspect. */
-  #valuesOf(variable: StateVariable, isOnDisk: boolean): unknown[] | null {
-    const { model, parts, values, space } = this.#engine;
-    if (!values.isSplitAt(variable.firstSlot)) return parts.valuesOf(variable.ordinal, VALUES_MAX);
-    const own = model.variables.filter(({ partOf }) => partOf === variable);
-    if (variable.role === "perNode")
-      return perNodeValuesOf(parts, values.plans[variable.ordinal], own[0].ordinal, VALUES_MAX);
-    if (isOnDisk || this.total(STATS.distinct) > JOINED_STATES_MAX) return null;
-    return storedValuesOf({ table: space.table, values }, variable, own, VALUES_MAX);
   }
 
   /** Returns the names of the selected variables that have enough values to make the search slow. */

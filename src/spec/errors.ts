@@ -204,17 +204,21 @@ export class FieldError extends ValueError {
 
 /** States a fact that must hold inside an action; a false one ends the run with exit code 14. */
 export function assert(condition: boolean, message: string): asserts condition {
-  if (condition) return;
-  failedAssertion.value ??= new AssertionFailure(message);
-  throw failedAssertion.value;
+  if (!condition) failEvaluation(failure.value ?? new AssertionFailure(message));
 }
 
-const failedAssertion = specScope.variable<AssertionFailure | null>(null);
+/** Throws an error that fails the running function of the spec, even if a `try` in the spec catches it. */
+export function failEvaluation(error: Error): never {
+  failure.value ??= error;
+  throw error;
+}
 
-/** Returns the first assertion that failed since the last call, or null. */
-export function takeFailedAssertion(): AssertionFailure | null {
-  const taken = failedAssertion.value;
-  failedAssertion.value = null;
+const failure = specScope.variable<Error | null>(null);
+
+/** Returns the first error of `failEvaluation` since the last call, or null. */
+export function takeFailure(): Error | null {
+  const taken = failure.value;
+  failure.value = null;
   return taken;
 }
 
@@ -223,14 +227,15 @@ export function takeFailedAssertion(): AssertionFailure | null {
  * does not count against the function of the spec that is being evaluated.
  */
 export function orFailedAssertion<T>(run: () => T): T | AssertionFailure {
-  const outer = takeFailedAssertion();
+  const outer = takeFailure();
   try {
     const made = run();
-    return takeFailedAssertion() ?? made;
+    if (failure.value !== null) throw failure.value;
+    return made;
   } catch (error) {
     if (error instanceof AssertionFailure) return error;
     throw error;
   } finally {
-    failedAssertion.value = outer;
+    failure.value = outer;
   }
 }

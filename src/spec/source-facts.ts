@@ -30,7 +30,7 @@ export interface SourceFacts {
   readonly callsWithUndefined: readonly CallRange[];
   /**
    * The first location of each field name, of `byzantineQuorum()`, of ASSERT_CALL, of `computesWith`, and of each
-   * message type in the form `type: "Ask"`.
+   * message type in the form `type: "Ask"`, and of each `instanceof Entry`.
    */
   readonly words: readonly (readonly [word: string, at: Point])[];
   /**
@@ -70,6 +70,11 @@ export function factsAt(place: Pick<SourceLocation, "file"> | null): SourceFacts
   return null;
 }
 
+/** Whether a location is in the spec's own code, and not in a package. */
+export function isOwnPlace(place: SourceLocation | null): boolean {
+  return factsAt(place)?.files.findLast(([line]) => line <= place!.line)?.[1] === true;
+}
+
 let unedit: (file: string, piece: string) => string | null = () => null;
 
 /** Sets the function that undoes the edits of the lint rules in a piece of a bundle. */
@@ -90,6 +95,11 @@ export function textOfFunction(run: unknown): string {
 export function isOptional(name: string): boolean {
   for (const { optionalNames } of registered.values()) if (optionalNames.includes(name)) return true;
   return false;
+}
+
+/** Whether a bundle has one of its `words`, such as the name of a field. */
+export function hasWord(wanted: string): boolean {
+  return [...registered.values()].some(({ words }) => words.some(([word]) => word === wanted));
 }
 
 export function isOptionalParameter(name: string): boolean {

@@ -3,9 +3,9 @@
  * every function. Here it would replace the default in `(s, limit = 1) => ...`, so the function gets only its states.
  */
 import { takeSpecError } from "./errors.ts";
-import { allOf } from "./faults/disable.ts";
 import type { Declarations } from "./model/declarations.ts";
 import { extraParameterOf } from "./signatures.ts";
+import { allOf } from "./state/outcomes.ts";
 import type { Outcome } from "./state/state.ts";
 import { argumentsOf } from "./values/value.ts";
 

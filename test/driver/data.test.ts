@@ -12,7 +12,7 @@ import { jsonLines, readLines } from "../../src/driver/lines.ts";
 import { plainJson } from "../../src/driver/plain-json.ts";
 import { Driver, type Result } from "../../src/driver/protocol.ts";
 import { strayLineFailure } from "../../src/driver/stray-line.ts";
-import { assert, takeFailedAssertion } from "../../src/spec/errors.ts";
+import { assert, takeFailure } from "../../src/spec/errors.ts";
 import type { InProcessDriver } from "../../src/spec/model/implementation.ts";
 import { takeObservations } from "../../src/spec/notes.ts";
 import { OrderedId } from "../../src/spec/values/ids.ts";
@@ -96,7 +96,7 @@ describe("a driver function", () => {
     const failing = (): void => assert(false, "two leaders");
     const catching = (): void => expect(failing).toThrow();
     for (const go of [failing, catching])
-      expect([resultOf(go).crashed, takeFailedAssertion()]).toEqual(["two leaders", null]);
+      expect([resultOf(go).crashed, takeFailure()]).toEqual(["two leaders", null]);
   });
 
   const { privateKey } = generateKeyPairSync("ed25519");

@@ -19,6 +19,7 @@ const LASTING = {
     "sanitizer/patches/clocks.ts isWatching",
     "sanitizer/patches/mistaken-keys.ts isWatching",
     "sanitizer/patches/order-reads.ts isWatching",
+    "sanitizer/patches/record-fields.ts isWatching",
     "search/begin-spec-thread.ts isPatched",
     "spec/equal-defaults.ts doubts",
     "spec/equal-defaults.ts onEqualDefault",

@@ -25,7 +25,6 @@ const TRUE = {
     "sites.subsets(2).has(sites.others(west))",
   ],
   "equal arrays of different nodes stay apart": [
-    "((all) => all.every((a) => all.count((b) => a === b) === 1))(nodes.map(() => nodes.filter(() => true)))",
     "((all) => all.every((a) => all.others(a).size === 4))(nodes.map(() => nodes.filter(() => true)))",
     "((all) => all.every((a) => all.others(a).size === 9))(nodes.map(() => 0).subsets(2))",
   ],
@@ -71,13 +70,12 @@ const REFUSED: Rows = [
   ["value({}).equals(cell)", "calls equals() with the variable cell"],
 ];
 
-const NOTED: Rows = [
-  ["pairs.has(List(two))", "calls has() on sets of ids with an array or another collection"],
-  ["is(sites, sites.filter(() => true).reverse())", "the same ids in different orders"],
+/** These fail the invariant with an error. */
+const MISTAKEN: Rows = [
   ["log.length > log.size", LENGTH],
   ["(({ log })?.log.length ?? 0) > 0", LENGTH],
   ["log.length ? log.last() > 0 : true", LENGTH],
-  ["(() => { const { length } = log; return length > 0; })()", LENGTH],
+  ["(() => { const { length } = log; return length > 0; })()", "with length, which is undefined"],
   ["log[0] === undefined", INDEX],
   ["[0].every((k) => (log[k] ?? 0) > 0)", INDEX],
   ["votes.length > 1", "reads length of an Immutable.js Set"],
@@ -85,6 +83,11 @@ const NOTED: Rows = [
   ["sites.toMap(() => 1)[west] > 0", "reads [west] of an Immutable.js Map"],
   ['i.name === "n1"', "reads the name of a model value of node"],
   ["i.number > 1", "reads the number of a model value of node"],
+];
+
+const NOTED: Rows = [
+  ["pairs.has(List(two))", "calls has() on sets of ids with an array or another collection"],
+  ["is(sites, sites.filter(() => true).reverse())", "the same ids in different orders"],
   [`"lock/" + west === \`lock/\${west}\``, JOINED],
   ['west + ":key" === west.name + ":key"', JOINED],
   ['"path/" + west === "path/west"', JOINED],
@@ -95,7 +98,10 @@ const NOTED: Rows = [
   ["log.toSet().equals(log.toSet().sort())", "an ordered and an unordered collection"],
 ];
 
-const FORMS = [...Object.values(TRUE), ...[...REFUSED, ...NOTED].map(([expression]) => [expression])];
+const FORMS = [
+  ...Object.values(TRUE),
+  ...[...REFUSED, ...MISTAKEN, ...NOTED].map(([expression]) => [expression]),
+];
 
 let spec: BundledSpec;
 beforeAll(async () => {
@@ -127,6 +133,14 @@ describe("refused", () => {
     const form = FORMS.findIndex(([first]) => first === expression);
     const { failure } = await spec.search({ deadlock: false }, { form });
     expect(failure?.message).toContain(message);
+  });
+});
+
+describe("mistaken", () => {
+  test.each(MISTAKEN)("%s", async (expression, message) => {
+    const form = FORMS.findIndex(([first]) => first === expression);
+    const { violations } = await spec.search({ deadlock: false }, { form });
+    expect(violations).toMatchObject([{ kind: "property-error", message: expect.stringContaining(message) }]);
   });
 });
 

@@ -33,7 +33,7 @@ function check(model: string) {
 }
 
 const THROWN_AWAY =
-  "creates a new state and discards it; states are immutable, so return the result of s.set(), s.send() and similar calls, or chain the calls, as in s.set(...).send(...)";
+  "creates a new state and discards it; states are immutable, so return the result of s.set(), s.send() and similar calls, or chain the calls, as in s.set(...).send(...). To drop a state on purpose, write void before it";
 
 describe("a state that is thrown away is an error", () => {
   test.each<[string, string]>([
@@ -110,6 +110,7 @@ describe("a state that is thrown away is an error", () => {
     m.action("Some", {}, (s) => [1, 2].map((n) => s.set(x, n)).filter((next) => next.get(x) > 1));
     m.action("All", {}, (s) => {
       const all = List([1, 2]).map((n) => s.set(x, n));
+      void all;
       return s.get(x) === 0 ? all.first() : undefined;
     });`);
     expect(error).toBeNull();
@@ -432,6 +433,18 @@ test("replay names the line too", () => {
   expect(code).toBe(78);
 });
 
+test.each([[[]], [["--reduce"]], [["--simulate", "--max-states", "100"]]])(
+  "a check with the options %j names the line of a mistake in a value",
+  (options) => {
+    const { path, line } = specWith(`m.action("A", { i: nodes }, (s, { i }) =>
+      s.update(server, i, (me) => me.set("term", me.log.last() < 1 ? 1 : 2))); // wrong
+      m.invariant("Small", { i: nodes }, (s, { i }) => s.get(server, i).term < 3);`);
+    const { code, stdout } = dscheck([path, "--workers", "1", ...options]);
+    expect(stdout).toContain(`mistake.ts:${line})`);
+    expect(code).toBe(75);
+  },
+);
+
 test("replay refuses a field that a record does not have, as a check does", () => {
   const { path, line } = specWith(`m.action("A", { i: nodes }, (s, { i }) =>
       s.update(server, i, (it) => it.set("trem", 1))); // wrong`);
@@ -608,18 +621,17 @@ describe("mistakes that escape the type check and make a property hold", () => {
     expect(code).toBe(14);
   });
 
-  test("a field that no value object has, and states in which nothing changes, are warnings", () => {
-    const { report, line } = check(`${ZXID.replace("=> s.set", "=> s.get(zxid, i).epoch === 1 ? s : s.set")}
+  test("a property fails on a field that a value object lacks", () => {
+    const { code, report } = check(`${ZXID}
       m.invariant("I", { i: nodes }, (s, { i }) => {
-        const { leads } = s.get(zxid, i); // wrong
+        const { leads } = s.get(zxid, i);
         return !leads;
       });`);
-    expect(report.warnings).toMatchObject([
-      {
-        message: "I reads the field leads of zxid, but no value of zxid has that field",
-        location: { line: Number(line.split(":").at(-1)) },
-      },
-    ]);
+    expect(report.violations[0].message).toContain("reads the unknown field leads");
+    expect(code).toBe(76);
+  });
+
+  test("states in which nothing changes are a warning", () => {
     const { path } = specWith('m.action("Count", (s) => (s.get(x) < 2 ? s.set(x, s.get(x) + 1) : s));');
     const text = readFileSync(path, "utf8").replace('m.final("End", () => true);', "");
     expect(dscheck([scratch.write("idle.ts", text)]).stdout.replaceAll(/\s+/g, " ")).toContain(

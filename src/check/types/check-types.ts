@@ -7,9 +7,8 @@ import { displayPath, slashed } from "../../system/paths.ts";
 import { NotChecked } from "./compiler.ts";
 import { type CompilerOutput, type Diagnostic, quotedIn } from "./diagnostics.ts";
 import { isLikelyMistake, UNRESOLVED_IMPORT } from "./likely-mistakes.ts";
-import { type Aliases, aliasesFor, compileProject, isOwnDeclaration, OWN_ALIASES } from "./project.ts";
+import { aliasesFor, compileProject, isOwnDeclaration, OWN_ALIASES } from "./project.ts";
 import type { TypeRequest } from "./type-request.ts";
-import { uncalledMethods } from "./uncalled-methods.ts";
 
 export interface CheckedTypes {
   readonly types: TypeCheck;
@@ -23,12 +22,11 @@ const SYNTAX_CODE_MAX = 1999;
 /** If the compiler is missing or fails, the result says so. */
 export async function checkTypes({ mode, roots }: TypeRequest, signal: AbortSignal): Promise<CheckedTypes> {
   try {
-    const { output, paths } = await compileWithAliases(roots, signal);
+    const output = await compileWithAliases(roots, signal);
     expectFullCheck(output, roots);
     const own = output.diagnostics.filter(({ location }) => isUsersFile(location.file, roots));
     const files = output.files.filter((file) => isUsersFile(file, roots));
-    const uncalled = output.hasCheckedTypes ? await uncalledMethods(files, paths, signal) : [];
-    const mistakes = [...own.filter(isLikelyMistake), ...uncalled].map(mistakeOf);
+    const mistakes = own.filter(isLikelyMistake).map(mistakeOf);
     const unparsed = output.hasCheckedTypes ? {} : { unparsed: mistakeOf(output.diagnostics[0]).location };
     return {
       types: { mode, mistakes, unresolved: unresolvedImports(own), notChecked: null, ...unparsed },
@@ -41,15 +39,11 @@ export async function checkTypes({ mode, roots }: TypeRequest, signal: AbortSign
 }
 
 /** Reads the user's tsconfig.json only if an import needs it, because that takes another run of the compiler. */
-async function compileWithAliases(
-  roots: readonly string[],
-  signal: AbortSignal,
-): Promise<{ output: CompilerOutput; paths: Aliases }> {
+async function compileWithAliases(roots: readonly string[], signal: AbortSignal): Promise<CompilerOutput> {
   const output = await compileProject(roots, { paths: {} }, signal);
   const paths =
     unresolvedImports(output.diagnostics).length === 0 ? null : await aliasesFor(roots[0], signal);
-  if (paths === null) return { output, paths: {} };
-  return { output: await compileProject(roots, { paths }, signal), paths };
+  return paths === null ? output : compileProject(roots, { paths }, signal);
 }
 
 function unresolvedImports(diagnostics: readonly Diagnostic[]): string[] {

@@ -2,7 +2,7 @@
 import { isImmutable } from "immutable";
 import { unboundText } from "../../spec/bound-methods.ts";
 import { callSite } from "../../spec/call-site.ts";
-import { takeFailedAssertion, takeSpecError, UnsupportedError, withoutHooks } from "../../spec/errors.ts";
+import { takeFailure, takeSpecError, UnsupportedError, withoutHooks } from "../../spec/errors.ts";
 import type { PropertyKind } from "../../spec/model/definitions.ts";
 import { INITIAL_PREDICATE } from "../../spec/model/wording.ts";
 import { runningFunction } from "../../spec/notes.ts";
@@ -84,7 +84,7 @@ export function call<T>(
 ): T | Thrown {
   takeSpecError();
   takeOrderRead();
-  takeFailedAssertion();
+  takeFailure();
   let made: T | Thrown;
   const traversalsBefore = traversals();
   watcher.value?.begins(kind, name);
@@ -97,8 +97,8 @@ export function call<T>(
   callCount.value++;
   if (traversals() !== traversalsBefore) traversingCallCount.value++;
   watcher.value?.ends();
-  const failed = takeFailedAssertion();
-  // A failed assertion counts even if a `try` in the spec caught it.
+  const failed = takeFailure();
+  // A failed assertion or a mistake in a value counts even if a `try` in the spec caught it.
   if (failed !== null && !(made instanceof Thrown)) made = new Thrown(failed);
   for (const source of sources) source.close();
   const specError = takeSpecError();

@@ -6,11 +6,13 @@
 import { callSite, type SourceLocation } from "../../spec/call-site.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { FaultKind } from "../../spec/faults/kinds.ts";
-import { saysUndefined } from "../../spec/source-facts.ts";
+import { isOwnPlace, saysUndefined } from "../../spec/source-facts.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import { type Call, State } from "../../spec/state/state.ts";
+import { toleratesMistakes } from "../../spec/values/mistakes.ts";
 import { mapped } from "../mapped.ts";
 import { type FunctionKind, nameOf } from "./call-frame.ts";
+import { keepsChanges } from "./kept-changes.ts";
 import type { ObservedSource } from "./observe.ts";
 
 export type Calls = Map<Operation, Call>;
@@ -39,10 +41,10 @@ export function checked<Stored>(
   store: Store<Stored>,
   again: (calls: Calls) => Made,
 ): Stored[] {
-  const place = placeThrownAway(made);
+  const place = placeThrownAway(made, again);
   if (place !== null)
     throw new RuleError(
-      `${nameOf(kind, name)} creates a new state and discards it; states are immutable, so return the result of s.set(), s.send() and similar calls, or chain the calls, as in s.set(...).send(...)`,
+      `${nameOf(kind, name)} creates a new state and discards it; states are immutable, so return the result of s.set(), s.send() and similar calls, or chain the calls, as in s.set(...).send(...). To drop a state on purpose, write void before it`,
       name,
       place,
     );
@@ -57,9 +59,28 @@ export function checked<Stored>(
 }
 
 /** Returns the source location of a call whose resulting state was discarded, or null. */
-function placeThrownAway({ source }: Made): SourceLocation | null {
-  const lost = source.discarded?.find(({ made }) => !State.isUsed(made));
-  return lost === undefined ? null : callSite(lost.stack);
+function placeThrownAway(made: Made, again: (calls: Calls) => Made): SourceLocation | null {
+  const { discarded } = made.source;
+  if (discarded === null) return null;
+  const ignored = discarded.find((call) => call.stack !== null && !State.isUsed(call.made));
+  if (ignored !== undefined) return placeOf(ignored);
+  if (toleratesMistakes.value || lostOperations(made).length === 0) return null;
+  const calls: Calls = new Map();
+  const places = lostOperations(again(calls)).map((operation) => placeOf(calls.get(operation)));
+  return places.find(isOwnPlace) ?? null;
+}
+
+/** Returns the last operation of each unused state whose changes are in no outcome. */
+function lostOperations({ source, outcomes }: Made): Operation[] {
+  return (source.discarded ?? [])
+    .filter(({ made }) => !State.isUsed(made))
+    .map(({ made }) => State.operationsOf(made))
+    .filter((dropped) => !outcomes.some(({ operations }) => keepsChanges(operations, dropped, source)))
+    .map((dropped) => dropped.at(-1)!);
+}
+
+function placeOf(call: Call | undefined): SourceLocation | null {
+  return call?.stack ? callSite(call.stack) : null;
 }
 
 /**
@@ -76,8 +97,7 @@ function placeUndefined(
   const calls: Calls = new Map();
   for (const { operations } of again(calls).outcomes)
     for (const operation of operations.filter(isSuspect)) {
-      const call = calls.get(operation);
-      const place = call === undefined ? null : callSite(call.stack);
+      const place = placeOf(calls.get(operation));
       if (!saysUndefined(place)) return { variable: operation.kind.name, place };
     }
   return null;
@@ -105,8 +125,7 @@ function placeRefused<Stored>(store: Store<Stored>, again: (calls: Calls) => Mad
       try {
         store({ ...outcome, operations: [operation] }, source);
       } catch {
-        const call = calls.get(operation);
-        return call === undefined ? null : callSite(call.stack);
+        return placeOf(calls.get(operation));
       }
   return null;
 }

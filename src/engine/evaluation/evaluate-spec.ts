@@ -29,6 +29,7 @@ import { note } from "../../spec/notes.ts";
 import { observeHiddenReads } from "../../spec/shortcuts/hidden-fields.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import { areSameOperations } from "../../spec/state/operations.ts";
+import { outcomeOf } from "../../spec/state/outcomes.ts";
 import { type Outcome, type Source, State, type StateView } from "../../spec/state/state.ts";
 import type { OperationCode, StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed, Bound } from "../../spec/state/variables.ts";
@@ -222,7 +223,7 @@ function performOnce(
     let hits = source.boundsHit.length;
     isRangeBounded = hits > 0;
     for (argument of given) {
-      for (const state of forced(action.run(stateFor(instance, argument, source), argument), source))
+      for (const state of forced(outcomeOf(action, stateFor(instance, argument, source), argument), source))
         outcomes.push({
           operations: State.operationsOf(state),
           fault: faultOfOutcome(action, state),
@@ -307,7 +308,9 @@ export function evaluateInitializer<Stored>(
   const attempt = (calls: Calls | null, copies: Copies | null): Made => {
     calls?.clear();
     const source = new ObservedSource(copies?.parts(partAt, false) ?? partAt, null, false, 0, calls);
-    const made = call("initial", name, [], () => forced(make(new State(source)), source));
+    const made = call("initial", name, [], () =>
+      forced(outcomeOf({ run: (s) => make(s) }, new State(source), null), source),
+    );
     if (made instanceof Thrown) throwInitial(made.error);
     const operations = made.map(State.operationsOf);
     return {

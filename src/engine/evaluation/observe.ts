@@ -12,7 +12,7 @@ import type { Call, Source } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Bound } from "../../spec/state/variables.ts";
 import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts";
-import { isValueObject } from "../../spec/values/value.ts";
+import { isValueObject, SELF } from "../../spec/values/value.ts";
 import { type FieldReader, proxyOf, RecordProxy } from "./record-proxy.ts";
 
 /** A pseudo-field for a value's record type or field names. These can vary, so SHAPE is read before any field. */
@@ -28,8 +28,6 @@ export interface Read {
 /** Collects the reads of one evaluation in order, without duplicates. */
 export class Recorder {
   readonly reads: Read[] = [];
-  /** The fields that the function tried to read from value objects that lack them. */
-  readonly missed: { readonly slot: number; readonly field: string }[] = [];
   /** The networks whose messages the function listed, ignored messages included. */
   readonly listed: StateVariable[] = [];
   /** Whether a record that the function gets, but does not use, counts as wholly read; see `ObservedSource.close`. */
@@ -94,6 +92,7 @@ export class ObservedSource implements Source, FieldReader {
   readonly isProperty: boolean;
   readonly boundsHit: Bound[] = [];
   passedBound = false;
+  built: Source["built"] = null;
   discarded: readonly Call[] | null = null;
   onRead: ((slot: number) => void) | null = null;
   readonly calls: Map<Operation, Call> | null;
@@ -242,13 +241,13 @@ export class ObservedSource implements Source, FieldReader {
       recorder.note(side, slot, null);
     };
     return new Proxy(part, {
-      get: (target, key) => {
+      get: (target, key, proxy) => {
+        if (key === SELF) return proxy;
         if (typeof key === "string" && Object.hasOwn(target, key)) {
           this.#noteField(slot, key);
           // A proxy must return the very field of a frozen object. The cache of parts may have a newer copy of it.
           return Reflect.get(target, key) as unknown;
         }
-        if (typeof key === "string" && !(key in target)) recorder.missed.push({ slot, field: key });
         readWhole();
         const member = Reflect.get(target, key, target) as unknown;
         return typeof member === "function" ? member.bind(target) : member;

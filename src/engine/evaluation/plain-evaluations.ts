@@ -29,6 +29,7 @@ export interface PlainEvaluation<Result> {
 class PlainSource implements Source {
   readonly isPlain = true;
   isProperty = false;
+  built = null;
   discarded = null;
   onRead = null;
   readonly calls = null;

@@ -12,7 +12,7 @@ import { RuleError } from "../../spec/errors.ts";
 import { saysUndefined } from "../../spec/source-facts.ts";
 import { INSPECT } from "../../spec/values/printing.ts";
 import { isFieldOfAny, type RecordType } from "../../spec/values/record-types.ts";
-import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
+import { isPlainObject, isValueObject, SELF } from "../../spec/values/value.ts";
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
 
@@ -87,6 +87,7 @@ export class RecordProxy implements ProxyHandler<object> {
 
   get(_target: object, key: string | symbol): unknown {
     if (key === PROXY) return this;
+    if (key === SELF) return this.record;
     const { sample, fieldSet } = this.type;
     if (typeof key === "string") {
       if (fieldSet.has(key)) return this.#field(key);
@@ -126,7 +127,8 @@ export class RecordProxy implements ProxyHandler<object> {
       case "has":
         return (field: string) => sample.has(field);
       case "get":
-        return (field: string, otherwise?: unknown) => (sample.has(field) ? this.#field(field) : otherwise);
+        return (field: string, otherwise?: unknown) =>
+          sample.has(field) ? this.#field(field) : sample.get(field, otherwise);
       case "set":
         return (field: string, value: unknown) => this.#withFields([[this.#known(field, value), value]]);
       case "remove":
@@ -201,9 +203,10 @@ export class RecordProxy implements ProxyHandler<object> {
   #withFields(fields: readonly (readonly [string, unknown])[]): object {
     const { sample } = this.type;
     const changed = new Map(this.changed);
-    // As in Immutable.js, an unknown field is ignored, and `undefined` sets a field to its default value.
+    // As in Immutable.js, `undefined` sets a field to its default value. The patch of `set` decides about an unknown field.
     for (const [field, value] of fields)
       if (sample.has(field)) changed.set(field, value === undefined ? sample.get(field) : value);
+      else sample.set(field, value);
     return new RecordProxy(this.reader, this.slot, this.type, changed, this.record).record;
   }
 

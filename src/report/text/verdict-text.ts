@@ -247,7 +247,7 @@ function violationsInWords(violations: readonly Violation[], properties: readonl
     untraced.length === 0
       ? ""
       : ` Also violated: ${untraced.map(({ name }) => name).join(", ")} (--continue prints every trace).`;
-  return `${verdictWord(first)}: ${parts.join("; ")}.${also}`;
+  return `${verdictWord(first)}: ${parts.join("; ")}${parts.at(-1)!.endsWith("?") ? "" : "."}${also}`;
 }
 
 export function isError({ kind }: Violation): boolean {

@@ -1,15 +1,18 @@
 /**
  * Refuses `log === List([1])`, which is never true, and `all.toArray().includes(value({ term: 1 }))`. Other comparisons
- * are checked at run time (identity.ts).
+ * are checked at run time (identity.ts). Also passes the fields of a new record to patches/record-fields.ts.
  */
+import { RUNTIME } from "./hooks.ts";
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { type Node, partsOf } from "./syntax.ts";
+import { type Node, type NodeOf, partsOf } from "./syntax.ts";
 
 const MAKERS = ["List", "Map", "Set", "OrderedMap", "OrderedSet", "Stack", "value", "changed"];
 
 export const comparedNew: Rule = (module) => ({
+  NewExpression: (call) => passFields(module, call),
   CallExpression(call) {
+    passFields(module, call);
     const [first] = call.arguments;
     const hasItems = /^(Array|Object)Expression$/.test(first?.type ?? "") && partsOf(first).length > 0;
     if (!hasItems || !isMaker(module, call.callee) || !module.isOwn(call)) return;
@@ -25,13 +28,25 @@ export const comparedNew: Rule = (module) => ({
   },
 });
 
-function isMaker(module: ParsedModule, callee: Node): boolean {
-  const isImported = (node: Node, names: readonly string[]): boolean => {
-    const imported = module.importOf(node);
-    return imported?.from.startsWith("file:") === true && names.includes(imported.name);
-  };
+function passFields(module: ParsedModule, call: NodeOf<"CallExpression" | "NewExpression">): void {
+  const [fields] = call.arguments;
+  if (!fields || fields.type === "SpreadElement" || !isFactory(module, call.callee) || !module.isOwn(call))
+    return;
+  module.edits.wrap(fields, `${RUNTIME}.recordFields(${module.textOf(call.callee)}, (`, "))");
+}
+
+function isImported(module: ParsedModule, node: Node, names: readonly string[]): boolean {
+  const imported = module.importOf(node);
+  return imported?.from.startsWith("file:") === true && names.includes(imported.name);
+}
+
+function isFactory(module: ParsedModule, callee: Node): boolean {
   const value = module.declaredValueOf(callee);
-  return value?.type === "CallExpression" ? isImported(value.callee, ["Record"]) : isImported(callee, MAKERS);
+  return value?.type === "CallExpression" && isImported(module, value.callee, ["Record"]);
+}
+
+function isMaker(module: ParsedModule, callee: Node): boolean {
+  return isFactory(module, callee) || isImported(module, callee, MAKERS);
 }
 
 function searchesArray(callee: Node): boolean {

@@ -1,7 +1,7 @@
 /**
  * Finds calls whose result is unused, and passes the result to sanitizer/runtime/discarded.ts. Syntax alone does not show
  * whether that is a mistake: `log.push(1);` changes an array but does nothing to a List, and `mark(s);` may return a
- * new state.
+ * new state. An action that returns a state needs no help from syntax for its other states (spec/state/outcomes.ts).
  */
 
 import { isDryRun } from "./dry-runs.ts";
@@ -15,18 +15,20 @@ import {
   lastOptionalLink,
   type Node,
   type NodeOf,
-  partsOf,
   returnsValue,
 } from "./syntax.ts";
 
 type Call = NodeOf<"CallExpression">;
 
-/** Methods that derive a new collection. An unread result may be left over from debugging, so it is tolerated. */
+/** Methods that derive a new collection. */
 const DERIVES: ReadonlySet<string | null> = new Set([
   ...["sort", "sortBy", "reverse", "slice", "butLast", "rest", "filter", "filterNot"],
   ...["take", "skip"].flatMap((verb) => ["", "Last", "While", "Until"].map((end) => verb + end)),
   ...["concat", "union", "subtract", "intersect"],
 ]);
+
+/** An unread result of these methods is tolerated. The last `queue = queue.shift()` of a function is normal. */
+const LEFT_OVER: ReadonlySet<string | null> = new Set([...DERIVES, "pop", "shift"]);
 
 /** Methods of immutable collections and records that return a changed copy. */
 const CHANGES: ReadonlySet<string | null> = new Set([
@@ -36,20 +38,14 @@ const CHANGES: ReadonlySet<string | null> = new Set([
   ...DERIVES,
 ]);
 
-/** Methods of State and of `m.linearizable` that always return a state. */
-const MAKES_STATE =
-  /^(set|update|apply|sync|send(Once|IfNew)?|discard|clear|disconnect|spend|record|call|returns|timesOut|fails)$/;
-
 const LOOPS = ["ForStatement", "ForInStatement", "ForOfStatement", "WhileStatement", "DoWhileStatement"];
 
 /**
  * The use of the result of a call:
  * - `dropped`: no code receives it
- * - `unread`: it initializes a constant that is never read
- * - `overwritten`: it is assigned to a variable that is not read again, or only tested by `&&`. This is normal for a
- * collection (`queue = queue.shift()`), and a mistake only for a state.
+ * - `unread`: it is stored in a variable that is not read afterwards
  */
-type Fate = "used" | "dropped" | "unread" | "overwritten";
+type Fate = "used" | "dropped" | "unread";
 
 /** Arguments of these node types skip the run-time check. Either they are never state data, or wrapping them fails. */
 const NOT_BOXED = /^(Literal|TemplateLiteral|SpreadElement|(Object|Array|Class)Expression)$/;
@@ -74,20 +70,23 @@ export const discarded: Rule = (module) => {
   return {
     ReturnStatement: ({ argument }) => noteReturned(argument),
     ArrowFunctionExpression: ({ body }) => noteReturned(body),
+    UnaryExpression({ operator, argument }) {
+      if (operator === "void" && argument.type !== "Literal")
+        edits.wrap(argument, `${RUNTIME}.voided((`, "))");
+    },
     CallExpression(call) {
       if (call.callee.type === "Super" || !module.isOwn(call)) return;
       const [given] = call.arguments;
       const isLoop = propertyName(call.callee) === "forEach";
       const parent = module.parentOf(call)!;
       const whole = parent.type === "ChainExpression" ? parent : call;
-      const isTested = MAKES_STATE.test(propertyName(call.callee) ?? "") && isBeforeAnd(module, whole);
-      const fate = isTested ? "overwritten" : fateOf(module, whole);
-      if (fate !== "used" && !isChange(call) && isDryRun(module, call)) return;
+      const fate = fateOf(module, whole);
+      if (fate !== "used" && !isChange(call) && isDryRun(module, call))
+        return edits.wrap(whole, `${RUNTIME}.voided(`, ")");
       if (given?.type === "Identifier" && dropsResults(module, call))
         edits.wrap(given, `${RUNTIME}.discarding(`, ")");
       if (fate === "used" || isLoop) return;
-      const isLeftOver =
-        fate === "overwritten" || (fate === "unread" && DERIVES.has(propertyName(call.callee)));
+      const isLeftOver = fate === "unread" && LEFT_OVER.has(propertyName(call.callee));
       if (isLeftOver || !isChange(call)) {
         const operands = call.arguments.filter((one) => !NOT_BOXED.test(one.type) && !isFunction(one));
         return pass(fate === "dropped" ? "dropped" : "unread", whole, operands);
@@ -139,13 +138,6 @@ function isKept(module: ParsedModule, returned: Node): boolean {
 const isChange = ({ callee }: Call): boolean =>
   callee.type === "MemberExpression" && callee.object.type !== "Super" && CHANGES.has(propertyName(callee));
 
-/** Whether `node` is an operand of `&&` other than the last. */
-function isBeforeAnd(module: ParsedModule, node: Node): boolean {
-  const parent = module.parentOf(node)!;
-  if (parent.type !== "LogicalExpression" || parent.operator !== "&&") return false;
-  return parent.left === node || isBeforeAnd(module, parent);
-}
-
 function fateOf(module: ParsedModule, node: Node): Fate {
   const parent = module.parentOf(node)!;
   switch (parent.type) {
@@ -159,8 +151,7 @@ function fateOf(module: ParsedModule, node: Node): Fate {
       return parent.expressions.at(-1) === node ? fateOf(module, parent) : "dropped";
     case "VariableDeclarator":
       // A single reference is the declaration itself, so the variable is never read.
-      if (module.variableOf(parent.id)?.references.length === 1) return "unread";
-      return isOverwritten(module, parent.id, module.parentOf(parent)!) ? "overwritten" : "used";
+      return module.variableOf(parent.id)?.references.length === 1 ? "unread" : "used";
     case "AssignmentExpression":
       return parent.right === node && fateOf(module, parent) === "dropped"
         ? fateOfStore(module, parent)
@@ -184,24 +175,6 @@ function fateOfResult(module: ParsedModule, callback: FunctionNode): Fate {
 function dropsResults(module: ParsedModule, call: Call): boolean {
   const method = propertyName(call.callee);
   return method === "forEach" || (method === "map" && fateOf(module, call) === "dropped");
-}
-
-/** Whether the next statement assigns the variable before anything reads it. */
-function isOverwritten(module: ParsedModule, name: Node, statement: Node): boolean {
-  const uses = module.variableOf(name)?.references.map(({ identifier }) => identifier as Node) ?? [];
-  const [next, ...later] = uses
-    .filter(({ start }) => start >= statement.end)
-    .sort((a, b) => a.start - b.start);
-  if (next === undefined || uses.some((use) => module.isCaptured(use))) return false;
-  const [assignment, own, block] = module.ancestorsOf(next);
-  if (assignment.type !== "AssignmentExpression" || assignment.operator !== "=" || assignment.left !== next)
-    return false;
-  const isSibling =
-    own.type === "ExpressionStatement" &&
-    block.type === "BlockStatement" &&
-    block === module.parentOf(statement);
-  const isAdjacent = partsOf(block).every(({ start }) => start < statement.end || start >= own.start);
-  return isSibling && isAdjacent && later.every(({ start }) => start >= own.end);
 }
 
 /** Whether a local variable is read only to compute its own next value, as in a loop whose result is never used. */
@@ -228,15 +201,14 @@ function fateOfStore(module: ParsedModule, assignment: NodeOf<"AssignmentExpress
   const around = module.ancestorsOf(assignment);
   const depth = around.findIndex(isFunction);
   if (variable === null || depth === -1) return "used";
-  if (isOverwritten(module, assignment.left, around[0])) return "overwritten";
   const isRepeated =
     module.isCaptured(assignment.left) || around.slice(0, depth).some(({ type }) => LOOPS.includes(type));
-  if (isRepeated) return isOnlyAccumulated(module, assignment.left) ? "overwritten" : "used";
+  if (isRepeated) return isOnlyAccumulated(module, assignment.left) ? "unread" : "used";
   const mayBeRead = variable.references.some(({ identifier }, at) => {
     const node = identifier as Node;
     return module.isCaptured(node) || (variable.references[at].isRead() && node.start >= assignment.end);
   });
   if (mayBeRead) return "used";
   const isOnlyEffect = variable.defs[0]?.type === "Parameter" && !hasPart(around[depth], returnsValue);
-  return isOnlyEffect ? "dropped" : "overwritten";
+  return isOnlyEffect ? "dropped" : "unread";
 }

@@ -2,9 +2,9 @@
 
 import type { Point, SourceFacts } from "../../spec/source-facts.ts";
 import { selfContained } from "../reuse/self-contained.ts";
+import { absent } from "./absent.ts";
 import { callbacks } from "./callbacks.ts";
 import { comparedNew } from "./compared-new.ts";
-import { constantConditions } from "./constant-conditions.ts";
 import { discarded } from "./discarded.ts";
 import { afterEdits, type Edited, type Position } from "./edits.ts";
 import { faultAmounts } from "./fault-amounts.ts";
@@ -12,8 +12,9 @@ import { REGISTER_FACTS, registering } from "./findings.ts";
 import { RUNTIME } from "./hooks.ts";
 import { idTexts } from "./id-texts.ts";
 import { identity } from "./identity.ts";
-import { missingMembers } from "./missing-members.ts";
+import { members } from "./members.ts";
 import { names } from "./names.ts";
+import { operands } from "./operands.ts";
 import { ParsedModule, type SourceFile } from "./parsed-module.ts";
 import { places } from "./places.ts";
 import { printedClocks } from "./printed-clocks.ts";
@@ -25,7 +26,8 @@ import { watchChanges } from "./watch-changes.ts";
 /** If two rules wrap the same node, the earlier rule's wrapper is the outer one. */
 const RULES: readonly Rule[] = [
   discarded,
-  constantConditions,
+  absent,
+  operands,
   identity,
   spreads,
   printedClocks,
@@ -34,7 +36,7 @@ const RULES: readonly Rule[] = [
   names,
   sideEffects,
   watchChanges,
-  missingMembers,
+  members,
   idTexts,
   faultAmounts,
   places,

@@ -30,6 +30,9 @@ export const names: Rule = (module) => {
       if (/^byzantineQuorum\d*$/.test(name ?? "")) noteWord("byzantineQuorum()", callee);
       if (isAssert(module, callee, name) && mayRunInSearch(module, callee)) noteWord(ASSERT_CALL, callee);
     },
+    BinaryExpression({ operator, right }) {
+      if (operator === "instanceof") noteWord(`instanceof ${module.textOf(right)}`, right);
+    },
     ImportSpecifier(node) {
       if (keyName(node.imported, false) === "loadEnvFile" && module.isOwn(node))
         computedImports.add(module.fileOf(node)!.path!);

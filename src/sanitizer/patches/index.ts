@@ -11,7 +11,8 @@
  *   environment-reads.ts    `process.env`, `structuredClone`                    a worker, before it loads the spec
  *   clocks.ts               `Date`, `Math.random`, other clocks, `crypto`       sanitizer/runtime/index.ts
  *   mistaken-keys.ts        look-ups in Map and List; `equals`                  sanitizer/runtime/index.ts
- *   ../runtime/literals.ts  `equals`; `get` and `delete` of Map                 sanitizer/runtime/index.ts
+ *   record-fields.ts        `get`, `set` and `hasIn` of Record                  sanitizer/runtime/index.ts
+ *   ../runtime/literals.ts  `equals`; look-ups in Map and List                  sanitizer/runtime/index.ts
  *   order-reads.ts          the methods of Set and Map; `toJS`, `flatten`       sanitizer/runtime/index.ts, or `new Model()`
  *   updates.ts              `set`, `add`, `delete`, `withMutations`             the first evaluation on copies
  *

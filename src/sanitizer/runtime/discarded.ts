@@ -6,7 +6,9 @@ import { isCollection, isImmutable, isKeyed, isList, isRecord, isSet, isStack } 
 import { currentAttempt, isValue } from "../../engine/identity/comparisons.ts";
 import { haveSameContent, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { State } from "../../spec/state/state.ts";
+import { allOf, everyStateIn } from "../../spec/state/outcomes.ts";
+import { type Outcome, State } from "../../spec/state/state.ts";
+import { Unordered } from "../../spec/values/unordered.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 import { specScope } from "../../util/spec-scope.ts";
 
@@ -49,6 +51,14 @@ const lastKept = specScope.variable<unknown>(null);
 export function kept<T>(result: T): T {
   lastKept.value = result;
   return result;
+}
+
+/** Gets the operand of `void`, or the result of a dry run. Both drop a state on purpose. */
+export function voided(given: unknown): unknown {
+  const isSeveral = given instanceof Unordered || isList(given) || isSet(given);
+  const outcome = isSeveral ? allOf(given as Outcome) : (given as Outcome);
+  for (const state of everyStateIn(outcome)) State.sourceOfReturned(state);
+  return given;
 }
 
 const lastCopy = specScope.variable<unknown>(null);

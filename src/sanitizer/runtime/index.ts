@@ -12,27 +12,31 @@ import { areOneSubset, Unordered } from "../../spec/values/unordered.ts";
 import { isLoading, watchClocks } from "../patches/clocks.ts";
 import { refuseMistakenKeys } from "../patches/mistaken-keys.ts";
 import { watchOrderReads } from "../patches/order-reads.ts";
+import { refuseUnknownFields } from "../patches/record-fields.ts";
 import { unedited } from "../printed.ts";
 import { rememberShared } from "../reuse/shared-objects.ts";
-import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
+import { listing, refuseDifference, refuseLookalikes, watchLiterals } from "./literals.ts";
 
 export { catchable, plainData, printed, prints } from "../patches/clocks.ts";
+export { recordFields } from "../patches/record-fields.ts";
+export { notNull, notUndefined } from "./absent.ts";
 export { branchLog } from "./branch-log.ts";
-export { notNull, notUndefined, tested } from "./constant-conditions.ts";
 export * from "./discarded.ts";
 export { joined, sorted } from "./id-texts.ts";
 export { copied, equated, is, listed } from "./literals.ts";
-export { indexed, named } from "./missing-members.ts";
+export { indexed, member, owner, SELF } from "./members.ts";
+export { operand } from "./operands.ts";
 export { placeOf } from "./places.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
 
 watchClocks();
 uneditWith(unedited);
 refuseMistakenKeys(() => currentAttempt() !== null || isLoading());
+refuseUnknownFields();
 watchLiterals();
 watchOrderReads();
 
-const objectsAreIdentical = (a: unknown, b: unknown): boolean => identical(a, b) || refuseLookalikes(a, b);
+const objectsAreIdentical = (a: unknown, b: unknown): boolean => identical(a, b) || refuseDifference(a, b);
 
 /** Replaces `a === b`. */
 export function strict(a: unknown, b: unknown): boolean {
@@ -52,7 +56,7 @@ export function shortcut(a: unknown, b: unknown, rest: () => unknown, stops: boo
   if (!isObject(a) || !isObject(b)) return a === b ? stops : rest();
   if (identical(a, b, () => rest() === stops)) return stops;
   const answer = rest();
-  if (isOwn && answer !== stops) refuseLookalikes(a, b);
+  if (isOwn && answer !== stops) refuseDifference(a, b);
   return answer;
 }
 

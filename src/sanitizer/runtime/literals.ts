@@ -1,6 +1,7 @@
 /**
- * Refuses two mistakes that TypeScript accepts and that make a condition always true or always false:
+ * Refuses mistakes that TypeScript accepts and that make a condition always true or always false:
  * - Comparing a stored value with an object or array literal of equal content. The two are never identical.
+ * - Comparing lazy sequences, or literals that are members or keys, by object identity.
  * - Listing or spreading the properties of an immutable collection or record.
  */
 import {
@@ -14,6 +15,7 @@ import {
   isList,
   isMap,
   isRecord,
+  isSeq,
   isSet,
   List,
   Stack,
@@ -22,6 +24,7 @@ import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { noteOtherKind, refuseVariable, variableBehind } from "../../engine/identity/mismatches.ts";
 import { haveSameContent, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
+import { refuseMistake } from "../../spec/values/mistakes.ts";
 import { areIdSets, haveSameIds, Unordered } from "../../spec/values/unordered.ts";
 import { isPlainObject, isValueObject, value } from "../../spec/values/value.ts";
 
@@ -54,6 +57,51 @@ export function refuseLookalikes(a: unknown, b: unknown): false {
       "compares a value with an object or array literal; the comparison is false even though the contents are equal; write the literal as value({ ... }), List([...]) or Set([...]), and compare with same(a, b)",
     );
   return false;
+}
+
+/** Call this for two objects that `===` has told apart. Also refuses sequences, which have no lasting identity. */
+export function refuseDifference(a: unknown, b: unknown): false {
+  if (currentAttempt() === null) return false;
+  const isLazy = (isSeq(a) || isSeq(b)) && isCollection(a) && isCollection(b);
+  if (isLazy || (areIdSets(a, b) && haveSameIds(a, b)))
+    refuseMistake(
+      `compares ${isLazy ? "a lazy sequence" : "two sets with the same ids"} by object identity (such as ===), so the two sides differ whatever they hold; ${isLazy ? "convert it with toList() or toSet(), and " : ""}use same(a, b)`,
+    );
+  return refuseLookalikes(a, b);
+}
+
+/** Whether two arrays or plain objects have equal contents. */
+function areTwins(a: unknown, b: unknown): boolean {
+  if (a === b || !isLiteral(a) || !isLiteral(b)) return haveSameContent(a, b);
+  const names = Object.keys(a);
+  return (
+    Array.isArray(a) === Array.isArray(b) &&
+    names.length === Object.keys(b).length &&
+    names.every((name) => Object.hasOwn(b, name) && areTwins(Reflect.get(a, name), Reflect.get(b, name)))
+  );
+}
+
+/**
+ * Refuses a literal as a member or key if the collection has another one with equal contents. Until then, identity and
+ * equality agree, as in the Set of messages that `voters.map((to) => ({ type: "Ask", to }))` makes.
+ */
+function refuseTwin(collection: Iterated, literal: object): void {
+  if (currentAttempt() === null || !isLiteral(literal)) return;
+  const held: unknown[] = [];
+  collection.__iterate((item, key) => held.push(isList(collection) ? item : key) > 0);
+  if (!held.includes(literal) && held.some((one) => areTwins(one, literal)))
+    refuseMistake(
+      `uses two ${Array.isArray(literal) ? "arrays" : "plain objects"} with equal contents as members or keys, but Immutable.js compares them by object identity; write ${Array.isArray(literal) ? "List([...])" : "value({ ... })"}`,
+    );
+}
+
+/** Unlike the public traversals, this one counts as no read of the order. */
+interface Iterated {
+  readonly __iterate: (each: (item: unknown, key: unknown) => boolean) => number;
+}
+
+function isLiteral(given: unknown): given is object {
+  return (Array.isArray(given) && !(given instanceof Unordered)) || isPlainObject(given);
 }
 
 function isNative(given: unknown): given is object {
@@ -91,11 +139,14 @@ export function watchLiterals(): void {
   compareSetsWithIds();
   // Patching Map also covers Set, which stores its members in a Map.
   for (const name of ["get", "remove", "delete"])
-    watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown>, literal) => {
+    watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown> & Iterated, literal) => {
       // Throw only after `findKey` returns. Inside it, its frames would push the spec's line out of the stack trace.
       const key = currentAttempt() && map.findKey((_, one) => isLiteralOf(one, literal));
       if (key) refuseLookalikes(key, literal);
+      refuseTwin(map, literal);
     });
+  watch(ImmutableMap.prototype, "set", refuseTwin);
+  for (const name of ["includes", "contains", "keyOf", "lastKeyOf"]) watch(List.prototype, name, refuseTwin);
 }
 
 /** Checks the result of a spread, a rest pattern or `Object.assign`. Throws if it copied Immutable.js internals. */

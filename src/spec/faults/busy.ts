@@ -8,13 +8,14 @@
  * A node that can give up waiting passes the test. It is then assumed to give up within the tick (docs/language/FAULTS.md).
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
-import { RuleError, takeFailedAssertion, takeSpecError } from "../errors.ts";
+import { RuleError, takeFailure, takeSpecError } from "../errors.ts";
 import type { ActionDefinition, Receive } from "../model/definitions.ts";
+import { outcomeOf } from "../state/outcomes.ts";
 import { State, type StateView } from "../state/state.ts";
 import type { Addressed, Cell, Network } from "../state/variables.ts";
 import { type Id, isId, membersOf } from "../values/ids.ts";
 import { Unordered } from "../values/unordered.ts";
-import { actorsOf, allOf, statesIn } from "./disable.ts";
+import { actorsOf, statesIn } from "./disable.ts";
 import { type Environment, endsOf } from "./environment.ts";
 
 type Busy = (state: StateView) => boolean;
@@ -88,7 +89,7 @@ function stepsOf(s: State, i: Id, action: ActionDefinition, environment: Environ
     if (actors.length === 0 || actors.some((actor) => actor !== i)) return [];
     const from =
       receive === null || receive.keep ? s : s.discard({ kind: receive.network }, argument as Addressed);
-    return statesIn(allOf(action.run(from, argument)));
+    return statesIn(outcomeOf(action, from, argument));
   });
 }
 
@@ -102,7 +103,7 @@ function tried(s: State, finishes: () => boolean): boolean {
     return true;
   } finally {
     takeSpecError();
-    takeFailedAssertion();
+    takeFailure();
     source.discarded = discarded;
   }
 }

@@ -16,6 +16,7 @@ import { isCollection, isKeyed, isList, isRecord } from "immutable";
 import { RuleError } from "../errors.ts";
 import type { ActionDefinition } from "../model/definitions.ts";
 import type { Operation } from "../state/made.ts";
+import { everyStateIn, outcomeOf } from "../state/outcomes.ts";
 import { type Outcome, State, type StateView } from "../state/state.ts";
 import { SENDING } from "../state/state-variable.ts";
 import type { Addressed } from "../state/variables.ts";
@@ -68,7 +69,7 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
       const { made: outcome, read } = State.readsOf(s, () => {
         // The reads that compute a range count as reads of the step.
         for (const { values } of action.computed) values(s, fixedIn(action, argument));
-        return allOf(action.run(s, argument));
+        return outcomeOf(action, s, argument);
       });
       const isAsked = (what: keyof typeof before): boolean => environment.asked[what] > before[what];
       const [asksDown, asksPaused, asksCut] = [isAsked("down"), isAsked("paused"), isAsked("cut")];
@@ -134,7 +135,7 @@ function asNodeFault(action: ActionDefinition, fault: NodeFault, environment: En
       const named = actors.length === 0 && needsNode ? nodesIn(argument, isEnd) : actors;
       const nodes = named.filter((i) => environment.context.nodes.has(i));
       if (!nodes.every((i) => fault.reaches(environment, s, i))) return undefined;
-      return mapStates(allOf(action.run(s, argument)), (made) => {
+      return mapStates(outcomeOf(action, s, argument), (made) => {
         if (named.length === 0 && needsNode) noteUnnamedRestart(action, made, environment);
         return nodes.reduce((next, i) => fault.leaves(environment, next, i), made);
       });
@@ -267,24 +268,7 @@ function nodeTouched({ kind, slot, code, operand }: Operation): unknown {
   return SENDING.has(code) ? (operand as Addressed).from : null;
 }
 
-/** Evaluates lazy iterables in an outcome, so that all reads of the action have happened on return. */
-export function allOf(outcome: Outcome): Outcome {
-  const isSeveral =
-    typeof outcome === "object" &&
-    outcome !== null &&
-    !(outcome instanceof State) &&
-    (outcome instanceof Unordered || Symbol.iterator in outcome);
-  return isSeveral
-    ? Unordered.listOf(outcome as Iterable<State>, "successors").map((one) => allOf(one) as State)
-    : outcome;
-}
-
 /** Returns the states of an evaluated outcome that are not faults. */
 export function statesIn(outcome: Outcome): State[] {
   return everyStateIn(outcome).filter((state) => State.faultOf(state) === null);
-}
-
-export function everyStateIn(outcome: Outcome): State[] {
-  if (Array.isArray(outcome)) return outcome.flatMap(everyStateIn);
-  return outcome instanceof State ? [outcome] : [];
 }

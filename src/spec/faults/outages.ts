@@ -12,9 +12,9 @@ import type { ActionDefinition } from "../model/definitions.ts";
 import { Scoped } from "../scoped.ts";
 import type { Operation } from "../state/made.ts";
 import { areSameOperations } from "../state/operations.ts";
+import { everyStateIn, outcomeOf } from "../state/outcomes.ts";
 import { type Outcome, State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
-import { allOf, everyStateIn } from "./disable.ts";
 import type { Environment } from "./environment.ts";
 import { at, partOf } from "./restart.ts";
 import { Supposition } from "./supposition.ts";
@@ -65,7 +65,7 @@ export class Outages {
   #tested(action: ActionDefinition, s: State, argument: unknown, erasure: Erasure): Outcome {
     const supposition = new Supposition();
     const run = (): Outcome =>
-      this.#environment.supposition.during(supposition, () => allOf(action.run(s, argument)));
+      this.#environment.supposition.during(supposition, () => outcomeOf(action, s, argument));
     const object = (what: string): void => {
       erasure.objection ??= `action ${action.name} ${what}`;
     };

@@ -104,10 +104,7 @@ function monitorAfterRestart(monitor: Monitor, { node }: RestartEvent): Monitor 
 }
 
 /** Omits an empty set, so that equal monitors have one encoding. */
-export function withInterrupted(
-  { interrupted: _, ...rest }: Monitor,
-  clients?: ImmutableSet<unknown>,
-): Monitor {
+function withInterrupted({ interrupted: _, ...rest }: Monitor, clients?: ImmutableSet<unknown>): Monitor {
   return value(clients === undefined || clients.isEmpty() ? rest : { ...rest, interrupted: clients });
 }
 

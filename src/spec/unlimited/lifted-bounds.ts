@@ -3,11 +3,11 @@
  * reaching the bound just disables steps. So each call of an action that tests the bound is repeated with a limit that it exceeds.
  */
 import { RuleError } from "../errors.ts";
-import { allOf } from "../faults/disable.ts";
 import { addedSteps, isIdle } from "../faults/outages.ts";
 import type { Declarations } from "../model/declarations.ts";
 import type { ActionDefinition } from "../model/definitions.ts";
 import { type BoundTest, type Exceeding, liftedTests } from "../state/budgets.ts";
+import { outcomeOf } from "../state/outcomes.ts";
 import type { Outcome, State } from "../state/state.ts";
 
 /** One call of an action, with finite limits for some bounds. */
@@ -26,7 +26,7 @@ export function watchLiftedBounds({ actions, hasUnlimitedBound }: Declarations):
 function tested(action: ActionDefinition, s: State, argument: unknown): Outcome {
   const run = (exceeding: Exceeding): Call => {
     const passed: BoundTest[] = [];
-    const outcome = liftedTests.during({ passed, exceeding }, () => allOf(action.run(s, argument)));
+    const outcome = liftedTests.during({ passed, exceeding }, () => outcomeOf(action, s, argument));
     return { exceeding, passed, outcome };
   };
   const unlimited = run(new Map());

@@ -135,6 +135,11 @@ export function refuseLookalikes(value: unknown): void {
     [...(value as [])].forEach(refuseLookalikes);
 }
 
+/** Returns the names of a record's fields, without reading a record that is a proxy. Also takes a factory's prototype. */
+export function fieldsOfRecord(record: object): readonly string[] {
+  return (record.constructor.prototype as { readonly _keys: readonly string[] })._keys;
+}
+
 /** Returns whether any record type has this field. If so, reading it from other records is not taken for a typo. */
 export function isFieldOfAny(field: string): boolean {
   return allFields.has(field);

@@ -8,12 +8,21 @@
 import { hash, is, isImmutable, type ValueObject } from "immutable";
 import { didYouMean, isProbe } from "../did-you-mean.ts";
 import { RuleError } from "../errors.ts";
-import { isOptional } from "../source-facts.ts";
+import { hasWord, isOptional } from "../source-facts.ts";
 import { fieldNamesOf } from "./field-names.ts";
 import { areIdsNamed } from "./ids.ts";
+import { refuseMistake } from "./mistakes.ts";
+
+/** Reading this key of a value object or record returns that object. */
+export const SELF = Symbol("the object itself");
 
 const PROTOTYPE: ValueObject = Object.freeze(
   Object.create(null, {
+    [SELF]: {
+      get(this: object): object {
+        return this;
+      },
+    },
     equals: {
       value(this: Record<string, unknown>, other: unknown): boolean {
         if (this === other) return true;
@@ -72,16 +81,32 @@ export function value<T extends object>(fields: T): Value<T> {
   if (isValueObject(fields)) return fields as Value<T>;
   if (isImmutable(fields))
     throw new RuleError("calls value() on a record or collection, which needs no wrapper; remove value()");
+  if (typeof fields === "object" && fields !== null && !isPlainObject(fields) && needsClass(fields))
+    refuseMistake(
+      `calls value() with an instance of ${fields.constructor?.name}, but a value keeps neither a class nor methods; pass a plain object, with a field such as "type"`,
+    );
   // Sort the fields as decoding does, so that JSON.stringify and Object.values agree for new and decoded values.
   const made = unfinishedValue();
   for (const name of fieldNamesOf(fields ?? {})) made[name] = undefined;
   return Object.freeze(Object.assign(made, fields)) as Value<T>;
 }
 
+/** Whether an instance has more than its fields: methods, a base class, or a class that the spec tests with `instanceof`. */
+function needsClass(instance: object): boolean {
+  const prototype: object = Object.getPrototypeOf(instance);
+  const hasMembers = Reflect.ownKeys(prototype).length > 1 || !isPlainObject(prototype);
+  return hasMembers || hasWord(`instanceof ${prototype.constructor?.name}`);
+}
+
 /** Returns a value object with some fields changed: `changed(entry, { term: 3 })`. */
 export function changed<T extends object>(old: T, fields: Partial<NoInfer<T>>): Value<T> {
   if (isImmutable(old))
     throw new RuleError("calls changed() with a record or collection; use its merge({ ... }) method instead");
+  const unknown = Object.keys(fields ?? {}).find((name) => !(name in Object(old)) && !isOptional(name));
+  if (unknown !== undefined)
+    refuseMistake(
+      `calls changed() with the unknown field ${unknown}${didYouMean(unknown, Object.keys(old ?? {}), "; to add a field, write value({ ...old, field })")}`,
+    );
   return value({ ...old, ...fields });
 }
 

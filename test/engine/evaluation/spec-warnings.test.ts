@@ -1,50 +1,11 @@
 /** What looks like a warning in the values of a model, and what does not. */
-import { List } from "immutable";
 import { describe, expect, test } from "vitest";
-import { specWarningsIn, VALUES_MAX } from "../../../src/engine/evaluation/spec-warnings.ts";
+import { specWarningsIn } from "../../../src/engine/evaluation/spec-warnings.ts";
 import { type Model, type ModelValue, type Network, type State, value } from "../../../src/index.ts";
 import { explore, modelOf } from "../../support/engine.ts";
 import { notesMade } from "../../support/notes.ts";
 
 type Node = ModelValue<"node">;
-
-/** The specWarnings among the values that a cell has, one after the other. */
-function slipsAmong(...values: readonly unknown[]): string[] {
-  const model = modelOf((m) => {
-    const cell = m.cell<unknown>("cell", null);
-    m.action("Fill", { at: values.keys() }, (s, { at }) => s.set(cell, values[at]));
-  });
-  return explore(model).specWarnings.map(({ message }) => message);
-}
-
-describe("fields of value objects at one place", () => {
-  test("that differ by a letter, or by the order of letters", () => {
-    const message = "cell: possible typo: some values have the field term, and others have the field trem";
-    expect(slipsAmong(value({ term: 1, vote: 1 }), value({ trem: 1, vote: 1 }))).toEqual([message]);
-    expect(slipsAmong(value({ index: 1 }), value({ indx: 1 }))).toEqual([
-      "cell: possible typo: some values have the field index, and others have the field indx",
-    ]);
-  });
-
-  test("that some lack", () => {
-    expect(slipsAmong(List([value({ term: 1, vote: 1 }), value({ term: 2 })]))).toEqual([
-      "cell[]: some values have the field vote and others do not; if this is intended, set the missing field to null",
-    ]);
-  });
-
-  test.each<[string, readonly unknown[]]>([
-    ["that are the same, in any order", [value({ a: 1, b: 2 }), value({ b: 1, a: 2 })]],
-    ["with another type", [value({ type: "Ask", term: 1 }), value({ type: "Tell", trem: 1 })]],
-    [
-      "that another field tells apart",
-      [value({ op: "read", at: 1 }), value({ op: "write", at: 1, data: 2 })],
-    ],
-    ["with names that are not alike", [value({ term: 1, vote: 1 }), value({ term: 1, log: 1 })]],
-    ["of two places", [value({ one: value({ term: 1 }), two: value({ trem: 1 }) })]],
-  ])("are no warning: %s", (_, values) => {
-    expect(slipsAmong(...values)).toEqual([]);
-  });
-});
 
 describe("messages", () => {
   const specWarnings = (
@@ -141,13 +102,13 @@ describe("a receiver that looks into its own mailbox", () => {
   });
 });
 
-test("variables with many values are not inspected", () => {
-  const model = modelOf((m) => void m.cell("cell", 0));
-  const asked = (count: number) =>
+test("a network with many messages is not inspected", () => {
+  const model = modelOf((m) => void m.network("net", m.scalarset("node", 1), { kind: "bag" }));
+  const warningsFor = (messages: readonly object[] | null) =>
     specWarningsIn(
       model,
-      () => (count > VALUES_MAX ? null : [value({ term: 1 }), value({ trem: 1 })]),
+      () => messages,
       () => false,
     );
-  expect([asked(VALUES_MAX), asked(VALUES_MAX + 1)].map((found) => found.length)).toEqual([1, 0]);
+  expect([warningsFor([value({ type: "Ask" })]).length, warningsFor(null).length]).toEqual([1, 0]);
 });

@@ -159,20 +159,6 @@ describe("a search with split variables", () => {
     });
   });
 
-  test("warns of a misspelt field as the search on whole values does", () => {
-    const model = modelOf((m) => {
-      const sent = m.cell("sent", Set<object>());
-      m.action("Send", { term: [1, 2] }, (s, { term }) => s.update(sent, (all) => all.add(value({ term }))));
-      m.action("Late", (s) => s.get(sent).size === 2 && s.update(sent, (all) => all.add(value({ trem: 3 }))));
-    });
-    const { splitVariables, specWarnings } = exploreSplit(model);
-    expect(splitVariables).toEqual(["sent"]);
-    expect(specWarnings).toMatchObject([
-      { message: "sent[]: possible typo: some values have the field term, and others have the field trem" },
-    ]);
-    expect(specWarnings).toEqual(explore(model).specWarnings);
-  });
-
   test("gives buckets for names to as many collections as there is room for", () => {
     const model = modelOf((m) => {
       for (let n = 0; n < 30; n++) m.cell(`sent${n}`, Set());

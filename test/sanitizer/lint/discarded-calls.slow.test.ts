@@ -19,7 +19,7 @@ const FORMS: readonly (readonly [statement: string, refusal: string | null])[] =
   ["if (n >= 0 && s.set(y, 1) && n < 0) return;", STATE],
   ["s = s.set(y, 1) && s.set(y, 0);", STATE],
   ["s = n >= 0 && s.set(y, 0);", null],
-  ["const step = (t) => n >= 0 && mark(t); s = step(s) && s;", null],
+  ["const step = (t) => n >= 0 && mark(t); s = step(s) && s;", STATE],
   ["const seen = new Map(); checked(seen.set(1, 1) && seen.size);", null],
   ["n < 0 ? null : mark(s);", STATE],
   ["const next = s.set(y, 1);", STATE],
@@ -53,7 +53,7 @@ const FORMS: readonly (readonly [statement: string, refusal: string | null])[] =
   ["[me].forEach(bump);", COLLECTION],
   ["bump(...[me]);", COLLECTION],
   ["log.skipLast(1);", COLLECTION],
-  ["const safe = () => { try { checked(n.a.b); } catch {} }; ((_, t) => t)(safe(), mark(s));", null],
+  ["const safe = () => { try { checked(n.a.b); } catch {} }; ((_, t) => t)(safe(), mark(s));", STATE],
   ["const tx = { log }; const add = () => { tx.log = tx.log.push(1); return tx.log; }; add(log);", null],
   ["const add = (all) => all.push(1); log.withMutations((all) => { add(all); }).size.toString();", null],
   ["const add = (all) => all.push(1); checked(add(log));", null],
@@ -68,7 +68,24 @@ const FORMS: readonly (readonly [statement: string, refusal: string | null])[] =
   ["let t = s; t = mark(s); t = s.set(y, 0); s = t;", STATE],
   ["[s].map(mark);", STATE],
   ["let t = mark(s); t = t.set(y, 0); s = t;", null],
-  ["let t = mark(s); if (n >= 0) t = s.set(y, 0); s = t;", null],
+  ["let t = mark(s); if (n >= 0) t = s.set(y, 0); s = t;", STATE],
+  ["let t = s; for (const k of [1, 0]) t = s.set(y, k); s = t;", STATE],
+  ["if (s.set(y, 0)) s = s.set(y, 0);", null],
+  [
+    "const old = s.get(server).set('term', 1), t = s.set(server, old); s = n > 100 ? t : s.set(server, old.set('votes', 1)).set(server, me);",
+    null,
+  ],
+  [
+    "const t = s.set(server, bump(s.get(server))); s = n > 100 ? t : s.update(server, (old) => old.set('votes', 1));",
+    STATE,
+  ],
+  ["const t = mark(s); if (n > 100) return t;", STATE],
+  ["const t = mark(s); if (n > 100) return t; void t;", null],
+  ["const t = mark(s); if (t.get(y) > 1) return t;", null],
+  ["const t = s.set(x, n + 1); if (n === 100) return; return t;", null],
+  ["return [1, 2].map((k) => { const t = s.set(x, n + k); if (n + k <= 100) return t; });", null],
+  ["let all = log; all = all.push(1);", COLLECTION],
+  ["let all = log; for (const e of [1, 2]) all = all.push(e);", COLLECTION],
   ["let t = s; for (const _ of [1, 2]) t = t.set(y, 0); s = t;", null],
   ["let t = s; if (n % 2) t = t.set(y, 0); else t = s.set(y, 0); if (n > 100) return; s = t;", null],
   ["let t; if (n % 2) t = s.set(y, 0); else t = s.set(y, 0); if (n === 100) return; s = t;", null],
@@ -92,16 +109,19 @@ const FORMS: readonly (readonly [statement: string, refusal: string | null])[] =
   ["bump([me][0]);", COLLECTION],
   ["const next = me.set('term', 1);", COLLECTION],
   ["log.withMutations((all) => { all.reverse(); }).size.toString();", COLLECTION],
-  ["let next = s; const put = () => (next = mark(next)); put(); [1].forEach(put);", null],
+  ["let next = s; const put = () => (next = mark(next)); put(); [1].forEach(put); s = next;", null],
   ["let all = log; const add = (more) => (all = all.concat(more)); add(log);", null],
-  ["const tried = [mark(s)]; tried.pop();", null],
-  ["checked(mark(s));", null],
+  ["const tried = [mark(s)]; tried.pop();", STATE],
+  ["checked(mark(s));", STATE],
   ["((queue) => { const a = queue.first(); queue = queue.shift(); return a; })(log);", null],
   ["const own = { table: { remove: () => log } }; own?.table.remove(1);", null],
   ["changed(entry, { term: 2 });", COLLECTION],
   ["let next = s; const add = () => (next = mark(next)); add(); s = next;", null],
-  ["let next = s; for (const _ of [1, 2]) { if (next.get(y) > 1) return; next = mark(next); }", null],
-  ["const next = mark(s); checked(next);", null],
+  [
+    "let next = s; for (const _ of [1, 2]) { if (next.get(y) > 1) return; next = mark(next); } s = next;",
+    null,
+  ],
+  ["const next = mark(s); checked(next.get(y));", null],
   ["checked(me); first(List([log])); void bump(me);", null],
   [
     "const all = [[log], [log]]; let k = 0; all[k++].pop(); assert(k === 1 && all[1].length === 1, 'once');",
@@ -117,11 +137,11 @@ let spec: BundledSpec;
 beforeAll(async () => {
   spec = await bundledText(`import { assert, changed, defineSpec, integer, value } from "dscheck";
 import { List, Record } from "immutable";
-const me = Record({ term: 0 }, "Server")(), log = List([2, 1]), entry = value({ term: 1 });
+const me = Record({ term: 0, votes: 0 }, "Server")(), log = List([2, 1]), entry = value({ term: 1 });
 const bump = (one) => one.set("term", 1), checked = (one) => one, first = (all) => all.first().size;
 function append(all) { all = all.push(1); }
 export default defineSpec({ name: "forms", parameters: { form: integer({ default: 0, meaning: "form" }) }, model(m, p) {
-  const nodes = m.scalarset("node", 2), x = m.cell("x", 0), y = m.cell("y", 0);
+  const nodes = m.scalarset("node", 2), x = m.cell("x", 0), y = m.cell("y", 0), server = m.cell("server", me);
   const mark = (s) => s.set(y, 1);
   function assign(s) { s = s.set(y, 1); }
   const forms = [

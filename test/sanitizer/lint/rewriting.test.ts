@@ -1,13 +1,14 @@
 /** The rewriting of identity must keep the meaning of all code that compares no values of a state. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { constantConditions } from "../../../src/sanitizer/lint/constant-conditions.ts";
+import { absent } from "../../../src/sanitizer/lint/absent.ts";
 import { Edits } from "../../../src/sanitizer/lint/edits.ts";
 import { RUNTIME } from "../../../src/sanitizer/lint/hooks.ts";
 import { idTexts } from "../../../src/sanitizer/lint/id-texts.ts";
 import { identity } from "../../../src/sanitizer/lint/identity.ts";
 import { lint } from "../../../src/sanitizer/lint/lint.ts";
-import { missingMembers } from "../../../src/sanitizer/lint/missing-members.ts";
+import { members } from "../../../src/sanitizer/lint/members.ts";
+import { operands } from "../../../src/sanitizer/lint/operands.ts";
 import { ParsedModule } from "../../../src/sanitizer/lint/parsed-module.ts";
 import { applyRules } from "../../../src/sanitizer/lint/rule.ts";
 import { beginLoading } from "../../../src/sanitizer/patches/clocks.ts";
@@ -34,7 +35,7 @@ const lastLine = (code: string): number => code.split("\n").findIndex((line) => 
 function rewritten(code: string): string {
   const module = new ParsedModule(code, []);
   module.isOwn = () => true;
-  applyRules(module, [constantConditions, identity, missingMembers, idTexts]);
+  applyRules(module, [absent, operands, identity, members, idTexts]);
   return module.edits.apply().text;
 }
 

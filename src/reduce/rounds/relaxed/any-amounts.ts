@@ -2,11 +2,12 @@
  * Lets actions read budgets although the search reorders their steps. Such an action is evaluated with each amount, so the
  * engine sees no read. An outcome that spends also claims its amount (spec/state/budgets.ts).
  */
-import { allOf } from "../../../spec/faults/disable.ts";
+
 import type { ActionDefinition } from "../../../spec/model/definitions.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { Scoped } from "../../../spec/scoped.ts";
 import { CLAIMS_MAX, spentOf, supposedAmounts } from "../../../spec/state/budgets.ts";
+import { outcomeOf } from "../../../spec/state/outcomes.ts";
 import { type Outcome, State } from "../../../spec/state/state.ts";
 import type { StateVariable } from "../../../spec/state/state-variable.ts";
 import { cached } from "../../../util/maps.ts";
@@ -50,7 +51,7 @@ export class AnyAmounts {
   #run(action: ActionDefinition, s: State, argument: unknown): Outcome {
     const amounts: Amounts = new Map();
     const run = (): Outcome => {
-      const outcome = supposedAmounts.during(amounts, () => allOf(action.run(s, argument)));
+      const outcome = supposedAmounts.during(amounts, () => outcomeOf(action, s, argument));
       this.#noteSpends(action, outcome, amounts);
       return outcome;
     };
