@@ -145,17 +145,23 @@ export function declareClients(
   });
 
   // Leader i cannot reach a majority and steps down. A later leader may still commit its pending entries.
-  m.action("StepDown", { i: nodes }, (s, { i }) => {
-    const me = s.get(server, i);
-    const reached = nodes.count(
-      (j) => !environment.isDown(s, j) && !environment.isPaused(s, j) && !environment.isCut(s, j, i),
-    );
-    if (me.role !== "leader" || reached >= nodes.majority) return;
-    const next = s.set(server, i, asFollower(me));
-    return placesIn(me.log)
-      .skip(me.commitIndex)
-      .reduce((made, place) => made.record(abandoned, place), next);
-  });
+  m.action(
+    "StepDown",
+    { i: nodes },
+    (s, { i }) => {
+      const me = s.get(server, i);
+      const reached = nodes.count(
+        (j) => !environment.isDown(s, j) && !environment.isPaused(s, j) && !environment.isCut(s, j, i),
+      );
+      if (me.role !== "leader" || reached >= nodes.majority) return;
+      const next = s.set(server, i, asFollower(me));
+      return placesIn(me.log)
+        .skip(me.commitIndex)
+        .reduce((made, place) => made.record(abandoned, place), next);
+    },
+    // Only a partition, or crashes of half the servers, keep a leader from a majority.
+    { expected: options.partitions && nodes.size >= 2 },
+  );
 
   const one = { i: nodes };
   const committed = (s: StateView, i: Node): Log => {
