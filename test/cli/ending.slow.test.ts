@@ -103,7 +103,12 @@ test("what a spec prints goes to standard error, so that standard output is the 
     before: 'console.log("loaded");',
     model: 'm.action("Tell", {}, (s) => { console.log("ran"); return s; });',
   });
-  const { code, stdout, stderr } = inNewProcess([scratch.write("prints.ts", text), "--no-properties", "--format", "json"]);
+  const { code, stdout, stderr } = inNewProcess([
+    scratch.write("prints.ts", text),
+    "--no-properties",
+    "--format",
+    "json",
+  ]);
   expect(code).toBe(0);
   expect(JSON.parse(stdout)).toMatchObject({ verdict: "holds" });
   expect(stderr).toMatch(/^loaded\n/);

@@ -1,7 +1,6 @@
 /** The views of a library's nodes, as values in a spec. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
-import { searchWithNotes } from "../support/notes.ts";
 
 let spec: BundledSpec;
 beforeAll(async () => {
@@ -36,8 +35,9 @@ test("=== on the equal views of two nodes is refused", async () => {
   expect(failure?.message).toContain("compares two equal values by object identity");
 });
 
-test("length of an array, which has become a List, gets a note", async () => {
-  const { failure, notes } = await searchWithNotes(spec, { form: 2 });
-  expect(failure).toBeNull();
-  expect(notes).toEqual([expect.stringContaining("reads length of an Immutable.js List")]);
+test("length of an array, which has become a List, is an error", async () => {
+  const { violations } = await spec.search({ deadlock: false }, { form: 2 });
+  expect(violations).toMatchObject([
+    { kind: "property-error", message: expect.stringContaining("reads length of an Immutable.js List") },
+  ]);
 });

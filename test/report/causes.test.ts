@@ -36,6 +36,7 @@ const FORGOTTEN = `
   });
   m.action("Crash", {}, (s) => (s.get(a) === 0 ? undefined : s.spend(crashes).set(a, 0)), { fault: true });
   m.receive("Learn", net, "Granted", (s, { to }) => s.set(seen, to, 1));
+  m.final("Learnt", (s) => nodes.some((n) => s.get(seen, n) === 1));
   m.invariant("One", (s) => nodes.count((n) => s.get(seen, n) === 1) <= 1);`;
 
 test("the summary names the values that the property read, and the fault that enabled a step", () => {

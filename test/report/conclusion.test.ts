@@ -239,7 +239,7 @@ test("Markdown's table does not say that a property holds if the search has stop
 describe.each(Object.entries(CASES))("%s", (kind, [verdict, exitCode, facts, settings]) => {
   const input = reportInput(result({ verdict, ...facts }), run(settings));
   const words = kind.replace("within", "within bounds").replaceAll("-", " ").toUpperCase();
-  const label = kind === "counted" ? kind : verdict;
+  const label = kind === "counted" || kind === "in-doubt" ? kind : verdict;
 
   test("the terminal names the conclusion, and the fields for programs agree", async () => {
     const { text, json, markdown, junit, sarif, github } = await formatsOf(input);

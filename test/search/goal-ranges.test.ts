@@ -12,6 +12,7 @@ function modelWith(range: readonly number[], isGoal = (level: number, n: number)
     const nodes = m.scalarset("node", 3);
     const level = m.perNode("level", nodes, 0);
     m.action("Raise", { i: nodes }, (s, { i }) => s.set(level, i, Math.min(2, s.get(level, i) + 1)));
+    m.final("AllRaised", (s) => nodes.every((i) => s.get(level, i) === 2));
     m.reachable("Goal", { i: nodes, n: range }, (s, { i, n }) => isGoal(s.get(level, i), n));
   });
 }

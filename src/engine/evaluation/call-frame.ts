@@ -70,7 +70,8 @@ export class Thrown {
 }
 
 /** Matches the errors of V8 for a method of State that was called without a state. */
-const UNBOUND_STATE = /^Cannot read properties of undefined \(reading '(?:_?State|#source|#last)'\)/;
+const UNBOUND_STATE =
+  /^Cannot (?:read|set) properties of undefined \(\w+ '(?:_?State|#source|#last|#isUsed)'\)/;
 
 function explained(message: string): string {
   return UNBOUND_STATE.test(message) ? `it ${unboundText("the state", "s.get(x)")}` : withoutHooks(message);

@@ -15,12 +15,15 @@ export const toleratesMistakes = specScope.variable(false);
 /** The frames of Immutable.js and its patches can push the spec's line out of a default stack trace. */
 const FRAMES_MAX = 60;
 
+/** The viewer's type check reaches this file, and lacks the types of Node.js. */
+const V8_ERROR = Error as ErrorConstructor & { stackTraceLimit: number };
+
 /** Throws, unless the running code belongs to a package. `message` continues "the spec ...", and ends with the remedy. */
 export function refuseMistake(message: string): void {
   if (toleratesMistakes.value) return;
-  const { stackTraceLimit } = Error;
-  Error.stackTraceLimit = FRAMES_MAX;
+  const { stackTraceLimit } = V8_ERROR;
+  V8_ERROR.stackTraceLimit = FRAMES_MAX;
   const error = new Error(`the spec ${message}`);
-  Error.stackTraceLimit = stackTraceLimit;
+  V8_ERROR.stackTraceLimit = stackTraceLimit;
   if (isOwnPlace(callSite(error))) failEvaluation(error);
 }

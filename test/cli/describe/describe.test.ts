@@ -54,6 +54,9 @@ Properties
                 another has aborted
   AllCommitted  reachable, line N: all resource managers can commit
   AllAborted    reachable, line N: all resource managers can abort
+
+Final states
+  AllDecided
 `);
 });
 
@@ -76,7 +79,7 @@ test("two-phase commit as data", () => {
     ],
     ids: [{ name: "rm", members: ["r1", "r2", "r3", "r4"], interchangeable: true }],
     bounds: [],
-    finals: [],
+    finals: ["AllDecided"],
   });
   expect(data.actions.map((action) => action.name)).toEqual([
     "CoordinatorReceivesPrepared",

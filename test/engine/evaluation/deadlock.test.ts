@@ -190,14 +190,17 @@ describe("a protocol that waits for the end of an outage", () => {
   });
 });
 
-test.each([false, true])("a message that its receiver only drops is progress; with m.ignore: %s", (ignores) => {
-  const declare: Declare = (m) => {
-    const nodes = m.scalarset("node", 1);
-    const isDeaf = m.perNode("isDeaf", nodes, true);
-    const net = m.network<{ to: Node }>("net", nodes, { kind: "set" });
-    m.action("Beat", { to: nodes }, (s, { to }) => s.send(net, { to }));
-    m.receive("Drop", net, (s) => s);
-    if (ignores) m.ignore(net, isDeaf, (deaf) => deaf);
-  };
-  expect(found(declare)).toEqual({ excused: 0 });
-});
+test.each([false, true])(
+  "a message that its receiver only drops is progress; with m.ignore: %s",
+  (ignores) => {
+    const declare: Declare = (m) => {
+      const nodes = m.scalarset("node", 1);
+      const isDeaf = m.perNode("isDeaf", nodes, true);
+      const net = m.network<{ to: Node }>("net", nodes, { kind: "set" });
+      m.action("Beat", { to: nodes }, (s, { to }) => s.send(net, { to }));
+      m.receive("Drop", net, (s) => s);
+      if (ignores) m.ignore(net, isDeaf, (deaf) => deaf);
+    };
+    expect(found(declare)).toEqual({ excused: 0 });
+  },
+);
