@@ -16,6 +16,13 @@ const forgetting = feature<PreVote>({
   keeps: { refusals: [], sending: [], steps: [] },
 });
 
+const REPLICATION = [
+  "ClientRequest",
+  "HandleAppendEntries",
+  "HandleAppendEntriesResponse",
+  "HandleHeartbeat",
+];
+
 export default defineSpec({
   name: "raft-pre-vote",
   summary: "Raft with pre-vote: a server asks whether it could win before it raises its term",
@@ -50,5 +57,8 @@ export default defineSpec({
       { ...cluster, isQuorum: rules.isQuorum },
     );
     declareAvailability(m, cluster, m.faults(nodes), rules);
+    if (p.requests === 0)
+      for (const action of REPLICATION)
+        m.accept(`never-enabled:${action}`, "with requests=0, only elections are checked");
   },
 });

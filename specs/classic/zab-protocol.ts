@@ -527,6 +527,9 @@ export default defineSpec({
     const two = { i: nodes, j: nodes };
     const delivered = ({ history, lastCommitted }: ServerRecord): History => history.take(lastCommitted);
 
+    // The source has no timeout for a leader without a quorum, so it ends if the oracle names every server in turn.
+    m.final("AllLead", (s) => nodes.every((i) => s.get(server, i).state === "LEADING"));
+
     m.invariant("ShouldNotBeTriggered", (s) => s.get(exceptions).isEmpty(), {
       meaning: "no server reaches a case that the original spec, Zab.tla, marks as an error",
     });
