@@ -1,6 +1,7 @@
 /** Each kind of conclusion goes to each format, and all formats must claim the same. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { doubtError } from "../../src/check/notes/conclude.ts";
 import { verdictLabel } from "../../src/ci-gate/gate-text.ts";
 import { replayText } from "../../src/cli/replay/replay-text.ts";
 import { scenarioOf } from "../../src/report/claim.ts";
@@ -57,7 +58,7 @@ const CASES: Record<ConclusionKind, [Verdict, exitCode: number, Facts, Partial<R
   holds: ["holds", 0, {}],
   "holds-within": ["holds-within", 0, { bounds: [BOUND] }],
   counted: ["holds-within", 0, { bounds: [BOUND] }, { deadlockChecked: false }],
-  "in-doubt": ["holds", 0, {}, { doubts: { notes: [DOUBT] } }],
+  "in-doubt": ["holds", 150, {}, { doubts: { notes: [DOUBT] } }],
   refines: ["holds", 0, { properties: [REFINES] }, REFINING],
   "refines-within": ["holds-within", 0, { properties: [REFINES], bounds: [BOUND] }, REFINING],
   "does-not-refine": ["violated", 13, found({ kind: "step", property: "Refines" }), REFINING],
@@ -257,8 +258,9 @@ describe.each(Object.entries(CASES))("%s", (kind, [verdict, exitCode, facts, set
 
   test("the exit code and --expect agree", () => {
     const conclusion = conclusionOf(input.run, input.result);
-    expect(exitCodeOf(conclusion)).toBe(exitCode);
-    expect(conclusion.meets.includes("holds")).toBe(exitCode === 0);
+    const doubt = doubtError(input.run.doubts);
+    expect(doubt?.code ?? exitCodeOf(conclusion)).toBe(exitCode);
+    expect(doubt === null && conclusion.meets.includes("holds")).toBe(exitCode === 0);
     expect(conclusion.meets.includes("stopped")).toBe(verdict === "stopped");
   });
 
