@@ -3,7 +3,6 @@
  *
  *   const run = await replay(new URL("./raft.ts", import.meta.url), {
  *     nodes: 3,
- *     strict: true,
  *     steps: ["Timeout(n1)", "HandleRequestVote(n1->n2)"],
  *   });
  *   expect(run.trace[1]?.told).toContain("server[n1].role: follower -> candidate");

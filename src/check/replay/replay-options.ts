@@ -19,7 +19,7 @@ export interface ReplayStep {
 /** The options of `replay`. */
 export interface ReplayOptions
   extends Pick<CheckOptions, "nodes" | "set" | "faults" | "messageFields" | "allowNotes"> {
-  /** If true, a note sets `error`, and `exitCode` is 150 instead of 0. `failed` does not change. */
+  /** Whether a doubt sets `error` and `exitCode`. It never changes `failed`. Default: true, but false for TLA+. */
   readonly strict?: boolean;
   /** TLA+ only: the configuration file, relative to the spec's directory. */
   readonly config?: string;

@@ -88,7 +88,7 @@ export interface ReductionsReport
   readonly searches: readonly ReportedSearch[];
   /** The duration of the run. */
   readonly time: { readonly wallSeconds: number };
-  /** The failure under `--strict`, or null. */
+  /** The failure because of a doubt, or null. */
   readonly error: ReportedError | null;
   /** The exit code; see docs/commands/CLI.md. */
   readonly exitCode: number;

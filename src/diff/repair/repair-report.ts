@@ -109,7 +109,7 @@ export interface RepairReport extends RepairTable, RepairOutcome, NoteFields {
   readonly schemaVersion: number;
   /** Identifies this kind of report. */
   readonly kind: "diff-repair";
-  /** An interrupt, the failure under `--strict`, or null. */
+  /** An interrupt, the failure because of a doubt, or null. */
   readonly error: ReportedError | null;
   /** The exit code; see docs/commands/CLI.md. */
   readonly exitCode: number;

@@ -67,7 +67,7 @@ export class PropertyMethods extends VariantMethods {
    *
    * - Results are compared by content. A sorted Set or Map matches an unordered one, a Record matches a value object, and
    *   an `undefined` field matches an absent one. But if `apply` returns an ordered collection, the result must be ordered.
-   * - A type of operation that is open in some state and never returns gets a note. The type is the operation itself if
+   * - A type of operation that is open in some state and never returns is a doubt. The type is the operation itself if
    *   that is a string, or else its field `type`, `kind` or `op`, or the name of its Record.
    * - The property adds states, even if `--property` omits it: about half as many again on specs/classic/abd.ts.
    */
