@@ -87,7 +87,9 @@ function uncheckedOf(run: RunInfo, result: SearchResult): Note[] {
     return [{ kind: "no-property", name: "temporal", message, remedy, location: null }];
   }
   const hasTested = run.hasAssertions || result.properties.some(({ verdict }) => verdict !== "not-checked");
-  if (run.selected?.isEmpty || (hasTested && !run.limitReaders?.hasSteps)) return [];
+  // Only `--no-properties` asks for no property. A filter may leave none by accident.
+  const isAsked = run.selected?.isEmpty && run.selected.filter === undefined;
+  if (isAsked || (hasTested && !run.limitReaders?.hasSteps)) return [];
   const remedy = "Declare one, for example with m.invariant. To check only deadlocks, give --no-properties";
   return [
     { kind: "no-property", name: "all", message: "The check tested no property", remedy, location: null },
