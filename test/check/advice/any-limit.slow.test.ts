@@ -51,10 +51,10 @@ function run(text: string, words: string) {
 test.each(["", "allowsAny: true,"])("an invariant that reads its bound is not checked (%s)", (options) => {
   const { code, text } = run(spec(IN_RANGE, options), "--set maxTerm=any");
   expect(text).toMatch(
-    /Checked Natural holds .* HOLDS: every checked .* InRange was NOT CHECKED \(maxTerm=any\)/,
+    /Checked Natural holds .* \[not-checked:InRange\] Verdict IN DOUBT: .* InRange was NOT CHECKED \(maxTerm=any\)/,
   );
   expect(text).toMatch(/terms\.ts:19: The spec uses maxTerm for more than a limit/);
-  expect(code).toBe(EXIT.ok);
+  expect(code).toBe(EXIT.stopped);
 });
 
 test.each([
@@ -72,26 +72,26 @@ test.each([
   expect(run(text, "--set maxTerm=any").text).toMatch(/Checked Natural holds .* Room was NOT CHECKED/);
 });
 
-test("a spec that tests for Infinity keeps its verdict, with a note", () => {
+test("a spec that tests for Infinity is checked, with a doubt", () => {
   const { text } = run(
     spec('if (p.maxTerm === Infinity) m.invariant("Also", () => true);'),
     "--set maxTerm=any",
   );
-  expect(text).toMatch(/Natural and Also hold .* tests whether maxTerm is Infinity.* Verdict HOLDS/);
+  expect(text).toMatch(/Natural and Also hold .* tests whether maxTerm is Infinity.* Verdict IN DOUBT/);
 });
 
 test("no property is checked if a step depends on the bound", () => {
   expect(run(spec(AT_LIMIT), "--set maxTerm=1").code).toBe(EXIT.invariant);
   const { text } = run(spec(AT_LIMIT), "--set maxTerm=any");
-  expect(text).toMatch(/Verdict COUNTED .* Natural was NOT CHECKED/);
+  expect(text).toMatch(/Verdict IN DOUBT: .* Natural was NOT CHECKED/);
   expect(text).not.toContain("This covers any number");
 });
 
-test("a goal that reads the bound is not checked, and does not fail", () => {
+test("a goal that reads the bound is not checked, and does not count as unreached", () => {
   const goal = 'm.reachable("Last", { i: nodes }, (s, { i }) => s.get(server, i).term === p.maxTerm);';
   expect(JSON.parse(run(spec(goal), "--set maxTerm=any --format json").stdout)).toMatchObject({
-    exitCode: EXIT.ok,
-    conclusion: { kind: "holds", notChecked: { properties: ["Last"] } },
+    exitCode: EXIT.stopped,
+    conclusion: { kind: "in-doubt", notChecked: { properties: ["Last"] } },
   });
 });
 

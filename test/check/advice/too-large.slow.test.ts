@@ -63,9 +63,8 @@ test.each([{ expect: "holds" }, { counts: { distinct: 3 } }])("a simulation refu
 test.each(["--no-split --max-depth 1", "--checkpoint kept --max-states 1"])(
   "the commands printed after %s reach a verdict",
   (limit) => {
-    const run = (words: string) =>
-      dscheck([...words.split(" "), "--workers", "1", "--types", "off"], repository.directory);
-    const { stdout } = run(`specs/counter.ts ${limit}`);
+    const run = (words: string) => dscheck([...words.split(" "), "--workers", "1"], repository.directory);
+    const { stdout } = run(`specs/counter.ts ${limit} --types off`);
     const commands = [...stdout.matchAll(/^ +(?:npx )?dscheck (.*)$/gm)];
     expect(
       commands.map(([, words]) => run(words!).code),

@@ -107,7 +107,6 @@ test("assertHolds resolves to the report of a pass", async () => {
 
 test.each<[string, CheckOptions]>([
   ["ended without a verdict", { maxDepth: 1 }],
-  ["only counted states", { properties: [], deadlock: false }],
   ["A simulation cannot show", { simulate: true, set: { adds: 40 }, maxStates: 200 }],
   ["tested no temporal property", { only: "temporal", deadlock: true }],
   ["has no option expect", { expect: "violated" }],

@@ -21,6 +21,7 @@ export default defineSpec({ name: "votes", model(m) {
   m.perNode("term", nodes, () => 0);
   m.action("Vote", { i: nodes }, (s) => !isDone(s.get(votes)) && s.set(votes, Set([2])));
   m.invariant("Open", (s) => !isDone(s.get(votes)));
+  m.final("Voted", (s) => s.get(votes).has(2));
 } });`;
 const SPEC = scratch.write("votes.ts", TEXT);
 const IDS = ["comparison:List-Set@Open", "comparison:List-Set@Vote", "spec:tiny"];

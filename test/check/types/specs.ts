@@ -12,11 +12,11 @@ export default defineSpec({
     const nodes = m.scalarset("node", 2);
     const net = m.network<Message>("net", nodes, { kind: "bag" });
     const pings = m.budget("pings", 1);
-    const isAhead = m.cell("isAhead", false);
-    const limits = { term: 0 };
+    const isCurrent = m.cell("isCurrent", false);
+    const limits = { term: 1 };
     m.action("Send", { i: nodes }, (s, { i }) => s.spend(pings).send(net, { type: "Ping", from: i, to: i, term: 1 }));
-    m.receive("Receive", net, "Ping", (s, msg) => s.set(isAhead, msg.term > limits.term));
-    m.invariant("NeverAhead", (s) => !s.get(isAhead));
+    m.receive("Receive", net, "Ping", (s, msg) => s.set(isCurrent, msg.term === limits.term));
+    m.invariant("NeverCurrent", (s) => !s.get(isCurrent));
   },
 });
 `;
