@@ -21,6 +21,7 @@ import { type AnyFeature, combined, expectKnown, type Feature, feature } from ".
 import { declareGivingUp } from "./giving-up.ts";
 import { MODULE_BUGS } from "./modules/bugs.ts";
 import { declareCatchUp } from "./modules/catch-up.ts";
+import { declareVotersDown } from "./modules/configurations.ts";
 import { declareDerivedState } from "./modules/derived-state.ts";
 import { followerWrites } from "./modules/follower-writes.ts";
 import { withHiddenEntries } from "./modules/hiding.ts";
@@ -219,6 +220,7 @@ function declareRaft(m: Model, p: Values, { prefix, learnIgnored, ...given }: Pa
   });
   declareRounds(m, cluster, all);
   const environment = m.faults(nodes, { crash: p.crash, restart: p.restart, powerLoss: p.powerLoss });
+  if (hasAny(p, CHANGING) && p.crash !== 0) declareVotersDown(m, cluster, environment);
   declareGivingUp(m, cluster, {
     stepDown: m.faultBudget("stepDown", p.stepDown),
     retry: m.faultBudget("retry", p.retry),

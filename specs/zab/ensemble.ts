@@ -429,8 +429,16 @@ export function declareEnsemble(
     );
   }
 
-  // Once every server has delivered everything, a state without successors is a valid end. Any other such state is a
-  // deadlock.
+  // A follower that reconnects during discovery does not count towards the quorum, so its leader may wait in vain.
+  // ZooKeeper's "initLimit" ends that wait. Only a check of liveness has that timeout, as the action StopWaiting.
+  m.final("AwaitsTimeout", (s) =>
+    nodes.some((i) => {
+      const { phase, followers, counted } = s.get(server, i);
+      return phase === "discovery" && followers.some((stage, j) => stage === "promised" && !counted.has(j));
+    }),
+  );
+
+  // Once every server has delivered everything, a state without successors is a valid end too.
   m.final("Settled", (s) =>
     nodes.some((i) => {
       const { role, phase, history, delivered } = s.get(server, i);

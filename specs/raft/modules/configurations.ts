@@ -6,8 +6,9 @@
  * there is none. It accepts messages from any server. A leader starts a change only after it has committed both the
  * previous change and an entry of its own term.
  */
-import { type Model, type State, type Value, value } from "dscheck";
+import { type Environment, type Model, type State, type Value, value } from "dscheck";
 import { Set } from "immutable";
+import type { Cluster } from "../cluster-interface.ts";
 import { revealed } from "../compacted.ts";
 import {
   type AnyFeature,
@@ -185,6 +186,14 @@ export const configurations = (outsiders: number, areLearners: boolean): AnyFeat
       declareProperties(m, cluster);
     },
   });
+
+/** If only learners and non-members are up, no server may start an election. That is no deadlock of the protocol. */
+export function declareVotersDown(m: Model, cluster: Cluster, environment: Environment): void {
+  const { nodes, server } = cluster as unknown as ClusterWith<Configurations>;
+  m.final("VotersAreDown", (s) =>
+    nodes.every((i) => environment.isDown(s, i) || !hasVote(configurationAt(s.get(server, i)), i)),
+  );
+}
 
 function declareProperties(m: Model, { nodes, server }: ClusterWith<Configurations>): void {
   m.stepProperty(
