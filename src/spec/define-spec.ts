@@ -1,6 +1,7 @@
 /** A spec: a name, parameters, assumptions over them, and the function that declares the model. */
 
 import { callSite, type SourceLocation } from "./call-site.ts";
+import type { SpecCheck } from "./checks.ts";
 import { didYouMean, isProbe } from "./did-you-mean.ts";
 import { AssumptionError, ParameterError, RuleError, SpecError } from "./errors.ts";
 import { asLimit, needsNumber, UNLIMITED } from "./faults/amounts.ts";
@@ -48,6 +49,10 @@ export interface SpecDefinition<P extends Parameters, Variables = unknown> {
   /** Translates a removed parameter's value into current parameters: `{ "retries=1": { retry: true } }`. */
   readonly replaced?: Readonly<Record<string, Readonly<Record<string, ParameterValue>>>>;
   readonly assumptions?: readonly Assumption<P>[];
+  /** The sizes that the plain command searches besides the main one. Of two failures, it reports the earlier entry's. */
+  readonly checks?: readonly SpecCheck[];
+  /** The faults that dscheck neither switches on nor raises by itself. `--faults` and `checks` still can. */
+  readonly notTolerated?: readonly string[];
   /** Declares the model. It may return its variables by name; `defineMap` takes its types from them. */
   readonly model: (model: Model, parameters: ParameterValues<P>) => Variables;
 }
@@ -64,6 +69,10 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   readonly source: string;
   readonly parameters: P;
   readonly location: SourceLocation | null;
+  /** Not validated yet. @internal */
+  readonly checks: readonly SpecCheck[];
+  /** Not validated yet. @internal */
+  readonly notTolerated: readonly string[];
   readonly #definition: SpecDefinition<P>;
   #amend: ((model: Model, values: Readonly<Record<string, ParameterValue>>) => void) | null = null;
 
@@ -73,6 +82,8 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     this.source = definition.source ?? "";
     this.parameters = definition.parameters ?? ({} as P);
     this.location = location;
+    this.checks = definition.checks ?? [];
+    this.notTolerated = definition.notTolerated ?? [];
     this.#definition = definition;
   }
 

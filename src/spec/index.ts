@@ -1,5 +1,6 @@
 /** Everything an author of a spec imports. */
 
+export type { SpecCheck } from "./checks.ts";
 export { defineSpec, Spec, type SpecDefinition } from "./define-spec.ts";
 export { assert, ParameterError } from "./errors.ts";
 export type { FaultAmount } from "./faults/amounts.ts";

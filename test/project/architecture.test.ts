@@ -469,7 +469,12 @@ describe("layers", () => {
       acorn: ["src/load/typescript-syntax.ts", "src/sanitizer/lint/syntax.ts", "src/spec/syntax-tree.ts"],
       "jsonc-parser": ["src/report/json-mistake.ts"],
       "@jridgewell/sourcemap-codec": ["src/check/debug/inline-map.ts"],
-      valibot: ["src/ci-gate/config-shape.ts", "src/options/option-reader.ts", "src/options/shapes.ts"],
+      valibot: [
+        "src/ci-gate/config-shape.ts",
+        "src/options/declared-checks.ts",
+        "src/options/option-reader.ts",
+        "src/options/shapes.ts",
+      ],
       leven: ["src/spec/did-you-mean.ts"],
       "eslint-scope": ["src/sanitizer/lint/parsed-module.ts"],
       "@sveltejs/acorn-typescript": ["src/load/typescript-syntax.ts"],
