@@ -8,7 +8,7 @@
  *
  * `--paper` takes the mistakes of find/paper, and runs `--simulate --vary` at the default size. With
  * `--strategies simulate,tlc`, it takes the five that PaperRaft.tla has too.
- * `--passes` adds `--simulate --vary --max-states 20000` to the checks of find/passes.js.
+ * `--passes` adds `--simulate --vary --max-states 20000` to the checks of find/passes.js, and removes `--reduce`.
  * `--deep` takes the short list of deep bugs, and `--liveness` those of find/liveness.js. `--repaired` removes the
  * defects, and fails if a violation or "no progress" is found.
  * `--tla` takes the public specs of find/tla/cases.js from a directory that holds each repository as OWNER/NAME. Its
@@ -254,7 +254,8 @@ function varyAfterPassIn(tree) {
     withSpecOf(pass, (path) =>
       run(
         [
-          ...["bin/dscheck.js", path, ...pass.words, "--simulate", "--vary", "--max-states", "20000"],
+          ...["bin/dscheck.js", path, ...pass.words.filter((word) => word !== "--reduce")],
+          ...["--simulate", "--vary", "--max-states", "20000"],
           ...["--seed", String(seed), "--workers", options.workers, "--types", "off", "--format", "json"],
         ],
         tree,

@@ -210,7 +210,7 @@ export const OPTION_TABLE = {
   },
   reduce: {
     of: ["check", "diff", "reproduce"],
-    help: "store sets of states, which is faster with many nodes; checks no deadlock and no temporal property, and a trace need not be shortest; with --simulate --vary: search the models with one higher bound in this way",
+    help: "store sets of states, which is faster with many nodes; checks no deadlock and no temporal property, and a trace need not be shortest",
     helpOf: withMaxNodes("search sets of states; checks no deadlock and no temporal property"),
   },
   simulate: {

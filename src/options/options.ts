@@ -58,8 +58,8 @@ export interface CheckedOptions {
   /** For a simulation: whether walks vary the parameters, and the searches to repeat. */
   readonly varies?: boolean;
   readonly repeat?: readonly Key[];
-  /** Set once a search has listed the neighbours of `--vary`. That declares many models, so later searches omit it. */
-  readonly hasNeighbours?: true;
+  /** Set once a search has tested that `--vary` has an effect. That declares many models, so later searches omit it. */
+  readonly isVaryTested?: true;
   /** The parameters to vary, if the user has named them. */
   readonly varied?: readonly string[];
   /** Set if a stall fails a simulation although no property is selected. */
@@ -184,7 +184,7 @@ function readSearchOptions(reader: OptionReader, main: MainOptions): SearchOptio
   const { properties, checkpoint, trustsSymmetry } = main;
   const isSimulated = main.seed !== null;
   const skipsIdle = reader.flag("skipIdle", false);
-  const reduces = reader.flag("reduce", false) && !isSimulated;
+  const reduces = reader.flag("reduce", false);
   const method = isSimulated ? "simulation" : reduces ? "reduce" : "levels";
   const statesMax = reader.count("maxStates", 1, Number.MAX_SAFE_INTEGER);
   const workers = reader.count("workers", 1, 1024);
@@ -224,8 +224,8 @@ export function withSelection(
   return { ...others, properties };
 }
 
-/** Removes `--vary` from the options of a simulation, and the option that only applies to its neighbours. */
-export function withoutVary({ vary, reduce, ...others }: GivenOptions): GivenOptions {
+/** Removes `--vary` from the options of a simulation. */
+export function withoutVary({ vary, ...others }: GivenOptions): GivenOptions {
   return others;
 }
 

@@ -3,8 +3,8 @@
  * trace whatever the speed of the machine. `s4000` is a search of sampled levels with that width. `w` and `k` precede
  * the guide of a walk (walks/guide.ts). `n` and `m` precede the number of a walk, if the run ended before the
  * walk had a guide. With `k` and `m`, the walk kept the messages that `m.ignore` would drop. `t` precedes a guide
- * that gets the progress test, and keeps all messages. `x20` is an exhaustive search to that depth. `u4000` is
- * like `s4000`, but learns no `m.ignore` test.
+ * that gets the progress test, and keeps all messages. `x20` is an exhaustive search to that depth, which
+ * only 0.10.0 and earlier have printed. `u4000` is like `s4000`, but learns no `m.ignore` test.
  */
 export interface SampleKey {
   readonly width: number;

@@ -87,16 +87,6 @@ export interface NextCommands {
   readonly simulate: string | null;
 }
 
-/** The given parameters, with one of them changed to `value`. */
-export interface NeighbourToSearch {
-  readonly parameter: string;
-  readonly value: number;
-  /** Set if the neighbour has fewer faults: its other changed parameters. */
-  readonly others?: Readonly<Record<string, number>>;
-  /** Set if the neighbour has more faults, so that its search leaves the temporal properties out. */
-  readonly properties?: readonly string[];
-}
-
 /** A next step for the user. src/check/advice finds them all. */
 export interface Advice {
   /** Set if a command or the report may replace, move or drop this advice. */
@@ -129,8 +119,8 @@ export interface RunInfo {
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
   /** The parameters that have their default values. */
   readonly atDefault?: readonly string[];
-  /** With `--vary`: one for each parameter of a budget or bound that can be raised by one, and some with fewer faults. */
-  readonly neighbours?: readonly NeighbourToSearch[];
+  /** With `--vary`, in its first search: whether it raises a budget or bound, and not only a number of nodes. */
+  readonly raisesLimits?: boolean;
   /** The command that reproduces the verdict and trace. */
   readonly command: string;
   /** The command that takes the steps of the first violation under a debugger; see `withDebugCommand`. */

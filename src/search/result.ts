@@ -320,7 +320,7 @@ export interface SearchResult {
     // The members are spelled out, because the recorded types of the releases list them here.
     /** The lowest parameters that show the violation, and the command that searches with them. */
     readonly exhaustive?: { readonly [Field in keyof RepairSearch]: RepairSearch[Field] };
-    /** With `--vary`: the exhaustive searches with one parameter raised by one. */
+    /** Only in reports of 0.10.0 and earlier: the exhaustive searches of `--vary`. */
     readonly neighbours?: readonly SearchedNeighbour[];
     /** Set if a trace keeps the messages that `m.ignore` drops. */
     readonly keepsIgnored?: true;
@@ -366,8 +366,6 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly walks?: WalkCoverage;
   /** Set while a walk on a library is shrunk to learn whether this failure has a new cause. */
   readonly shrinking?: string;
-  /** Set while `--vary` searches a neighbour: the changed parameters, as in `requests=2`. */
-  readonly neighbour?: string;
   readonly found?: FoundFailure;
   /** Set in a large search: how to make it smaller. */
   readonly advice?: string;

@@ -1,10 +1,9 @@
 /** The breadth-first searches of a simulation: the first search, and those that expand a sample of each level. */
 
-import type { SampleKey } from "../options/repeat-keys.ts";
+import type { DepthKey, SampleKey } from "../options/repeat-keys.ts";
 import type { SampleKind } from "../search/methods/search-kind.ts";
 import type { Outcome } from "./ending.ts";
 import { skipsNothing } from "./evidence.ts";
-import { findNeighbours } from "./neighbours.ts";
 import { record, searchWith } from "./one-search.ts";
 import { isExhaustive } from "./outcome.ts";
 import { type Searched, type SimulationState, WIDTH_MIN } from "./state.ts";
@@ -24,7 +23,7 @@ export async function searchNarrowLevels(state: SimulationState): Promise<Outcom
   const { searched, outcome } = await searchLevels(state, { width: WIDTH_MIN }, state.secondsMax, narrow);
   state.widest = searched;
   state.ignoreOff = searched.found.ignoreOff;
-  findNeighbours(state);
+  state.raisesLimits = searched.loadedInfo?.raisesLimits === true;
   return outcome;
 }
 
@@ -83,4 +82,10 @@ export async function searchLevels(
   if (skipsNothing(searched.found)) state.full = searched.found;
   if (isExhaustive(searched.found) || searched.found.stopped?.by === "states") state.width = null;
   return { searched, outcome };
+}
+
+/** Runs the exhaustive search that a key of 0.10.0 or earlier names, and records its findings. */
+export async function searchToDepth(state: SimulationState, key: DepthKey): Promise<Outcome> {
+  const changes = { depthMax: key.depth, statesMax: null };
+  return record(state, key, await searchWith(state, changes, state.secondsMax));
 }

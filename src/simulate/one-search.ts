@@ -3,7 +3,6 @@
 import type { CheckedOptions } from "../options/options.ts";
 import type { Key } from "../options/repeat-keys.ts";
 import { firstPlan, type Plan } from "../plan/plan.ts";
-import { changesOf } from "../report/text/simulation-text.ts";
 import type { SearchHooks, SearchOptions } from "../search/options.ts";
 import { EXIT_BOUND, type SearchResult } from "../search/result.ts";
 import { TLA_DECLARATION } from "../search/spec-calls.ts";
@@ -35,15 +34,14 @@ export async function searchWith(
     state.hooks.onProgress?.({
       ...progress,
       seconds: state.seconds,
-      ...(state.neighbour && { neighbour: changesOf(state.neighbour) }),
       ...(search.task?.name === "walk-batch" &&
         state.widest && { walks: state.totals.coverage(state.widest.found) }),
       ...(search.task?.name === "walk-batch" &&
         state.totals.shrinking && { shrinking: state.totals.shrinking }),
     });
-  const asked: CheckedOptions = state.widest === null ? options : { ...options, hasNeighbours: true };
+  const asked: CheckedOptions = state.widest === null ? options : { ...options, isVaryTested: true };
   const raw = await state.search(asked, { ...state.hooks, onProgress, ...hooks }, search);
-  const isReloading = state.widest !== null && !state.neighbour && search.task?.name !== "guided";
+  const isReloading = state.widest !== null && search.task?.name !== "guided";
   const searched = isReloading ? withoutSlowLoad(raw) : raw;
   state.peakBytes = Math.max(state.peakBytes, searched.found.memory.peakBytes);
   state.latest = searched;
@@ -52,8 +50,7 @@ export async function searchWith(
 }
 
 function planOfSearch({ asked }: Plan, { task }: SearchChanges): Plan {
-  if (task === undefined)
-    return firstPlan({ ...asked, method: asked.method === "reduce" ? "reduce" : "levels" });
+  if (task === undefined) return firstPlan({ ...asked, method: "levels" });
   // A guide names real states, and not their representatives.
   return firstPlan({ ...asked, method: "simulation", symmetry: asked.symmetry && task.name !== "guided" });
 }

@@ -101,10 +101,9 @@ function openStalls({ findings }: SimulationState, { violations }: SearchResult)
 }
 
 /** Returns whether the result of the last search needs no addition from the walks or the other searches. */
-function standsAlone({ findings, totals, neighbours }: SimulationState, timed: SearchResult): boolean {
+function standsAlone({ findings, totals }: SimulationState, timed: SearchResult): boolean {
   if (findings.suspect !== null) return false;
   if (findings.causes !== null && !findings.isEmpty) return false;
-  if (neighbours.some(({ outcome }) => outcome === "failed")) return false;
   // Walks ignore a VIEW, so they can find a violation that even an exhaustive search misses.
   const names = timed.violations.map(failureName);
   if (!findings.names.every((name) => names.includes(name))) return false;
@@ -125,9 +124,6 @@ function withoutViolations(result: SearchResult, hasNew: boolean): SearchResult 
 function combined(state: SimulationState, searched: SearchResult): SearchResult {
   const { findings, totals, ignoreOff } = state;
   const { violations, suspect, repeat } = findings;
-  const neighbours = state.neighbours.map(
-    ({ secondsHad, statesHad, refusesReduce, properties, ...searched }) => searched,
-  );
   const result = withViolations(
     findings.causes === null || searched.violations.length === 0
       ? searched
@@ -142,7 +138,6 @@ function combined(state: SimulationState, searched: SearchResult): SearchResult 
     ...totals.assumptionsOf(result),
     simulation: {
       ...totals.coverage(result),
-      ...(neighbours.length > 0 && { neighbours }),
       ...(repeat !== "" && { repeat }),
       // An exhaustive search cannot decide a stall, which needs steps beyond the bounds.
       ...(violations.some(({ kind }) => kind !== "no-progress") && { spent: spentBudgets(result) }),

@@ -2,23 +2,17 @@
  * Alternates between walks, the bug finder and sampled levels. With a time limit, the first two get three quarters of the
  * time. Without one, only counts of states decide what runs next, so the result is the same on every machine.
  *
- * With `--vary`, both kinds of limit give the same order: a few walks, the neighbours, the finder, and then
- * walks, neighbours and samples in turn. Without a time limit, neighbours and the finder take no steps from
- * the walks' budget.
+ * With `--vary`, both kinds of limit give the same order: a few walks, the finder, and then walks and samples
+ * in turn. Without a time limit, the finder takes no steps from the walks' budget.
  */
 import type { Outcome } from "./ending.ts";
 import { canFind, confirmUnexpected, findUntil } from "./finder.ts";
 import { sampleLevels, WIDENING } from "./levels.ts";
-import { openNeighbours, searchNeighbours } from "./neighbours.ts";
 import type { SimulationState } from "./state.ts";
 import { walkUntil } from "./walks.ts";
 
 /** The share of the time that walks get. Sampled levels get the rest. */
 const WALK_SHARE = 0.75;
-
-/** The shares of a cycle that first walks, and then neighbours, get before the rest is divided as usual. */
-const EARLY_WALK_SHARE = 0.2;
-const NEIGHBOUR_SHARE = 0.4;
 
 /** Walks and sampled levels share this time first. Each further cycle is twice as long as the last. */
 const CYCLE_SECONDS = 60;
@@ -26,20 +20,8 @@ const CYCLE_SECONDS = 60;
 /** Without a time limit, the first sample follows this many states of walks. The number grows like the samples. */
 const CYCLE_STATES = 100_000;
 
-/** Without a time limit, neighbours begin after this many states of walks: a few seconds for a variant of Raft. */
-const EARLY_STATES = 10_000;
-
-/** A search stores at least this many states in the time in which a walk takes one step. */
-const SEARCHED_PER_STEP = 10;
-
 /** With `--vary`, this many states of walks come first. They find the shallow bugs. */
 const OPENING_STATES = 1000;
-
-/**
- * Before the finder starts, each neighbour gets this many states, and all together at most this share of the
- * cycle.
- */
-const FIRST_NEIGHBOURS = { states: 20_000, share: 0.3 } as const;
 
 /**
  * The finder's part under each kind of limit. `time` is its share of a cycle or, at a fixed size, of the
@@ -86,15 +68,13 @@ export async function alternate(state: SimulationState): Promise<Outcome> {
  */
 async function alternateByStates(state: SimulationState): Promise<Outcome> {
   const isFinderFirst = state.options.varies === true && !state.expectsFailure;
-  const early =
-    (isFinderFirst ? await openAndFind(state) : null) ??
-    (openNeighbours(state).length > 0 ? await walkThenSearchNeighbours(state, EARLY_STATES) : null);
+  const early = isFinderFirst ? await openAndFind(state) : null;
   if (early !== null) return early;
   for (let states = CYCLE_STATES; hasWork(state); states *= WIDENING) {
     const findsNow = state.canWalk && !state.expectsFailure && WIDENING * states <= state.statesMax;
     const finderStates = isFinderFirst ? statesOfFinder(state, WIDENING * states) : states;
     const outcome =
-      (await walkThenSearchNeighbours(state, states)) ??
+      (await walkByStates(state, states)) ??
       (await sampleByStates(state)) ??
       (findsNow ? await findWithin(state, finderStates) : null);
     if (outcome !== null) return outcome;
@@ -130,42 +110,21 @@ function shareOfFinder(state: SimulationState): { readonly time: number; readonl
   return needsWalks || !state.raisesLimits ? FINDER_SHARE.besideWalks : FINDER_SHARE.raised;
 }
 
-/**
- * Takes a few walks, and gives each neighbour its first search. One raised bound shows most bugs that a pass
- * has missed. A check that expects a failure leaves the neighbours for later, because the walks must come
- * first there.
- */
-async function open(state: SimulationState, end: number): Promise<Outcome> {
-  const walked = await walkUntil(state, { until: end, untilStates: OPENING_STATES });
-  if (walked !== null) return walked;
-  if (state.expectsFailure || state.neighbours.some(({ statesHad }) => statesHad > 0)) return null;
-  const until = state.seconds + FIRST_NEIGHBOURS.share * (end - state.seconds);
-  return searchNeighbours(state, until, Math.min(FIRST_NEIGHBOURS.states, state.statesMax));
+/** Takes the few walks that come before the finder, at most until the time `end`. */
+function open(state: SimulationState, end: number): Promise<Outcome> {
+  return walkUntil(state, { until: end, untilStates: OPENING_STATES });
 }
 
 /** Walks until all walks have visited `states` states, or to the end of their budget if no search waits. */
-async function walkThenSearchNeighbours(state: SimulationState, states: number): Promise<Outcome> {
-  const until = state.secondsMax;
-  const isAwaited = state.width !== null || openNeighbours(state).length > 0 || canFind(state);
-  const outcome = await walkUntil(state, { until, ...(isAwaited && { untilStates: states }) });
-  if (outcome !== null) return outcome;
-  return searchNeighbours(state, until, budgetOfNeighbours(state, states));
-}
-
-/** Keeps a huge neighbour from delaying the others and the walks. `states` is the number that the walks have had. */
-function budgetOfNeighbours({ canWalk, statesMax }: SimulationState, states: number): number {
-  const share = SEARCHED_PER_STEP * states;
-  // A repeated search starts from the beginning, so only a small share of the budget is worth a search of its own.
-  return canWalk && WIDENING * share <= statesMax ? share : statesMax;
+function walkByStates(state: SimulationState, states: number): Promise<Outcome> {
+  const isAwaited = state.width !== null || canFind(state);
+  return walkUntil(state, { until: state.secondsMax, ...(isAwaited && { untilStates: states }) });
 }
 
 async function alternateByTime(state: SimulationState): Promise<Outcome> {
   for (let seconds = CYCLE_SECONDS; hasWork(state); seconds *= 2) {
     const end = Math.min(state.seconds + seconds, state.secondsMax);
-    const outcome =
-      (await beginWithFinder(state, end)) ??
-      (await beginWithNeighbours(state, end - state.seconds)) ??
-      (await runCycle(state, end - state.seconds));
+    const outcome = (await beginWithFinder(state, end)) ?? (await runCycle(state, end - state.seconds));
     if (outcome !== null) return outcome;
   }
   return null;
@@ -193,15 +152,6 @@ async function walkAndFind(state: SimulationState, until: number, endsIfStale: b
   const outcome = await walkUntil(state, { until: middle, endsIfStale });
   if (outcome !== null || (endsIfStale && state.seconds < middle)) return outcome;
   return (await findWithin(state, state.statesMax, until)) ?? walkUntil(state, { until, endsIfStale });
-}
-
-/** Walks come first, because they find most bugs sooner. `seconds` is the length of the cycle. */
-async function beginWithNeighbours(state: SimulationState, seconds: number): Promise<Outcome> {
-  if (openNeighbours(state).length === 0) return null;
-  return (
-    (await walkUntil(state, { until: state.seconds + EARLY_WALK_SHARE * seconds, endsIfStale: true })) ??
-    (await searchNeighbours(state, Math.min(state.seconds + NEIGHBOUR_SHARE * seconds, state.secondsMax)))
-  );
 }
 
 function hasWork(state: SimulationState): boolean {

@@ -7,8 +7,8 @@
  * 3. Searches that expand a sample of each level (levels.ts). Each sample is four times as large as the last, so a model
  *    of medium size is eventually searched in full.
  *
- * schedule.ts alternates between the last two. With `--vary`, it adds exhaustive searches with slightly larger budgets
- * (neighbours.ts). Only a search that has skipped no state can say that a property holds.
+ * schedule.ts alternates between the last two. Only a search that has skipped no state can say
+ * that a property holds.
  */
 
 import type { CheckedOptions } from "../options/options.ts";
@@ -17,8 +17,7 @@ import { MODEL_OF } from "../spec/variants/former-models.ts";
 import { withModelOf } from "../stored/upgrade/former-model.ts";
 import { endedBy, endedByThrow, type Outcome } from "./ending.ts";
 import { searchAlong } from "./guided.ts";
-import { searchLevels, searchNarrowLevels } from "./levels.ts";
-import { searchToDepth } from "./neighbours.ts";
+import { searchLevels, searchNarrowLevels, searchToDepth } from "./levels.ts";
 import { resultOf, type Simulated } from "./result.ts";
 import { alternate } from "./schedule.ts";
 import { type Search, type SimulationHooks, SimulationState } from "./state.ts";

@@ -1,8 +1,7 @@
 /** The state that the stages of a simulation share. Only the main thread uses it. */
 
 import type { CheckedOptions } from "../options/options.ts";
-import type { NeighbourToSearch, RunInfo } from "../report/run-info.ts";
-import type { SearchedNeighbour } from "../search/methods/simulation-result.ts";
+import type { RunInfo } from "../report/run-info.ts";
 import type { SearchHooks, SearchOptions } from "../search/options.ts";
 import type { FoundFailure, SearchResult } from "../search/result.ts";
 import { isTargeted } from "../spec/selection.ts";
@@ -32,15 +31,6 @@ export type Search = (
   hooks: SearchHooks,
   search: SearchOptions,
 ) => Promise<Searched>;
-
-/** A neighbour of the given parameters, and how far its search has come; see neighbours.ts. */
-export type Neighbour = { -readonly [Field in keyof SearchedNeighbour]: SearchedNeighbour[Field] } & {
-  /** The time and the budget of states that its last search was given; 0 before the first. */
-  secondsHad: number;
-  statesHad: number;
-  /** Set once `--reduce` has had no result for it. It then gets the ordinary search. */
-  refusesReduce?: true;
-} & NeighbourToSearch;
 
 export interface Failing extends Pick<FoundFailure, "name" | "stage"> {
   /** The options of a command that repeats all failures so far. */
@@ -76,11 +66,8 @@ export class SimulationState {
   full: SearchResult | null = null;
   /** The width of the next search of levels; null if there will be none. */
   width: number | null = WIDTH_MIN;
-  neighbours: Neighbour[] = [];
   /** Whether `--vary` raises a budget or bound, and not only a number of nodes. */
   raisesLimits = false;
-  /** The neighbour that is being searched. */
-  neighbour: Neighbour | null = null;
   nextWalk = 0;
   /** A failure of the bug finder that is not the one which the check expects; see finder.ts. */
   unexpected: Candidate | null = null;
@@ -123,10 +110,7 @@ export class SimulationState {
     return Math.max(this.secondsMax, this.seconds + CONFIRM_SECONDS_MIN);
   }
 
-  /**
-   * A seed names the walks, and a check may expect the failure that they, the neighbours or the bug finder
-   * find.
-   */
+  /** A seed names the walks, and a check may expect the failure that they or the bug finder find. */
   get expectsFailure(): boolean {
     const { expect } = this.options;
     return expect !== null && ["violated", "deadlock", "no-progress"].includes(expect.outcome);

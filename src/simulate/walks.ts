@@ -3,13 +3,7 @@ import { randomUUID } from "node:crypto";
 import { type CheckedOptions, dropsFaults } from "../options/options.ts";
 import type { WalkKey } from "../options/repeat-keys.ts";
 import type { WalkBatchKind } from "../search/methods/search-kind.ts";
-import {
-  BATCH_STATES_MAX,
-  type Candidate,
-  type VariedFailure,
-  type WalkBatch,
-  type WalkReport,
-} from "../walks/batch.ts";
+import { BATCH_STATES_MAX, type WalkBatch, type WalkReport } from "../walks/batch.ts";
 import { mayHaveTurns } from "../walks/turns/turn-walks.ts";
 import { BatchEnds } from "./batch-ends.ts";
 import { CauseQueue } from "./cause-queue.ts";
@@ -137,23 +131,6 @@ export async function walkForOtherCauses(state: SimulationState, { by, searched 
   if (findings.causes === null || findings.causes.traced.length === 0) return null;
   if (by !== "search" || searched.found !== state.full || findings.suspect !== null) return null;
   return walkUntil(state, { until: state.secondsMax, untilStates: totals.stateCount + COVERED_STATES });
-}
-
-/**
- * Asks a worker for the shortest route that it finds along a trace. Returns null if it cannot follow the
- * trace.
- */
-export async function candidateAlong(
-  state: SimulationState,
-  follows: VariedFailure,
-): Promise<Candidate | null> {
-  const batch = { ...batchOf(state, onlyWalk(0)), follows };
-  const task: WalkBatchKind = { name: "walk-batch", batch, keepsIgnored: state.ignoreOff !== undefined };
-  const candidates: Candidate[] = [];
-  await searchWith(state, { task, workers: 1 }, state.confirmUntil, {
-    onWalks: ({ candidate }: WalkReport) => candidate && candidates.push(candidate),
-  });
-  return candidates.at(-1) ?? null;
 }
 
 /** Takes walks, and confirms their failures. */

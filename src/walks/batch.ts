@@ -4,7 +4,6 @@ import type { ParameterValues } from "../bounds/declare.ts";
 import type { VariedChoice } from "../bounds/space.ts";
 import type { FinderMethod, FixedSizes } from "../search/methods/simulation-result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import type { Violation } from "../step/trace.ts";
 import type { CausedFailure, KnownCauses } from "./causes/traced.ts";
 import type { FinderOrder, TrackReport } from "./finder/order.ts";
 import type { Answers } from "./progress/answers.ts";
@@ -55,8 +54,6 @@ export interface WalkBatch {
   readonly dropsFaults?: boolean;
   /** Set to repeat a walk of a release in which no walk had turns; see turns/. */
   readonly omitsTurns?: boolean;
-  /** If set, the batch takes no walks, but reports the route of this failure; see followed-trace.ts. */
-  readonly follows?: VariedFailure;
   /** If set, the batch runs the bug finder instead of the numbered walks; see finder/finder.ts. */
   readonly finder?: FinderOrder;
   /** The progress test takes this many times its usual steps, on as many times fewer walks. */
@@ -135,12 +132,6 @@ export interface WalkReport {
   candidate?: Candidate;
   /** The number of a walk that has ended the batch because its progress test needs more patience. */
   impatientWalk?: number;
-}
-
-/** A confirmed failure, with the values of all parameters. */
-export interface VariedFailure {
-  readonly violation: Violation;
-  readonly parameters: ParameterValues;
 }
 
 /** The failure of a walk, which a search has yet to confirm. */

@@ -14,7 +14,6 @@ import { CauseChannel } from "./causes/cause-channel.ts";
 import { Coverage } from "./coverage.ts";
 import { warningsOf } from "./failure-names.ts";
 import { Finder } from "./finder/finder.ts";
-import { reportRoutesOf } from "./followed-trace.ts";
 import { LiveSubject } from "./live/live-subject.ts";
 import { ModelSubject } from "./model-subject.ts";
 import { PlainSubject } from "./plain/plain-subject.ts";
@@ -26,7 +25,6 @@ import { type Schedule, walk } from "./walk.ts";
 import { WalkNumbers } from "./walk-numbers.ts";
 
 export function walkBatch(setup: WalkerSetup, batch: WalkBatch): void {
-  if (batch.follows !== undefined) return reportRoutesOf(batch.follows, setup, batch);
   if (batch.finder !== undefined) return new Finder(setup, batch, batch.finder).run();
   const { driverHooks, frontEnd } = setup.given.model;
   if (driverHooks !== null) new Walker(setup, batch, new LiveSubject(setup, batch)).run();

@@ -1,4 +1,4 @@
-/** The keys of `--repeat` from the release 0.6.0, whose walks had no turns, still give their counterexamples. */
+/** The keys of `--repeat` from earlier releases still give their counterexamples. In 0.6.0, walks had no turns. */
 import { afterAll, expect, test } from "vitest";
 import { Scratch } from "../cli/binary.ts";
 import { checked } from "../support/check.ts";
@@ -29,4 +29,12 @@ test.each(["n2", "w2g.8"])("the key %s repeats its violation", async (repeat) =>
   const { violations, simulation } = await checked(scratch.write("rivals.ts", RIVALS), options);
   expect(violations).toMatchObject([{ property: "NotEarly", steps: 1 }]);
   expect(simulation?.isNotRepeated).toBeUndefined();
+});
+
+test("a key of 0.10.0 that names a depth repeats its violation", async () => {
+  const options = { simulate: true, deadlock: false, maxStates: 100, repeat: "x2" };
+  const { violations, simulation, command } = await checked(scratch.write("rivals.ts", RIVALS), options);
+  expect(violations).toMatchObject([{ property: "NotEarly", steps: 1 }]);
+  expect(simulation?.isNotRepeated).toBeUndefined();
+  expect(command).toContain("--repeat x2");
 });

@@ -1,4 +1,4 @@
-/** The bounds that a simulation chooses: the neighbours that --vary searches, and the lower ones for checking a repair. */
+/** The lower bounds that a simulation chooses for checking a repair. */
 import { afterAll, expect, test } from "vitest";
 import { dscheck, Scratch } from "../cli/binary.ts";
 import { checked } from "../support/check.ts";
@@ -18,69 +18,7 @@ export default defineSpec({ name: "${name}", parameters: { ${parameters} }, mode
 const reportOfCommand = (command: string) =>
   JSON.parse(dscheck([...command.split(" ").slice(2), "--format", "json"]).stdout);
 
-/** A lock opens after 12 right digits and two tries, which walks do not guess. With `wide=2`, the model is endless. */
-const lock = (property: string) =>
-  written(
-    "lock",
-    "wide: count(1), tries: count(1)",
-    `const [right, x, y] = [m.cell("right", 0), m.cell("x", 0), m.cell("y", 0)];
-    const [wide, tries] = [m.budget("wide", p.wide), m.budget("tries", p.tries)];
-    m.action("Dial", { d: [0, 1, 2, 3, 4, 5, 6, 7] }, (s, { d }) => {
-      if (s.get(right) < 0 || s.get(right) >= 12) return;
-      return s.set(right, d === s.get(right) % 8 ? s.get(right) + 1 : -1 - d);
-    });
-    m.action("Try", (s) => ([12, 13].includes(s.get(right)) ? s.spend(tries).update(right, (n) => n + 1) : undefined));
-    m.action("Widen", (s) => s.spend(wide));
-    for (const [name, one] of [["X", x], ["Y", y]])
-      m.action(name, (s) => (p.wide - s.left(wide) >= 2 ? s.update(one, (n) => n + 1) : undefined));
-    ${property}`,
-  );
-
 const VARYING = { simulate: true, vary: true, deadlock: false, maxStates: 500 };
-const VARY = ["--simulate", "--vary", "--no-deadlock", "--max-states", "500"];
-
-test("--vary finds a bug in a neighbour after a huge one, and both printed commands show it", {
-  tags: "costly",
-}, async () => {
-  const report = await checked(lock(`m.invariant("Shut", (s) => s.get(right) < 14);`), VARYING);
-  expect(report.violations).toMatchObject([{ property: "Shut", steps: 14 }]);
-  const { neighbours, exhaustive } = report.simulation!;
-  expect(neighbours).toMatchObject([
-    { parameter: "wide", value: 2, outcome: "states" },
-    { parameter: "tries", value: 2, outcome: "failed" },
-  ]);
-  expect(reportOfCommand(report.command!).violations).toEqual(report.violations);
-  expect(exhaustive!.parameters).toEqual({ wide: 0, tries: 2 });
-  expect(reportOfCommand(exhaustive!.command).violations).toMatchObject([{ property: "Shut", steps: 14 }]);
-});
-
-test("--vary finds a lasso in a neighbour, and keeps an unspent parameter that the property needs", {
-  tags: "costly",
-}, async () => {
-  const file = lock(
-    `m.fair("weak", "Try"); m.leadsTo("Shuts", (s) => p.wide > 0 && s.get(right) === 14, (s) => s.get(right) < 14);`,
-  );
-  const report = await checked(file, VARYING);
-  expect(report.violations).toMatchObject([{ property: "Shuts", kind: "temporal" }]);
-  expect(reportOfCommand(report.command!).violations).toEqual(report.violations);
-  expect(reportOfCommand(report.simulation!.exhaustive!.command).violations).toMatchObject([
-    { property: "Shuts" },
-  ]);
-});
-
-test("the report says which neighbours were searched completely, with any number of workers", {
-  tags: "costly",
-}, async () => {
-  const file = lock(`m.invariant("Shut", (s) => s.get(right) < 15);`);
-  const { neighbours, walks, steps } = (await checked(file, { ...VARYING, workers: 3 })).simulation!;
-  expect(walks + steps).toBeGreaterThanOrEqual(500);
-  const { code, stdout } = dscheck([file, ...VARY, "--workers", "1", "--expect", "nothing-found"]);
-  // The lock has 23 positions, and `wide` two values.
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    `searched completely: tries=2 (46 states) not searched completely: wide=2 (${neighbours![0].states} states to depth ${neighbours![0].depth}, until --max-states)`,
-  );
-  expect(code).toBe(0);
-});
 
 /** The counter fails at 7, which is near, or at 3 after a long and rare path. Only `m.bound` limits it. */
 const shortcut = written(

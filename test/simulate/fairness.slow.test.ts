@@ -70,8 +70,5 @@ test("a crash is never tried without the restart that ends it", () => {
     `--faults restart=1,crash=1 ${VARY} 400`,
   );
   expect(verdict).toBe("stopped");
-  expect(simulation.neighbours.slice(-2)).toMatchObject([
-    { parameter: "restart", value: 0, others: { crash: 0, tries: 2 } },
-    { parameter: "crash", value: 0, others: { tries: 2 } },
-  ]);
+  expect(simulation.varied).toMatchObject({ restart: [1, 2, 0], crash: [1, 2, 0] });
 });

@@ -83,11 +83,8 @@ function request(assumption: string): string {
 }
 
 describe("a deadlock without the retry", () => {
-  test.each([
-    ["a walk", 1000],
-    ["a neighbour", 16],
-  ])("fails if %s finds it", async (_, maxStates) => {
-    expect(await simulated(request("true"), { maxStates })).toMatchObject({
+  test("fails if a walk finds it", async () => {
+    expect(await simulated(request("true"))).toMatchObject({
       verdict: "deadlock",
       parameters: { retry: 0 },
     });

@@ -39,20 +39,18 @@ function candidatesFor(
   const raised = result.bounds
     .filter(({ name, limit, hit }) => hit && run.parameters[name] === limit)
     .map(({ name, limit }) => withValues(parameters, { [name]: limit! + 1 }));
-  // `--vary` refuses `--continue`. A simulation refuses `--skip-idle`, and `--reduce` without `--vary`. Both
-  // turn deadlocks off.
+  // `--vary` refuses `--continue`. A simulation refuses `--skip-idle` and `--reduce`, which turn
+  // deadlocks off.
   const { skipIdle, reduce, continue: keepGoing, maxDepth, repeat, ...kept } = decisive(options.given);
   const inMode = (mode: CheckedOptions["given"], all: readonly CheckedOptions["parameters"][]): Proposal[] =>
     all.map((values) => ({
       given: { ...kept, deadlock: search.deadlock, ...mode },
       parameters: values,
     }));
-  // The neighbours get the method of the pass.
-  const method = result.reduce?.applied ? { reduce: true } : {};
   const canWalk = hasWorkForWalks(run, result);
   const canVary = canWalk && run.implementation === undefined;
   return [
-    ...(canVary ? inMode({ ...method, simulate: true, vary: true }, [...faulty, parameters]) : []),
+    ...(canVary ? inMode({ simulate: true, vary: true }, [...faulty, parameters]) : []),
     // A parameter may have a higher default in a simulation.
     ...(canWalk ? inMode({ simulate: true }, [...faulty, parameters]) : []),
     ...inMode({}, [...faulty, ...raised]),

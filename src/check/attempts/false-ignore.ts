@@ -17,7 +17,7 @@ import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 export function withRefusal(result: SearchResult, offBefore: readonly IgnoreOff[] = []): SearchResult {
   const refused = result.ignoreOff?.find((one) => one.refusal !== undefined && !offBefore.includes(one));
   if (refused === undefined || outranksRefusal(result)) return result;
-  // A simulation may end with the result of a neighbour's search, which already is that error.
+  // A simulation may end with the search of a key such as `x20`, whose result already is that error.
   if (result.failure?.message.startsWith(`${refused.refusal}. `) === true) return result;
   const message = `${refused.refusal}. ${outcomeInWords(result, refused)}`;
   const failure: SearchFailure = { kind: "rule", message, action: null, location: null };

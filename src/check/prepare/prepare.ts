@@ -10,7 +10,7 @@ import { checkAgainstModel, givenParameters, needsReduce } from "../../options/o
 import type { RunInfo } from "../../report/run-info.ts";
 import { watchEnvironment } from "../../sanitizer/patches/environment-reads.ts";
 import type { Prepared } from "../../search/worker-messages.ts";
-import { neighboursOf } from "../../simulate/vary.ts";
+import { checkVary } from "../../simulate/vary.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { selectedAmong } from "../../spec/selection.ts";
 import { undeclaredAny, unlimitedIntegers } from "../../spec/unlimited/parameters.ts";
@@ -36,10 +36,10 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     await checkUnlimited(loaded, options);
     const { parameters, model } = modelFor(loaded, options);
     if (needsReduce(model, options)) return { refused: UNLIMITED_ROUNDS };
-    const listsNeighbours = options.varies && !options.hasNeighbours;
-    const neighbours = listsNeighbours ? neighboursOf(loaded.spec, { parameters, model }, options) : null;
+    const testsVary = options.varies && !options.isVaryTested;
+    const varying = testsVary ? checkVary(loaded.spec, { parameters, model }, options) : null;
     const run = withUses(runInfo(loaded, model, parameters, options), model);
-    const loadInfo = { ...run, ...(neighbours && { neighbours }) };
+    const loadInfo = { ...run, ...varying };
     return { spec: { moduleUrl: bundled.url, parameters }, model, loadInfo };
   } catch (error) {
     return { refused: errorData(error) };

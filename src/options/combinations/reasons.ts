@@ -149,6 +149,11 @@ export const isAnotherSearch = wrong(
   ({ mode, other }) => `${mode} and ${other} select different searches; remove one`,
 );
 
+export const variedModelsAreNotSearched = wrong(
+  ({ mode, other }) =>
+    `${mode} has no effect with ${other}; remove ${mode}. The plain command, or --reduce alone, searches larger sizes after a pass`,
+);
+
 export const setsHaveNoDepth = wrong(
   ({ mode, other }) =>
     `${mode} cannot be combined with ${other}, because a set of states has no depth; remove one`,

@@ -118,11 +118,13 @@ const skipIdle = {
 
 const reduce = {
   ...all(why.setsAreNotSaved, "checkpoint", "disk"),
+  // Before `simulate`, because the first refusal of a row is reported.
+  vary: why.variedModelsAreNotSearched,
   ...all(why.isAnotherSearch, "simulate", "skipIdle"),
   deadlock: why.deadlockCheckIsOff,
   expect: why.skippingHidesDeadlocks,
   maxDepth: why.setsHaveNoDepth,
-  ...all(why.needsRefusedMode, "vary", "repeat", "seed", "checkpointMinutes", "resume"),
+  ...all(why.needsRefusedMode, "repeat", "seed", "checkpointMinutes", "resume"),
   tla: why.tlaHasNoNetworks,
   ...all(why.onlyTypeScript, "config", "library", "messageFields", "trustSymmetry", "trustView"),
   ...all(

@@ -235,9 +235,8 @@ export function progressText(progress: Progress, perSecond: number): string {
     task === undefined
       ? [`${short(generated)} generated`, stored, `${short(queued)} queued`, `${short(perSecond)}/s`]
       : [stored, task];
-  const where = progress.neighbour === undefined ? "" : ` with ${progress.neighbour}`;
   const level = progress.countsSets ? "sets of states" : `depth ${depth}`;
-  return [level + where, ...middle, bytes(memoryBytes), clock(seconds)].join("  ");
+  return [level, ...middle, bytes(memoryBytes), clock(seconds)].join("  ");
 }
 
 /** Returns `about 0:40 left (0:25 to 1:10), 1.20M states, if levels keep shrinking`; null without an estimate. */

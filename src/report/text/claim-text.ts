@@ -17,7 +17,7 @@ import {
 import { faultsOfRun, lacksFaults } from "./faults-text.ts";
 import type { Paragraph } from "./labels.ts";
 import { pathsInWords } from "./paths-text.ts";
-import { neighboursInWords, noveltyInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
+import { noveltyInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
 import { sparkInWords } from "./spark-text.ts";
 import { refutingInWords, roundsInWords } from "./unlimited-text.ts";
 import { isError, verdictParagraphs } from "./verdict-text.ts";
@@ -115,7 +115,6 @@ function searchInWords(run: RunInfo, result: SearchResult, compact: boolean): Pa
   const texts = [
     ...walksInWords(result),
     ...resizedInWords(run, result),
-    ...neighboursInWords(result),
     ...roundsInWords(result, compact),
     ...refutingInWords(result),
     ...pathsInWords(result, compact),

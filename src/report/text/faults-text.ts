@@ -22,8 +22,7 @@ export function lacksFaults(run: RunInfo, result: SearchResult): boolean {
 }
 
 function stillOff({ faultsOff = [] }: RunInfo, { simulation }: SearchResult): string[] {
-  const tried = (simulation?.neighbours ?? []).map(({ parameter }) => parameter);
-  return faultsOff.filter((name) => simulation?.varied?.[name] === undefined && !tried.includes(name));
+  return faultsOff.filter((name) => simulation?.varied?.[name] === undefined);
 }
 
 export function faultsOfRun(run: RunInfo, result: SearchResult, compact: boolean): string[] {

@@ -185,7 +185,7 @@ export function neighboursInWords({ simulation, violations, failure }: SearchRes
 }
 
 /** Returns the parameters in which a neighbour differs, as in `restart=0 requests=3`. */
-export function changesOf({ parameter, value, others }: SearchedNeighbour): string {
+function changesOf({ parameter, value, others }: SearchedNeighbour): string {
   return Object.entries({ [parameter]: value, ...others })
     .map((entry) => entry.join("="))
     .join(" ");

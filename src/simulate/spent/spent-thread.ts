@@ -31,10 +31,7 @@ export interface NeededRequest extends Traces {
 }
 
 /** The parameters that the user has given, before `--vary` changed them. */
-export interface Origin extends Pick<CheckedOptions, "parameters" | "caller" | "given" | "varied"> {
-  /** The parameters whose neighbour the simulation has searched completely. */
-  readonly cleared: readonly string[];
-}
+export type Origin = Pick<CheckedOptions, "parameters" | "caller" | "given" | "varied">;
 
 /** The answers of `lowerParameters`. */
 const later = specScope.variable<Iterator<Needed>>([].values());
@@ -87,7 +84,7 @@ function neighboursFor(
       isForLiveness: violations[0].kind === "temporal",
     },
   );
-  return neighboursBelow(failing, space, origin.cleared);
+  return neighboursBelow(failing, space);
 }
 
 /** Looks once for a trace with lower parameters. Returns the lowest so far; null if there is nothing left to try. */

@@ -55,7 +55,7 @@ export async function withExhaustiveSearch(
   if (isTla || (bounds.every(({ limit }) => !limit) && !("nodes" in run.parameters))) return result;
   const request = {
     ...{ file: run.file, bundle, parameters: run.parameters, options: options.search, seed: options.seed! },
-    ...{ spent: simulation.spent, violations, ignoreOff, origin: originOf(asked, result) },
+    ...{ spent: simulation.spent, violations, ignoreOff, origin: originOf(asked) },
     walkSteps: simulation.steps,
     keepsIgnored: simulation.keepsIgnored === true,
   };
@@ -69,18 +69,13 @@ export async function withExhaustiveSearch(
   return { ...result, simulation: { ...simulation, exhaustive: { ...needed, command } } };
 }
 
-function originOf(
-  { varies, parameters, caller, varied, given: { seed } }: CheckedOptions,
-  result: SearchResult,
-): Origin | null {
+function originOf({ varies, parameters, caller, varied, given: { seed } }: CheckedOptions): Origin | null {
   if (!varies) return null;
-  const complete = (result.simulation?.neighbours ?? []).filter(({ outcome }) => outcome === "complete");
   return {
     parameters,
     caller,
     given: { simulate: true, ...(seed !== undefined && { seed }) },
     ...(varied && { varied }),
-    cleared: complete.map(({ parameter }) => parameter),
   };
 }
 

@@ -6,19 +6,15 @@ import type { SizedModel } from "../../bounds/declare.ts";
 import type { VariedModels } from "../varied-models.ts";
 
 /**
- * Returns the neighbours that are smaller than `failing`. `origin` has the user's parameters, and `cleared` names the
- * parameters whose neighbour is known to hold. The parameter that the failure exceeds most comes first.
+ * Returns the neighbours that are smaller than `failing`. `origin` has the user's parameters.
+ * The parameter that the failure exceeds most comes first.
  */
-export function neighboursBelow(
-  failing: SizedModel,
-  origin: VariedModels,
-  cleared: readonly string[],
-): SizedModel[] {
+export function neighboursBelow(failing: SizedModel, origin: VariedModels): SizedModel[] {
   const excessOf = (name: string): number =>
     Number(failing.parameters[name]) - Number(origin.given.parameters[name]);
   const hasMoreNodes = origin.sizing.some((name) => excessOf(name) > 0);
   const open = [...origin.neighbours()]
-    .filter(([name]) => !cleared.includes(name) && (hasMoreNodes || excessOf(name) > 0))
+    .filter(([name]) => hasMoreNodes || excessOf(name) > 0)
     .sort(([one], [other]) => excessOf(other) - excessOf(one))
     .map(([, neighbour]) => neighbour);
   // Other quorums may need a budget that the failure does not spend.

@@ -63,8 +63,6 @@ test.each(COMMAND_MODES)("%s accepts and refuses what its row says", { tags: "co
     // No command line has two commands, and `dscheck resume` parses no mode.
     if (mode === "spark" && (feature.startsWith("tlc") || feature === "resume")) continue;
     if (mode === "dumpGraph" && feature === "resume") continue;
-    // With --simulate --vary, --reduce is no mode, but selects the search of the neighbours.
-    if (mode === "reduce" && feature === "vary") continue;
     const refusals: (string | null)[] = [];
     for (const line of linesOf(mode, feature)) refusals.push(await refusalOf(line));
     if (refusals.length === 0) continue;
@@ -86,6 +84,7 @@ test.each([
   ["--watch --types error", "--types error has no effect with --watch"],
   ["--trust-symmetry --no-symmetry", "--trust-symmetry has no effect with --no-symmetry"],
   ["--trust-symmetry --audit full", "so it cannot be combined with --audit"],
+  ["--simulate --vary --reduce", "--reduce alone, searches larger sizes after a pass"],
   ["--simulate --vary --continue", "--vary cannot be combined with --continue"],
   [`--refines ${TYPESCRIPT} --map ${TYPESCRIPT}`, "--refines does not support TLA+ specs"],
   ["--quiet --full-states", "--full-states has no effect with --quiet"],

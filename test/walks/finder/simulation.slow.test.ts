@@ -22,14 +22,6 @@ test("the finder finds the size of a bug that walks miss, with the same trace fo
   expect([three.violations, three.simulation?.repeat]).toEqual([one.violations, one.simulation?.repeat]);
 });
 
-test.each([{}, { maxSeconds: 20 }])("the finder does not replace the neighbours, with %j", async (limit) => {
-  const { simulation } = await checked(LOCK, { ...VARIED, ...limit, set: { length: 9 } });
-  expect(simulation?.finder).toBeDefined();
-  expect(simulation?.neighbours).toContainEqual(
-    expect.objectContaining({ parameter: "tries", outcome: "complete" }),
-  );
-});
-
 test("a small given budget does not keep the finder from the sizes of the default", async () => {
   const { parameters, simulation } = await checked(LOCK, { ...VARIED, set: { tries: 1 } });
   expect(parameters.tries).toBe(6);
@@ -41,9 +33,9 @@ test("a check that expects a failure gets those sizes too", async () => {
   expect(violations.map(({ property }) => property)).toEqual(["Closed"]);
 });
 
-test("a check that expects a failure keeps its neighbours, and gets the finder after them", async () => {
+test("a check that expects a failure gets the finder after the walks", async () => {
   const { simulation, violations } = await checked(LOCK, { ...VARIED, expect: "violated:Closed" });
-  expect(simulation?.neighbours).toMatchObject([{ parameter: "tries", outcome: "complete" }]);
+  expect(simulation?.finder?.foundBy).toBe("delays");
   expect(violations).toHaveLength(1);
 });
 

@@ -9,7 +9,7 @@ import type { Proposal } from "../../../options/changes.ts";
 import { withValues } from "../../../options/changes.ts";
 import type { GivenParameter } from "../../../options/option-table.ts";
 import { type CheckedOptions, checkOptions } from "../../../options/options.ts";
-import { neighboursOf } from "../../../simulate/vary.ts";
+import { checkVary } from "../../../simulate/vary.ts";
 import type { Spec } from "../../../spec/define-spec.ts";
 import { orElse } from "../../../system/errors.ts";
 import { VariedModels } from "../../../walks/varied-models.ts";
@@ -71,8 +71,8 @@ function varying(spec: Spec, sized: SizedModel, candidate: Proposal): Proposal |
     const budgets = [...space.neighbours().keys()].filter((name) => !space.sizing.includes(name));
     return budgets.length === 0 ? null : { ...candidate, given: { ...candidate.given, vary: budgets } };
   }
-  // `neighboursOf` refuses a `--vary` without effect, but declares dozens of models. Mostly a few show an effect.
-  if (!space.hasOtherNodeCount()) neighboursOf(spec, sized, options);
+  // `checkVary` refuses a `--vary` without effect, but declares dozens of models. Mostly a few show an effect.
+  if (!space.hasOtherNodeCount()) checkVary(spec, sized, options);
   return candidate;
 }
 
