@@ -19,6 +19,7 @@ const CHECK = fieldsOf({
   ...each(CHECK_FIELDS, v.unknown()),
   name: v.optional(v.pipe(v.string(NO_NAME), v.regex(/^(?!-|\s*$)\P{Cc}+$/u, NO_NAME))),
   spec: FILE,
+  sizes: v.optional(choiceOf(["all"])),
   parameters: v.optional(OBJECT),
   counts: v.optional(fieldsOf(each(["distinct", "generated", "depth", "traceLength"], COUNT))),
   allow: v.optional(fieldsOf(each(ALLOWANCES, NAMES))),

@@ -25,6 +25,11 @@ export interface CheckConfig
   readonly name?: string;
   /** The path of the spec, relative to the configuration file. */
   readonly spec: string;
+  /**
+   * Also runs each entry of the spec's `checks`, as a check of its own. Parameters, faults, limits and policies apply to
+   * each, but `parameters.nodes` sets only the main size. A field for one model, such as `counts`, is refused.
+   */
+  readonly sizes?: "all";
   /** TLA+ only: the `.cfg` file, relative to the configuration file. By default `Foo.tla` uses `Foo.cfg`. */
   readonly config?: string;
   /** TLA+ only: more directories to search for modules, relative to the configuration file. */
@@ -82,7 +87,7 @@ export interface ExpectedCounts {
 }
 
 /** A check of a packaged spec, as in specs/manifest.ts. The spec's path is relative to specs/. */
-export interface RecordedCheck extends CheckConfig {
+export interface RecordedCheck extends Omit<CheckConfig, "sizes"> {
   /** Where the expected counts come from. */
   readonly source: string;
   /**

@@ -27,6 +27,7 @@ import { fallbackMistake } from "./fallback/bounded-check.ts";
 import type { CiCheck } from "./recorded-check.ts";
 import { decisiveOptions, optionsOf } from "./recorded-check.ts";
 import { NOTHING_FOUND } from "./simulation.ts";
+import { sizesMistake } from "./sizes/fields.ts";
 
 export const CONFIG_FILES = [
   "dscheck.config.ts",
@@ -47,6 +48,8 @@ export interface LoadedConfig {
   readonly directory: string;
   readonly checks: readonly CiCheck[];
   readonly scenarios: readonly CiScenario[];
+  /** The names of the sizes that `parameters.nodes` leaves out. */
+  readonly skippedSizes: readonly string[];
   readonly types: TypesMode | null;
   readonly reportDirectory: string;
   readonly reports: readonly CiReport[];
@@ -71,7 +74,7 @@ export function configFile(given: string | null): string {
   );
 }
 
-/** Loads a configuration in a separate thread, because it is a program and may never finish. */
+/** Loads a configuration in a separate thread, because it is a program and may never finish. `withSizes` completes it. */
 export function readConfig(file: string, secondsMax: number | null = null): Promise<LoadedConfig> {
   const thread = new SpecThread<typeof import("./load-config.ts")>(
     new URL("./load-config.js", import.meta.url),
@@ -133,6 +136,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     directory,
     checks: read,
     scenarios: scenariosOf(scenarios, read.length, source),
+    skippedSizes: [],
     types,
     reportDirectory: resolve(directory, reportDirectory),
     reports,
@@ -148,6 +152,8 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const path = resolve(directory, spec);
     if (!isFile(path))
       throw wrong(what, `there is no file ${displayPath(path)}; ${specRemedy(spec, directory)}`, spec);
+    const ofSizes = sizesMistake(check, path);
+    if (ofSizes !== null) throw wrong(what, ofSizes, check.name ?? spec);
     if (check.allow !== undefined && expect !== "holds")
       throw wrong(what, `"allow" has no effect if "expect" is ${show(expect)}; remove "allow"`, spec);
     let inherited: Pick<CiCheck, "inherited">;

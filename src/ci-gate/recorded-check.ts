@@ -127,6 +127,15 @@ export interface CiCheck extends CheckConfig {
   /** The check's location for messages, such as `dscheck.config.ts:5`. */
   readonly place: string;
   readonly at: Place;
+  /** Set if the check comes from `sizes: "all"`. */
+  readonly size?: {
+    /** The name of the check in the configuration. */
+    readonly of: string;
+    /** Set for the size that the configuration describes, even if the spec lists it too. */
+    readonly isMain?: true;
+    /** Set if the spec's entry has no name. The check's name then changes with its values. */
+    readonly isUnnamed?: true;
+  };
   /** Set if the result must say which branches of the spec have run. */
   readonly recordsBranches?: true;
   /** Texts that replace files of the spec, by path. Such a check must not use the cache. */

@@ -4,9 +4,9 @@ import type { Checkout } from "../../io/revision/checkout.ts";
 import { mapFiles } from "../../options/tla-files.ts";
 import { UserError } from "../../system/errors.ts";
 import { isSamePath, slashed } from "../../system/paths.ts";
-import { groups } from "../../util/maps.ts";
 import { type LoadedConfig, readConfig } from "../load-config.ts";
 import type { CiCheck } from "../recorded-check.ts";
+import { withSizes } from "../sizes/sizes.ts";
 
 /** Runs `work` in the base's counterpart of the working directory. No other work may run meanwhile. */
 export type InBase = <T>(work: () => Promise<T>) => Promise<T>;
@@ -32,12 +32,15 @@ export async function loadBase(checkout: Checkout, file: string, present: Loaded
   const checks = read.checks.map((check) => withPaths(check, placeOf));
   const scenarios = read.scenarios.map((one) => ({ ...one, path: placeOf(one.path) }));
   checkout.load(scenarios.map(({ path }) => path));
-  const borrowed = new Map<number, readonly string[]>();
-  for (const own of groups(checks, ({ path, files }) => JSON.stringify([path, files]))) {
-    const files = await checkout.prepare(own[0].path, own[0].files);
-    for (const { index } of own) borrowed.set(index, files);
-  }
-  return { config: { ...read, checks, scenarios }, directory, inBase, borrowed };
+  const programOf = ({ path, files }: CiCheck): string => JSON.stringify([path, files]);
+  const prepared = new Map<string, readonly string[]>();
+  for (const check of checks)
+    if (!prepared.has(programOf(check)))
+      prepared.set(programOf(check), await checkout.prepare(check.path, check.files));
+  // The sizes are those of the base's specs, which the checkout has only now.
+  const config = await inBase(() => withSizes({ ...read, checks, scenarios }));
+  const borrowed = new Map(config.checks.map((check) => [check.index, prepared.get(programOf(check))!]));
+  return { config, directory, inBase, borrowed };
 }
 
 function withPaths(check: CiCheck, placeOf: (path: string) => string): CiCheck {

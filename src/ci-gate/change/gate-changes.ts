@@ -97,9 +97,16 @@ function checksOf({ checks, types }: LoadedConfig): CiCheck[] {
 /** The ways to recognize a check in another revision, from the surest one. */
 const MATCHES: readonly ((old: CiCheck, now: CiCheck) => boolean)[] = [
   (old, now) => old.signature === now.signature,
+  (old, now) => configuredName(old) === configuredName(now),
   (old, now) => old.name === now.name,
+  (old, now) => old.size?.isUnnamed === true && old.size.of === now.size?.of,
   (old, now) => old.name === old.signature && old.spec === now.spec && old.expect === now.expect,
 ];
+
+/** The main size has the name of the spec's entry if there is one for it. */
+function configuredName({ name, size }: CiCheck): string {
+  return size?.isMain ? size.of : name;
+}
 
 function paired(before: readonly CiCheck[], after: readonly CiCheck[]): CheckPair[] {
   const left = new Set(before);

@@ -28,6 +28,7 @@ import { clearReports, isOnGithub, reportToGithub, writeReports } from "../../ci
 import { resultCache } from "../../ci-gate/result-cache.ts";
 import { type CiOptions, type LookedUp, lookUp } from "../../ci-gate/run-check.ts";
 import { walkFlagsOf, withWalkFlags } from "../../ci-gate/simulation.ts";
+import { withSizes } from "../../ci-gate/sizes/sizes.ts";
 import { ciTypes } from "../../ci-gate/type-checks.ts";
 import { uncoveredIn, uncoveredText } from "../../ci-gate/uncovered.ts";
 import type { Arguments } from "../../io/arguments.ts";
@@ -66,7 +67,8 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     throw wrongOption("--verbose has no effect with --format json; remove one");
   // Validate the options now, before any check runs.
   const { search, types, notePolicy } = checkOptions({ ...rawOptions(given), seed: undefined }, "command");
-  const config = await readConfig(configFile(values.get("config")?.[0] ?? null), search.secondsMax);
+  const written = await readConfig(configFile(values.get("config")?.[0] ?? null), search.secondsMax);
+  const config = await withSizes(written, search.secondsMax);
   const isSelected = selectionOf(given.specs, config);
   const walkFlags = walkFlagsOf(given, config.checks);
   const weakerRule = weakerRuleOf(given, process.env);
@@ -89,7 +91,11 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     async (check) => (isSelected(check) ? typesOf(check) : undefined),
   );
   const gate = await gateChangeOf(base, config, checks, weakerRule);
-  const opening = [...(gate === null ? [] : changeLines(openingOf(gate), colours, width())), titleOf(config)];
+  const opening = [
+    ...(gate === null ? [] : changeLines(openingOf(gate), colours, width())),
+    titleOf(config),
+    ...skippedLines(config),
+  ];
   if (!json) await printOn(`${opening.join("\n")}\n`);
   await refuseWrong(checks.filter(({ check }) => isSelected(check)));
   checkpoints?.removeGone();
@@ -162,7 +168,8 @@ async function conclude(
   if (json) {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
     const changes = change && { changes: change.changes, branches: change.branches, mutants: change.mutants };
-    const head = { config: displayPath(config.file), base: shownBase, ...changes };
+    const skipped = config.skippedSizes.length > 0 && { skippedSizes: config.skippedSizes };
+    const head = { config: displayPath(config.file), base: shownBase, ...changes, ...skipped };
     const gaps = uncovered.map(({ row, properties }) => ({ spec: row.file, properties }));
     const warnings = gaps.length > 0 && { uncovered: gaps };
     await print(documentText({ ...head, ...ciReport(rows, files, isTooWeak), ...warnings, exitCode }));
@@ -186,18 +193,27 @@ async function conclude(
   return exitCode;
 }
 
-/** Without names, all checks and scenarios are selected. */
+/** Without names, all checks and scenarios are selected. The name of a check selects all its sizes. */
 function selectionOf(names: readonly string[], { file, checks, scenarios }: LoadedConfig) {
   const known = [...checks, ...scenarios].map(({ name }) => name);
+  known.push(...checks.flatMap(({ size }) => size?.of ?? []));
   for (const name of names)
     if (!known.includes(name))
       throw wrongOption(`${displayPath(file)} has no check named ${name}${didYouMean(name, known)}`);
-  return ({ name }: Pick<CiCheck, "name">): boolean => names.length === 0 || names.includes(name);
+  const sizes = checks.filter(({ size }) => size !== undefined && names.includes(size.of));
+  const selected = [...names, ...sizes.map(({ name }) => name)];
+  return ({ name }: Pick<CiCheck, "name">): boolean => names.length === 0 || selected.includes(name);
 }
 
 function titleOf({ file, checks, scenarios }: LoadedConfig): string {
   const more = scenarios.length === 0 ? "" : ` and ${plural(scenarios.length, "scenario")}`;
   return `${plural(checks.length, "check")}${more} in ${displayPath(file)}`;
+}
+
+function skippedLines({ skippedSizes }: LoadedConfig): string[] {
+  return skippedSizes.flatMap((name) =>
+    hang("", `Skipped "${name}", because it has more nodes than parameters.nodes.`, width()),
+  );
 }
 
 /** These options do not decide the result of a single check. */

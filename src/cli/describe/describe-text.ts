@@ -1,4 +1,5 @@
 /** Formats the declarations of a spec as text. */
+import { optionWords } from "../../options/option-words.ts";
 import { columns, hang, hangProse, unbroken } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import type { Paint } from "../../report/text/style.ts";
@@ -42,6 +43,11 @@ export function describeText(described: Description, paint: Paint, width: number
   section(
     "Bounds",
     described.bounds.map(({ name, kind, limit }) => [limit === null ? name : `${name}=${limit}`, kind]),
+  );
+  section("Sizes (checks)", described.checks.map(sizeRow));
+  section(
+    "Faults that the spec does not tolerate",
+    described.notTolerated.map((name) => [name]),
   );
   const actionRow = (action: Action): string[] => declarationRow(action, actionFacts(action), location);
   const propertyRow = (one: Property): string[] => declarationRow(one, propertyFacts(one), location);
@@ -100,6 +106,14 @@ function endsText(network: GuessedNetwork): string {
   return indexes === null || to === null
     ? "the direction is unknown, so traces show the variable"
     : `${from} is the sender, and ${to} the receiver`;
+}
+
+function sizeRow(
+  { name, parameters, faults, ...options }: Description["checks"][number],
+  at: number,
+): string[] {
+  const values = Object.entries({ ...parameters, ...faults }).map(([key, value]) => `${key}=${value}`);
+  return [name ?? `checks[${at}]`, [...values, ...optionWords(options)].join(" ") || "the defaults"];
 }
 
 function variableRow({ name, role, owners, network, persistent }: Variable): string[] {

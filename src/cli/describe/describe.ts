@@ -3,14 +3,18 @@
 import { byName, declaredBy } from "../../check/prepare/model-info.ts";
 import { type LoadedFile, loadSpec } from "../../load/load-spec.ts";
 import { sourcePlace } from "../../load/source-map.ts";
-import type { CheckedOptions } from "../../options/options.ts";
-import { givenParameters } from "../../options/options-for-spec.ts";
+import { declaredChecksOf, expectFaultsNotTolerated, optionsOfEntry } from "../../options/declared-checks.ts";
+import { allowingReduce } from "../../options/implied-reduce.ts";
+import { type CheckedOptions, checkOptions } from "../../options/options.ts";
+import { checkAgainstModel, givenParameters } from "../../options/options-for-spec.ts";
+import type { SpecCheck } from "../../spec/checks.ts";
 import { asAmount } from "../../spec/faults/amounts.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";
 import type { Guesses } from "../../spec/front-end/guesses.ts";
 import type { Binding } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
 import { packageVersion } from "../../system/version.ts";
 import { caveatsOf, packagedInputs, rulesOf } from "./packaged-protocols.ts";
 import type { VariantRule } from "./variant-rules.ts";
@@ -29,6 +33,7 @@ export async function describe(
   const loaded = await loadSpec(spec, options.files);
   const values = loaded.resolve(givenParameters(loaded.spec, options));
   const model = loaded.instantiate(values);
+  expectFaultsNotTolerated(loaded.spec);
   const described = description(loaded, values, model);
   if (listsRules) return { ...described, rules: await rulesOf(loaded) };
   return model.frontEnd === null ? described : inOwnTerms(described, model);
@@ -135,5 +140,23 @@ function description(loaded: LoadedFile, values: Record<string, ParameterValue>,
     /** The actions that are declared fair, for temporal properties. */
     fairness: model.fairness.map(({ strength, actions, per }) => ({ strength, actions, per })),
     finals: model.finals.map(({ name }) => name),
+    /** The sizes that the spec declares. */
+    checks: validChecksOf(loaded),
+    notTolerated: spec.notTolerated,
   };
+}
+
+/** Declares the model of each entry, because only that shows a wrong name of a property. */
+function validChecksOf(loaded: LoadedFile): SpecCheck[] {
+  const { spec } = loaded;
+  return declaredChecksOf(spec).map(({ entry, values }, at) => {
+    try {
+      const options = allowingReduce(checkOptions(optionsOfEntry(entry), "program"));
+      checkAgainstModel(spec, loaded.instantiate(values), options);
+      return entry;
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      throw new UserError(EXIT.spec, `${spec.name}: checks[${at}]: ${error.message}`, error.place);
+    }
+  });
 }
