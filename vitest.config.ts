@@ -43,7 +43,8 @@ function project(name: string, include: string[], exclude: readonly string[]): U
     exclude: [...configDefaults.exclude, ...OTHERS, ...exclude],
     setupFiles: isolate ? ["test/support/limit-commands.ts"] : [],
     // Thousands of checks would each start the compiler. The tests of types, and those that act as a new user, undo this.
-    env: { DSCHECK_TYPES: "off" },
+    // Each pass would also spend ten seconds on larger sizes. The tests of sizes undo that.
+    env: { DSCHECK_TYPES: "off", DSCHECK_ONE_MODEL: "1" },
     testTimeout: 180_000,
     hookTimeout: 180_000,
   });

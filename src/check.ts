@@ -63,11 +63,14 @@ async function finishedRun(
 ): Promise<FinishedRun> {
   const { runCheck } = await import("./check/run/check.ts");
   const { allowingReduce } = await import("./options/implied-reduce.ts");
+  const { withSizes } = await import("./options/several-sizes.ts");
   const { rawOptionsOf } = await import("./options/program-options.ts");
   const { withProgressCallback } = await import("./check/run/progress-callback.ts");
   const raw = rawOptionsOf(caller, options);
   const finished = await withProgressCallback(options, (hooks) =>
-    runCheck(specFileOrUrl, { ...raw, ...hooks }, "program", null, { adjust: allowingReduce }),
+    runCheck(specFileOrUrl, { ...raw, ...hooks }, "program", null, {
+      adjust: (checked) => withSizes(allowingReduce(checked)),
+    }),
   );
   const directory = options.checkpoint ?? options.disk;
   if (directory !== undefined)

@@ -77,11 +77,7 @@ class GateRun {
     await this.#closeGaps(found);
     const advisedAt = performance.now();
     const judged = await this.#judged(found, looked);
-    const row = await comparedWithBase(
-      await rowWithSmallerSettings(judged, check, this.#options),
-      base,
-      signal,
-    );
+    const row = await comparedWithBase(rowWithSmallerSettings(judged, check), base, signal);
     // The advice and the comparison must not use the time of later checks, which could fail for lack of it.
     this.#startedAt += performance.now() - advisedAt;
     this.#finish(row);

@@ -8,12 +8,7 @@ import { duration, hang } from "../report/layout.ts";
 import { notesInWords, type ReportedNote } from "../report/notes.ts";
 import { logLine } from "../report/printable.ts";
 import { causesInWords } from "../report/text/findings.ts";
-import {
-  neighboursInWords,
-  resizedInWords,
-  toleratedInWords,
-  walksInWords,
-} from "../report/text/simulation-text.ts";
+import { resizedInWords, toleratedInWords, walksInWords } from "../report/text/simulation-text.ts";
 import type { Paint } from "../report/text/style.ts";
 import { originOf } from "../report/text/trace-origin.ts";
 import { violationLines } from "../report/text/trace-text.ts";
@@ -113,10 +108,7 @@ function effortInWords({ input }: CiRow): string[] {
   const { run, result } = input;
   const { kind } = conclusionOf(run, result);
   if (kind !== "nothing-found" && kind !== "nothing-new") return [];
-  return [
-    ...(result.simulation ? walksInWords(result) : [result.stopped!.message]),
-    ...neighboursInWords(result).map((text) => `nearby bounds ${text}`),
-  ];
+  return result.simulation ? walksInWords(result) : [result.stopped!.message];
 }
 
 /** The findings of a simulation, including those that do not fail it. */

@@ -6,6 +6,7 @@ import type { Resources } from "../io/raw-options.ts";
 import { keyedHashes } from "../load/keyed-hashes.ts";
 import { allowingReduce } from "../options/implied-reduce.ts";
 import { checkOptions } from "../options/options.ts";
+import { withSizes } from "../options/several-sizes.ts";
 import { judgementOf } from "../report/conclusion.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { plural } from "../report/layout.ts";
@@ -16,6 +17,7 @@ import type { Progress } from "../search/result.ts";
 import { UserError } from "../system/errors.ts";
 import { displayPath } from "../system/paths.ts";
 import { shellCommand } from "../system/shell.ts";
+import { TIMER_MS_MAX } from "../system/timers.ts";
 import type { Base } from "./base-revision.ts";
 import type { CiCheckpoints, SavedSearch } from "./checkpoints.ts";
 import { coverageOf } from "./coverage/coverage.ts";
@@ -120,9 +122,6 @@ async function store({ check, key }: LookedUp, found: ReportInput, { cache }: Ci
     cache.write(key.hash, { ...found, variablesRead: keyedHashes(found.variablesRead ?? []) });
 }
 
-/** The longest delay that a timer of Node.js accepts. */
-const TIMER_MS_MAX = 2 ** 31 - 1;
-
 /** Runs a simulation that has no time limit. If the time of all checks ends first, it is interrupted and unfinished. */
 async function untimedRow(looked: LookedUp, options: CiOptions, secondsLeft: number): Promise<CiRow> {
   const { check } = looked;
@@ -224,7 +223,7 @@ async function runCheck(
     // No coverage rule applies to a simulation, so its pass could be vacuous.
     const simulating = check.simulate && { neverPasses: true as const };
     const options = allowingReduce({
-      ...given,
+      ...withSizes(given),
       ...recording,
       ...simulating,
       ...(check.texts && { texts: check.texts, holding: null, skipsLowering: true }),

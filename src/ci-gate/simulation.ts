@@ -31,10 +31,9 @@ export function isUntimed(check: CheckConfig): boolean {
 
 /** Whether an untimed simulation would give this result again. A real library may behave differently in each run. */
 export function isRepeatable({ run, result }: ReportInput): boolean {
-  const { failure, stopped, unconfirmed, noEvidence, inOrder, simulation } = result;
+  const { failure, stopped, unconfirmed, noEvidence, inOrder } = result;
   if (run.implementation !== undefined || inOrder !== undefined) return false;
   if (failure !== null || unconfirmed !== undefined || noEvidence !== undefined) return false;
-  if (simulation?.neighbours?.some(({ outcome }) => outcome === "memory")) return false;
   return stopTraits(stopped).repeats;
 }
 

@@ -1,15 +1,13 @@
 /** Suggests settings that make an exhaustive check smaller, after it has run out of time or memory. */
 
-import { allowsTrials, isWorthTrials, Remedies } from "../check/remedies/remedies.ts";
-import type { Change } from "../check/trials/change.ts";
+import { severalSizesCommand } from "../check/advice/sizes-advice.ts";
 import { stopTraits } from "../engine/stop.ts";
+import { checkOptions } from "../options/options.ts";
 import type { ReportInput } from "../report/formats/report-input.ts";
 import { isTemporal } from "../report/lasso.ts";
-import { listed } from "../report/layout.ts";
 import { boundedCheck } from "./fallback/bounded-check.ts";
 import type { CiRow } from "./gate-text.ts";
-import type { CiCheck } from "./recorded-check.ts";
-import { type TrialSetting, withTrials } from "./trials.ts";
+import { type CiCheck, optionsOf } from "./recorded-check.ts";
 
 /** Whether an exhaustive check has failed without a finding, because its model is too large for its limits. */
 export function isOutgrown({ good, simulate, expect, input }: CiRow): boolean {
@@ -20,55 +18,22 @@ export function isOutgrown({ good, simulate, expect, input }: CiRow): boolean {
   return violations.length === 0 && needs !== null && !repeats;
 }
 
-export async function rowWithSmallerSettings(
-  row: CiRow,
-  check: CiCheck,
-  setting: TrialSetting,
-): Promise<CiRow> {
-  if (!isOutgrown(row) || setting.signal.aborted) return row;
-  const advice =
-    row.fellBack === undefined
-      ? [...(await remediesInWords(check, row.input!, setting)), ...withoutTemporal(check, row.input!)]
-      : await remediesInWords(boundedCheck(check), row.input!, setting, "fallback");
-  const otherwise =
-    "to make this check smaller, lower its bounds, or set simulate: true to explore only a part of it";
-  return { ...row, differences: [...row.differences, ...(advice.length === 0 ? [otherwise] : advice)] };
-}
-
-/** Returns a line for a violation, or for each remedy that a trial supports. `commonField` takes both parameters and faults. */
-export async function remediesInWords(
-  check: CiCheck,
-  { run, result }: ReportInput,
-  setting: TrialSetting,
-  commonField?: "fallback",
-): Promise<string[]> {
-  if (!isWorthTrials(result)) return [];
-  const found = await withTrials({ check, run }, setting, async (trials) =>
-    allowsTrials(trials.check) ? new Remedies(trials).after(result) : null,
-  );
-  if (found === null) return [];
-  if (found.violation !== null) return [`${found.violation.reason} ${found.violation.commands[0]}`];
-  return found.suggestions.map(({ reason, evidence, change }) => {
-    if (change === null) return `${reason} ${evidence}`;
-    return `to make this check smaller, set ${listed(settingsOf(change, check, commonField))}. ${evidence}`;
-  });
-}
-
-/** Returns settings such as "parameters.requests to 1". */
-function settingsOf(
-  { values = {}, mode, skip = [] }: Change,
-  check: CiCheck,
-  commonField?: "fallback",
-): string[] {
-  const fieldOf = (name: string): string =>
-    commonField ?? (Object.hasOwn(check.faults ?? {}, name) ? "faults" : "parameters");
-  return [
-    ...Object.entries(values).map(([name, value]) => `${fieldOf(name)}.${name} to ${JSON.stringify(value)}`),
-    ...(mode === "reduce" && !check.reduce
-      ? ["reduce: true (which checks no deadlock and no temporal property)"]
-      : []),
-    ...(skip.length === 0 ? [] : [`skipProperties to include ${listed(skip)}`]),
+export function rowWithSmallerSettings(row: CiRow, check: CiCheck): CiRow {
+  if (!isOutgrown(row)) return row;
+  const isBounded = row.fellBack !== undefined;
+  const advice = [
+    "to make this check smaller, lower its bounds, or set simulate: true to explore only a part of it",
+    ...(isBounded ? [] : withoutTemporal(check, row.input!)),
+    ...severalSizesInWords(isBounded ? boundedCheck(check) : check, row.input!),
   ];
+  return { ...row, differences: [...row.differences, ...advice] };
+}
+
+/** Only a TypeScript spec without a library or a refinement has several sizes. */
+function severalSizesInWords(check: CiCheck, { run }: ReportInput): string[] {
+  if (run.files !== undefined || run.implementation !== undefined) return [];
+  const command = severalSizesCommand(run.file, checkOptions(optionsOf(check), "program"));
+  return [`to find the largest size that holds, and to try --reduce, run: ${command}`];
 }
 
 /** Deciding temporal properties needs all states and steps in memory, so this advice needs no trial. */

@@ -160,7 +160,7 @@ export async function parameterOfRounds(
 ): Promise<string | null> {
   const { model, parameters } = sizedModelOf(given)!;
   if (model.roundsDefinition !== null) return null;
-  const { parameterOfRoundsIn } = await import("../check/trials/questions/rounds.ts");
+  const { parameterOfRoundsIn } = await import("./parameter-of-rounds.ts");
   const { codeOf } = await import("../load/spec-code.ts");
   // A repair must pass the very properties of the bug, so packaged code gets no exception.
   const code = { ...codeOf(version.loaded!.bundle), isTrusted: () => false };

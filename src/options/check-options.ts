@@ -27,6 +27,8 @@ export interface CheckOptions {
   readonly parameters?: Readonly<Record<string, number | boolean | string>>;
   /** Values of the fault budget parameters, by name. "any" allows any number of a fault. */
   readonly faults?: Readonly<Record<string, number | "any">>;
+  /** False: search several sizes, as the plain command does. By default `check()` searches only the given one. */
+  readonly oneModel?: boolean;
   /** The number of worker threads for a large search (default: as many as the work pays for, up to all cores). */
   readonly workers?: number;
   /** False turns symmetry reduction off. */
@@ -36,8 +38,8 @@ export interface CheckOptions {
   /** Skip losses, and deliveries that change nothing, if no property can depend on them. Implies `deadlock: false`. */
   readonly skipIdle?: boolean;
   /**
-   * Search sets of states, as `--reduce` does. Deadlocks and temporal properties are then not checked. This is the default
-   * for any number of rounds, unless `simulate` or `maxDepth` is given.
+   * Search sets of states, as `--reduce` does. Deadlocks and temporal properties are then checked in a smaller size. This is
+   * the default for any number of rounds, unless `simulate` or `maxDepth` is given.
    */
   readonly reduce?: boolean;
   /** Check only these properties. An empty list checks none. */

@@ -1,11 +1,10 @@
 /** Validates the fields `checks` and `notTolerated` of a spec. It runs in a thread that has loaded the spec. */
 import * as v from "valibot";
-import type { SpecCheck } from "../spec/checks.ts";
+import type { DeclaredCheck, SpecCheck } from "../spec/checks.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { messageOf, SpecError } from "../spec/errors.ts";
 import { STANDARD_FAULT_NAMES } from "../spec/faults/index.ts";
-import type { ParameterValue } from "../spec/parameters.ts";
 import { checkOptions, type RawOptions } from "./options.ts";
 import { givenParameters } from "./options-for-spec.ts";
 import { expected, fieldsOf, nonEmptyText, OBJECT } from "./shapes.ts";
@@ -18,13 +17,6 @@ const ENTRY = fieldsOf({
   faults: v.optional(OBJECT),
   ...v.entriesFromList(OPTIONS, v.optional(v.unknown())),
 });
-
-/** An entry of `checks` that the spec accepts. */
-export interface DeclaredCheck {
-  readonly entry: SpecCheck;
-  /** The values of all parameters. */
-  readonly values: Readonly<Record<string, ParameterValue>>;
-}
 
 /** Throws a SpecError for a wrong entry. It declares no model, so an unknown property is noticed only by the search. */
 export function declaredChecksOf(spec: Spec): DeclaredCheck[] {

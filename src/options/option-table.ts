@@ -119,6 +119,10 @@ export const OPTION_TABLE = {
     repeatable: true,
     help: "set the spec's fault budgets, such as restart=1,loss=2; restart=any allows any number of restarts",
   },
+  oneModel: {
+    of: ["check"],
+    help: "search only the given size: not the sizes in the spec's checks, and no larger or smaller ones",
+  },
   config: {
     of: [...TLA_COMMANDS, "ci"],
     value: "FILE",
@@ -206,11 +210,11 @@ export const OPTION_TABLE = {
   },
   skipIdle: {
     of: ["check"],
-    help: "skip losses, and deliveries that change nothing, if no property can depend on them; implies --no-deadlock",
+    help: "skip losses, and deliveries that change nothing, if no property can depend on them; deadlocks are checked in a smaller size",
   },
   reduce: {
     of: ["check", "diff", "reproduce"],
-    help: "store sets of states, which is faster with many nodes; checks no deadlock and no temporal property, and a trace need not be shortest",
+    help: "store sets of states, which is faster with many nodes; deadlocks and temporal properties are checked in a smaller size, and a trace need not be shortest",
     helpOf: withMaxNodes("search sets of states; checks no deadlock and no temporal property"),
   },
   simulate: {

@@ -68,6 +68,8 @@ export interface CheckedOptions {
   readonly known?: readonly string[];
   /** Set if any number of rounds selects `--reduce` (implied-reduce.ts). Otherwise such a model is refused. */
   readonly maySelectReduce?: true;
+  /** Absent if the check has only its own search. With "one", further rows cover the classes that its method omits. */
+  readonly sizes?: "one" | "several";
   /** Set if the result must say which branches of a TypeScript spec have run. */
   readonly recordsBranches?: true;
   /** Texts that replace files of a TypeScript spec, by path. The gate checks a mutant in this way. */
@@ -114,6 +116,8 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
   const main = readMainOptions(reader);
   const search = readSearchOptions(reader, main);
   const expect = reader.expectation("expect");
+  // several-sizes.ts reads it from the unparsed options.
+  reader.flag("oneModel", true);
   const expectedFailure = expect?.outcome === "deadlock" ? "deadlock" : (expect?.name ?? null);
   return {
     caller,

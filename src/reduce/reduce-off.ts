@@ -44,7 +44,12 @@ type Asked = Pick<SearchOptions, "properties" | "expectedFailure">;
 /** Whether to suggest `--reduce` for a model that is too large. */
 export function suitsReduce(model: Model, asked: Asked): boolean {
   const hasMany = model.variables.some((one) => hasOutboxes(one) && one.owners[1].size >= NODES_MIN);
-  return hasMany && receivesMessages(model) && whyNotReduced(model, asked) === null;
+  return hasMany && mayReduce(model, asked);
+}
+
+/** Whether the declarations of a model allow `--reduce` to save states. */
+export function mayReduce(model: Model, asked: Asked): boolean {
+  return receivesMessages(model) && whyNotReduced(model, asked) === null;
 }
 
 /** Returns a reason that the declarations of a model show, or null. */

@@ -6,7 +6,7 @@ import type { PropertyResult, SearchResult } from "../search/result.ts";
 import type { Place } from "../step/trace.ts";
 import { judgementOf, lacksTemporal } from "./conclusion.ts";
 import { isTemporal } from "./lasso.ts";
-import { distinctNotes, type Note } from "./notes.ts";
+import { distinctNotes, idOfNote, type Note } from "./notes.ts";
 import { isLeftOut, placeOf, type RunInfo } from "./run-info.ts";
 import { typeDoubts } from "./type-check.ts";
 
@@ -36,6 +36,11 @@ export function warningsOf({ doubts }: RunInfo): Warning[] {
 
 /** Returns the doubts, likely causes before their effects, and the calls of `m.accept`. */
 export function doubtsOf(run: RunInfo, result: SearchResult): Note[] {
+  const { doubts = [], settled = [] } = run.sizes ?? {};
+  return [...ownDoubtsOf(run, result), ...doubts].filter((one) => !settled.includes(idOfNote(one)));
+}
+
+function ownDoubtsOf(run: RunInfo, result: SearchResult): Note[] {
   const { isPass, foundNothing } = judgementOf(result);
   return [
     ...typeDoubts(run.types),
@@ -50,6 +55,20 @@ export function doubtsOf(run: RunInfo, result: SearchResult): Note[] {
 /** Whether a doubt says that something never happens. A search of another size may then remove it. */
 export function isAbsence({ kind }: Pick<Note, "kind">): boolean {
   return ["never-enabled", "vacuous", "no-property", "unused"].includes(kind);
+}
+
+/** Whether a result shows that the action is enabled somewhere, or that the property applies. */
+export function closes(
+  { result, run }: { readonly run: RunInfo; readonly result: SearchResult },
+  { kind, name }: Pick<Note, "kind" | "name">,
+): boolean {
+  if (result.failure !== null) return false;
+  // With any number of rounds, an added behaviour may take an action that the spec never enables. A premise has a real trace.
+  const isExact = run.unlimitedRounds === undefined || (result.reduce?.rounds?.added ?? []).length === 0;
+  if (kind === "never-enabled") return isExact && (result.coverage.actions[name]?.enabled ?? 0) > 0;
+  if (kind === "no-property") return result.properties.some(({ verdict }) => verdict !== "not-checked");
+  const verdict = result.properties.find((property) => property.name === name)?.verdict;
+  return verdict === "violated" || (verdict === "holds" && judgementOf(result).sawAll);
 }
 
 function describesSearch({ kind }: Note): boolean {

@@ -2,6 +2,7 @@
 
 import type {
   AppliedFault,
+  DeclaredCheck,
   Note,
   Obstacles,
   PropertyResult,
@@ -13,6 +14,7 @@ import { listed } from "./layout.ts";
 import type { LibraryVariables, Notation } from "./notation.ts";
 import type { NoteFields } from "./notes.ts";
 import type { Shortcuts } from "./shortcuts.ts";
+import type { Sizes } from "./sizes.ts";
 import type { TypeCheck } from "./type-check.ts";
 
 /** The declarations of a model, for reports that list or draw them. */
@@ -90,7 +92,7 @@ export interface NextCommands {
 /** A next step for the user. src/check/advice finds them all. */
 export interface Advice {
   /** Set if a command or the report may replace, move or drop this advice. */
-  readonly topic?: "outlook" | "diagram" | "repair" | "violation";
+  readonly topic?: "outlook" | "diagram" | "repair";
   readonly reason: string;
   /** Alternatives, the best first. Empty if no command can work. */
   readonly commands: readonly string[];
@@ -121,6 +123,10 @@ export interface RunInfo {
   readonly atDefault?: readonly string[];
   /** With `--vary`, in its first search: whether it raises a budget or bound, and not only a number of nodes. */
   readonly raisesLimits?: boolean;
+  /** The spec's `checks`; absent if it has none. */
+  readonly checks?: readonly DeclaredCheck[];
+  /** Set if the check has searched several sizes, or its method has left something to another search. */
+  readonly sizes?: Sizes;
   /** The command that reproduces the verdict and trace. */
   readonly command: string;
   /** The command that takes the steps of the first violation under a debugger; see `withDebugCommand`. */

@@ -23,6 +23,8 @@ export interface SearchOptions {
   readonly properties: PropertySelection;
   /** Stop when this many distinct states are stored. */
   readonly statesMax: number | null;
+  /** With `statesMax` and one worker: the ordinary search also stops after this much work (work.ts). */
+  readonly workMax?: number;
   /** Set if the limit on states applies only between levels. A sample always completes its levels. */
   readonly completesLevels?: true;
   /** Do not expand states at this depth. */
@@ -102,6 +104,10 @@ export interface SearchHooks {
   readonly onFound?: (names: readonly string[]) => void;
   /** Called for each new observation of each thread that runs the spec. Locations refer to the bundle. */
   readonly onObserved?: (observation: Observation) => void;
+  /** Called at the end of an attempt, with the number of evaluations of the spec's functions. */
+  readonly onCalls?: (count: number) => void;
+  /** Returns the most workers that the search may have now, because other searches run beside it. */
+  readonly workersMax?: () => number;
   /** Aborting ends the search with its results so far (`stopped` by `interrupt`). */
   readonly signal?: AbortSignal;
   /** True ends the search as its time limit does. Unlike `signal`, that leaves time to build all traces. */

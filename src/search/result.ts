@@ -4,6 +4,7 @@ import type { WholeReader } from "../engine/split/whole-reads.ts";
 import type { Objection, Suspicion } from "../plan/objection.ts";
 import type { PathCounts } from "../plan/paths.ts";
 import type { Attempt, Method } from "../plan/plan.ts";
+import type { DeclaredCheck } from "../spec/checks.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { StandardFaultName } from "../spec/faults/index.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
@@ -24,7 +25,7 @@ import type {
 
 // Reports may import types from this file, but not from the spec layer.
 export { addedInWords } from "./methods/relaxed.ts";
-export type { AppliedFault, Census, Note, PathCounts, Remark, Sample, StandardFaultName };
+export type { AppliedFault, Census, DeclaredCheck, Note, PathCounts, Remark, Sample, StandardFaultName };
 
 export type Verdict =
   | "holds"
@@ -369,8 +370,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly found?: FoundFailure;
   /** Set in a large search: how to make it smaller. */
   readonly advice?: string;
-  /** Set if a simulation beside a large search has found a violation: its name, and the command for its trace. */
-  readonly simulated?: string;
+  /** Set while another size than the main one is searched: its values, as in `requests=2`. */
+  readonly row?: string;
   /** The attempts that the search has given up before this one, if they have reported any progress. */
   readonly earlier?: readonly EarlierAttempt[];
   /** Set in a long search whose levels still grow: what makes the model large. */

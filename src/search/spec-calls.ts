@@ -49,6 +49,17 @@ export function callEnds(): void {
   Atomics.add(slot.value.words, COUNT, 1);
 }
 
+/** Returns the number of calls that this thread has completed in its present job. */
+export function ownCalls(): number {
+  return (slot.value?.words[COUNT] ?? 0) >>> 1;
+}
+
+/** Returns the number of calls that all threads have completed. */
+export function callsIn(memory: SharedArrayBuffer): number {
+  const counts = new Int32Array(memory).filter((_, at) => at % SLOT_WORDS === COUNT);
+  return counts.reduce((sum, count) => sum + (count >>> 1), 0);
+}
+
 /** Publishes that the current call waits for another answer of a driver process. */
 export function driverWaitBegins(): void {
   // Pairs with the load in `lookAtWaits`, as does the store in `driverWaitEnds`.

@@ -24,3 +24,10 @@ export interface SpecCheck {
   /** As `--skip-idle`. */
   readonly skipIdle?: boolean;
 }
+
+/** An entry of `checks` that the spec accepts. */
+export interface DeclaredCheck {
+  readonly entry: SpecCheck;
+  /** The values of all parameters. */
+  readonly values: Readonly<Record<string, ParameterValue>>;
+}

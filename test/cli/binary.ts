@@ -76,6 +76,7 @@ export function usersEnvironment(): NodeJS.ProcessEnv {
     NODE_EXTRA_CA_CERTS,
     NO_COLOR: "1",
     DSCHECK_TYPES: undefined,
+    DSCHECK_ONE_MODEL: undefined,
     npm_config_update_notifier: "false",
   };
 }

@@ -43,9 +43,8 @@ export default defineSpec({
     const failures = m.budget("failures", p.failures);
     const alive = m.cell("alive", p.nodes);
     const lost = m.cell("lost", false);
-    const turn = m.cell("turn", 0);
     m.action("Fail", (s) => s.get(alive) > 0 && s.spend(failures).set(alive, s.get(alive) - 1), { fault: true });
-    m.action("Serve", (s) => s.get(alive) > 0 && s.set(turn, 1 - s.get(turn)).set(lost, p.nodes > 2 && !p.fixed));
+    m.action("Serve", (s) => s.get(alive) > 0 && s.set(lost, p.nodes > 2 && !p.fixed));
     m.invariant("Kept", (s) => !s.get(lost));
   },
 });`;

@@ -490,12 +490,7 @@ test("functions of a spec are called in one place", () => {
 });
 
 test("advice declares no model and starts no search, except through check/trials", () => {
-  const advising = [
-    "src/check/advice/",
-    "src/check/remedies/",
-    "src/ci-gate/smaller",
-    "src/ci-gate/coverage/",
-  ];
+  const advising = ["src/check/advice/", "src/ci-gate/smaller", "src/ci-gate/coverage/"];
   const files = sources.filter((file) => advising.some((start) => file.startsWith(start)));
   const tries = /\binstantiate\(|\bnew SpecThread\b|\b(?:reachVerdict|runAttempts|searchHere|checkApart)\(/;
   expect(files.length).toBeGreaterThan(20);

@@ -11,7 +11,6 @@ import type { Advice, RunInfo } from "../../report/run-info.ts";
 import type { Needed } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { exhaustiveOptions } from "../../simulate/spent/spent.ts";
-import { TRIAL_SIZE } from "../remedies/smaller-model.ts";
 import { type AdvisedCheck, Trials } from "../trials/trials.ts";
 import { hasSearched } from "../trials/tried.ts";
 import { type DiffCommand, diffCommand } from "./diff-command.ts";
@@ -24,8 +23,8 @@ const LOWERING_ENDS = {
   error: "an error",
 };
 
-/** The trial of a repair's model may be larger than others, because it is the only one. */
-const STATES_MAX = 3 * TRIAL_SIZE.states;
+/** The limits of the trial of a repair's model. Each count takes several seconds with the specs of examples/paper. */
+const TRIAL_SIZE = { states: 300_000, setsOfAnyRounds: 1500 };
 const SECONDS_MAX = 20;
 
 /** If an exhaustive search fails after fewer states or sets, the user can simply repeat it after the repair. */
@@ -143,7 +142,7 @@ function restoredBudgets(
 
 /** The repair has no violation at which its search could stop, so the trial continues after the failure. */
 async function ends(trials: Trials): Promise<boolean> {
-  const statesMax = trials.check.run.unlimitedRounds ? TRIAL_SIZE.setsOfAnyRounds : STATES_MAX;
+  const statesMax = trials.check.run.unlimitedRounds ? TRIAL_SIZE.setsOfAnyRounds : TRIAL_SIZE.states;
   const tried = await trials.run({ options: { continue: true, audit: false } }, { statesMax });
   return hasSearched(tried) && (tried.result.stopped?.by ?? "bounds") === "bounds";
 }

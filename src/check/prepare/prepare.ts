@@ -4,6 +4,7 @@ import type { SizedModel } from "../../bounds/declare.ts";
 import { type BundleFile, openBundle } from "../../load/bundle.ts";
 import { allowWrites } from "../../load/data-files.ts";
 import { type LoadedFile, openSpec } from "../../load/load-spec.ts";
+import { declaredChecksOf, expectFaultsNotTolerated } from "../../options/declared-checks.ts";
 import { UNLIMITED_ROUNDS } from "../../options/implied-reduce.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { checkAgainstModel, givenParameters, needsReduce } from "../../options/options-for-spec.ts";
@@ -11,6 +12,7 @@ import type { RunInfo } from "../../report/run-info.ts";
 import { watchEnvironment } from "../../sanitizer/patches/environment-reads.ts";
 import type { Prepared } from "../../search/worker-messages.ts";
 import { checkVary } from "../../simulate/vary.ts";
+import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { selectedAmong } from "../../spec/selection.ts";
 import { undeclaredAny, unlimitedIntegers } from "../../spec/unlimited/parameters.ts";
@@ -39,11 +41,17 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     const testsVary = options.varies && !options.isVaryTested;
     const varying = testsVary ? checkVary(loaded.spec, { parameters, model }, options) : null;
     const run = withUses(runInfo(loaded, model, parameters, options), model);
-    const loadInfo = { ...run, ...varying };
+    const loadInfo = { ...run, ...checksOf(loaded.spec), ...varying };
     return { spec: { moduleUrl: bundled.url, parameters }, model, loadInfo };
   } catch (error) {
     return { refused: errorData(error) };
   }
+}
+
+function checksOf(spec: Spec): Pick<RunInfo, "checks"> {
+  expectFaultsNotTolerated(spec);
+  const checks = declaredChecksOf(spec);
+  return checks.length === 0 ? {} : { checks };
 }
 
 /** Returns a function that adds to a RunInfo what "any" does not cover. Only a check with "any" loads the parser. */

@@ -8,21 +8,26 @@ import { oneOfEachGroup } from "../../report/shortcuts.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isMet } from "../../system/exit-code.ts";
+import { TIMER_MS_MAX } from "../../system/timers.ts";
 import { withAdvice, withPlacesInProgress } from "../advice/advising.ts";
 import { diagramAdvice } from "../advice/after-failure.ts";
 import { beyondOf } from "../advice/beyond.ts";
 import { bugFinderCommand } from "../advice/bug-finder.ts";
+import { IgnoreAdvice } from "../advice/ignore-advice.ts";
 import { NeedsAdvice } from "../advice/needs-advice.ts";
 import { nextCommands } from "../advice/next-commands.ts";
 import { afterNothingFound } from "../advice/nothing-found.ts";
 import { outlookAdvice } from "../advice/outlook.ts";
-import { RemedyAdvice } from "../advice/remedy-advice.ts";
 import { checkOfRepair } from "../advice/repair-check.ts";
 import { withSizeInProgress } from "../advice/size.ts";
+import { regressionAdvice, severalSizesAdvice } from "../advice/sizes-advice.ts";
 import { namesShortcuts, shortcutAdvice, sizeAdvice, speedAdvice } from "../advice/speed.ts";
 import { strongestCheck } from "../advice/strongest.ts";
 import { obstacleAdvice, withoutObstacles } from "../advice/without-obstacles.ts";
 import { type AdvisedCheck, Trials } from "../trials/trials.ts";
+
+/** A question to the spec takes about this long. */
+const GRACE_SECONDS = 2;
 
 interface Checked extends Pick<AdvisedCheck, "run" | "options"> {
   readonly result: SearchResult;
@@ -34,18 +39,26 @@ export function adviserFor(
   path: string,
   bundling: Promise<Bundle>,
   asked: CheckedOptions,
-  signal?: AbortSignal,
+  interrupt?: AbortSignal,
 ) {
   const spec = { path, bundling, options: asked };
-  const remedies = new RemedyAdvice(spec, signal);
+  const timeUp = new AbortController();
+  const timer = timerOfTrials(asked, timeUp);
+  const signal = interrupt === undefined ? timeUp.signal : AbortSignal.any([interrupt, timeUp.signal]);
+  const ignore = new IgnoreAdvice(spec, signal);
   const needs = new NeedsAdvice(spec, signal);
-  return { advising, advised, end: () => Promise.all([remedies.end(), needs.end()]) };
+  return { advising, advised, end };
+
+  async function end(): Promise<void> {
+    clearTimeout(timer);
+    await Promise.all([ignore.end(), needs.end()]);
+  }
 
   /** Adds advice to the progress of an exhaustive search. */
   function advising(hooks: SearchHooks, options: CheckedOptions): SearchHooks {
     const explain = options.printsText ? needs.ofShortcuts : undefined;
     // The advice of an outer hook takes precedence.
-    const withSize = withSizeInProgress(remedies.watching(hooks), bundling);
+    const withSize = withSizeInProgress(ignore.watching(hooks), bundling);
     return withAdvice(withPlacesInProgress(withSize, bundling), options, explain);
   }
 
@@ -56,11 +69,12 @@ export function adviserFor(
     const tried = await withoutObstacles(trials, result);
     const { verdict, kind } = conclusionOf(run, result);
     const looksFurther = verdict === "holds-within" && options.printsText === true;
-    const measured = await remedies.after(run, result);
-    const [best, others] = verdict === "stopped" ? [measured.slice(0, 1), measured.slice(1)] : [[], measured];
+    const measured = [...(await ignore.after(run, result)), ...severalSizesAdvice(run, result, options)];
+    const [best, others] = verdict === "stopped" ? [measured, []] : [[], measured];
     // The default report prints only the first entries.
     const advice = [
       ...hiddenFailures(check),
+      ...regressionAdvice(run, result, options),
       ...(await ofRepair(check)),
       ...diagramAdvice(run, result, options),
       ...best,
@@ -103,6 +117,12 @@ export function adviserFor(
     const causes = options.printsText ? await needs.ofShortcuts(run) : null;
     return shortcutAdvice(run, causes).map((reason) => ({ reason, commands: [] }));
   }
+}
+
+/** `--max-seconds` covers the advice too. A simulation uses all its time, and its advice has limits of its own. */
+function timerOfTrials({ search: { secondsMax }, seed }: CheckedOptions, end: AbortController) {
+  if (secondsMax === null || seed !== null) return undefined;
+  return setTimeout(() => end.abort(), Math.min(TIMER_MS_MAX, 1000 * (secondsMax + GRACE_SECONDS))).unref();
 }
 
 /** The failures that a shortcut has hidden in a small model, and that this check has not found. */

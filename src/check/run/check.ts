@@ -32,7 +32,7 @@ export function startCheck(): CheckRunner | null {
   return isDebugged() ? null : startRunner();
 }
 
-export interface CommandHooks extends Pick<CheckHooks, "onEnding"> {
+export interface CommandHooks extends Pick<CheckHooks, "onEnding" | "onSize"> {
   /** Adds settings that have no public option. */
   readonly adjust?: ((options: CheckedOptions) => CheckedOptions) | undefined;
 }
@@ -43,7 +43,7 @@ export async function runCheck(
   raw: RawOptions,
   caller: Caller,
   started: CheckRunner | null = null,
-  { adjust, onEnding }: CommandHooks = {},
+  { adjust, onEnding, onSize }: CommandHooks = {},
 ): Promise<FinishedRun> {
   const began = performance.now();
   const checked = checkOptions(raw, caller);
@@ -53,6 +53,7 @@ export async function runCheck(
   const hooks = {
     ...(onProgress === undefined ? {} : { onProgress }),
     ...(signal === undefined ? {} : { signal }),
+    ...(onSize === undefined ? {} : { onSize }),
   };
   const request = typeRequest(path, options);
   const { checkpoint } = options.search;

@@ -3,10 +3,11 @@
 import { type Bundle, bundleData } from "../../load/bundle.ts";
 import { fileWarnings } from "../../load/data-files.ts";
 import { declaredInSource } from "../../load/source-map.ts";
-import { commandFor } from "../../options/check-words.ts";
+import { commandFor, decisive } from "../../options/check-words.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { withSelection } from "../../options/options.ts";
 import { keysText } from "../../options/repeat-keys.ts";
+import { implyingOneModel } from "../../options/several-sizes.ts";
 import { isTla } from "../../options/tla-files.ts";
 import { unknownRun } from "../../report/formats/failed-run.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
@@ -33,8 +34,22 @@ export function describeRun(file: string, last: LastSearch, bundled: Bundle): Ru
   const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
   // A limit that came between a finding and its trace would do so again.
   const hasLimits = found.stopped !== null && found.unconfirmed === undefined;
-  const command = commandFor(file, withModelOf(repeating, info.parameters), hasLimits);
+  const command = commandFor(
+    file,
+    withModelOf(ofOneModel(repeating, info, hasLimits), info.parameters),
+    hasLimits,
+  );
   return { ...notebook.addedTo(info, found, bundled), ...remarks, command };
+}
+
+/** Adds `--one-model` if the printed command would otherwise search other sizes. */
+function ofOneModel(options: CheckedOptions, run: RunInfo, hasLimits: boolean): CheckedOptions {
+  const { given, sizes } = options;
+  const printed = { ...decisive(given), maxStates: hasLimits ? given.maxStates : undefined };
+  const hasSizes = run.declared.notation === undefined && run.implementation === undefined;
+  const isNeeded =
+    hasSizes && (sizes === "several" || run.checks !== undefined) && implyingOneModel(printed) === undefined;
+  return isNeeded ? { ...options, given: { ...given, oneModel: true } } : options;
 }
 
 export async function explainResult(

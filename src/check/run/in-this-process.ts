@@ -9,18 +9,15 @@ import type { CheckedOptions } from "../../options/options.ts";
 import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
-import type { SearchHooks } from "../../search/options.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { withoutPass } from "../../simulate/outcome.ts";
 import { EXIT } from "../../system/errors.ts";
 import { displayPath } from "../../system/paths.ts";
-import { withEarlierAttempts } from "../attempts/earlier-attempts.ts";
-import { FailureProgress } from "../attempts/failure-progress.ts";
-import { reachVerdict } from "../attempts/reach-verdict.ts";
 import type { SearchOnce } from "../attempts/run-attempts.ts";
 import { concluded } from "../notes/conclude.ts";
+import type { SearchedRow } from "../sizes/row.ts";
+import { type RowHooks, RowRunner } from "../sizes/row-runner.ts";
 import { adviserFor } from "./adviser.ts";
-import { describeRun, explainResult } from "./explain.ts";
 import { secondsSince, type TimedRun, withWholeTime } from "./whole-time.ts";
 
 export interface FinishedRun
@@ -33,7 +30,7 @@ export interface FinishedRun
   readonly internalError: string | null;
 }
 
-export interface CheckHooks extends SearchHooks {
+export interface CheckHooks extends RowHooks {
   /** Called at the end, even after an error, with the environment variables and data files that the spec read. */
   readonly onRead?: (read: VariablesRead) => void;
   /**
@@ -54,22 +51,18 @@ export async function checkHere(
   const recorder = asked.recordsBranches && new (await import("./branch-recorder.ts")).BranchRecorder();
   const bundling = bundleSpec(path, asked.files, recorder ? [recorder.rule] : [], asked.texts);
   const spec = { file: displayPath(path), bundling, options: asked };
-  // The searches of a simulation have their own progress.
-  const watched = asked.seed === null ? withEarlierAttempts(hooks, bundling) : hooks;
-  const progress = new FailureProgress(watched);
   const adviser = adviserFor(path, bundling, asked, hooks.signal);
+  const runner = new RowRunner(spec, { path, hooks, searchOnce, advising: adviser.advising });
   try {
-    const { advising } = adviser;
-    const last = await reachVerdict(spec, { path, hooks: watched, progress, searchOnce, advising });
-    const { options, found } = last;
+    const row = await decidingRow(runner);
+    const { options, found, repeating } = row.last;
     // The time of a resumed search includes that of the earlier commands.
     const earlierSeconds = Math.max(0, found.seconds - secondsSince(began));
     const bundled = await bundling;
-    const described = describeRun(spec.file, last, bundled);
-    const result = await explainResult(described, last, bundled, progress);
-    const run = await adviser.advised({ run: described, result, options, repeating: last.repeating });
+    const result = await runner.explain(row);
+    const run = await adviser.advised({ run: row.run, result, options, repeating });
     const finished = {
-      ...reported(run, options.neverPasses ? withoutPass(result) : result, options),
+      ...reported(run, asked.neverPasses ? withoutPass(result) : result, asked),
       internalError: found.failure?.kind === "internal" ? found.failure.message : null,
       variablesRead: variablesRead(bundled),
       ...(recorder && { branches: recorder.branchesOf(bundled) }),
@@ -77,12 +70,21 @@ export async function checkHere(
     };
     return withWholeTime(finished, began);
   } finally {
-    progress.end();
+    await runner.end();
     await adviser.end();
     const bundled = await bundling.catch(() => null);
     if (bundled !== null) hooks.onRead?.(variablesRead(bundled));
     bundled?.dispose();
   }
+}
+
+/** The main search begins at once. Only a check that may need further rows loads the scheduler. */
+async function decidingRow(runner: RowRunner): Promise<SearchedRow> {
+  const { asked } = runner;
+  const main = runner.start({ role: "main", options: asked });
+  const run = asked.sizes === undefined || asked.seed !== null ? null : await main.loaded;
+  if (run === null || run.declared.notation !== undefined) return main.done;
+  return (await import("../sizes/schedule.ts")).searchSizes(runner, main, run);
 }
 
 /** Doubts are only warnings here. A caller that gives the result to the user concludes it again, with the user's policy. */

@@ -50,6 +50,7 @@ async function answer(request: Extract<ToProcess, { type: "check" }>): Promise<v
   const onProgress = (progress: Progress): void => void send({ type: "progress", progress });
   const hooks: CheckHooks = {
     onProgress,
+    onSize: (row) => void send({ type: "size", row }),
     onRead: (read) => void send({ type: "read", read }),
     signal: stopping.signal,
   };

@@ -9,6 +9,7 @@ import type { VariablesRead } from "../../load/content-hash.ts";
 import type { CheckedOptions } from "../../options/options.ts";
 import { grouped } from "../../report/layout.ts";
 import { repeatText } from "../../report/progress/found-text.ts";
+import type { SizeRow } from "../../report/sizes.ts";
 import { inheritedArguments, inheritedEnvironment } from "../../search/node-options.ts";
 import type { Progress } from "../../search/result.ts";
 import { type ErrorData, thrownFrom } from "../../system/error-data.ts";
@@ -31,6 +32,7 @@ export type ToProcess =
 
 export type FromProcess =
   | { readonly type: "progress"; readonly progress: Progress }
+  | { readonly type: "size"; readonly row: SizeRow }
   | { readonly type: "read"; readonly read: VariablesRead }
   | { readonly type: "ending" }
   /** Comes before the result, if the process has cleaned up for another check. */
@@ -74,7 +76,7 @@ export class CheckProcess {
   async check(
     path: string,
     options: CheckedOptions,
-    { onProgress, onRead, onEnding, signal }: CheckHooks,
+    { onProgress, onSize, onRead, onEnding, signal }: CheckHooks,
     mayStay = false,
   ): Promise<FinishedRun> {
     if (this.#startError !== null) throw notStarted(await this.#startError);
@@ -97,6 +99,7 @@ export class CheckProcess {
           silence?.refresh();
           if (message.type === "done") resolve(message.checked);
           else if (message.type === "error") reject(thrownFrom(message.error));
+          else if (message.type === "size") onSize?.(message.row);
           else if (message.type === "read") onRead?.(message.read);
           else if (message.type === "ending") onEnding?.();
           else if (message.type === "staying")

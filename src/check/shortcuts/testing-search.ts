@@ -18,10 +18,11 @@ import type { Note, Observation } from "../../spec/notes.ts";
 import { type HiddenRead, hiddenReadsIn } from "../../spec/shortcuts/hidden-fields.ts";
 import { switchNameOf } from "../../spec/shortcuts/switch.ts";
 import { orElse } from "../../system/errors.ts";
+import { TIMER_MS_MAX } from "../../system/timers.ts";
 import { firstByKey } from "../../util/maps.ts";
 import { EarlyTest, type Test } from "./early-test.ts";
 import { assumedOfCopy } from "./edited-copy.ts";
-import type { TestResult } from "./model-test.ts";
+import type { TestRequest, TestResult } from "./model-test.ts";
 import { areRecorded } from "./record.ts";
 import { requestOf, testInThreads } from "./run-test.ts";
 import { describeHidden, describeRead } from "./switch-off.ts";
@@ -83,8 +84,8 @@ export class ShortcutTester {
     const began = performance.now();
     const tested =
       (await early.resultFor(found, request)) ??
-      (request === null ? NO_TESTS : await this.#test(run, request, signal));
-    if (tested === null) return { searched: { ...last, found: asInterrupted(found) }, objection: null };
+      (request === null ? NO_TESTS : await this.#testInTime(run, request, secondsForTest(options, found)));
+    if (tested === null) return { searched: { ...last, found: asCutShort(found, signal) }, objection: null };
     const timed = {
       ...last,
       found: { ...found, seconds: found.seconds + (performance.now() - began) / 1000 },
@@ -105,6 +106,22 @@ export class ShortcutTester {
       switchedOff: options.switchedOff?.shortcuts ?? [],
     };
     return { searched: { ...timed, loadedInfo: withShortcuts(run, found, evidence) }, objection: null };
+  }
+
+  async #testInTime(run: RunInfo, request: TestRequest, seconds: number | null): Promise<TestResult | null> {
+    const { signal } = this.#check;
+    if (seconds === null) return this.#test(run, request, signal);
+    const timeUp = new AbortController();
+    const timer = setTimeout(() => timeUp.abort(), Math.min(TIMER_MS_MAX, 1000 * seconds));
+    try {
+      return await this.#test(
+        run,
+        request,
+        signal ? AbortSignal.any([signal, timeUp.signal]) : timeUp.signal,
+      );
+    } finally {
+      clearTimeout(timer);
+    }
   }
 
   readonly #test: Test = async (run, request, stop) => {
@@ -136,9 +153,18 @@ function readsOfShortcuts({ notebook, found }: ObservedSearch, run: RunInfo, isP
   return firstByKey(reads, ({ shortcut }) => shortcut);
 }
 
-function asInterrupted(found: SearchResult): SearchResult {
-  const message = "interrupted while the shortcuts were being tested; no verdict";
-  return withoutVerdict(found, { by: "interrupt", message, growing: "" });
+/** With several sizes, `--max-seconds` covers the whole command. Otherwise it limits only the search. */
+function secondsForTest(
+  { sizes, search: { secondsMax } }: CheckedOptions,
+  found: SearchResult,
+): number | null {
+  return sizes === "several" && secondsMax !== null ? Math.max(0, secondsMax - found.seconds) : null;
+}
+
+function asCutShort(found: SearchResult, signal: AbortSignal | undefined): SearchResult {
+  const by = signal?.aborted ? "interrupt" : "seconds";
+  const message = `${by === "interrupt" ? "interrupted" : "stopped at --max-seconds"} while the shortcuts were being tested; no verdict`;
+  return withoutVerdict(found, { by, message, growing: "" });
 }
 
 function withShortcuts(

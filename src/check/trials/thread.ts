@@ -10,7 +10,6 @@ import type { AskedModel } from "./questions/question.ts";
 /** Most checks ask one question at most, so each is loaded on demand. */
 const QUESTIONS = {
   profile: async () => (await import("./questions/profile.ts")).profileOf,
-  parameterOfRounds: async () => (await import("./questions/rounds.ts")).parameterOfRounds,
   withIgnore: async () => (await import("./questions/ignore.ts")).tryIgnore,
   firstWider: async () => (await import("./questions/wider.ts")).firstWider,
   widened: async () => (await import("./questions/wider.ts")).widened,

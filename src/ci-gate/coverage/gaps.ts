@@ -3,24 +3,12 @@
  * fails the check only if no other check closes it, because one model need not be large enough for all.
  */
 
-import { judgementOf } from "../../report/conclusion.ts";
-import type { ReportInput } from "../../report/formats/report-input.ts";
+import { closes } from "../../report/doubts.ts";
 import type { Note, ReportedNote } from "../../report/notes.ts";
 import type { CiRow } from "../gate-text.ts";
 import { expectsNoFinding } from "../uncovered.ts";
 
 type Gap = Pick<Note, "kind" | "name">;
-
-/** Whether a result shows that the action is enabled somewhere, or that the property applies. */
-export function closes({ result, run }: Pick<ReportInput, "run" | "result">, { kind, name }: Gap): boolean {
-  if (result.failure !== null) return false;
-  // With any number of rounds, an added behaviour may take an action that the spec never enables. A premise has a real trace.
-  const isExact = run.unlimitedRounds === undefined || (result.reduce?.rounds?.added ?? []).length === 0;
-  if (kind === "never-enabled") return isExact && (result.coverage.actions[name]?.enabled ?? 0) > 0;
-  if (kind === "no-property") return result.properties.some(({ verdict }) => verdict !== "not-checked");
-  const verdict = result.properties.find((property) => property.name === name)?.verdict;
-  return verdict === "violated" || (verdict === "holds" && judgementOf(result).sawAll);
-}
 
 /** A check that expects a violation has a wrong protocol, so it says nothing about the correct one. */
 export function mayClose(other: CiRow, row: CiRow): boolean {

@@ -1,12 +1,12 @@
 /** Finds the bound to raise for an action that is never enabled, or a vacuous property, by short searches. */
 
 import { hasSearched } from "../../check/trials/tried.ts";
+import { closes } from "../../report/doubts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { listed } from "../../report/layout.ts";
 import type { ReportedNote } from "../../report/notes.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { type TrialSetting, withTrials } from "../trials.ts";
-import { closes } from "./gaps.ts";
 
 /** The time for one search, and for all searches of a run. */
 const SECONDS_MAX = { each: 10, all: 40 } as const;

@@ -6,10 +6,9 @@
  * error of the spec, and it ends with an objection or at a limit. The exit code cannot tell a refusal from an impure spec.
  * The cache has no such results, so every run decides this anew, even if the bounded search is cached.
  */
-import { capital } from "../../report/layout.ts";
 import type { CiRow } from "../gate-text.ts";
 import { type CiOptions, type LookedUp, lookUp, rowOf } from "../run-check.ts";
-import { isOutgrown, remediesInWords } from "../smaller.ts";
+import { isOutgrown } from "../smaller.ts";
 import { boundedCheck } from "./bounded-check.ts";
 
 export async function rowWithFallback(
@@ -33,10 +32,7 @@ export async function rowWithFallback(
   const replacement = await rowOf(bounded, { ...options, checkpoints: null }, secondsLeft());
   if (replacement.input === null) return { ...replacement, changed: row.changed };
   const values = Object.entries(check.fallback).map(([name, value]) => `${name}=${value}`);
-  const [remedy] =
-    row.input!.result.failure === null ? await remediesInWords(check, row.input!, options) : [];
-  const advice = remedy === undefined ? "" : `. ${capital(remedy)}`;
-  const fellBack = `FELL BACK to ${values.join(", ")}. The full check gave no verdict: ${reason}${advice}`;
+  const fellBack = `FELL BACK to ${values.join(", ")}. The full check gave no verdict: ${reason}`;
   const { run, result } = replacement.input;
   const isTimeUp = result.stopped?.by === "seconds" && run.limits.seconds === check.fallbackSeconds;
   const limit = isTimeUp ? [`the field fallbackSeconds sets this limit of ${check.fallbackSeconds} s`] : [];

@@ -10,7 +10,10 @@ import { reportTargets, type Target, writeReports } from "../../io/report-files.
 import { jsonText, paint, print, width } from "../../io/terminal.ts";
 import { refuseConflicts } from "../../options/combinations/refuse.ts";
 import { allowingReduce } from "../../options/implied-reduce.ts";
+import { withSizes } from "../../options/several-sizes.ts";
 import { progressLine } from "../../report/progress/progress.ts";
+import type { SizeRow } from "../../report/sizes.ts";
+import { sizeRowLines } from "../../report/text/sizes-text.ts";
 import type { SearchHooks } from "../../search/options.ts";
 import type { Progress } from "../../search/result.ts";
 import { writeInternalError } from "../../system/errors.ts";
@@ -55,15 +58,18 @@ export async function checkAndReport(
   // --max-depth ends the search at a known depth, so an estimate of the remaining levels would be wrong.
   const estimate = !given.values.has("max-depth");
   const [graphFile] = given.values.get("dump-graph") ?? [];
-  const checked = await runAndReport(given, { json, targets, estimate, log }, async (hooks) => {
+  const checked = await runAndReport(given, { json, targets, estimate, log }, async (hooks, _, onSize) => {
     if (graphFile !== undefined) await (await import("./dump-graph.ts")).dumpGraph(given, graphFile);
     const raw = { ...rawOptions(given), ...hooks };
     return runCheck(given.spec!, raw, "command", started, {
       adjust: (options) => ({
-        ...allowingReduce(adjust?.(options) ?? options),
+        ...withSizes(allowingReduce(adjust?.(options) ?? options)),
+        // The graph shows one model.
+        ...(graphFile !== undefined && { sizes: "one" }),
         printsText: hasText(json, targets),
       }),
       onEnding: stopHandlingInterrupts,
+      onSize,
     });
   });
   if (graphFile !== undefined)
@@ -82,6 +88,7 @@ export async function runAndReport(
   run: (
     hooks: Required<Pick<SearchHooks, "onProgress" | "signal">>,
     notify: (line: string) => void,
+    onSize: (row: SizeRow) => void,
   ) => Promise<FinishedRun>,
 ): Promise<FinishedRun> {
   const began = performance.now();
@@ -99,11 +106,17 @@ export async function runAndReport(
     progress.clear();
     if (!quiet) process.stderr.write(`dscheck: ${line}\n`);
   };
+  let rowCount = 0;
+  const onSize = (row: SizeRow): void => {
+    if (json || quiet) return;
+    progress.clear();
+    process.stdout.write(`${sizeRowLines(row, rowCount++ === 0, width()).join("\n")}\n`);
+  };
   interruptible();
   const checked = await reportingFailure(given, async () => {
     try {
       expectEffect(given, targets);
-      return withWholeTime(await run({ onProgress, signal: interrupted }, notify), began);
+      return withWholeTime(await run({ onProgress, signal: interrupted }, notify, onSize), began);
     } finally {
       progress.clear();
     }
@@ -123,7 +136,8 @@ export async function runAndReport(
   const printed = await writeReports(targets, input, (sentence) => written.push(sentence));
   const { textOfRun } = await import("../../report/formats/kinds.ts");
   const isSummary = quiet || log?.replacesDetails === true;
-  const style = { paint: paint(), width: width(), quiet: isSummary, written };
+  const style = { paint: paint(), width: width(), quiet: isSummary, written, omitsSizes: rowCount > 0 };
+  if (rowCount > 0) await print("\n");
   if (log !== undefined) await print(log.beforeReport(checked));
   await print((json ? jsonText(checked.report) : await textOfRun(input, style)) + printed);
   return checked;

@@ -32,6 +32,7 @@ import { interruptible, stopHandlingInterrupts } from "../../system/interrupt.ts
 import { displayPath } from "../../system/paths.ts";
 import { shellCommand } from "../../system/shell.ts";
 import { statOfInput } from "../../system/stat.ts";
+import { TIMER_MS_MAX } from "../../system/timers.ts";
 import { FORMATS, type FormatInput } from "./conform-formats.ts";
 import { conformReport } from "./conform-report.ts";
 import { conformText } from "./conform-text.ts";
@@ -190,7 +191,7 @@ function inTime(answer: Promise<JudgedLog>, file: string, secondsMax: number | n
   return new Promise((done, failed) => {
     const timer = setTimeout(
       () => failed(new UserError(EXIT.stopped, message)),
-      Math.min(2000 * secondsMax + GRACE_MS, 2 ** 31 - 1),
+      Math.min(2000 * secondsMax + GRACE_MS, TIMER_MS_MAX),
     );
     answer.then(done, failed).finally(() => clearTimeout(timer));
   });

@@ -33,7 +33,7 @@ export const COMMAND_GROUPS: Readonly<Record<string, readonly (readonly [Command
 };
 
 export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
-  Model: ["nodes", "set", "faults", "config", "library", "message-fields", "pattern", "at"],
+  Model: ["nodes", "set", "faults", "one-model", "config", "library", "message-fields", "pattern", "at"],
   "What to check": [
     "property",
     "skip-property",

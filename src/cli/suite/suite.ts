@@ -11,6 +11,7 @@ import { differencesFrom, optionsOf, wordsOf } from "../../ci-gate/recorded-chec
 import type { Resources } from "../../io/raw-options.ts";
 import { loadDefaultExport } from "../../load/load-spec.ts";
 import { type CheckedOptions, checkOptions } from "../../options/options.ts";
+import { withSizes } from "../../options/several-sizes.ts";
 import { errorReport } from "../../report/formats/failed-run.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
 import { errorData } from "../../system/error-data.ts";
@@ -100,7 +101,7 @@ export function runRecorded(
   holding: CheckedOptions["holding"] = null,
 ): Promise<FinishedRun> {
   const options = checkOptions({ ...optionsOf(check), ...resources }, "program");
-  return checkApart(inSpecs(check.spec), { ...options, holding }, { signal });
+  return checkApart(inSpecs(check.spec), { ...withSizes(options), holding }, { signal });
 }
 
 /** Returns the command that runs a check of a packaged spec. */

@@ -29,6 +29,7 @@ export type Option =
   | "nodes"
   | "set"
   | "faults"
+  | "oneModel"
   | "config"
   | "library"
   | "messageFields"

@@ -34,6 +34,7 @@ import type { NoteFields } from "../notes.ts";
 import type { SummaryLine } from "../outcome.ts";
 import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import type { Shortcuts } from "../shortcuts.ts";
+import type { SizeRow } from "../sizes.ts";
 import { storyOf } from "../story.ts";
 import { violatedBy } from "../text/findings.ts";
 import { summaryOf } from "../text/summary.ts";
@@ -151,6 +152,11 @@ export interface CheckReport extends NoteFields, TlaFiles {
   readonly states: SearchResult["states"];
   /** The stuck states that are not final, and no deadlocks only because of a bound or budget; absent if none. */
   readonly excused?: number;
+  /**
+   * One row for each size that was searched; absent if the check has only one search. The other fields describe the row
+   * with `isReported`: the main size, or the one that has failed.
+   */
+  readonly sizes?: readonly SizeRow[];
   /** The number of distinct states at each depth. */
   readonly levels: readonly number[];
   /** The verdict of each property. */
@@ -283,6 +289,7 @@ export function checkReport(
     summary: summaryOf({ run, result, expected: ending.expected }),
     states: result.states,
     ...(result.excused === undefined ? {} : { excused: result.excused }),
+    ...(run.sizes && { sizes: run.sizes.rows }),
     levels: result.levels,
     properties: result.properties,
     ...(run.selected?.added === undefined ? {} : { added: run.selected.added }),

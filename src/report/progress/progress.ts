@@ -64,12 +64,12 @@ function withLastingLines(stream: ProgressStream, lines: ProgressLine): Progress
   };
   return {
     show(progress) {
-      const { size, advice, simulated, found, seconds } = progress;
+      const { size, advice, found, seconds } = progress;
       // A short search logs nothing without a terminal.
       if (stream.isTTY === true || seconds >= PLAIN_SECONDS)
         for (const text of restartTexts(progress)) print(text, "Restart", text);
       if (found === undefined)
-        for (const [label, text] of Object.entries({ Found: simulated, Size: size, Next: advice }))
+        for (const [label, text] of Object.entries({ Size: size, Next: advice }))
           print(label === "Next" ? `Next ${text}` : label, label, text);
       lines.show(progress);
     },
@@ -130,7 +130,8 @@ function movingLines(
       if (draw === null || now() - shownAt < INTERVAL_MS) return;
       shownAt = now();
       const columns = Math.min(stream.columns || COLUMNS_MAX, COLUMNS_MAX);
-      const lines = [...(name === null ? [] : [name]), progressText(progress, speed.generated)];
+      const title = name ?? progress.row;
+      const lines = [...(title === undefined ? [] : [title]), progressText(progress, speed.generated)];
       const left = estimate ? leftText(progress, speed.expanded) : null;
       lines.push(...earlierInWords(progress));
       if (progress.found?.stage === "continuing") lines.push(stageText(progress.found));
@@ -164,12 +165,13 @@ async function terminalLines(stream: ProgressStream): Promise<{ (text: string): 
 function plainLines(stream: ProgressStream, { estimate, name }: Required<ProgressOptions>): ProgressLine {
   const speedAt = speedometer();
   let lastGrowing = "";
-  const start = name === null ? "" : `${name}: `;
   let due = name === null ? PLAIN_SECONDS : NAMED_SECONDS;
   return {
     show(progress) {
       const speed = speedAt(progress);
       if (progress.seconds < due) return;
+      const title = name ?? progress.row;
+      const start = title === undefined ? "" : `${title}: `;
       due = (Math.floor(progress.seconds / PLAIN_SECONDS) + 1) * PLAIN_SECONDS;
       const left = estimate ? leftText(progress, speed.expanded) : null;
       stream.write(`${start}${progressText(progress, speed.generated)}${left === null ? "" : `  ${left}`}\n`);

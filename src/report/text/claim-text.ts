@@ -18,13 +18,14 @@ import { faultsOfRun, lacksFaults } from "./faults-text.ts";
 import type { Paragraph } from "./labels.ts";
 import { pathsInWords } from "./paths-text.ts";
 import { noveltyInWords, resizedInWords, walksInWords } from "./simulation-text.ts";
+import { sizesInWords } from "./sizes-text.ts";
 import { sparkInWords } from "./spark-text.ts";
 import { refutingInWords, roundsInWords } from "./unlimited-text.ts";
 import { isError, verdictParagraphs } from "./verdict-text.ts";
 
 /** The paragraphs of each line. A line without paragraphs is omitted. */
 export type ClaimParagraphs = Readonly<
-  Record<"found" | "checked" | "bounds" | "faults" | "assumed" | "search" | "verdict", readonly Paragraph[]>
+  Record<"checked" | "bounds" | "faults" | "assumed" | "search" | "verdict", readonly Paragraph[]>
 >;
 
 export function claimParagraphs(
@@ -38,8 +39,8 @@ export function claimParagraphs(
   const hasScope = !compact || result.violations.length === 0 || conclusion.claimsAbsence;
   const assumed = assumptionsInWords(run, conclusion, compact);
   const caveats = caveatsInWords(run, result, conclusion, assumed.length > 0);
+  const ofSizes = run.sizes === undefined ? [] : sizesInWords(run.sizes);
   return {
-    found: adviceInWords((run.advice ?? []).filter(({ topic }) => topic === "violation")),
     checked: [...(compact ? checkedInWords(run, result) : []), ...coverageInWords(run, result, compact)],
     bounds: hasScope ? boundsInWords(run, result, compact) : [],
     faults: hasScope ? faultsOfRun(run, result, compact) : [],
@@ -50,6 +51,7 @@ export function claimParagraphs(
     search: searchInWords(run, result, compact),
     verdict: [
       ...verdictParagraphs(run, result),
+      ...(ofSizes.length === 0 ? [] : [ofSizes.join(" ")]),
       ...(caveats.length === 0 ? [] : [caveats.join(" ")]),
       ...(expected === null ? [] : [`Expected ${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]),
       ...doubtedInWords(run, conclusion, expected),
@@ -82,7 +84,9 @@ function caveatsInWords(
   const assuming = isTraceReal ? "The trace is real; only the properties that hold rest" : "This rests";
   return [
     isOnlyError && !claimsAbsence && "This error does not say whether the properties hold.",
-    (isPass || kind === "nothing-found") && lacksFaults(run, result) && "No faults were injected.",
+    (isPass || kind === "nothing-found") &&
+      lacksFaults(run, result) &&
+      `No faults were injected${run.sizes ? " in the main size" : ""}.`,
     hasAssumptions && kind !== "stopped" && `${assuming} on the assumptions above.`,
   ].filter((sentence) => sentence !== false);
 }

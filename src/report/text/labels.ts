@@ -2,7 +2,7 @@
 import { hang } from "../layout.ts";
 
 export const LABELS = [
-  "Found",
+  "Sizes",
   "Checked",
   "Bounds",
   "Faults",

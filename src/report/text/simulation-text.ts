@@ -1,10 +1,6 @@
 /** Describes what `--simulate` covered. */
 
-import type {
-  ProgressObstacle,
-  SearchedNeighbour,
-  WalkCoverage,
-} from "../../search/methods/simulation-result.ts";
+import type { ProgressObstacle, WalkCoverage } from "../../search/methods/simulation-result.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { isTemporal } from "../lasso.ts";
@@ -168,35 +164,4 @@ export function gapsInWords({ neverTaken, neverReached, undivided }: WalkCoverag
     ...(undivided === undefined ? [] : [`not counted: the actions inside ${undivided.join(", ")}`]),
     ...(neverReached.length === 0 ? [] : [`goals never reached: ${neverReached.join(", ")}`]),
   ];
-}
-
-/** Describes the searches of neighbours. After a violation or an error, only the neighbour that has it matters. */
-export function neighboursInWords({ simulation, violations, failure }: SearchResult): string[] {
-  const { neighbours = [] } = simulation ?? {};
-  const failed = neighbours.find(({ outcome }) => outcome === "failed");
-  if (failed !== undefined)
-    return [`found by ${failed.isReduced ? "--reduce" : "an exhaustive search"} with ${changesOf(failed)}`];
-  if (violations.length > 0 || failure !== null) return [];
-  const line = (title: string, isComplete: boolean): string[] => {
-    const chosen = neighbours.filter(({ outcome }) => (outcome === "complete") === isComplete);
-    return chosen.length === 0 ? [] : [`${title}: ${chosen.map(neighbourInWords).join(", ")}`];
-  };
-  return [...line("searched completely", true), ...line("not searched completely", false)];
-}
-
-/** Returns the parameters in which a neighbour differs, as in `restart=0 requests=3`. */
-function changesOf({ parameter, value, others }: SearchedNeighbour): string {
-  return Object.entries({ [parameter]: value, ...others })
-    .map((entry) => entry.join("="))
-    .join(" ");
-}
-
-function neighbourInWords(neighbour: SearchedNeighbour): string {
-  const { outcome, states, depth, isReduced } = neighbour;
-  const end = outcome === "interrupt" ? "an interrupt" : `--max-${outcome}`;
-  const extent = outcome === "complete" ? "for safety only" : `until ${end}`;
-  if (isReduced) return `${changesOf(neighbour)} (by --reduce, ${extent})`;
-  if (states === 0) return `${changesOf(neighbour)} (not begun)`;
-  const cut = outcome === "complete" ? "" : ` to depth ${grouped(depth)}, until ${end}`;
-  return `${changesOf(neighbour)} (${plural(states, "state")}${cut})`;
 }

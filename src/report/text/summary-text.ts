@@ -10,6 +10,7 @@ import { adviceInWords, claimParagraphs } from "./claim-text.ts";
 import { type Label, labelled, type Paragraph } from "./labels.ts";
 import { noteLines } from "./notes-text.ts";
 import { sizeInWords } from "./size-text.ts";
+import { sizeRowLines } from "./sizes-text.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 
 /** Only `--verbose` prints more advice. A search without a verdict has room for a second remedy. */
@@ -30,10 +31,11 @@ export function summaryLines(
   const claim = claimParagraphs(run, result, expected, compact);
   const explained =
     result.findings === undefined && (violations.length === 1 || options.quiet) ? violations : [];
-  const next = (run.advice ?? []).filter(({ topic }) => topic !== "violation");
+  const sizes = options.omitsSizes ? [] : (run.sizes?.rows ?? []);
+  const next = run.advice ?? [];
   const nextMax = compact ? ADVICE_MAX[verdict === "stopped" ? "stopped" : "usual"] : Infinity;
   return [
-    ...row("Found", claim.found).map(paint.bad),
+    ...sizes.flatMap((one, at) => sizeRowLines(one, at === 0, width)),
     ...row("Checked", claim.checked),
     ...row("Bounds", claim.bounds),
     ...row("Faults", claim.faults),

@@ -12,6 +12,7 @@ import type { Expected, RunInfo } from "../run-info.ts";
 import { claimParagraphs, measurementsInWords } from "./claim-text.ts";
 import type { Paragraph } from "./labels.ts";
 import { type Replayed, replayLines } from "./replay-lines.ts";
+import { sizeRowText } from "./sizes-text.ts";
 
 export interface Concluded {
   readonly run: RunInfo;
@@ -34,7 +35,7 @@ export function summaryOf({ run, result, expected, replay }: Concluded): Summary
   const claim = claimParagraphs(run, result, expected, true);
   const measurements = new Set<Paragraph>(measurementsInWords(result));
   return [
-    lineOf("Found", claim.found),
+    lineOf("Sizes", (run.sizes?.rows ?? []).map(sizeRowText)),
     lineOf("Checked", claim.checked),
     lineOf("Bounds", claim.bounds),
     lineOf("Faults", claim.faults),

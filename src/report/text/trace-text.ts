@@ -51,6 +51,8 @@ export interface TextOptions {
   readonly compact?: boolean;
   /** Set if the caller prints the cause of a failure itself. */
   readonly omitsCause?: boolean;
+  /** Set if the caller has printed the row of each size already. */
+  readonly omitsSizes?: boolean;
   /** Also print the counts for each action. */
   readonly coverage?: boolean;
   /** A sentence for each report file that the command has written. */

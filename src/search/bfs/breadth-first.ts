@@ -13,6 +13,8 @@ import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, statsOf } from "../../engine/store/memory.ts";
 import { DISK } from "../disk/control.ts";
 import type { Sample } from "../result.ts";
+import { ownCalls } from "../spec-calls.ts";
+import { workOf } from "../work.ts";
 import { BatchChecks } from "./batch-checks.ts";
 import { BFS } from "./control.ts";
 
@@ -35,6 +37,7 @@ interface BreadthFirstOptions {
   readonly deadlock: boolean;
   readonly worker: number;
   readonly sample: Sample | null;
+  readonly workMax?: number | undefined;
   /** The hashes of the only states to expand; null if the search has no guide. */
   readonly guided?: ReadonlySet<number> | null;
   /** Returns whether the states in memory must go to disk before more are stored. */
@@ -51,6 +54,7 @@ export class BreadthFirst implements Pass {
   readonly #space: StateSpace;
   readonly #batchChecks: BatchChecks;
   readonly #deadlock: boolean;
+  readonly #workMax: number;
   readonly #isFull: () => boolean;
   readonly #onSteps: (() => void) | null;
   readonly #stats: Float64Array;
@@ -70,6 +74,7 @@ export class BreadthFirst implements Pass {
     const { space, memory, checks, findings } = engine;
     this.#engine = engine;
     this.#isFull = options.isFull;
+    this.#workMax = options.workMax ?? Number.POSITIVE_INFINITY;
     this.#onSteps = options.onSteps ?? null;
     this.skipsStuttering =
       this.#onSteps === null && checks.all.every(({ stuttering }) => stuttering.size === 0);
@@ -125,9 +130,15 @@ export class BreadthFirst implements Pass {
   mustPause(): boolean {
     const { control } = this.#memory;
     const statesMax = control[BFS.statesMax];
-    if (statesMax > 0 && this.#space.table.roots.idCount >= statesMax && !this.isOver())
+    if (statesMax > 0 && this.#isAtLimit(statesMax) && !this.isOver())
       control[CONTROL.interrupt] = STOP.states;
     return this.isOver() || this.#isFull();
+  }
+
+  #isAtLimit(statesMax: number): boolean {
+    const distinct = this.#space.table.roots.idCount;
+    const work = workOf({ distinct, generated: this.#stats[STATS.generated], calls: ownCalls() });
+    return distinct >= statesMax || work >= this.#workMax;
   }
 
   isOver(): boolean {

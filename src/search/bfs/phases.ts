@@ -28,6 +28,7 @@ export function bfsPhases(context: WorkerContext, { worker, onSteps, guided = nu
     deadlock: options.deadlock,
     worker,
     sample: sampleOf(options),
+    workMax: options.workMax,
     guided,
     isFull: () => disk?.states.isFull() ?? false,
     ...(onSteps && { onSteps: () => onSteps(engine.space, engine.parts) }),

@@ -243,7 +243,6 @@ export default defineSpec({ name: "reads", model(m) {
   const nodes = m.orderedIds("node", 3);
   m.cell("x", 0);
   m.action("Read", { i: nodes }, (s) => s);
-  m.final("Idle", () => true);
   m.stepProperty("NotSecond", (_, __, { Read }) => Read?.i.number !== 2, { sees: { Read: ["i"] } });
 } });`,
   );

@@ -1,22 +1,19 @@
-/** The facts about a model that its trials need, and that only its declarations show. */
+/** The facts about a model that the search of other sizes needs, and that only its declarations show. */
 
 import type { ParameterValues } from "../../../bounds/declare.ts";
-import { type Dimension, dimensionsOf } from "../../../bounds/dimensions.ts";
-import { ModelSpace } from "../../../bounds/space.ts";
-import { whyNoPaths } from "../../../reduce/paths/accepted.ts";
-import { SPENDS_MAX } from "../../../reduce/paths/graph/spends.ts";
-import type { StateVariable } from "../../../spec/state/state-variable.ts";
+import { type Resizing, resizingsOf } from "../../../bounds/resizing.ts";
+import { mayReduce } from "../../../reduce/reduce-off.ts";
 import type { AskedModel } from "./question.ts";
 
 export interface Profile {
-  readonly dimensions: readonly Dimension[];
+  readonly resizings: readonly Resizing[];
   /** The check's values of the parameters that have another default in a simulation. */
   readonly searchValues: ParameterValues;
-  /** Whether the search by paths accepts the declarations, and each budget fits in a case. */
-  readonly fitsPaths: boolean;
+  /** Whether `--reduce` can check the model's safety. */
+  readonly fitsReduce: boolean;
 }
 
-export function profileOf({ loaded, parameters: given, properties }: AskedModel): Profile {
+export function profileOf({ loaded, parameters: given }: AskedModel): Profile {
   const { spec } = loaded;
   const parameters = loaded.resolve(given);
   const model = loaded.instantiate(parameters);
@@ -24,12 +21,8 @@ export function profileOf({ loaded, parameters: given, properties }: AskedModel)
     one.type === "integer" && one.simulate !== undefined ? name : [],
   );
   return {
-    dimensions: dimensionsOf(new ModelSpace(spec, { parameters, model }, properties)),
+    resizings: resizingsOf(spec, { parameters, model }),
     searchValues: Object.fromEntries(withOtherDefault.map((name) => [name, parameters[name]])),
-    fitsPaths: whyNoPaths(model, properties) === null && model.variables.every(fitsInCase),
+    fitsReduce: mayReduce(model, { properties: { only: "safety", skipped: [] } }),
   };
-}
-
-function fitsInCase({ role, limit }: StateVariable): boolean {
-  return role !== "budget" || limit <= SPENDS_MAX || limit === Number.POSITIVE_INFINITY;
 }

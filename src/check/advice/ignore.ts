@@ -1,34 +1,25 @@
 /**
- * The remedy `m.ignore`. Learning its test may repeat the search and save no state, so a trial on the first levels decides. It
+ * The advice to add `m.ignore`. Learning its test may repeat the search and save no state, so a trial on the first levels decides. It
  * cannot foresee a drop that only a later level shows to be wrong.
  */
 import { sourcePlace } from "../../load/source-map.ts";
 import { planFor } from "../../plan/plan.ts";
 import { listed } from "../../report/layout.ts";
 import type { IgnoreTrial } from "../trials/questions/ignore.ts";
-import type { AdvisedCheck } from "../trials/trials.ts";
+import type { AdvisedCheck, Trials } from "../trials/trials.ts";
 import { answerOr } from "../trials/tried.ts";
 import { refusalsInWords } from "./refusals.ts";
-import { factorInWords, type LargeCheck, type Suggestion } from "./remedy.ts";
 
 const TRIAL = { statesMax: 5000, memoryBytesMax: 2 ** 29, secondsMax: 30 };
 
 /** A change is advised only if it saves this factor. */
 const FACTOR_MIN = 1.5;
 
-type WithLevels = Pick<LargeCheck, "trials" | "levels">;
-
-/** `--reduce` has no levels, and does not use an m.ignore without a test. */
-export const IGNORE = {
-  applies({ trials, levels }: WithLevels): boolean {
-    const { withoutIgnore = [], withLearnedIgnore = [] } = trials.check.run;
-    return firstLevels(levels).depth >= 1 && withoutIgnore.length + withLearnedIgnore.length > 0;
-  },
-  try: addIgnore,
-};
-
-async function addIgnore({ trials, levels }: WithLevels): Promise<Suggestion | null> {
+/** `levels` has the widths of the search's levels. Returns null unless the trial supports an edit. */
+export async function ignoreInWords(trials: Trials, levels: readonly number[]): Promise<string | null> {
+  const { withoutIgnore = [], withLearnedIgnore = [] } = trials.check.run;
   const { depth, states } = firstLevels(levels);
+  if (depth < 1 || withoutIgnore.length + withLearnedIgnore.length === 0) return null;
   const trial = trialOf(trials.check, { depthMax: depth, statesMax: states });
   const tried = answerOr(await trials.ask("withIgnore", trial, TRIAL.secondsMax), null);
   if (tried === null) return null;
@@ -43,8 +34,10 @@ async function addIgnore({ trials, levels }: WithLevels): Promise<Suggestion | n
     ...(calls.length === 0 ? [] : [`Add ${listed(calls)} to drop messages that can have no effect.`]),
     ...(needsReturns ? [refusalsInWords(tried.refusing, (location) => sourcePlace(location, bundle))] : []),
   ];
-  const evidence = `In a trial of the first ${depth} levels, that saved a factor of ${factorInWords(factor)}.`;
-  return { reason: sentences.join(" "), evidence, factor, change: null };
+  const saved = Number(factor.toPrecision(2)).toLocaleString("en-US");
+  return [...sentences, `In a trial of the first ${depth} levels, that saved a factor of ${saved}.`].join(
+    " ",
+  );
 }
 
 function trialOf(

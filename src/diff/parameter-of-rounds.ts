@@ -1,31 +1,30 @@
 /** Finds out by walks whether a bounded model suits the check for any number of rounds. It runs in a thread that has loaded the spec. */
 
-import { dismissSpecError } from "../../../engine/evaluation/evaluate-spec.ts";
-import type { LoadedFile } from "../../../load/load-spec.ts";
-import { codeOf } from "../../../load/spec-code.ts";
-import { whyNotReduced } from "../../../reduce/reduce-off.ts";
-import { inferRounds } from "../../../reduce/rounds/infer/inferred-rounds.ts";
-import { obstaclesOf } from "../../../reduce/rounds/infer/refusal.ts";
-import type { Obstacle } from "../../../reduce/rounds/infer/remedies.ts";
-import { hasUnfitStructure } from "../../../reduce/rounds/infer/structure.ts";
-import { isOnlyLimit, type SpecCode } from "../../../sanitizer/limits/only-limit.ts";
-import { ANY } from "../../../spec/faults/amounts.ts";
-import { TESTED_ROUNDS } from "../../../spec/rounds.ts";
-import { mentionsRounds, plainIntegers } from "../../../spec/unlimited/parameters.ts";
-import { orElse } from "../../../system/errors.ts";
-import type { AskedModel } from "./question.ts";
+import type { ParameterValues } from "../bounds/declare.ts";
+import { dismissSpecError } from "../engine/evaluation/evaluate-spec.ts";
+import type { LoadedFile } from "../load/load-spec.ts";
+import { whyNotReduced } from "../reduce/reduce-off.ts";
+import { inferRounds } from "../reduce/rounds/infer/inferred-rounds.ts";
+import { obstaclesOf } from "../reduce/rounds/infer/refusal.ts";
+import type { Obstacle } from "../reduce/rounds/infer/remedies.ts";
+import { hasUnfitStructure } from "../reduce/rounds/infer/structure.ts";
+import { isOnlyLimit, type SpecCode } from "../sanitizer/limits/only-limit.ts";
+import { ANY } from "../spec/faults/amounts.ts";
+import { TESTED_ROUNDS } from "../spec/rounds.ts";
+import type { PropertySelection } from "../spec/selection.ts";
+import { mentionsRounds, plainIntegers } from "../spec/unlimited/parameters.ts";
+import { orElse } from "../system/errors.ts";
 
-type BoundedModel = Omit<AskedModel, "loaded">;
-
-export function parameterOfRounds({ loaded, ...model }: AskedModel): string | null {
-  return parameterOfRoundsIn(loaded, model);
+interface BoundedModel {
+  readonly parameters: ParameterValues;
+  readonly properties: PropertySelection;
 }
 
 /** Returns a parameter for which "any" covers the bounded model, and for which walks show no obstacle; else null. */
 export function parameterOfRoundsIn(
   loaded: LoadedFile,
   request: BoundedModel,
-  code: SpecCode = codeOf(loaded.bundle),
+  code: SpecCode,
 ): string | null {
   const values = loaded.resolve(request.parameters);
   // A walk for a wrong parameter takes seconds.

@@ -1,0 +1,171 @@
+/** Searches the sizes in a spec's `checks`, beside the main size. */
+import { optionsOfEntry } from "../../options/declared-checks.ts";
+import { type CheckedOptions, checkOptions, type RawOptions } from "../../options/options.ts";
+import type { RunInfo } from "../../report/run-info.ts";
+import type { DeclaredCheck } from "../../spec/checks.ts";
+import { asLimit } from "../../spec/faults/amounts.ts";
+import { errorData } from "../../system/error-data.ts";
+import { EXIT, UserError } from "../../system/errors.ts";
+import { searchMainSize } from "./main-size.ts";
+import {
+  type EndedRow,
+  hasFinding,
+  isSearched,
+  optionsOfRow,
+  type Row,
+  type SkippedRow,
+  valuesOf,
+} from "./row.ts";
+import type { RowRunner } from "./row-runner.ts";
+import type { RunningRow } from "./running-row.ts";
+
+interface Planned extends Pick<DeclaredCheck, "values"> {
+  readonly row: Row | SkippedRow;
+}
+
+/** Whether the command leaves the sizes to the spec. It does not if it names a method, a size, or a value of an entry. */
+export async function usesChecks(runner: RowRunner, run: RunInfo): Promise<boolean> {
+  const { given, parameters } = runner.asked;
+  if (run.checks === undefined || given.reduce || given.skipIdle || run.unlimitedRounds) return false;
+  const named = parameters.map(({ name }) => name).filter((name) => name !== "nodes");
+  const ofEntries = run.checks.flatMap(({ entry }) => Object.keys({ ...entry.parameters, ...entry.faults }));
+  if (named.some((name) => ofEntries.includes(name))) return false;
+  if (named.every((name) => typeof asLimit(run.parameters[name]) !== "number")) return true;
+  const profile = await runner.profileOf({ run, options: runner.asked });
+  return !profile?.resizings.some(({ name }) => named.includes(name));
+}
+
+/** Returns the rows in their declared order, up to the first that fails. `main` has begun already. */
+export async function searchDeclared(runner: RowRunner, run: RunInfo, main: RunningRow): Promise<EndedRow[]> {
+  const plan = planOf(runner.asked, run);
+  const order = cheapFirst(plan);
+  // With a free lane the main size continues, because it is usually the largest.
+  const isPostponed = runner.lanes.count === 1 && order[0].row.role !== "main";
+  if (isPostponed) main.cancel();
+  const cancellers = plan.map(() => new AbortController());
+  const searches = new Map<Planned, Promise<EndedRow[]>>();
+  for (const planned of order) {
+    const at = plan.indexOf(planned);
+    const search = searchPlanned(runner, planned.row, isPostponed ? null : main, cancellers[at].signal);
+    searches.set(planned, search);
+    const cancelLater = (): void => {
+      for (const later of cancellers.slice(at + 1)) later.abort();
+    };
+    search.then((rows) => rows.some(decides) && cancelLater(), cancelLater);
+  }
+  const rows: EndedRow[] = [];
+  for (const planned of plan) {
+    rows.push(...(await searches.get(planned)!));
+    if (rows.some(decides)) break;
+  }
+  return rows;
+}
+
+/** A reduction may refuse a spec because of its bug, so a later row may still have the trace. */
+function decides(row: EndedRow): boolean {
+  return (
+    hasFinding(row) || (isSearched(row) && row.result.failure !== null && row.result.reduce === undefined)
+  );
+}
+
+async function searchPlanned(
+  runner: RowRunner,
+  row: Planned["row"],
+  main: RunningRow | null,
+  cancelling: AbortSignal,
+): Promise<EndedRow[]> {
+  let rows: EndedRow[];
+  if (!("options" in row)) rows = [row];
+  else if (row.role === "main") rows = await searchMainSize(runner, main ?? runner.start(row), cancelling);
+  else rows = [await runner.start(row, cancelling).done.catch((error) => afterRefusal(runner, row, error))];
+  if (!cancelling.aborted) for (const one of rows) runner.announce(one);
+  return rows;
+}
+
+/** The spec may refuse an entry together with the command's other values. An entry that is wrong by itself is an error. */
+function afterRefusal({ asked }: RowRunner, { name, options }: Row, error: unknown): SkippedRow {
+  const { code, message } = errorData(error);
+  if (code === EXIT.internal || code === EXIT.system || code === EXIT.interrupted) throw error;
+  const parameters = valuesOf(options.parameters);
+  const addsToEntry =
+    asked.parameters.some((one) => one.name !== "nodes") || asked.search.properties !== null;
+  if (addsToEntry)
+    return { role: "declared", ...(name !== undefined && { name }), parameters, because: message };
+  throw new UserError(EXIT.spec, `the entry ${JSON.stringify(name ?? parameters)} of checks: ${message}`);
+}
+
+/** The main size comes last, unless an entry is the same check. */
+function planOf(asked: CheckedOptions, run: RunInfo): Planned[] {
+  const main: Planned = { row: { role: "main", options: asked }, values: run.parameters };
+  const same = run.checks!.find((check) => isMainSize(check, asked, run));
+  const plan = run.checks!.map((check) => (check === same ? main : plannedOf(check, asked, run)));
+  return same === undefined ? [...plan, main] : plan;
+}
+
+function isMainSize({ entry, values }: DeclaredCheck, asked: CheckedOptions, run: RunInfo): boolean {
+  const { name, parameters, faults, ...options } = entry;
+  const isShared = (parameter: string): boolean =>
+    parameter !== "nodes" && asked.parameters.some((one) => one.name === parameter);
+  const isSame = Object.entries(values).every(
+    ([one, value]) => isShared(one) || value === run.parameters[one],
+  );
+  return isSame && Object.keys(options).length === 0;
+}
+
+function plannedOf({ entry, values }: DeclaredCheck, asked: CheckedOptions, run: RunInfo): Planned {
+  const about = { role: "declared" as const, ...(entry.name !== undefined && { name: entry.name }) };
+  const own = checkOptions(optionsOfEntry(entry), "program");
+  const parameters = [...own.parameters, ...asked.parameters.filter(({ name }) => name !== "nodes")];
+  const skipped = (because: string): Planned => ({
+    row: {
+      ...about,
+      parameters: valuesOf(parameters),
+      because,
+    },
+    values,
+  });
+  if (asked.parameters.some(({ name }) => name === "nodes") && values.nodes > run.parameters.nodes)
+    return skipped("it has more nodes than the main size");
+  const { maxSeconds, ...common } = asked.given;
+  const selection = jointSelection(common, own.given);
+  if (selection === null) return skipped("it selects other properties than the command");
+  const given = {
+    ...common,
+    ...own.given,
+    ...selection,
+    ...(common.deadlock === false && { deadlock: false }),
+  };
+  return { row: { ...about, options: optionsOfRow(asked, given, parameters) }, values };
+}
+
+/** Returns the options for the properties that both the command and an entry select; null if none can express that. */
+function jointSelection(command: RawOptions, entry: RawOptions): RawOptions | null {
+  const selects = (one: RawOptions): boolean =>
+    (one.properties ?? one.only ?? one.skipProperties) !== undefined;
+  if (!selects(command) || !selects(entry)) return {};
+  if ((command.properties ?? entry.properties) !== undefined) return null;
+  const classes = new Set([command.only, entry.only].filter((one) => one !== undefined));
+  if (classes.size > 1 && classes.has("temporal")) return null;
+  const skipped = [command, entry].flatMap((one) => (one.skipProperties ?? []) as string[]);
+  return {
+    only: classes.has("guarantees") ? "guarantees" : [...classes].at(0),
+    skipProperties: skipped.length === 0 ? undefined : skipped,
+  };
+}
+
+/** Keeps the declared order, but puts a size before any that is at least as large in every parameter. */
+function cheapFirst(plan: readonly Planned[]): Planned[] {
+  const order: Planned[] = [];
+  for (const planned of plan) {
+    const at = order.findIndex((other) => isWithin(planned, other) && !isWithin(other, planned));
+    order.splice(at < 0 ? order.length : at, 0, planned);
+  }
+  return order;
+}
+
+/** A search with "any" has another method, which may be cheaper. */
+function isWithin({ values }: Planned, { values: others }: Planned): boolean {
+  return Object.entries(values).every(([name, value]) =>
+    typeof value === "number" ? value <= Number(others[name] ?? 0) : value === others[name],
+  );
+}

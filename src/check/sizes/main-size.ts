@@ -1,0 +1,130 @@
+/**
+ * Searches the size that the command asks for. If it is large, smaller sizes and the bug finder run beside its search,
+ * and `--reduce` takes over from an ordinary search that will not end.
+ */
+import { fitting } from "../../options/changes.ts";
+import { findBug } from "./bug-finder.ts";
+import { isLarge, mayEnd } from "./forecast.ts";
+import {
+  type EndedRow,
+  hasFinding,
+  holds,
+  isSearched,
+  onlySafety,
+  type Row,
+  resized,
+  type SearchedRow,
+  type Size,
+  stopOf,
+} from "./row.ts";
+import type { RowRunner } from "./row-runner.ts";
+import type { RunningRow } from "./running-row.ts";
+import { shortened } from "./shortest.ts";
+import { expectedActions, smallerSizes } from "./smaller.ts";
+
+/**
+ * The forecast of an ordinary search, in seconds, at which `--reduce` begins beside it, and at which it gives way: after
+ * `--reduce` has passed, and before. Only the ordinary search checks deadlocks at this size.
+ */
+const FORECAST = { beginsReduce: 30, afterPass: 60, givesWay: 900 };
+
+/** The forecast is usually far too low, so `--reduce` also begins after this time. */
+const REDUCE_AFTER_SECONDS = 90;
+
+/** Returns the rows. Unless one has a finding, the last one gives the answer for the main size. */
+export async function searchMainSize(
+  runner: RowRunner,
+  main: RunningRow,
+  cancelling: AbortSignal,
+): Promise<EndedRow[]> {
+  cancelling.addEventListener("abort", main.cancel);
+  const grows = await main.until((progress) => isLarge(progress, runner.asked.search.secondsMax));
+  if (!grows && !isOutOfMemory(await main.done)) return [await main.done];
+  const size = { run: (await main.loaded)!, options: runner.asked };
+  const [endBeside, endMain, wrapUp] = [new AbortController(), new AbortController(), new AbortController()];
+  endMain.signal.addEventListener("abort", main.cancel);
+  const beside = searchBeside(runner, size, AbortSignal.any([cancelling, endBeside.signal]), wrapUp.signal);
+  void beside.then((rows) => rows.some(hasFinding) && endMain.abort());
+  const own = await searchItself(runner, size, main, AbortSignal.any([cancelling, endMain.signal]));
+  (isOutOfMemory(own.at(-1)!) ? wrapUp : endBeside).abort();
+  const others = await beside;
+  const found = others.find(hasFinding);
+  if (found === undefined || hasFinding(own.at(-1)!))
+    return [...others.filter((row) => row !== found), ...own];
+  return [...others.filter((row) => row !== found), await shortened(runner, found as SearchedRow)];
+}
+
+function isOutOfMemory(row: EndedRow): boolean {
+  return stopOf(row) === "memory" || stopOf(row) === "capacity";
+}
+
+/** `wrapUp` ends the bug finder after its present turn. */
+async function searchBeside(
+  runner: RowRunner,
+  size: Size,
+  cancelling: AbortSignal,
+  wrapUp: AbortSignal,
+): Promise<EndedRow[]> {
+  const rows: EndedRow[] = [];
+  const request = {
+    role: "smaller",
+    actions: expectedActions(size),
+    excludesItself: true,
+    cancelling,
+  } as const;
+  for await (const row of smallerSizes(runner, size, request)) {
+    rows.push(row);
+    runner.announce(row);
+  }
+  return rows.some(hasFinding) ? rows : [...rows, ...(await findBug(runner, size, cancelling, wrapUp))];
+}
+
+async function searchItself(
+  runner: RowRunner,
+  size: Size,
+  ordinary: RunningRow,
+  cancelling: AbortSignal,
+): Promise<EndedRow[]> {
+  const { memoryBytesMax } = runner.asked.search;
+  const isOrdinary = !size.options.given.reduce && size.run.unlimitedRounds === undefined;
+  if (!isOrdinary || !(await runner.profileOf(size))?.fitsReduce) return [await ordinary.done];
+  const isSlow = await ordinary.until(
+    (now) =>
+      now.seconds >= Math.min(REDUCE_AFTER_SECONDS, runner.secondsLeft) ||
+      !mayEnd(now, FORECAST.beginsReduce, memoryBytesMax),
+  );
+  if (!isSlow && !isOutOfMemory(await ordinary.done)) return [await ordinary.done];
+  return race(runner, size, ordinary, cancelling);
+}
+
+/** Runs `--reduce` beside the ordinary search. Returns the row with the best answer last. */
+async function race(
+  runner: RowRunner,
+  size: Size,
+  ordinary: RunningRow,
+  cancelling: AbortSignal,
+): Promise<EndedRow[]> {
+  const given = { ...fitting("reduce", onlySafety(size)), deadlock: undefined, reduce: true };
+  const row: Row = { role: "reduced", options: resized(size, given, {}), standsFor: size };
+  const endReduced = new AbortController();
+  let patience: number | null = FORECAST.givesWay;
+  const reducing = runner.attempt(row, AbortSignal.any([cancelling, endReduced.signal])).then((reduced) => {
+    patience = holds(reduced) ? FORECAST.afterPass : null;
+    if (holds(reduced)) runner.announce(reduced);
+    if (hasFinding(reduced)) ordinary.cancel();
+    return reduced;
+  });
+  const { memoryBytesMax } = runner.asked.search;
+  const givesWay = await ordinary.until(
+    (now) => patience !== null && !mayEnd(now, Math.min(patience, runner.secondsLeft), memoryBytesMax),
+  );
+  if (givesWay) ordinary.cancel();
+  const own = await ordinary.done;
+  if (stopOf(own) === undefined || stopOf(own) === "bounds") endReduced.abort();
+  let reduced = await reducing;
+  if (endReduced.signal.aborted) return holds(reduced) ? [reduced, own] : [own];
+  // The memory of the ordinary search has counted too.
+  if (isOutOfMemory(reduced) && isOutOfMemory(own)) reduced = await runner.attempt(row, cancelling);
+  if (isSearched(reduced) && (givesWay || stopOf(reduced) === undefined)) return [own, reduced];
+  return [reduced, givesWay && !cancelling.aborted ? await runner.start(ordinary.row, cancelling).done : own];
+}

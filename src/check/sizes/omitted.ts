@@ -1,0 +1,133 @@
+/**
+ * No pass omits a class of properties. If a method checks no deadlocks or temporal properties, the ordinary search covers
+ * them in a size that it can finish. If it cannot, the check gets a doubt with the exit code of a missing verdict.
+ */
+import { decisive } from "../../options/check-words.ts";
+import type { Note } from "../../report/notes.ts";
+import { placeOf } from "../../report/run-info.ts";
+import {
+  type EndedRow,
+  hasFinding,
+  isRequired,
+  isSearched,
+  resized,
+  type SearchedRow,
+  type Size,
+  selectedNames,
+  stopOf,
+} from "./row.ts";
+import type { RowRunner } from "./row-runner.ts";
+import { expectedActions, ordinaryOptions, sawAll, smallerSizes, wantsDeadlocks } from "./smaller.ts";
+import { workOfPass } from "./work-limit.ts";
+
+/** The ordinary search first tries the size itself with this much work, unless the pass has stored more sets. */
+const ITSELF = { work: 2, setsMax: 1000 };
+
+/** The budget of the test of progress. It counts states, so that every machine gives the same result. */
+const PROGRESS_STATES = 20_000;
+
+interface Omitted {
+  readonly deadlocks: boolean;
+  readonly temporal: readonly string[];
+}
+
+/** Returns the further rows that cover what the passing rows have omitted. */
+export async function searchOmitted(runner: RowRunner, rows: readonly EndedRow[]): Promise<EndedRow[]> {
+  const added: EndedRow[] = [];
+  for (const row of rows.filter(isSearched).filter(isRequired).filter(sawAll)) {
+    const isCovered = (): boolean => isNothing(omittedBy(row, [...rows, ...added]));
+    if (isCovered()) continue;
+    for await (const covering of coveringSizes(runner, row)) {
+      added.push(covering);
+      runner.announce(covering);
+      // A larger size would be undecided too.
+      if (stopOf(covering) === "bounds") return [...added, ...(await testProgress(runner, covering))];
+      if (hasFinding(covering)) return added;
+      if (isCovered()) break;
+    }
+  }
+  return added;
+}
+
+async function* coveringSizes(runner: RowRunner, row: SearchedRow): AsyncGenerator<SearchedRow> {
+  const { run, result } = row;
+  const size = row.standsFor ?? row;
+  const sets = result.reduce?.sets?.stored;
+  if (row.standsFor === undefined && (sets ?? 0) <= ITSELF.setsMax) {
+    const { resizings = [] } = (run.unlimitedRounds && (await runner.profileOf(size))) ?? {};
+    const rounds = resizings.filter(({ role, value }) => role === "bound" && value === Infinity);
+    const values = Object.fromEntries(rounds.map(({ name, highest }) => [name, highest]));
+    const workMax = ITSELF.work + (sets === undefined ? 2 * workOfPass(result) : 0);
+    const options = ordinaryOptions(size, values, resizings);
+    const itself = await runner.attempt({ role: "omitted", options, workMax });
+    if (hasFinding(itself) || sawAll(itself)) return yield itself as SearchedRow;
+  }
+  const actions = expectedActions(size).filter((name) => result.coverage.actions[name]?.enabled > 0);
+  yield* smallerSizes(runner, size, { role: "omitted", actions });
+}
+
+/** Looks for a stall of a temporal property that the bounds have left undecided. */
+export async function testProgress(runner: RowRunner, row: SearchedRow): Promise<EndedRow[]> {
+  const { searchValues = {} } = (await runner.profileOf(row)) ?? {};
+  if (!runner.hasTime) return [];
+  const { continue: _, reduce, skipIdle, ...kept } = decisive(row.options.given);
+  const given = { ...kept, simulate: true, requireProgress: true, maxStates: PROGRESS_STATES };
+  const options = { ...resized(row, given, searchValues), keepsShortcuts: true as const };
+  return [await runner.attempt({ role: "progress", options })];
+}
+
+/** Returns a doubt for each class that some passing row owes, and that no row has checked. */
+export function doubtsOfOmitted(rows: readonly EndedRow[]): Note[] {
+  return rows
+    .filter(isSearched)
+    .filter(isRequired)
+    .filter(sawAll)
+    .flatMap((row) => {
+      const { deadlocks, temporal } = omittedBy(row, rows);
+      return [...(deadlocks ? [deadlockDoubt()] : []), ...temporal.map((name) => temporalDoubt(row, name))];
+    });
+}
+
+const UNCOVERED = "and the ordinary search has decided that in no smaller size in which every action runs";
+
+function deadlockDoubt(): Note {
+  return {
+    kind: "not-checked",
+    name: "deadlocks",
+    message: `This method checks no deadlocks, ${UNCOVERED}`,
+    remedy: "Give --no-deadlock, and cover deadlocks in another check",
+    location: null,
+  };
+}
+
+function temporalDoubt({ run }: Size, name: string): Note {
+  return {
+    kind: "not-checked",
+    name,
+    message: `This method does not check the temporal property ${name}, ${UNCOVERED}`,
+    remedy: "Give --only safety, and cover the property in another check",
+    location: placeOf(name, run.declared.properties),
+  };
+}
+
+function omittedBy(row: SearchedRow, rows: readonly EndedRow[]): Omitted {
+  const size = row.standsFor ?? row;
+  const complete = rows.filter(sawAll);
+  const resultOf = ({ result }: SearchedRow, name: string) =>
+    result.properties.find((one) => one.name === name);
+  // A property that is vacuous, or that was left out for a reason of its own, already has a doubt.
+  const isOmitted = (name: string): boolean => {
+    const { verdict = "not-checked", why } = resultOf(row, name) ?? {};
+    return verdict === "not-checked" && why === undefined;
+  };
+  return {
+    deadlocks: wantsDeadlocks(size.options) && !complete.some(({ run }) => run.deadlockChecked),
+    temporal: selectedNames(size, true).filter(
+      (name) => isOmitted(name) && !complete.some((one) => resultOf(one, name)?.verdict === "holds"),
+    ),
+  };
+}
+
+function isNothing({ deadlocks, temporal }: Omitted): boolean {
+  return !deadlocks && temporal.length === 0;
+}

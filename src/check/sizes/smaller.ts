@@ -1,0 +1,111 @@
+/**
+ * Searches smaller sizes with the ordinary search, from the smallest upwards. Only a size in which every action runs says
+ * something about the protocol, so no other is listed, unless it fails.
+ */
+import type { Resizing } from "../../bounds/resizing.ts";
+import { decisive } from "../../options/check-words.ts";
+import type { CheckedOptions } from "../../options/options.ts";
+import { judgementOf } from "../../report/conclusion.ts";
+import { ACCEPTED } from "../../report/notes.ts";
+import {
+  type EndedRow,
+  hasFinding,
+  isSearched,
+  type Row,
+  resized,
+  type SearchedRow,
+  type Size,
+} from "./row.ts";
+import type { RowRunner } from "./row-runner.ts";
+
+const WORK = { all: 12, row: 4 };
+
+type Values = Readonly<Record<string, number>>;
+
+export interface SmallerRequest {
+  readonly role: Row["role"];
+  /** The actions that must run. */
+  readonly actions: readonly string[];
+  /** Set if the size itself is too large. */
+  readonly excludesItself?: true;
+  readonly cancelling?: AbortSignal;
+}
+
+/** Yields ever larger sizes, and ends after a failure. */
+export async function* smallerSizes(
+  runner: RowRunner,
+  size: Size,
+  { role, actions, excludesItself, cancelling }: SmallerRequest,
+): AsyncGenerator<SearchedRow> {
+  const { resizings = [] } = (await runner.profileOf(size)) ?? {};
+  const lowered = resizings.filter(({ lowest, value }) => lowest < value);
+  const rising = lowered.filter(({ lowest, highest }) => lowest < highest);
+  let best: Values | null = null;
+  let values: Values | null = Object.fromEntries(lowered.map(({ name, lowest }) => [name, lowest]));
+  for (let workLeft = WORK.all; values !== null && workLeft > 0 && runner.hasTime; ) {
+    const tried: Values = values;
+    const isItself = lowered.every(({ name, value }) => tried[name] === value);
+    if (cancelling?.aborted || (isItself && excludesItself)) return;
+    const options = ordinaryOptions(size, tried, resizings);
+    const row = await runner.attempt({ role, options, workMax: WORK.row }, cancelling);
+    workLeft -= isSearched(row) ? row.work : 0;
+    if (hasFinding(row) || (sawAll(row) && runsAll(row, actions))) yield row as SearchedRow;
+    if (hasFinding(row)) return;
+    const isTooLarge = isSearched(row) && !sawAll(row);
+    if (isTooLarge && best === null) return;
+    if (isTooLarge) rising.pop();
+    else best = tried;
+    values = raised(best!, rising, lowered);
+  }
+}
+
+/** Raises the first parameter that can rise, and moves it to the end of the list. Returns null if there is none. */
+function raised(values: Values, rising: Resizing[], all: readonly Resizing[]): Values | null {
+  const isBelow = ({ name, highest }: Resizing): boolean => values[name] < highest;
+  // Few nodes do not make progress with many faults.
+  const hasFewerNodes = all.some((one) => one.role === "cluster" && isBelow(one));
+  const at = rising.findIndex((one) => isBelow(one) && !(one.role === "fault" && hasFewerNodes));
+  if (at < 0) return null;
+  rising.push(...rising.splice(at, 1));
+  const { name, highest } = rising.at(-1)!;
+  // A large limit is doubled, so that it takes few rows.
+  return { ...values, [name]: Math.min(highest, values[name] < 4 ? values[name] + 1 : 2 * values[name]) };
+}
+
+/** Returns the options for the ordinary search of a size, with these values changed. */
+export function ordinaryOptions(size: Size, values: Values, resizings: readonly Resizing[]): CheckedOptions {
+  const { reduce, skipIdle, ...given } = decisive(size.options.given);
+  const faults = resizings.filter(({ role }) => role === "fault").map(({ name }) => name);
+  const changed = Object.entries(values).filter(([name, value]) => value !== size.run.parameters[name]);
+  const deadlock = wantsDeadlocks(size.options) ? undefined : false;
+  // The check of the size itself tests the shortcuts.
+  return {
+    ...resized(size, { ...given, deadlock }, Object.fromEntries(changed), faults),
+    keepsShortcuts: true,
+  };
+}
+
+/** A method without a deadlock check owes none if the user has asked only for safety. */
+export function wantsDeadlocks({ given, search }: CheckedOptions): boolean {
+  return (
+    search.deadlock || !(given.deadlock === false || given.only === "safety" || given.only === "guarantees")
+  );
+}
+
+/** Returns the actions of the protocol that the spec expects to run. */
+export function expectedActions({ run }: Size): string[] {
+  const accepted = (run.notes ?? []).filter(({ kind }) => kind === ACCEPTED).map(({ name }) => name);
+  const mayBeIdle = (name: string): boolean =>
+    accepted.includes("never-enabled") || accepted.includes(`never-enabled:${name}`);
+  return run.declared.actions.flatMap(({ name, fault, isOptional, isBuiltIn }) =>
+    fault || isOptional || isBuiltIn || mayBeIdle(name) ? [] : name,
+  );
+}
+
+export function sawAll(row: EndedRow): row is SearchedRow {
+  return isSearched(row) && judgementOf(row.result).sawAll;
+}
+
+function runsAll({ result }: SearchedRow, actions: readonly string[]): boolean {
+  return actions.every((name) => result.coverage.actions[name]?.enabled > 0);
+}

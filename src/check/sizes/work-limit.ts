@@ -1,0 +1,53 @@
+/** Limits the work of all attempts of one row together. */
+import { resultOfAttempt } from "../../search/attempt/outcome.ts";
+import type { SearchOptions } from "../../search/options.ts";
+import type { SearchResult, Unjudged } from "../../search/result.ts";
+import { searchInThreads } from "../../search/search.ts";
+import { statesWithin, workOf } from "../../search/work.ts";
+import type { SearchOnce } from "../attempts/run-attempts.ts";
+
+/** The work of loading the spec and starting an attempt, and that for each item that another method stores. */
+const WORK = { start: 0.5, set: 1e-3, setOfAnyRounds: 4e-3, localState: 1.5e-5 };
+
+/** An evaluation of an action comes with about this many calls, of properties and of the audit. */
+const CALLS_PER_EVALUATION = 8;
+
+export class WorkLimit {
+  spent = 0;
+  readonly #workMax: number;
+
+  constructor(workMax: number) {
+    this.#workMax = workMax;
+  }
+
+  readonly searchOnce: SearchOnce = async (spec, options, hooks) => {
+    let calls = 0;
+    const onCalls = (count: number): void => {
+      calls = count;
+    };
+    this.spent += WORK.start;
+    const outcome = await searchInThreads(spec, this.#limited(options), { ...hooks, onCalls });
+    this.spent += workOfResult(resultOfAttempt(outcome), calls);
+    return outcome;
+  };
+
+  /** The loaded model may turn any method but the ordinary one into a search of sets. */
+  #limited(options: SearchOptions): SearchOptions {
+    const workMax = Math.max(WORK.start, this.#workMax - this.spent);
+    const { method } = options.plan;
+    const each = method === "paths" ? WORK.localState : WORK.setOfAnyRounds;
+    const statesMax = method === "levels" ? statesWithin(workMax) : Math.ceil(workMax / each);
+    return { ...options, workers: 1, workMax, statesMax: Math.min(statesMax, options.statesMax ?? Infinity) };
+  }
+}
+
+/** Returns the work of a search with any number of workers. It uses only counts that do not depend on that number. */
+export function workOfPass(result: SearchResult): number {
+  return workOfResult(result, CALLS_PER_EVALUATION * (result.audit?.runs ?? 0));
+}
+
+function workOfResult({ states, reduce, method }: Unjudged | SearchResult, calls: number): number {
+  if (reduce?.paths !== undefined) return reduce.paths.localStates * WORK.localState;
+  const ofSet = method === "compact" || method === "relaxed" ? WORK.setOfAnyRounds : WORK.set;
+  return reduce?.sets === undefined ? workOf({ ...states, calls }) : reduce.sets.stored * ofSet;
+}

@@ -1,0 +1,51 @@
+/** The rows of a check that has searched several sizes of its model. Each row claims only what its own search has shown. */
+import type { ReportedConclusion } from "./conclusion.ts";
+import type { Note } from "./notes.ts";
+
+/** One search of one size. */
+export interface SizeRow {
+  /**
+   * Why the size was searched. `main`: the command asks for it. `declared`: it is in the spec's `checks`. `larger`: the
+   * main size holds. `smaller`, `reduced`, `bug-finder`: the main size is large. `omitted`: the method of another row
+   * checks no deadlock or temporal property. `progress`: a temporal property is undecided.
+   */
+  readonly role:
+    | "main"
+    | "declared"
+    | "larger"
+    | "smaller"
+    | "reduced"
+    | "bug-finder"
+    | "omitted"
+    | "progress";
+  /** The name of the entry in `checks`. */
+  readonly name?: string;
+  /** The values of all parameters. A skipped row may lack those that have their defaults. */
+  readonly parameters: Readonly<Record<string, number | boolean | string>>;
+  /** Such as `nodes=3, restart=1`: the number of nodes, and the values that neither the command nor a default gives. */
+  readonly label: string;
+  /** `holds` means within the row's bounds, and without the properties of `notChecked`. */
+  readonly outcome:
+    | ("holds" | "violated" | "deadlock" | "no-progress" | "failed" | "unreached")
+    | ("undecided" | "unfinished" | "nothing-found" | "skipped");
+  /** Why the row was skipped. */
+  readonly because?: string;
+  /** What the search has stored. A simulation counts its steps. Absent for a skipped row. */
+  readonly size?: { readonly count: number; readonly unit: "state" | "set" | "case" | "step" };
+  /** What the search has left out. Absent for a skipped row. */
+  readonly notChecked?: Pick<ReportedConclusion["notChecked"], "properties" | "deadlocks">;
+  /** The same in words, such as "safety only"; absent if the search has checked everything. */
+  readonly scope?: string;
+  /** The command that searches only this size. Absent for a skipped row. */
+  readonly command?: string;
+  /** Set for the row that the rest of the report describes. */
+  readonly isReported?: true;
+}
+
+export interface Sizes {
+  readonly rows: readonly SizeRow[];
+  /** The ids of the doubts that another row has removed, such as an action that runs only there. */
+  readonly settled: readonly string[];
+  /** The doubts of the other rows, and one for each class of properties that no row has checked. */
+  readonly doubts: readonly Note[];
+}

@@ -1,0 +1,96 @@
+/** The words for the rows of several sizes. No sentence joins the bounds of two rows. */
+import { grouped, hang, listed, plural } from "../layout.ts";
+import { logLine } from "../printable.ts";
+import type { SizeRow, Sizes } from "../sizes.ts";
+
+/** The outcome and the count share this width. */
+const COLUMNS_WIDTH = 20;
+const UNIT_WIDTH = 6;
+
+const METHODS: Partial<Record<SizeRow["role"], string>> = {
+  reduced: "--reduce",
+  "bug-finder": "the bug finder",
+  progress: "the test of progress",
+};
+
+/** Returns the lines of one row of the table. Its columns have fixed widths, because later rows are not known yet. */
+export function sizeRowLines(row: SizeRow, isFirst: boolean, width: number): string[] {
+  const { size } = row;
+  const unit = size === undefined ? "" : `${size.unit}${size.count === 1 ? "" : "s"}`;
+  const cells = [
+    (isFirst ? "Sizes" : "").padEnd(10),
+    `${outcomeInWords(row)} `,
+    (size === undefined ? "" : grouped(size.count)).padStart(COLUMNS_WIDTH - outcomeInWords(row).length),
+    ` ${unit.padEnd(UNIT_WIDTH)}  `,
+  ];
+  return hang(cells.join(""), logLine(rowInWords(row)), width);
+}
+
+/** Returns a row as one sentence, for the formats that have no table. */
+export function sizeRowText(row: SizeRow): string {
+  const count = row.size === undefined ? "" : ` (${plural(row.size.count, row.size.unit)})`;
+  return `${outcomeInWords(row)}${count}: ${rowInWords(row)}`;
+}
+
+function outcomeInWords({ outcome }: SizeRow): string {
+  return outcome.replaceAll("-", " ");
+}
+
+function rowInWords(row: SizeRow): string {
+  const { role, name, scope, because } = row;
+  const remarks = [role === "main" ? "main size" : undefined, name, METHODS[role], scope, because];
+  const text = remarks.filter((one) => one !== undefined).join("; ");
+  return text === "" ? row.label : `${row.label} (${text})`;
+}
+
+/** Returns the sentences of the verdict on the rows. */
+export function sizesInWords({ rows }: Sizes): string[] {
+  const reported = rows.find(({ isReported }) => isReported)!;
+  const others = rows.filter((row) => row !== reported);
+  if (reported.outcome === "holds") return [...coveredInWords(reported, others), ...othersInWords(others)];
+  if (reported.outcome === "unfinished") return [...originInWords(reported), ...largestInWords(others)];
+  return originInWords(reported);
+}
+
+function originInWords({ role, name, label }: SizeRow): string[] {
+  if (role === "main" || role === "reduced" || role === "bug-finder") return [];
+  if (role === "progress") return [`The search with ${label} has left that property undecided.`];
+  if (role === "larger") return [`This result is for a larger size than the main one: ${label}.`];
+  if (role !== "declared") return [`This result is that of the ordinary search with ${label}.`];
+  return [`This result is for the spec's check ${name === undefined ? "" : `"${name}" `}with ${label}.`];
+}
+
+/** The verdict has just said which classes the reported row has not checked. */
+function coveredInWords({ notChecked }: SizeRow, others: readonly SizeRow[]): string[] {
+  const complete = others.filter(({ outcome }) => outcome === "holds");
+  const covering = complete.findLast((row) => !row.notChecked!.deadlocks);
+  if (!notChecked!.deadlocks || covering === undefined) return [];
+  return [`The ordinary search has found no deadlock with ${covering.label}.`];
+}
+
+function othersInWords(others: readonly SizeRow[]): string[] {
+  const own = others.filter(({ role }) => role === "declared" || role === "larger");
+  const count = (outcome: SizeRow["outcome"]): number => own.filter((row) => row.outcome === outcome).length;
+  const [holding, unfinished, skipped] = [count("holds"), count("unfinished"), count("skipped")];
+  if (own.length === 0) return [];
+  const rest = [
+    ...(unfinished === 0
+      ? []
+      : [`${plural(unfinished, "size")} ${unfinished === 1 ? "is" : "are"} unfinished`]),
+    ...(skipped === 0 ? [] : [`${plural(skipped, "size")} ${skipped === 1 ? "was" : "were"} skipped`]),
+  ];
+  const first =
+    holding === 0
+      ? "No other size has a verdict"
+      : `${plural(holding, "other size")} ${holding === 1 ? "holds too, as its row says" : "hold too, each as its row says"}`;
+  return [rest.length === 0 ? `${first}.` : `${first}; ${listed(rest)}.`];
+}
+
+/** Each smaller size that holds contains the one before. */
+function largestInWords(others: readonly SizeRow[]): string[] {
+  const holding = others.filter(({ outcome }) => outcome === "holds");
+  const main = holding.find(({ role }) => role === "main" || role === "reduced");
+  if (main !== undefined) return [`The main size holds (${main.label}).`];
+  const largest = holding.findLast(({ role }) => role === "smaller");
+  return largest === undefined ? [] : [`The largest size that holds is ${largest.label}.`];
+}

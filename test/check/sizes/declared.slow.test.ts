@@ -1,0 +1,111 @@
+/** The plain command searches the sizes in a spec's `checks`. */
+import { expect, test } from "vitest";
+import { plain, prose, rowsOf, writeSpec } from "./sized-spec.ts";
+
+const CHECKS = `checks: [
+  { name: "long", parameters: { nodes: 2, steps: 3 } },
+  { name: "wide", parameters: { nodes: 4, steps: 1 } },
+],`;
+
+test.each(["1", "2"])("each entry has a row, and the main size comes last (%s workers)", (workers) => {
+  writeSpec({ fields: CHECKS });
+  const { report, rows, code } = rowsOf("--workers", workers);
+  expect(rows).toEqual(["holds nodes=2, steps=3", "holds nodes=4, steps=1", "holds nodes=3"]);
+  expect(report.sizes!.map(({ size }) => size!.count)).toEqual([12, 10, 12]);
+  expect([code, report.parameters.nodes, report.sizes![2].isReported]).toEqual([0, 3, true]);
+});
+
+test.each(["1", "2"])("the first failure in the declared order decides (%s workers)", (workers) => {
+  writeSpec({ fields: CHECKS, safe: "!p.bug || (sum < 3 && busy < 3)" });
+  const { report, rows, code } = rowsOf("--set", "bug=true", "--workers", workers);
+  expect([code, rows]).toEqual([12, ["violated nodes=2, steps=3"]]);
+  expect(report.command).toBe("npx dscheck sized.ts --set nodes=2 --set steps=3 --set bug=true --one-model");
+  expect(report.summary!.at(-1)!.text[1]).toBe(
+    `This result is for the spec's check "long" with nodes=2, steps=3.`,
+  );
+});
+
+test("a size that another contains is searched first, although the other's failure decides", () => {
+  writeSpec({ fields: "checks: [{ parameters: { nodes: 4 } }],", safe: "busy < 4" });
+  const { code, stdout } = plain("--workers", "1");
+  expect(code).toBe(12);
+  expect(stdout).toMatch(/^Sizes {5}holds .* nodes=3 \(main size\)\n {10}violated .* nodes=4\n/);
+});
+
+test("--nodes skips the entries with more nodes, and says so", () => {
+  writeSpec({ fields: CHECKS, safe: "busy < 4" });
+  const { rows, code, report } = rowsOf("--nodes", "3");
+  expect([code, rows[1]]).toEqual([0, "skipped nodes=4, steps=1"]);
+  expect(report.summary!.at(-1)!.text[1]).toBe(
+    "1 other size holds too, as its row says; 1 size was skipped.",
+  );
+});
+
+test("an entry that equals the main size is searched once, in its place", () => {
+  writeSpec({ fields: "checks: [{ parameters: { nodes: 3 } }, { parameters: { steps: 3 } }]," });
+  expect(rowsOf().report.sizes!.map(({ role }) => role)).toEqual(["main", "declared"]);
+});
+
+test("a command that names a bound ignores the entries, and looks beyond its size", () => {
+  writeSpec({ fields: CHECKS });
+  expect(rowsOf("--set", "steps=1").report.sizes!.map(({ role }) => role)).toEqual(["main", "larger"]);
+});
+
+test("an action, a premise and a goal need only one row in which they occur", () => {
+  const model = (limit: number) => `m.action("Late", (s) => s.get(count) === ${limit} && s.set(count, 0));`;
+  writeSpec({ fields: CHECKS, model: `${model(3)} m.reachable("Two", (s) => s.get(count) === 2);` });
+  expect(plain().code).toBe(0);
+  writeSpec({ fields: CHECKS, model: model(4) });
+  expect(rowsOf().report).toMatchObject({ exitCode: 15, notes: [{ id: "never-enabled:Late" }] });
+});
+
+test("an action or a goal that exists only in one entry must occur there", () => {
+  writeSpec({ fields: CHECKS, model: 'if (p.nodes === 4) m.action("Dead", (s) => s.get(count) > 9 && s);' });
+  const { notes, exitCode } = rowsOf().report;
+  expect([exitCode, notes![0].message]).toEqual([
+    15,
+    expect.stringMatching(/^With nodes=4, steps=1: Action Dead/),
+  ]);
+  writeSpec({ fields: CHECKS, model: 'if (p.nodes === 4) m.reachable("Far", (s) => s.get(count) > 9);' });
+  expect(rowsOf().report).toMatchObject({ exitCode: 15, verdict: "unreached", parameters: { nodes: 4 } });
+});
+
+test("an entry without a verdict leaves the command without one", () => {
+  const model = `const wide = m.cell("wide", 0);
+    m.action("Grow", {}, (s) => p.steps > 2 && [s.set(wide, 2 * s.get(wide) + 1), s.set(wide, 2 * s.get(wide) + 2)]);`;
+  writeSpec({ fields: CHECKS, model });
+  const { report } = rowsOf("--max-seconds", "3");
+  expect(report).toMatchObject({ exitCode: 152, stopped: { by: "seconds" } });
+  expect(report.sizes![0]).toMatchObject({ name: "long", outcome: "unfinished" });
+});
+
+test("the command's selection of properties applies to each entry", () => {
+  const model = 'm.invariant("Other", (s) => s.get(count) >= 0);';
+  writeSpec({
+    fields: 'checks: [{ parameters: { steps: 3 } }, { only: "safety" }],',
+    safe: "sum < 3",
+    model,
+  });
+  expect(rowsOf("--skip-property", "Safe")).toMatchObject({ code: 0, rows: { length: 3 } });
+  expect(rowsOf("--property", "Other").rows).toEqual([
+    "holds nodes=3, steps=3",
+    "skipped the defaults",
+    "holds nodes=3",
+  ]);
+});
+
+test.each([
+  ["checks: [{ parameter: {} }],", "checks[0]: unknown field parameter; did you mean parameters?"],
+  ["checks: [{}, { parameters: { step: 1 } }],", "checks[1]: sized has no parameter step"],
+  ["checks: [{ parameters: { nodes: 9 } }],", "checks[0]: parameter nodes"],
+  ["checks: { nodes: 3 },", "checks: expected a list"],
+  [
+    'checks: [{ name: "typo", properties: ["Save"] }],',
+    'the entry "typo" of checks: --property: sized has no property Save',
+  ],
+  ['notTolerated: ["restrat"],', "notTolerated: there is no fault restrat; did you mean restart?"],
+])("%s is an error of the spec", (fields, message) => {
+  writeSpec({ fields });
+  const { code, stderr } = plain();
+  expect([code, prose(stderr)]).toEqual([150, expect.stringContaining(message)]);
+});

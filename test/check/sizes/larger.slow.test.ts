@@ -1,0 +1,137 @@
+/** Without `checks`, a pass is followed by searches of larger sizes. */
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { check } from "../../../dist/index.js";
+import { dscheck } from "../../cli/binary.ts";
+import { plain, prose, rowsOf, scratch, writeSpec } from "./sized-spec.ts";
+
+const RESTARTS = `m.stepProperty("Stays", (s, t) => nodes.every((i) => !s.get(done, i) || t.get(done, i)));`;
+
+test("bounds rise before ids, each row has its own count, and the report describes the main size", () => {
+  writeSpec();
+  const { report, rows, code } = rowsOf();
+  expect(rows).toEqual([
+    "holds nodes=3",
+    "holds nodes=3, steps=3",
+    "holds nodes=4",
+    "holds nodes=4, steps=3",
+  ]);
+  expect(report.sizes!.map(({ size }) => size!.count)).toEqual([12, 16, 15, 20]);
+  expect(report.sizes!.map(({ scope }) => scope)).toEqual([undefined, ...Array(3).fill("safety only")]);
+  expect([code, report.states.distinct, report.parameters.steps]).toEqual([0, 12, 2]);
+  expect(report.command).toBe("npx dscheck sized.ts --one-model");
+});
+
+test("a violation in a larger size fails the command, and its command and its entry for checks repeat it", () => {
+  writeSpec({ safe: "sum < 3" });
+  const { code, stdout } = plain();
+  expect(code).toBe(12);
+  expect(stdout).toMatch(/^Sizes {5}holds +12 states {2}nodes=3 \(main size\)\n {10}violated /);
+  expect(prose(stdout)).toContain("This result is for a larger size than the main one: nodes=3, steps=3.");
+  const command = /^Command {3}npx dscheck (.*)$/m.exec(stdout)![1];
+  expect(command).toBe("sized.ts --set steps=3 --one-model --no-deadlock");
+  expect(plain(...command.split(" ")).code).toBe(12);
+  writeSpec({ safe: "sum < 3", fields: `checks: [${/^ {12}(\{ .* \})$/m.exec(stdout)![1]}],` });
+  expect(rowsOf().report.sizes).toMatchObject([{ role: "declared", outcome: "violated" }]);
+});
+
+test("a value that the command names stays fixed", () => {
+  writeSpec({ safe: "sum < 3" });
+  expect(rowsOf("--set", "steps=2")).toMatchObject({ code: 0, rows: ["holds nodes=3", "holds nodes=4"] });
+});
+
+test("a bound that was never hit does not rise, and neither does an integer of unknown meaning", () => {
+  const parameters =
+    'spare: integer({ default: 9, meaning: "unused" }), level: integer({ default: 7, meaning: "other" }),';
+  writeSpec({ parameters, safe: "p.level === 7", model: 'm.bound("spare", p.spare);' });
+  expect(rowsOf("--nodes", "3")).toMatchObject({
+    code: 0,
+    rows: ["holds nodes=3", "holds nodes=3, steps=3"],
+  });
+});
+
+test("the option persistent switches restarts on, unless the spec does not tolerate them", () => {
+  const fixed = ["--nodes", "3", "--set", "steps=2"];
+  writeSpec({ persistent: true, model: RESTARTS });
+  expect(rowsOf(...fixed)).toMatchObject({
+    code: 13,
+    rows: ["holds nodes=3", "violated nodes=3, restart=1"],
+  });
+  writeSpec({ persistent: true, model: RESTARTS, fields: 'notTolerated: ["restart"],' });
+  expect(rowsOf(...fixed)).toMatchObject({ code: 0, rows: ["holds nodes=3"] });
+  expect(plain(...fixed, "--faults", "restart=1").code).toBe(13);
+});
+
+test("a spec that reads isDown gets crashes, in which an action may run for the first time", () => {
+  const model = `const environment = m.faults(nodes, {});
+    m.action("Notice", (s) => nodes.some((i) => environment.isDown(s, i)) && s.get(count) === 0 && s.set(count, 1));`;
+  writeSpec({ model });
+  expect(plain("--one-model").code).toBe(15);
+  const { code, rows } = rowsOf("--nodes", "3", "--set", "steps=2");
+  expect([code, rows[1]]).toEqual([0, "holds nodes=3, crash=1"]);
+});
+
+test("the spec's own fault stays off", () => {
+  const model = `const rot = m.faultBudget("rot", p.rot);
+    m.action("Rot", {}, (s) => s.spend(rot).set(count, 9), { fault: true });`;
+  writeSpec({ safe: "sum < 9", parameters: 'rot: faultBudget({ default: 0, meaning: "rot" }),', model });
+  expect(plain().code).toBe(0);
+});
+
+test("the nodes do not rise beside an integer that may be a quorum, and the row says so", () => {
+  writeSpec({
+    safe: "2 * p.quorum > p.nodes",
+    parameters: 'quorum: integer({ default: 2, meaning: "votes" }),',
+  });
+  const { code, report } = rowsOf("--set", "steps=2");
+  expect(code).toBe(0);
+  expect(report.sizes![1]).toMatchObject({
+    outcome: "skipped",
+    because: "quorum may have to rise with nodes",
+  });
+});
+
+test("a size that the spec's assumptions exclude has no row", () => {
+  writeSpec({ fields: 'assumptions: [{ holds: (p) => p.nodes + p.steps < 7, meaning: "small" }],' });
+  expect(rowsOf().rows).toEqual(["holds nodes=3", "holds nodes=3, steps=3", "holds nodes=4"]);
+});
+
+test("an endless larger size is unfinished, at the same count with any number of workers", () => {
+  const model = `const wide = m.cell("wide", 0);
+    m.action("Grow", {}, (s) => p.steps > 2 && [s.set(wide, 2 * s.get(wide) + 1), s.set(wide, 2 * s.get(wide) + 2)], { expected: false });`;
+  writeSpec({ model });
+  const [one, two] = ["1", "2"].map((workers) => rowsOf("--nodes", "3", "--workers", workers));
+  expect(one).toMatchObject({ code: 0, rows: ["holds nodes=3", "unfinished nodes=3, steps=3"] });
+  expect(two.report.sizes).toEqual(one.report.sizes);
+  expect(one.report.summary!.at(-1)!.text).toContain("No other size has a verdict; 1 size is unfinished.");
+});
+
+test.each([
+  ["--one-model"],
+  ["--expect", "holds"],
+  ["--max-states", "1000"],
+  ["--max-depth", "50"],
+  ["--checkpoint", "saved"],
+  ["--disk", "stored"],
+])("%s searches one model", (...words) => {
+  writeSpec({ safe: "sum < 3" });
+  expect(rowsOf(...words)).toMatchObject({ code: 0, rows: [] });
+});
+
+test("check() searches one model, unless it is told otherwise", async () => {
+  writeSpec({ safe: "sum < 3" });
+  const file = join(scratch.directory, "sized.ts");
+  expect((await check(file)).exitCode).toBe(0);
+  expect((await check(file, { oneModel: false })).exitCode).toBe(12);
+  await expect(check(file, { oneModel: false, maxStates: 9 })).rejects.toThrow(
+    "maxStates applies to one model",
+  );
+});
+
+test("DSCHECK_ONE_MODEL takes only 0 or 1", () => {
+  writeSpec({ safe: "sum < 3" });
+  const codes = ["1", "0", "yes"].map(
+    (value) => dscheck(["sized.ts"], scratch.directory, { DSCHECK_ONE_MODEL: value }).code,
+  );
+  expect(codes).toEqual([0, 12, 151]);
+});

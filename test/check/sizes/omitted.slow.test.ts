@@ -1,0 +1,109 @@
+/** No pass omits deadlocks or temporal properties, unless the user has excluded them. */
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { check } from "../../../dist/index.js";
+import { rowsOf, scratch } from "./sized-spec.ts";
+
+interface Parts {
+  readonly final?: string;
+  readonly model?: string;
+  readonly nodes?: string;
+}
+
+/** Each node sends `pings` messages to itself, and counts those that arrive. */
+function writePings({ final = "true", model = "", nodes = "p.nodes" }: Parts = {}) {
+  scratch.write(
+    "pings.ts",
+    `import { defineSpec, integer } from "dscheck";
+export default defineSpec({
+  name: "pings",
+  parameters: { nodes: integer({ default: 2, min: 1, max: 30, meaning: "nodes" }) },
+  model(m, p) {
+    const nodes = m.orderedIds("node", ${nodes});
+    const phase = m.perNode("phase", nodes, 0);
+    const net = m.network("net", nodes, { kind: "bag" });
+    m.action("Ping", { i: nodes }, (s, { i }) => s.get(phase, i) === 0 && s.set(phase, i, 1).send(net, { type: "Ping", from: i, to: i }));
+    m.receive("Hear", net, (s, { to }) => s.set(phase, to, 2));
+    m.invariant("Small", { i: nodes }, (s, { i }) => s.get(phase, i) < 3);
+    m.final("Done", (s) => ${final});
+    ${model}
+  },
+});`,
+  );
+}
+
+const STUCK = { final: "false" };
+const NEVER = {
+  model: 'm.fair("weak", "Ping"); m.eventually("Heard", (s) => nodes.every((i) => s.get(phase, i) === 2));',
+};
+
+test.each(["--reduce", "--skip-idle"])("after %s, the ordinary search finds the deadlock", (method) => {
+  writePings(STUCK);
+  const { code, report } = rowsOf("pings.ts", method, "--one-model");
+  expect(code).toBe(11);
+  expect(report.sizes).toMatchObject([
+    { role: "main", outcome: "holds", scope: "safety only" },
+    { role: "omitted", outcome: "deadlock", isReported: true },
+  ]);
+  expect(report.command).toBe("npx dscheck pings.ts --one-model");
+});
+
+test("after --reduce, the ordinary search finds the false temporal property, also for check() and --expect", async () => {
+  writePings(NEVER);
+  expect(rowsOf("pings.ts", "--reduce", "--no-deadlock").code).toBe(13);
+  expect(rowsOf("pings.ts", "--reduce", "--expect", "holds").code).toBe(1);
+  expect((await check(join(scratch.directory, "pings.ts"), { reduce: true })).exitCode).toBe(13);
+});
+
+test("a class that the user excludes needs no row", () => {
+  writePings({ ...STUCK, ...NEVER });
+  expect(rowsOf("pings.ts", "--reduce", "--one-model", "--only", "safety")).toMatchObject({
+    code: 0,
+    rows: [],
+  });
+  writePings(STUCK);
+  expect(rowsOf("pings.ts", "--reduce", "--one-model", "--no-deadlock")).toMatchObject({ code: 0, rows: [] });
+});
+
+test("a size that is too large for the ordinary search is covered by a smaller one, which the verdict names", () => {
+  writePings();
+  const { code, rows, report } = rowsOf("pings.ts", "--reduce", "--one-model", "--nodes", "20");
+  expect([code, rows]).toEqual([0, ["holds nodes=20", "holds nodes=3"]]);
+  expect(report.summary!.at(-1)!.text[1]).toBe("The ordinary search has found no deadlock with nodes=3.");
+});
+
+test("if no size can be covered, the check has no verdict on that class", () => {
+  writePings({ nodes: "20", ...NEVER });
+  const { code, report } = rowsOf("pings.ts", "--reduce", "--one-model");
+  expect([code, report.notes!.map(({ id }) => id)]).toEqual([
+    152,
+    ["not-checked:deadlocks", "not-checked:Heard"],
+  ]);
+});
+
+test("undecided liveness gets the test of progress", () => {
+  const write = (goal: string) =>
+    scratch.write(
+      "retry.ts",
+      `import { defineSpec, integer } from "dscheck";
+export default defineSpec({
+  name: "retry",
+  parameters: { tries: integer({ default: 2, meaning: "tries" }) },
+  model(m, p) {
+    const round = m.cell("round", 0);
+    const tries = m.bound("tries", p.tries);
+    m.action("Try", (s) => s.within(tries, s.get(round) + 1) && s.set(round, s.get(round) + 1));
+    m.fair("weak", "Try");
+    m.eventually("Wins", (s) => ${goal});
+  },
+});`,
+    );
+  write("s.get(round) < 0");
+  expect(rowsOf("retry.ts")).toMatchObject({
+    code: 17,
+    rows: ["undecided the defaults", "no-progress the defaults"],
+  });
+  expect(rowsOf("retry.ts", "--expect", "stopped")).toMatchObject({ code: 0, rows: [] });
+  write("s.get(round) > 3");
+  expect(rowsOf("retry.ts").report).toMatchObject({ exitCode: 152, conclusion: { kind: "undecided" } });
+});
