@@ -130,6 +130,24 @@ export default defineSpec({
       meaning: `calm=true (the liveness check) cannot be combined with the following faults, because the model cannot make them stop: ${NEVER_CALM.join(", ")}; remove the fault, or set calm=false`,
     },
   ],
+  checks: [
+    { name: "three servers", parameters: { nodes: 3 } },
+    { name: "faults", faults: { powerLoss: 1, duplication: 1 } },
+    { name: "long logs", parameters: { maxElections: 3, requests: 3 } },
+    { name: "four servers", parameters: { nodes: 4, requests: 1 } },
+    {
+      name: "five voters",
+      parameters: { nodes: 5, maxElections: 3, requests: 0 },
+      faults: { duplication: 1 },
+    },
+    { name: "liveness", parameters: { nodes: 2, calm: true }, faults: { loss: 1, retry: 1 } },
+    {
+      name: "any terms",
+      parameters: { maxElections: "any" },
+      faults: { restart: "any" },
+      only: "guarantees",
+    },
+  ],
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
     const paper = paperRules(nodes);

@@ -281,5 +281,18 @@ export default defineSpec({
   source: "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",
   parameters: PARAMETERS,
   assumptions: ASSUMPTIONS,
+  checks: [
+    { name: "three servers", parameters: { nodes: 3 } },
+    { name: "restart", parameters: { requests: 2 }, faults: { restart: 1 } },
+    // A leader may wait for a timeout, which this model counts as a fault.
+    {
+      name: "rival leaders",
+      parameters: { election: "free", lazy: true },
+      faults: { disconnect: 2 },
+      deadlock: false,
+    },
+    { name: "four servers", parameters: { nodes: 4 } },
+    { name: "liveness", parameters: { calm: true } },
+  ],
   model: (m, p) => declareZab(m, p, null),
 });

@@ -69,6 +69,12 @@ export default defineSpec({
         "stale-promise: it counts a promise for one of its earlier ballots (MyPaxos #18)",
     }),
   },
+  checks: [
+    { name: "two servers", parameters: { nodes: 2, ballots: 2 } },
+    { name: "two slots", parameters: { nodes: 2, ballots: 2, slots: 2 }, reduce: true },
+    { name: "duplicates", parameters: { ballots: 2 }, faults: { duplication: 1 }, reduce: true },
+    { name: "restarts", faults: { restart: "any" }, reduce: true },
+  ],
   model(m, p) {
     const nodes = m.orderedIds("node", p.nodes);
     const slots = Range(1, p.slots + 1).toArray();

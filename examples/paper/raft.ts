@@ -74,6 +74,17 @@ export default defineSpec({
     lemmas: flag({ default: false, meaning: "adds an invariant that shows mistakes in replication early" }),
     progress: flag({ default: false, meaning: "adds fairness and the progress properties; use --simulate" }),
   },
+  checks: [
+    { name: "two servers", parameters: { nodes: 2, requests: 1 } },
+    {
+      name: "five voters",
+      parameters: { nodes: 5, maxTerm: 1, requests: 0 },
+      faults: { duplication: 1 },
+      properties: ["ElectionSafety"],
+      reduce: true,
+    },
+    { name: "any terms", parameters: { maxTerm: "any" }, faults: { restart: "any", duplication: "any" } },
+  ],
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
     const server = m.perNode("server", nodes, Server(), { persistent: ["currentTerm", "votedFor", "log"] });

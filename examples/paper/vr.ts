@@ -66,6 +66,10 @@ export default defineSpec({
       meaning: "a new primary takes the longest log, whatever its last normal view",
     }),
   },
+  checks: [
+    { name: "one view change", parameters: { maxView: 1, requests: 1 } },
+    { name: "three view changes", parameters: { maxView: 3 }, faults: { duplication: 1 }, reduce: true },
+  ],
   model(m, p) {
     const nodes = m.orderedIds("replica", p.nodes);
     const replica = m.perNode("replica", nodes, Replica());
