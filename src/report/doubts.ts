@@ -115,14 +115,20 @@ function isExempt(
   // The line `Faults` names the spec's own faults that are off.
   const budgets = bounds.filter(({ kind }) => kind === "fault");
   const off = budgets.filter(({ limit }) => limit === 0);
-  if (!action.fault || off.length === 0) return false;
-  const blocking: readonly string[] = whyNever?.[action.name]?.match(/[^\s(]+(?==0[,)])/g) ?? [];
-  return off.length === budgets.length || off.some(({ name }) => blocking.includes(name));
+  const blocks = (why: string | undefined, budget: string): boolean =>
+    why?.match(/[^\s(]+(?==0[,)])/g)?.includes(budget) === true;
+  if (off.some(({ name }) => blocks(whyNever?.[action.name], name))) return true;
+  if (!action.fault || off.length === 0 || off.length < budgets.length) return false;
+  // Its guard is false, so the search has not seen its budget. A helper may spend one that no other action has tried.
+  const reasons = Object.values(whyNever ?? {});
+  return action.needsBudget === true || off.some(({ name }) => !reasons.some((why) => blocks(why, name)));
 }
 
-export function neverEnabledOf({ declared }: RunInfo, result: SearchResult): Note[] {
+export function neverEnabledOf({ declared, startAfter = [] }: RunInfo, result: SearchResult): Note[] {
   const { coverage, specWarnings, whyNever } = result;
-  const exempt = declared.actions.filter((action) => isExempt(action, result));
+  const isGiven = (name: string): boolean =>
+    startAfter.some((step) => step.startsWith(name) && /^($|[\s(])/.test(step.slice(name.length)));
+  const exempt = declared.actions.filter((action) => isGiven(action.name) || isExempt(action, result));
   return Object.keys(coverage.actions)
     .filter((name) => coverage.actions[name].enabled === 0 && !exempt.some((one) => one.name === name))
     .map((name) => {

@@ -43,6 +43,8 @@ export interface Declared {
     readonly isOptional?: true;
     /** Set for the actions of built-in faults. */
     readonly isBuiltIn?: true;
+    /** Set for a fault that visibly uses a budget, or that waits for another fault, as a heal does. */
+    readonly needsBudget?: true;
     /** Set for an `m.receive` without a type of message. */
     readonly takesAnyMessage?: true;
     readonly location: Place | null;

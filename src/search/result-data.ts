@@ -361,8 +361,10 @@ export class ResultData {
 
   #whyNever(): Record<string, string> {
     const { model, transitions } = this.#engine;
+    const drops = (network: StateVariable): boolean =>
+      model.learnedNetworks.has(network) || model.ignores.some((rule) => rule.network === network);
     const proviso = (network?: StateVariable): string =>
-      network && model.learnedNetworks.has(network) ? ", apart from the messages that m.ignore drops" : "";
+      network && drops(network) ? ", apart from the messages that m.ignore drops" : "";
     return Object.fromEntries(
       model.actions
         .filter(({ ordinal }) => this.total(STATS.first + 2 * ordinal) === 0)

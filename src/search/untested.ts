@@ -4,11 +4,13 @@
  */
 import type { Engine } from "../engine/engine.ts";
 import { supposing } from "../engine/evaluation/evaluate-spec.ts";
+import { overdueIn, typeOf } from "../engine/parts/client-calls.ts";
 import type { Check } from "../engine/properties/check.ts";
+import type { Monitor } from "../spec/linearizable/monitor.ts";
 import { note } from "../spec/notes.ts";
 import { isOnlyRead } from "../spec/source-facts.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
-import { Stepper } from "../step/stepper.ts";
+import { type Parts, Stepper, type Successor } from "../step/stepper.ts";
 
 export function noteUntested(engine: Engine, check: Check): void {
   if (check.kind !== "invariant" || engine.model.frontEnd !== null) return;
@@ -45,7 +47,9 @@ function variablesReadBy({ model, parts, checks }: Engine, { instances }: Check)
 function noteUnreturned(engine: Engine, { name, property }: Check): void {
   const { clientCalls } = engine.parts;
   const never = clientCalls.unreturned(name);
-  const open = clientCalls.openAtEnd(name);
+  let open = clientCalls.openAtEnd(name);
+  if (never.length === 0 && open.length > 0 && clientCalls.hasUncountedFault)
+    open = supposing(() => openWithoutFaults(new Stepper(engine.values.declared), name)) ?? [];
   if (never.length > 0)
     note(
       "unreturned",
@@ -62,6 +66,18 @@ function noteUnreturned(engine: Engine, { name, property }: Check): void {
     );
 }
 
+/** Looks for a behaviour without faults that ends with open operations, and returns their types. */
+function openWithoutFaults(stepper: Stepper, property: string): string[] {
+  const { firstSlot } = [...stepper.model.monitors].find(({ name }) => name === property)!;
+  for (const visit of visits(stepper, ({ fault }) => fault === null)) {
+    if (visit === null) break;
+    const open = overdueIn(visit.parts[firstSlot] as Monitor);
+    if (open.length > 0 && stepper.deadlocks.standstillIn(visit.parts) === "final")
+      return [...new Set(open.map(typeOf))].sort();
+  }
+  return [];
+}
+
 /** Notes the constraints that end every behaviour at its first step. */
 export function noteCuttingConstraints({ model, values, checks, findings }: Engine): void {
   const hit = checks.all.filter((check) => check.kind === "constraint" && findings.excluded(check));
@@ -71,21 +87,49 @@ export function noteCuttingConstraints({ model, values, checks, findings }: Engi
     note(
       "constraint",
       name,
-      `Every step from an initial state leaves the constraints, so no behaviour was explored beyond its first step. Loosen the constraint ${name}`,
+      `Every first step of the protocol leaves the constraints, so no behaviour was explored beyond that step. Loosen the constraint ${name}`,
       question.of.location,
     );
 }
 
-/** Returns the constraints that the first steps break; none if a step that changes the state breaks none. */
+/**
+ * Returns the constraints that the first steps of the protocol break; none if one that changes the state breaks none.
+ * Faults and ticks may come before such a step.
+ */
 function constraintsCuttingAll(stepper: Stepper): string[] {
+  const tick = stepper.model.building.clocks?.tick;
+  const isOfProtocol = ({ fault, instance: { action } }: Successor): boolean =>
+    fault === null && action.isStandardFault !== true && action.name !== tick;
   const cutting = new Set<string>();
-  for (const initial of stepper.initialStates()) {
-    if (!stepper.isInside(initial)) continue;
-    for (const { parts } of stepper.expand(initial).successors) {
+  for (const visit of visits(stepper, (step) => !isOfProtocol(step))) {
+    if (visit === null) return [];
+    for (const { parts } of visit.successors.filter(isOfProtocol)) {
       const broken = stepper.constraintsBroken(parts);
-      if (broken.length === 0 && stepper.keyOf(parts) !== stepper.keyOf(initial)) return [];
+      if (broken.length === 0 && stepper.keyOf(parts) !== stepper.keyOf(visit.parts)) return [];
       for (const name of broken) cutting.add(name);
     }
   }
   return [...cutting];
+}
+
+/** The stepper is slow, so a rule gives up after this many states. */
+const VISITS_MAX = 1000;
+
+interface Visit {
+  readonly parts: Parts;
+  readonly successors: readonly Successor[];
+}
+
+/** Yields the states within the constraints that the chosen steps reach, depth first. Yields null if it gives up. */
+function* visits(stepper: Stepper, isChosen: (step: Successor) => boolean): Generator<Visit | null> {
+  const seen = new Set<string>();
+  const waiting = stepper.initialStates();
+  for (let parts = waiting.pop(); parts !== undefined; parts = waiting.pop()) {
+    const key = stepper.keyOf(parts);
+    if (seen.has(key) || !stepper.isInside(parts)) continue;
+    if (seen.add(key).size > VISITS_MAX) return yield null;
+    const { successors } = stepper.expand(parts);
+    yield { parts, successors };
+    for (const step of successors) if (isChosen(step)) waiting.push(step.parts);
+  }
 }

@@ -18,7 +18,7 @@ import {
   readParameter,
 } from "./parameters.ts";
 import { SHORTCUTS_OFF, SHORTCUTS_OFF_PARAMETER, switchedOffIn } from "./shortcuts/switch.ts";
-import { isOptional } from "./source-facts.ts";
+import { isOptional, slipsNear } from "./source-facts.ts";
 import { expectOnlyLimits, plainIntegers } from "./unlimited/parameters.ts";
 import { isRelease, MODEL_OF, MODEL_OF_PARAMETER } from "./variants/former-models.ts";
 
@@ -174,6 +174,10 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
       if (limits[name] === UNLIMITED && parameter.default !== UNLIMITED)
         if (parameter.type === "integer" && parameter.allowsAny) this.#expectUnlimited(name, sealed, limits);
     sealed.notes.push(...notesOfAmounts(sealed, limits, this.location));
+    // A real library and a text parameter give strings that are not in the source.
+    const hasTexts =
+      sealed.driverHooks !== null || Object.values(this.parameters).some(({ type }) => type === "text");
+    sealed.notes.push(...slipsNear(this.location).filter(({ kind }) => !hasTexts || kind !== "misspelt"));
     this.#amend?.(sealed, limits);
     return sealed;
   }

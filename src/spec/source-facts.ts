@@ -12,6 +12,9 @@ export const FACTS = "dscheck: source facts";
 /** The word for a call of `assert` in a function that a search may evaluate. */
 export const ASSERT_CALL = "assert()";
 
+/** The word for an outcome that is marked as a crash. */
+export const CRASH_OUTCOME = 'asFault("crash")';
+
 /** Returns the word for code that computes with the amount of a fault. */
 export function computesWith(fault: string): string {
   return `amount of ${fault}`;
@@ -34,10 +37,12 @@ export interface SourceFacts {
   readonly optionalParameters: readonly string[];
   readonly callsWithUndefined: readonly CallRange[];
   /**
-   * The first location of each field name, of `byzantineQuorum()`, of ASSERT_CALL, of `computesWith`, of `onlyRead`,
+   * The first location of each field name, of `byzantineQuorum()`, of ASSERT_CALL, of CRASH_OUTCOME, of `computesWith`, of `onlyRead`,
    * of each message type in the form `type: "Ask"`, and of each `instanceof Entry`.
    */
   readonly words: readonly (readonly [word: string, at: Point])[];
+  /** The likely slips in the spec's own code (sanitizer/lint/slips.ts). */
+  readonly slips: readonly (readonly [kind: string, name: string, message: string, at: Point])[];
   /**
    * Whether side effects in the spec's functions may reveal the order in which a collection is iterated. With
    * "ifSplit", they may do so only if the search splits variables.
@@ -123,6 +128,16 @@ export function saysUndefined(place: SourceLocation | null): boolean {
 export function placeOfWord(word: string, near: SourceLocation | null): SourceLocation | null {
   const at = factsAt(near)?.words.find(([known]) => known === word)?.[1];
   return at === undefined ? near : { file: near!.file, line: at[0], column: at[1] };
+}
+
+/** Returns the slips of the bundle that contains `near`. */
+export function slipsNear(near: SourceLocation | null) {
+  return (factsAt(near)?.slips ?? []).map(([kind, name, message, [line, column]]) => ({
+    kind,
+    name,
+    message,
+    location: { file: near!.file, line, column },
+  }));
 }
 
 /** Whether the code of the spec can only read a state variable. */

@@ -4,6 +4,7 @@ import type { Attempt, AttemptedOutcome, Attempts } from "../engine/evaluation/d
 import { evaluateAction } from "../engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
 import { Recorder } from "../engine/evaluation/observe.ts";
+import type { FaultKind } from "../spec/faults/kinds.ts";
 import type { Operation } from "../spec/state/made.ts";
 import { Disabled, type StateVariable } from "../spec/state/state-variable.ts";
 
@@ -31,6 +32,10 @@ export class PlainAttempts implements Attempts<Parts> {
     return this.#stepper.isFinal(parts);
   }
 
+  amountLeft({ firstSlot }: StateVariable, parts: Parts): number {
+    return parts[firstSlot] as number;
+  }
+
   attemptsOf(instance: Instance, parts: Parts): Attempt[] {
     const partAt = (slot: number): unknown => parts[slot];
     return messagesFor(instance, partAt).map((message) => {
@@ -40,15 +45,13 @@ export class PlainAttempts implements Attempts<Parts> {
         threw: error !== null,
         isBounded: boundsHit.length > 0,
         reads: recorder.reads.map(({ slot }) => this.#stepper.variableAt(slot)),
-        outcomes: outcomes.flatMap(
-          ({ operations, fault }) => this.#outcome(operations, fault !== null, parts) ?? [],
-        ),
+        outcomes: outcomes.flatMap(({ operations, fault }) => this.#outcome(operations, fault, parts) ?? []),
       };
     });
   }
 
   /** Returns null if the outcome is impossible with any budgets. */
-  #outcome(operations: readonly Operation[], isFault: boolean, from: Parts): AttemptedOutcome | null {
+  #outcome(operations: readonly Operation[], fault: FaultKind | null, from: Parts): AttemptedOutcome | null {
     const stepper = this.#stepper;
     const to = [...from];
     const lacks: StateVariable[] = [];
@@ -63,6 +66,7 @@ export class PlainAttempts implements Attempts<Parts> {
       to[operation.slot] = stepper.applied(to[operation.slot], operation);
     const isChanged = ({ kind, slot }: Operation): boolean =>
       (isBlocked && kind.role === "history") || !stepper.isEqual(from[slot], to[slot]);
-    return { isFault, lacks, changes: operations.filter(isChanged).map(({ kind }) => kind) };
+    const writes = operations.map(({ kind }) => kind);
+    return { fault, lacks, writes, changes: operations.filter(isChanged).map(({ kind }) => kind) };
   }
 }

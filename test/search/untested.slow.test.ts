@@ -52,7 +52,7 @@ describe("an invariant on a variable that no action writes", () => {
     [
       "only a failure would write it",
       "false",
-      'm.action("Fail", (s) => (s.get(on) === null ? s.set(x, true) : false));',
+      'm.action("Fail", (s) => (s.get(on) === null ? s.set(x, true) : false), { expected: false });',
     ],
     [
       "only a fault that is off writes it",
@@ -87,7 +87,33 @@ describe("a constraint", () => {
     },
   );
 
+  const NODES =
+    'const nodes = m.scalarset("node", 1); m.action("Look", { i: nodes }, (s) => s.set(on, true));';
+
+  test.each(["m.faults(nodes, { pause: 1 });", "m.clock(nodes, { ticks: 1 });"])(
+    "that leaves only the steps of %s gets a note",
+    async (more) => {
+      expect(await notesOf(counting(0) + NODES + more)).toEqual([expect.stringMatching(/^constraint:Few /)]);
+    },
+  );
+
+  test("that leaves a step after a tick gets none", async () => {
+    const more = `const clock = m.clock(nodes, { ticks: 1 }), isLate = m.cell("isLate", false);
+      m.action("Expire", (s) => clock.time(s) > 0 && s.set(isLate, true));`;
+    expect(await notesOf(counting(0) + NODES + more)).toEqual([]);
+  });
+
   test("that leaves a step gets none", async () => {
     expect(await notesOf(counting(1))).toEqual([]);
   });
+});
+
+test("an operation that is open in a final state gets a note without the check for deadlocks", async () => {
+  const model = `const ops = m.linearizable("Lin", register(0)), pc = m.cell("pc", "idle");
+    m.action("Call", (s) => s.get(pc) === "idle" && ops.call(s, "a", { type: "read" }).set(pc, "wait"));
+    m.action("End", (s) => s.get(pc) === "wait" && [ops.returns(s, "a", 0).set(pc, "done"), s.set(pc, "done")]);
+    m.final("Done", (s) => s.get(pc) === "done");`;
+  const text = specText({ before: BEFORE, model }).replace(/m\.action\("Switch".*/, "");
+  const { notes } = await checked(scratch.write("open.ts", text), { deadlock: false });
+  expect(notes).toMatchObject([{ id: "unreturned:Lin" }]);
 });

@@ -13,6 +13,7 @@ import { capital } from "../../report/layout.ts";
 import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
 import { assumedOfQuorums, notesOfQuorums } from "../../spec/byzantine.ts";
 import { ANY, asAmount } from "../../spec/faults/amounts.ts";
+import { kindOf, mayEndOutage } from "../../spec/faults/kinds.ts";
 import { lacksIgnore } from "../../spec/model/declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
@@ -238,6 +239,7 @@ export function declaredBy(model: Model): Declared {
       ...(meaning === "" ? {} : { meaning }),
       ...(isOptional && { isOptional }),
       ...((action.isStandardFault === true || action.transport !== null) && { isBuiltIn: true as const }),
+      ...((action.namesBudget || mayEndOutage(kindOf({ name, fault }))) && { needsBudget: true as const }),
       ...(action.receive?.type === null && { takesAnyMessage: true as const }),
       location,
     })),

@@ -14,10 +14,14 @@ type Gap = Pick<Note, "kind" | "name">;
 /** Whether a result shows that the action is enabled somewhere, or that the property applies. */
 export function closes({ result, run }: Pick<ReportInput, "run" | "result">, { kind, name }: Gap): boolean {
   if (result.failure !== null) return false;
+  const hasProperty = result.properties.some(({ verdict }) => verdict !== "not-checked");
+  // Deadlocks and assertions are enough only if the spec has nothing else to test.
+  const hasOthers = run.declared.properties.length === 0 && (run.deadlockChecked || run.hasAssertions);
+  if (!hasProperty && !hasOthers) return false;
   // With any number of rounds, an added behaviour may take an action that the spec never enables. A premise has a real trace.
   const isExact = run.unlimitedRounds === undefined || (result.reduce?.rounds?.added ?? []).length === 0;
   if (kind === "never-enabled") return isExact && (result.coverage.actions[name]?.enabled ?? 0) > 0;
-  if (kind === "no-property") return result.properties.some(({ verdict }) => verdict !== "not-checked");
+  if (kind === "no-property") return hasProperty;
   const verdict = result.properties.find((property) => property.name === name)?.verdict;
   return verdict === "violated" || (verdict === "holds" && judgementOf(result).sawAll);
 }

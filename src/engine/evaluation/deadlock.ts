@@ -6,16 +6,19 @@
  * it. A limit does so if it blocks a step of the protocol that could matter:
  *
  * - a step that would change more than budgets;
- * - a step whose changes are unknown, because the action tests the limit itself, with `within` or `left`;
+ * - a step whose changes are unknown, because `within` has returned false, or because the step reads the budget that it lacks;
  * - a tick of the clock, if an action of the protocol reads the time in this state.
+ *
+ * A guard that is false because of `left` blocks no step. The budget may then be a rule of the protocol, such as three tries.
  *
  * So no blocked step would end a deadlock. An excused state may be a deadlock too, and reports count these.
  * A spec with a front end keeps the rule of TLC: every step is progress, even one that changes nothing.
  */
 
-import { isRestart, kindOf } from "../../spec/faults/kinds.ts";
+import { type FaultKind, isRestart, kindOf } from "../../spec/faults/kinds.ts";
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { CRASH_OUTCOME, hasWord } from "../../spec/source-facts.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Instance } from "./instances.ts";
 
@@ -24,9 +27,10 @@ export type Standstill = "final" | "bound" | "deadlock";
 
 /** An outcome that is possible, or that only budgets block. */
 export interface AttemptedOutcome {
-  readonly isFault: boolean;
+  readonly fault: FaultKind | null;
   /** The budgets that have too little left. */
   readonly lacks: readonly StateVariable[];
+  readonly writes: readonly StateVariable[];
   /**
    * The variables that it changes, or would change. A message counts even if `m.ignore` would drop it. A blocked step
    * counts as changing each history that it records to, because `append` must not get an event that never happens.
@@ -47,6 +51,7 @@ export interface Attempts<State> {
   readonly instances: readonly Instance[];
   /** Returns one attempt for each message that the instance can receive, or just one if it receives none. */
   attemptsOf(instance: Instance, state: State): readonly Attempt[];
+  amountLeft(budget: StateVariable, state: State): number;
   isFinal(state: State): boolean;
 }
 
@@ -66,11 +71,15 @@ class Candidates {
   }
 }
 
+const LEFT_IS_NO_LIMIT = "a used-up budget with left(), but only spend() makes a budget excuse a state";
+
 export class DeadlockRule<State> {
   readonly #model: Model;
   readonly #attempts: Attempts<State>;
-  /** Whether the spec models crashes itself, so that only the spec knows which nodes are down. */
-  readonly #hasOwnCrash: boolean;
+  /** The instances of each action with which the spec models crashes itself. */
+  readonly #ownCrashes: readonly (readonly Instance[])[];
+  /** Whether the spec marks single outcomes as crashes. */
+  readonly #marksCrashes = hasWord(CRASH_OUTCOME);
   readonly #movers: Candidates;
   readonly #recoveries: Candidates;
   readonly #blocked: Candidates;
@@ -78,8 +87,10 @@ export class DeadlockRule<State> {
   constructor(model: Model, attempts: Attempts<State>) {
     this.#model = model;
     this.#attempts = attempts;
-    this.#hasOwnCrash = model.actions.some(isOwnCrash);
     const { instances } = attempts;
+    this.#ownCrashes = model.actions
+      .filter(isOwnCrash)
+      .map(({ name }) => instances.filter(({ action }) => action.name === name));
     this.#movers = new Candidates(instances);
     this.#recoveries = new Candidates(instances.filter(({ action }) => this.#mayRecover(action)));
     this.#blocked = new Candidates(instances);
@@ -90,7 +101,7 @@ export class DeadlockRule<State> {
     return this.#standstill(state, this.#movers);
   }
 
-  /** Like `standstillIn`, for a state in which no action throws, and all steps are faults or change nothing. */
+  /** Like `standstillIn`, if no action throws, all steps are faults or change nothing, and `asFault` marks no recovery. */
   standstillWithoutProgress(state: State): Standstill | null {
     return this.#standstill(state, this.#model.frontEnd === null ? this.#recoveries : this.#movers);
   }
@@ -98,13 +109,17 @@ export class DeadlockRule<State> {
   /** Says why the steps that a deadlock still has, or that a limit blocks there, do not count. Empty if it has none. */
   whyStuck(state: State): string {
     const [faults, idle, blocked] = [new Set<string>(), new Set<string>(), new Set<string>()];
+    const testing = new Set<string>();
+    const isUsedUp = (one: StateVariable): boolean =>
+      one.role === "budget" && !one.fault && this.#attempts.amountLeft(one, state) === 0;
     for (const instance of this.#attempts.instances)
-      for (const { outcomes, isBounded } of this.#attempts.attemptsOf(instance, state)) {
+      for (const { outcomes, isBounded, reads } of this.#attempts.attemptsOf(instance, state)) {
         const { name, fault } = instance.action;
         if (isBounded && fault === null) blocked.add(name);
+        if (outcomes.length === 0 && fault === null && reads.some(isUsedUp)) testing.add(name);
         for (const outcome of outcomes)
-          if (outcome.lacks.length === 0) (outcome.isFault ? faults : idle).add(name);
-          else if (!outcome.isFault && !outcome.lacks.some((budget) => budget.fault)) blocked.add(name);
+          if (outcome.lacks.length === 0) (outcome.fault === null ? idle : faults).add(name);
+          else if (outcome.fault === null) blocked.add(name);
       }
     const said = (names: ReadonlySet<string>, one: string, several: string): string[] =>
       names.size === 0 ? [] : [`${[...names].join(", ")} ${names.size === 1 ? one : several}`];
@@ -112,11 +127,12 @@ export class DeadlockRule<State> {
       ...said(idle, "changes nothing", "change nothing"),
       ...said(faults, "is a fault, which need not happen", "are faults, which need not happen"),
       ...said(blocked, "is at its limit, but would not help", "are at their limits, but would not help"),
+      ...said(testing, `tests ${LEFT_IS_NO_LIMIT}`, `test ${LEFT_IS_NO_LIMIT}`),
     ].join("; ");
   }
 
   #standstill(state: State, movers: Candidates): Standstill | null {
-    if (this.#some(movers, state, (action, attempt) => this.#moves(action, attempt))) return null;
+    if (this.#some(movers, state, (action, attempt) => this.#moves(action, attempt, state))) return null;
     if (this.#attempts.isFinal(state)) return "final";
     const isExcused = this.#some(this.#blocked, state, (action, one) => this.#excuses(action, one, state));
     return isExcused ? "bound" : "deadlock";
@@ -128,10 +144,10 @@ export class DeadlockRule<State> {
     );
   }
 
-  #moves(action: ActionDefinition, { threw, outcomes }: Attempt): boolean {
+  #moves(action: ActionDefinition, { threw, outcomes }: Attempt, state: State): boolean {
     const isProgress = (outcome: AttemptedOutcome): boolean =>
       this.#model.frontEnd !== null ||
-      (outcome.changes.length > 0 && (!outcome.isFault || this.#isRecovery(action, outcome)));
+      (outcome.changes.length > 0 && (outcome.fault === null || this.#isRecovery(action, outcome, state)));
     return threw || outcomes.some((outcome) => outcome.lacks.length === 0 && isProgress(outcome));
   }
 
@@ -139,12 +155,11 @@ export class DeadlockRule<State> {
     if (isBounded && action.name === this.#model.building.clocks?.tick) return this.#isTimeRead(state);
     if (isBounded && this.#mayBeOfProtocol(action)) return true;
     return outcomes.some((outcome) => {
-      const { lacks, changes, isFault } = outcome;
+      const { lacks, changes } = outcome;
       if (lacks.length === 0) return false;
       // A fault with the budget 0 is off.
       if (lacks.some(({ fault, limit }) => fault && limit === 0)) return false;
-      // A step that spends a fault's budget is a fault, even if it is not declared as one.
-      if ((isFault || lacks.some(({ fault }) => fault)) && !this.#isRecovery(action, outcome)) return false;
+      if (outcome.fault !== null && !this.#isRecovery(action, outcome, state)) return false;
       return changes.some(({ role }) => role !== "budget") || lacks.some((budget) => reads.includes(budget));
     });
   }
@@ -167,21 +182,54 @@ export class DeadlockRule<State> {
   }
 
   #mayRecover(action: ActionDefinition): boolean {
-    const mayBeDown = this.#hasOwnCrash || this.#down !== undefined;
+    const mayBeDown = this.#ownCrashes.length > 0 || this.#marksCrashes || this.#down !== undefined;
     return action.fault === "heal" || (mayBeDown && isRestart(kindOf(action)));
   }
 
   /** A restart of a running node is no recovery. It may end a deadlock, but a protocol cannot rely on it. */
-  #isRecovery(action: ActionDefinition, { changes }: AttemptedOutcome): boolean {
-    if (!this.#mayRecover(action)) return false;
-    if (action.fault === "heal" || (this.#hasOwnCrash && action.isStandardFault !== true)) return true;
-    return changes.some((variable) => (variable.partOf ?? variable).name === this.#down);
+  #isRecovery(action: ActionDefinition, outcome: AttemptedOutcome, state: State): boolean {
+    const kind = outcome.fault === action.fault ? kindOf(action) : outcome.fault;
+    if (!isRestart(kind)) return kind === "heal";
+    if (outcome.changes.some((variable) => wholeOf(variable).name === this.#down)) return true;
+    if (action.isStandardFault === true) return false;
+    if (this.#marksCrashes && this.#mayHaveHadFault(state)) return true;
+    return this.#ownCrashes.some((crash) => this.#mayUndo(outcome, crash, state));
+  }
+
+  /**
+   * Whether a restart may end an outage that one of the spec's own actions has begun. Only the spec knows which nodes are
+   * down. But the crash has not happened if its budget is full, and a restart must change a variable that the crash writes.
+   */
+  #mayUndo(restart: AttemptedOutcome, crash: readonly Instance[], state: State): boolean {
+    const isData = ({ role }: StateVariable): boolean => role !== "budget" && role !== "history";
+    const crashes = crash
+      .flatMap((instance) => this.#attempts.attemptsOf(instance, state))
+      .flatMap(({ outcomes }) => outcomes)
+      .filter(({ changes }) => changes.some(isData));
+    if (crashes.length === 0) return true;
+    const isUnspent = (one: StateVariable): boolean => one.role === "budget" && this.#isFull(one, state);
+    if (crashes.every(({ writes }) => writes.some(isUnspent))) return false;
+    const written = crashes.flatMap(({ writes }) => writes.filter(isData).map(wholeOf));
+    return restart.changes.some((variable) => written.includes(wholeOf(variable)));
+  }
+
+  #mayHaveHadFault(state: State): boolean {
+    const budgets = this.#model.variables.filter(({ role, fault }) => role === "budget" && fault);
+    return budgets.length === 0 || budgets.some((budget) => !this.#isFull(budget, state));
+  }
+
+  #isFull(budget: StateVariable, state: State): boolean {
+    return this.#attempts.amountLeft(budget, state) === budget.limit;
   }
 
   /** The name of the variable that holds the crashed nodes, if a built-in fault can stop a node. */
   get #down(): string | undefined {
     return this.#model.building.faults?.environment.down?.kind.name;
   }
+}
+
+function wholeOf(variable: StateVariable): StateVariable {
+  return variable.partOf ?? variable;
 }
 
 function isOwnCrash({ name, fault, isStandardFault }: ActionDefinition): boolean {

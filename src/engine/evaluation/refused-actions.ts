@@ -11,8 +11,9 @@ import type { NamedWords } from "../store/savepoint.ts";
 /**
  * Flags per action. `ran`: the action was called. `hadOutcome`: it returned a state, even if an operation then blocked
  * the step. `wrote`: it returned a changed state. Only checkpoints of engine 14 have `missed`; see `hasMissedMessage`.
+ * `markedRecovery` is about the whole model, and is stored with the first action.
  */
-const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4, missed: 8 } as const;
+const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4, missed: 8, markedRecovery: 16 } as const;
 /** Words per action: the KNOWN flags, and a mask of the bounds that it hit and the budgets that it spent. */
 const WORDS = 2;
 
@@ -48,6 +49,16 @@ export class RefusedActions {
     // No worker waits for these bits: they are read after the search has ended, behind a barrier.
     if ((this.#words[at] & known) !== known) Atomics.or(this.#words, at, known);
     if ((this.#words[at + 1] & limits) !== limits) Atomics.or(this.#words, at + 1, limits);
+  }
+
+  /** Call this before the evaluation is memoized, so that every worker that uses the evaluation sees the flag. */
+  noteMarkedRecovery(): void {
+    Atomics.or(this.#words, 0, KNOWN.markedRecovery);
+  }
+
+  /** Whether `asFault` has marked an outcome as a heal or a restart. */
+  get hasMarkedRecovery(): boolean {
+    return (this.#words[0] & KNOWN.markedRecovery) !== 0;
   }
 
   everWrote({ ordinal }: ActionDefinition): boolean {

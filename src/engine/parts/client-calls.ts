@@ -19,7 +19,7 @@ const NOTE = NOTE_TAGS.clientCalls;
 /** The fields that may hold the type of an operation. */
 const TYPE_FIELDS = ["type", "kind", "op"];
 
-function typeOf(operation: unknown): string {
+export function typeOf(operation: unknown): string {
   if (typeof operation === "string") return operation;
   const fields: Record<string, unknown> = isRecord(operation)
     ? operation.toObject()
@@ -28,6 +28,13 @@ function typeOf(operation: unknown): string {
       : {};
   const type = TYPE_FIELDS.map((name) => fields[name]).find((one) => typeof one === "string");
   return type ?? (isRecord(operation) ? recordTypeOf(operation as never).name : typeof operation);
+}
+
+/** Returns the open operations that need not wait. */
+export function overdueIn(monitor: Monitor): unknown[] {
+  return [...inAnyOrder(monitor.open)]
+    .filter(([client]) => possibleResults(monitor, client).length > 0)
+    .map(([, operation]) => operation);
 }
 
 export class ClientCalls {
@@ -56,11 +63,9 @@ export class ClientCalls {
     const partOf = ({ ordinal, firstSlot }: StateVariable): unknown =>
       this.#parts.value(ordinal, ids[firstSlot]);
     if (this.#faultBudgets.some((budget) => partOf(budget) !== budget.initial([]))) return;
-    for (const variable of this.#monitors.values()) {
-      const monitor = partOf(variable) as Monitor;
-      for (const [client, operation] of inAnyOrder(monitor.open))
-        if (possibleResults(monitor, client).length > 0) this.#note(NOTE.openAtEnd, variable, operation);
-    }
+    for (const variable of this.#monitors.values())
+      for (const operation of overdueIn(partOf(variable) as Monitor))
+        this.#note(NOTE.openAtEnd, variable, operation);
   }
 
   /** Notes a faulty step, unless it spends a fault budget. No state shows such a fault. `steps` has its (slot, code) pairs. */
@@ -85,10 +90,14 @@ export class ClientCalls {
     return this.#typesNoted(NOTE.open, property).filter((type) => !returned.includes(type));
   }
 
-  /** Returns the types of operation that `noteFinalState` has found; none if any of them may be due to a fault. */
+  /** Returns the types of operation that `noteFinalState` has found. */
   openAtEnd(property: string): string[] {
-    if ([...this.#parts.notes()].some(([tag]) => tag === NOTE.uncountedFault)) return [];
     return this.#typesNoted(NOTE.openAtEnd, property);
+  }
+
+  /** Whether a result of `openAtEnd` may be due to a fault. */
+  get hasUncountedFault(): boolean {
+    return [...this.#parts.notes()].some(([tag]) => tag === NOTE.uncountedFault);
   }
 
   #typesNoted(wanted: number, property: string): string[] {

@@ -2,6 +2,7 @@
 
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
 import type { FaultKind } from "../../spec/faults/kinds.ts";
+import { codeOfKind, mayEndOutage } from "../../spec/faults/kinds.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Operation } from "../../spec/state/made.ts";
 import type { Basis } from "../basis.ts";
@@ -260,8 +261,10 @@ export class ActionEvaluations {
     const wrote = mapped(evaluation.outcomes, (outcome) => outcome.wrote);
     const limits = evaluation.boundsHit | this.#spentBy(evaluation);
     this.refused.note(instance.action.ordinal, wrote, limits);
-    for (const { fault, steps } of evaluation.outcomes)
+    for (const { fault, steps } of evaluation.outcomes) {
       if (fault !== null) this.parts.clientCalls.noteFault(steps);
+      if (fault !== instance.action.fault && mayEndOutage(fault)) this.refused.noteMarkedRecovery();
+    }
     this.onReads?.(instance.action.ordinal, evaluation);
     for (const watch of this.outcomeWatchers) watch(instance, message, evaluation.outcomes);
     const beyond = this.onEvaluation?.(instance, message, ids, evaluation) ?? [];
@@ -447,7 +450,7 @@ function rowOf({ outcomes, boundsHit, passedBound, error }: RowFacts, reads: rea
     ...reads,
   ];
   for (const { steps, fault } of outcomes) {
-    rows.push(fault === null ? 0 : 1, steps.length / 2);
+    rows.push(codeOfKind(fault), steps.length / 2);
     for (const word of steps) rows.push(word);
   }
   return rows;

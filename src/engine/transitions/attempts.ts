@@ -1,5 +1,6 @@
 /** Gives the rule for deadlocks what it needs to know about a state of part ids, from memoized evaluations. */
 
+import { kindOfCode } from "../../spec/faults/kinds.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Attempt, AttemptedOutcome, Attempts } from "../evaluation/deadlock.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
@@ -38,6 +39,10 @@ export class MemoizedAttempts implements Attempts<Int32Array> {
 
   isFinal(ids: Int32Array): boolean {
     return this.#checks.isFinal(ids);
+  }
+
+  amountLeft({ ordinal, firstSlot }: StateVariable, ids: Int32Array): number {
+    return this.#actions.parts.value(ordinal, ids[firstSlot]) as number;
   }
 
   attemptsOf(instance: Instance, ids: Int32Array): Attempt[] {
@@ -83,9 +88,12 @@ export class MemoizedAttempts implements Attempts<Int32Array> {
       if (this.#variableAt[rows[n]].role === "history")
         to[rows[n]] = lacks.length > 0 ? UNKNOWN : this.#applied(rows[n + 1], to[rows[n]]);
     const changes: StateVariable[] = [];
-    for (let n = at + 2; n < end; n += 2)
+    const writes: StateVariable[] = [];
+    for (let n = at + 2; n < end; n += 2) {
+      writes.push(this.#variableAt[rows[n]]);
       if (to[rows[n]] !== ids[rows[n]]) changes.push(this.#variableAt[rows[n]]);
-    return { isFault: rows[at] === 1, lacks, changes };
+    }
+    return { fault: kindOfCode(rows[at]), lacks, writes, changes };
   }
 
   /** Returns the result of one write of an outcome; see `CompiledOutcome.steps`. */

@@ -152,7 +152,7 @@ export class Transitions extends ActionEvaluations {
 
   /** Judges a state that the loop reports to `onStuck`. The loop takes the sending of an ignored message for stuttering. */
   standstillIn(ids: Int32Array, stutters: boolean): Standstill | null {
-    return stutters && this.#ignored.links.length > 0
+    return (stutters && this.#ignored.links.length > 0) || this.refused.hasMarkedRecovery
       ? this.deadlocks.standstillIn(ids)
       : this.deadlocks.standstillWithoutProgress(ids);
   }
@@ -363,7 +363,7 @@ export class Transitions extends ActionEvaluations {
     }
     const flags =
       instance.action.ordinal |
-      (rows[at] === 1 ? FAULT_FLAG : 0) |
+      (rows[at] === 0 ? 0 : FAULT_FLAG) |
       (budgets.length === 2 ? ONE_BUDGET_FLAG : 0);
     for (const pair of others) budgets.push(pair);
     for (let n = at + 2, last = -1; n < end; n += 2) {

@@ -85,6 +85,7 @@ const OF_ACTION: Readonly<Record<keyof ActionDefinition, Row>> = {
   isStandardFault: ACCEPTED,
   by: ACCEPTED,
   isReadOnly: ACCEPTED,
+  namesBudget: ACCEPTED,
   run: ACCEPTED,
   call: ACCEPTED,
   location: ACCEPTED,

@@ -33,6 +33,7 @@ import { deliveriesToStale } from "../stale-reads.ts";
 import { differingStep, hasEvidence, storyOf } from "../story.ts";
 import { eventText, operationText, outcomeText, timelineOf } from "../timeline.ts";
 import { foldedChanges, librarySummary, stepSummary } from "./compact-step.ts";
+import { deadlockRemedy } from "./deadlock-remedy.ts";
 import { labelled } from "./labels.ts";
 import { nodeTableLines } from "./node-table-text.ts";
 import { readRows } from "./read-rows.ts";
@@ -424,8 +425,6 @@ export function whyLines(violation: Violation, run: TracedModel, options: TextOp
   return explanation === undefined ? values : [...values, "", ...hangProse("", explanation, options.width)];
 }
 
-const DEADLOCK_REMEDY = "If the protocol may end here, declare that with m.final(), or use --no-deadlock.";
-
 /**
  * Explains the failure by the values that the property or action read. A deadlock gets the full state instead, and so
  * does a failed action in the verbose form.
@@ -443,7 +442,7 @@ function failureValueLines(violation: Violation, run: TracedModel, options: Text
   const lastState = (): string[] => stateLines(trace.at(-1)!.state, run, width, "  ");
   if (kind === "deadlock") {
     const why = violation.message === "" ? "No action is enabled" : "No step of the protocol has an effect";
-    const remedy = notation() === undefined ? hang("", DEADLOCK_REMEDY, width) : [];
+    const remedy = notation() === undefined ? hang("", deadlockRemedy(violation, run), width) : [];
     return [paint.strong(`${why} in this state:`), ...lastState(), ...remedy];
   }
   if (isAction && (!options.compact || reads.length === 0))

@@ -7,6 +7,7 @@ export class Findings {
   readonly optionalParameters = new Set<string>();
   readonly callsWithUndefined = new Set<NodeOf<"CallExpression">>();
   readonly words = new Map<string, Node>();
+  readonly slips: { kind: string; name: string; message: string; node: Node }[] = [];
   readonly watched: { node: Node; name: string; kind: SourceFacts["watched"][number][1] }[] = [];
   /** Paths of the spec's files that import by a computed name. */
   readonly computedImports = new Set<string>();
@@ -28,6 +29,7 @@ export class Findings {
       optionalParameters: [...this.optionalParameters].sort(),
       callsWithUndefined: [...this.callsWithUndefined].map(rangeOf),
       words: [...this.words].map(([word, { start }]) => [word, pointOf(start)]),
+      slips: this.slips.map(({ kind, name, message, node }) => [kind, name, message, pointOf(node.start)]),
       recordsCalls: this.recordsCalls,
       watched: this.watched.map(({ node, name, kind }) => [name, kind, pointOf(node.start)]),
       isSelfContained: this.isSelfContained,

@@ -21,6 +21,7 @@ import { places } from "./places.ts";
 import { printedClocks } from "./printed-clocks.ts";
 import { applyRules, type Rule } from "./rule.ts";
 import { sideEffects } from "./side-effects.ts";
+import { slips } from "./slips.ts";
 import { spreads } from "./spreads.ts";
 import { watchChanges } from "./watch-changes.ts";
 
@@ -41,6 +42,7 @@ const RULES: readonly Rule[] = [
   idTexts,
   faultAmounts,
   onlyReadVariables,
+  slips,
   places,
   selfContained,
 ];

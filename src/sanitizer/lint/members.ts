@@ -20,6 +20,10 @@ const QUERIES = /^(isEmpty|first|last|count|min|max|peek)$/;
 /** These methods call a function to test each item. */
 const QUANTIFIERS = /^(every|some|count|filter|filterNot|find|findLast|findIndex|findKey)$/;
 
+/** An object that is the last argument of these is no data. */
+const DECLARING_METHODS = /^(network|action|receive|invariant|stepProperty|reachable)$/;
+const DECLARING_FUNCTIONS = /^(defineSpec|integer|flag|choice|faultBudget)$/;
+
 /** Holds the object of a member expression, from its evaluation until the member is read. */
 const OBJECT = "__object";
 
@@ -96,8 +100,17 @@ function keysOfLiterals(module: ParsedModule): Set<string> {
   const keys = new Set<string>();
   for (const node of module.nodes)
     if (node.type === "Property" && module.parentOf(node)!.type === "ObjectExpression")
-      keys.add(keyName(node.key, node.computed) ?? "");
+      if (!isOptions(module, module.parentOf(node)!)) keys.add(keyName(node.key, node.computed) ?? "");
   return keys;
+}
+
+/** Whether an object holds the options of a declaration, and so is no data. */
+function isOptions(module: ParsedModule, object: Node): boolean {
+  const call = module.parentOf(object)!;
+  if (call.type !== "CallExpression" || call.arguments.at(-1) !== object) return false;
+  if (module.importOf(call.callee) !== null)
+    return DECLARING_FUNCTIONS.test(module.importOf(call.callee)!.name);
+  return call.arguments.length > 2 && DECLARING_METHODS.test(propertyName(call.callee) ?? "");
 }
 
 /** False for a member of a global, for the target of an assignment, and where `undefined` throws anyway. */

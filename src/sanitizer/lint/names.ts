@@ -2,7 +2,7 @@
  * Collects names that a spec treats as optional, source locations of field names, imports with computed names, and
  * calls that pass `undefined` explicitly. The engine consults those calls when an evaluation stores `undefined`.
  */
-import { ASSERT_CALL } from "../../spec/source-facts.ts";
+import { ASSERT_CALL, CRASH_OUTCOME } from "../../spec/source-facts.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import { isFunction, type Node, rootOf } from "./syntax.ts";
@@ -24,10 +24,11 @@ export const names: Rule = (module) => {
       if ((name === "loadEnvFile" || name === "getBuiltinModule") && module.isOwn(node))
         computedImports.add(module.fileOf(node)!.path!);
     },
-    CallExpression({ callee }) {
+    CallExpression({ callee, arguments: [first] }) {
       const name = callee.type === "MemberExpression" ? propertyName(callee) : keyName(callee, false);
       // esbuild may append a number to a name.
       if (/^byzantineQuorum\d*$/.test(name ?? "")) noteWord("byzantineQuorum()", callee);
+      if (name === "asFault" && first && keyName(first, true) === "crash") noteWord(CRASH_OUTCOME, callee);
       if (isAssert(module, callee, name) && mayRunInSearch(module, callee)) noteWord(ASSERT_CALL, callee);
     },
     BinaryExpression({ operator, right }) {

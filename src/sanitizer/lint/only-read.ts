@@ -1,13 +1,13 @@
 /**
- * Finds the state variables that no code can write: every use of the handle is the first argument of `get`. A search cannot
- * tell this, because a correct spec may write a variable only on a failure that never happens.
+ * Finds the state variables that no code can write: every use of the handle is the first argument of `get`, also
+ * through an object that holds it. A search cannot tell this, because a correct spec may write a variable only on a failure that never happens.
  */
 import { onlyRead } from "../../spec/source-facts.ts";
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import type { Node } from "./syntax.ts";
+import { isFunction, type Node } from "./syntax.ts";
 
-const DECLARING: readonly unknown[] = ["cell", "perNode", "history"];
+const DECLARING: readonly unknown[] = ["cell", "perNode", "perPair", "history"];
 
 export const onlyReadVariables: Rule = (module) => {
   const mayBeWritten = new Set<string>();
@@ -24,11 +24,50 @@ export const onlyReadVariables: Rule = (module) => {
   };
 };
 
-function isOnlyRead(module: ParsedModule, declaration: Node): boolean {
-  const parent = module.parentOf(declaration)!;
-  if (parent.type !== "VariableDeclarator") return false;
-  const uses = module.variableOf(parent.id)?.references.filter((one) => one.isRead());
-  return uses?.every(({ identifier }) => isArgumentOfGet(module, identifier as Node)) ?? false;
+/** Whether an expression whose value is a handle leads only to reads. */
+function isOnlyRead(module: ParsedModule, handle: Node): boolean {
+  const parent = module.parentOf(handle)!;
+  if (parent.type === "VariableDeclarator")
+    return usesOf(module, parent.id)?.every((use) => isOnlyRead(module, use)) ?? false;
+  if (parent.type !== "Property") return isArgumentOfGet(module, handle);
+  const key = keyName(parent.key, parent.computed);
+  return key !== null && isFieldOnlyRead(module, module.parentOf(parent)!, key);
+}
+
+function isFieldOnlyRead(module: ParsedModule, object: Node, key: string): boolean {
+  const parent = module.parentOf(object)!;
+  if (parent.type === "VariableDeclarator")
+    return usesOf(module, parent.id)?.every((use) => isFieldOnlyRead(module, use, key)) ?? false;
+  if (parent.type === "MemberExpression") {
+    const name = propertyName(parent);
+    const isCalled = module.parentOf(parent)!.type === "CallExpression" && !isArgument(module, parent);
+    return name !== null && !isCalled && (name !== key || isOnlyRead(module, parent));
+  }
+  // A variant of the spec gets the result of `model`, and could take the handle by its name.
+  return isResultOfModel(module, object) && !module.nodes.some((node) => takesField(module, node, key));
+}
+
+/** Returns the reads of a variable; null for a pattern. */
+function usesOf(module: ParsedModule, name: Node): Node[] | null {
+  const references = module.variableOf(name)?.references;
+  return references?.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node) ?? null;
+}
+
+function isResultOfModel(module: ParsedModule, object: Node): boolean {
+  if (module.parentOf(object)!.type !== "ReturnStatement") return false;
+  const owner = module.parentOf(module.ancestorsOf(object).find(isFunction)!)!;
+  return owner.type === "Property" && keyName(owner.key, owner.computed) === "model";
+}
+
+function takesField(module: ParsedModule, node: Node, key: string): boolean {
+  if (node.type === "MemberExpression") return propertyName(node) === key && !isArgumentOfGet(module, node);
+  if (node.type !== "Property" || module.parentOf(node)!.type !== "ObjectPattern") return false;
+  return keyName(node.key, node.computed) === key;
+}
+
+function isArgument(module: ParsedModule, use: Node): boolean {
+  const call = module.parentOf(use)!;
+  return call.type === "CallExpression" && call.callee !== use;
 }
 
 function isArgumentOfGet(module: ParsedModule, use: Node): boolean {

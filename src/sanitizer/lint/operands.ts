@@ -4,7 +4,7 @@ import { propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import type { Node } from "./syntax.ts";
 
-const OPERATOR = /^([<>]=?|[-+*/%]|\*\*)$/;
+const OPERATOR = /^([<>]=?|[-+*/%&]|\*\*|<<|>>)$/;
 const ASSIGNMENT = /^([-+*/%]|\*\*)=$/;
 const OF_MATH = /^(min|max|abs|floor|ceil|round)$/;
 
@@ -24,6 +24,9 @@ export const operands: Rule = (module) => {
       check(node.left);
       check(node.right);
     },
+    UnaryExpression(node) {
+      if (node.operator === "-" && module.isOwn(node)) check(node.argument);
+    },
     // A target cannot be wrapped, but the result is NaN if the target was undefined.
     AssignmentExpression(node) {
       if (ASSIGNMENT.test(node.operator) && module.isOwn(node)) check(node);
@@ -31,9 +34,13 @@ export const operands: Rule = (module) => {
     UpdateExpression(node) {
       if (node.argument.type === "MemberExpression" && module.isOwn(node)) check(node);
     },
-    CallExpression({ callee, arguments: given }) {
+    CallExpression(node) {
+      const { callee, arguments: given } = node;
       if (callee.type !== "MemberExpression" || module.globalNameOf(callee.object) !== "Math") return;
-      if (OF_MATH.test(propertyName(callee) ?? "") && module.isOwn(callee)) given.forEach(check);
+      if (!OF_MATH.test(propertyName(callee) ?? "") || !module.isOwn(callee)) return;
+      given.forEach(check);
+      // The items of a spread cannot be wrapped, but the result is NaN if one was undefined.
+      if (given.some(({ type }) => type === "SpreadElement")) check(node);
     },
   };
 };

@@ -124,6 +124,24 @@ function compareSetsWithIds(): void {
   Object.defineProperty(ImmutableSet.prototype, "equals", { value, writable: true, configurable: true });
 }
 
+/** Makes a Map or Set refuse a look-up of "1" that fails, if it has the number 1. */
+function watchNumerals(): void {
+  const original = ImmutableMap.prototype.get as (key: unknown, missing: unknown) => unknown;
+  function value(this: never, key: unknown, missing: unknown): unknown {
+    const found = original.call(this, key, missing);
+    if (found !== missing || typeof key !== "string" || !/^\d+$/.test(key) || currentAttempt() === null)
+      return found;
+    if (original.call(this, key, ABSENT) === ABSENT && original.call(this, Number(key), ABSENT) !== ABSENT)
+      refuseMistake(
+        `looks up the string "${key}" in a collection that has the number ${key} instead; look up the number`,
+      );
+    return found;
+  }
+  Object.defineProperty(ImmutableMap.prototype, "get", { value, writable: true, configurable: true });
+}
+
+const ABSENT = Symbol("absent");
+
 /** Makes `equals`, and the Map and Set look-ups that collections.ts does not cover, refuse literals in this thread. */
 export function watchLiterals(): void {
   const watch = (prototype: object, name: string, check: (self: never, literal: object) => void): void => {
@@ -137,6 +155,7 @@ export function watchLiterals(): void {
   for (const { prototype } of [Collection, List, Stack, ImmutableSet, ImmutableMap, ImmutableRecord])
     watch(prototype, "equals", refuseNative);
   compareSetsWithIds();
+  watchNumerals();
   // Patching Map also covers Set, which stores its members in a Map.
   for (const name of ["get", "remove", "delete"])
     watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown> & Iterated, literal) => {

@@ -108,6 +108,9 @@ export class BreadthFirst implements Pass {
   onStuck(_: number, ids: Int32Array, steps: StuckSteps, boundsHit: number): void {
     const { transitions, findings } = this.#engine;
     const standstill = this.#deadlock ? transitions.standstillIn(ids, steps === "stuttering") : null;
+    // The test of a final state also notes its open operations.
+    if (!this.#deadlock && this.#engine.model.monitors.size > 0)
+      transitions.standstillIn(ids, steps === "stuttering");
     if (standstill === "bound") this.#excused++;
     if (standstill === "deadlock") this.#staged.push(() => findings.noteDeadlock());
     if (steps !== "none" || boundsHit === 0) return;

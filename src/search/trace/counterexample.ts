@@ -19,6 +19,7 @@ import type { Checks } from "../../engine/properties/checks.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import type { ActionEvaluation, CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
 import type { Audit } from "../../sanitizer/audit/audit.ts";
+import { outerChanges } from "../../sanitizer/outer-changes.ts";
 import { callSite } from "../../spec/call-site.ts";
 import { AssertionFailure, AsymmetryError, IMPURITY, impure, RuleError } from "../../spec/errors.ts";
 import { SENDING } from "../../spec/state/state-variable.ts";
@@ -111,9 +112,11 @@ function firstState(finding: Finding, context: TraceContext): Int32Array {
 
 /**
  * Returns the error to throw when a trace cannot be reconstructed. With symmetry reduction, the cause is an asymmetry
- * in the spec that the audit missed. Without it, the cause is a bug in the engine.
+ * in the spec that the audit missed. Without it, the cause is a bug in the engine, unless the spec has data outside its state.
  */
 function lost({ parts }: TraceContext, what: string): Error {
+  const [outside] = outerChanges();
+  if (outside !== undefined) return new RuleError(outside.message, null, outside.location);
   const { sets } = parts.names;
   if (sets.length === 0) return new Error(`bug in dscheck: ${what}`);
   const names = sets.map((set) => set.name).join(", ");

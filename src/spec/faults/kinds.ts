@@ -30,6 +30,9 @@ export const FAULT_KINDS = {
 /** The kind of fault that a step is, such as a crash or the loss of a message. */
 export type FaultKind = keyof typeof FAULT_KINDS;
 
+/** Marks an outcome that has spent a fault's budget, and that `asFault` has given no kind. */
+export const SPENT = "(spent)" as FaultKind;
+
 /** Returns the kind of an action. With `fault: true`, the name of the built-in action `Restart` gives the kind. */
 export function kindOf({
   name,
@@ -44,6 +47,22 @@ export function kindOf({
 /** `s.asFault()` accepts any word, so `kind` may have no row. */
 export function isRestart(kind: FaultKind | null): boolean {
   return kind !== null && isFaultKind(kind) && FAULT_KINDS[kind].leaves === "running";
+}
+
+/** Whether a fault of this kind can end an outage. */
+export function mayEndOutage(kind: FaultKind | null): boolean {
+  return kind === "heal" || isRestart(kind);
+}
+
+const CODED_KINDS = [null, ...new Set(["other", ...Object.keys(FAULT_KINDS)])] as (FaultKind | null)[];
+
+/** Returns a small integer for a kind, and 0 for no fault. An unknown word counts as "other". */
+export function codeOfKind(kind: FaultKind | null): number {
+  return kind === null ? 0 : Math.max(1, CODED_KINDS.indexOf(kind));
+}
+
+export function kindOfCode(code: number): FaultKind | null {
+  return CODED_KINDS[code];
 }
 
 export function isOfNetwork(kind: FaultKind | null): boolean {

@@ -9,7 +9,15 @@ import { type Note, note } from "../notes.ts";
 import { type Outcome, State } from "../state/state.ts";
 import type { Id } from "../values/ids.ts";
 import type { Environment } from "./environment.ts";
-import { FAULT_KINDS, type FaultKind, isFaultKind, isRestart, type KindTraits, kindOf } from "./kinds.ts";
+import {
+  FAULT_KINDS,
+  type FaultKind,
+  isFaultKind,
+  isRestart,
+  type KindTraits,
+  kindOf,
+  SPENT,
+} from "./kinds.ts";
 
 export interface NodeFault {
   readonly reaches: (environment: Environment, s: State, i: Id) => boolean;
@@ -48,9 +56,10 @@ export function mapStates(outcome: Outcome, change: (s: State) => State): Outcom
   return outcome instanceof State ? change(outcome) : outcome;
 }
 
-/** Returns the kind of fault that an outcome of an action is; null if it is no fault. */
+/** Returns the kind of fault that an outcome of an action is; null if it is no fault. To spend a fault's budget is a fault. */
 export function faultOfOutcome(action: ActionDefinition, outcome: State): FaultKind | null {
   const kind = State.faultOf(outcome);
+  if (kind === SPENT) return action.fault ?? "other";
   if (kind !== null && !isFaultKind(kind)) noteMisspeltKind(action, String(kind));
   return kind ?? action.fault;
 }

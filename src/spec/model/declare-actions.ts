@@ -53,6 +53,7 @@ export function addAction(model: Declarations, name: string, given: readonly unk
     run: at === 0 ? unranged(model, run) : run,
     // A restart changes its node's status, whatever its function does.
     ...(!options?.fault && { isReadOnly: () => onlyReads(run) }),
+    ...budgetUseOf(run, options),
   });
 }
 
@@ -77,14 +78,22 @@ export function addReceive(
     computed: [],
     receive: { network, type, keep: options?.keep ?? false, delivered: options?.delivered ?? false },
     run,
+    ...budgetUseOf(run, options),
   });
+}
+
+function budgetUseOf(run: Body, options: ActionOptions | undefined): Pick<ActionDefinition, "namesBudget"> {
+  return options?.fault && /\.(spend|left)\(/.test(String(run)) ? { namesBudget: true } : {};
 }
 
 function add(
   model: Declarations,
   { fault, meaning, by, expected }: ActionOptions = {},
   parameters: readonly string[],
-  action: Pick<ActionDefinition, "name" | "bindings" | "computed" | "receive" | "run" | "isReadOnly">,
+  action: Pick<
+    ActionDefinition,
+    "name" | "bindings" | "computed" | "receive" | "run" | "isReadOnly" | "namesBudget"
+  >,
 ): void {
   const name = model.naming.declare(["action"], action.name);
   if (typeof fault === "string") checkFaultKind(name, fault);

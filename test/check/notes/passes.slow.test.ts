@@ -2,7 +2,7 @@
 import { afterAll, expect, test } from "vitest";
 import { assertHolds, type CheckOptions, replay } from "../../../dist/index.js";
 import { optionWords } from "../../../src/options/option-words.ts";
-import { dscheck, Scratch } from "../../cli/binary.ts";
+import { dscheck, Scratch, specText } from "../../cli/binary.ts";
 import { checked } from "../../support/check.ts";
 
 const scratch = new Scratch();
@@ -33,6 +33,20 @@ const CASES: [name: string, body: string, options: CheckOptions, code: number, i
   ["never", LOW + NEVER, {}, 15, ["never-enabled:Never"]],
   ["fault-off", LOW + fault("a", 0, 1), {}, 0, []],
   ["one-fault-off", LOW + fault("a", 0, 1) + fault("b", 1, 2), {}, 15, ["never-enabled:b"]],
+  [
+    "unbudgeted-fault",
+    LOW + fault("a", 0, 1) + NEVER.replace("));", "), { fault: true });"),
+    {},
+    15,
+    ["never-enabled:Never"],
+  ],
+  [
+    "given",
+    `${LOW} const y = m.cell("y", 0); m.action("Boot", (s) => s.get(y) === 0 && s.set(y, 1)); m.startAfter(["Boot"]);`,
+    {},
+    0,
+    [],
+  ],
   ["vacuous", VACUOUS, {}, 15, ["vacuous:High"]],
   ["empty", "", {}, 15, ["no-property:all"]],
   ["counted", "", { deadlock: false }, 15, ["no-property:all"]],
@@ -78,6 +92,43 @@ test("dscheck ci gives the same answers", () => {
   expect(JSON.parse(stdout).checks).toMatchObject(
     CASES.map(([name, , , code]) => ({ name, asExpected: code === 0 })),
   );
+});
+
+test("a check without a property closes no gap of another check", () => {
+  const spec = scratch.write(
+    "gap.ts",
+    specText({
+      parameters: 'big: integer({ default: 0, meaning: "big" })',
+      model:
+        'm.action("Big", (s) => p.big > 0 && s.set(on, true)); m.invariant("Set", (s) => s.get(on) !== null);',
+    }),
+  );
+  const checks = [{ spec }, { spec, parameters: { big: 1 }, properties: [], deadlock: false }];
+  scratch.write(
+    "dscheck.config.ts",
+    `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`,
+  );
+  const { stdout } = dscheck(["ci", "--workers", "1", "--format", "json"], scratch.directory);
+  expect(JSON.parse(stdout).checks).toMatchObject([{ asExpected: false }, { asExpected: true }]);
+});
+
+const outage = (begins: string, ends: string): string =>
+  `const up = m.cell("up", true), crashes = m.faultBudget("crashes", 1);
+  m.action("Work", (s) => s.get(up) && [s.set(x, 1 - s.get(x)), s.spend(crashes).set(up, false)${begins}]);
+  m.action("Recover", (s) => !s.get(up) && s.set(up, true), { fault: ${ends} }); ${LOW}`;
+
+test.each([
+  ["a crash that is an outcome", outage('.asFault("crash")', '"restart"'), 0, "no deadlock"],
+  ["a fault without a kind", outage("", "true"), 11, "If a fault ends an outage"],
+])("the end of %s", (_, body, code, text) => {
+  const file = scratch.write(
+    "outage.ts",
+    specText({ model: `const x = m.cell("x", 0); ${body}` }).replace(/m\.action\("Switch".*/, ""),
+  );
+  expect(dscheck([file, "--workers", "1"], scratch.directory)).toMatchObject({
+    code,
+    stdout: expect.stringContaining(text),
+  });
 });
 
 test("a doubt fails a check whose violation is expected", async () => {

@@ -109,6 +109,48 @@ describe("a deadlock is not hidden by", () => {
   });
 });
 
+describe("a step that spends the budget of a fault is a fault", () => {
+  test.each([1, "any"] as const)("with the limit %s", (limit) => {
+    const declare = beside((m) => {
+      const [flips, bit] = [m.faultBudget("flips", limit), m.cell<boolean>("bit", false)];
+      m.action("Flip", (s) => s.spend(flips).update(bit, (now) => !now));
+    });
+    expect(found(declare)).toEqual({ steps: 2, why: "Flip is a fault, which need not happen" });
+  });
+});
+
+test("a guard that tests a budget with left() excuses no state, and the message says so", () => {
+  const declare: Declare = (m) => {
+    const [tries, count] = [m.budget("tries", 1), m.cell<number>("count", 0)];
+    m.action("Try", (s) => s.left(tries) > 0 && s.spend(tries).set(count, 1));
+  };
+  expect(found(declare)).toEqual({ steps: 1, why: expect.stringMatching(/^Try tests .* with left\(\)/) });
+});
+
+describe("the spec's own restart of a running node is no recovery", () => {
+  const restarting =
+    (crashes: number | "any", wipes: boolean): Declare =>
+    (m) => {
+      const [isUp, isStuck] = [m.cell<boolean>("isUp", true), m.cell<boolean>("isStuck", false)];
+      const budget = m.faultBudget("crashes", crashes);
+      m.action("Work", (s) => s.get(isUp) && s.set(isStuck, true));
+      m.action(
+        "Crash",
+        (s) => s.get(isUp) && (wipes ? s.set(isStuck, false) : s).spend(budget).set(isUp, false),
+        { fault: "crash" },
+      );
+      m.action("Restart", (s) => s.set(isUp, true).set(isStuck, false), { fault: "restart" });
+    };
+
+  test.each([
+    [0, true],
+    [1, true],
+    ["any", false],
+  ] as const)("with crashes=%s", (crashes, wipes) => {
+    expect(found(restarting(crashes, wipes))).toMatchObject({ steps: 1 });
+  });
+});
+
 describe("a limit excuses a stuck state, which is counted, if it blocks", () => {
   const counting =
     (more: (m: Model, count: Cell<number>) => void): Declare =>
@@ -184,6 +226,16 @@ describe("a protocol that waits for the end of an outage", () => {
       m.action("Finish", (s) => s.get(isUp) && s.set(isDone, true));
       m.action("Begin", (s) => s.set(isUp, false), { fault: begins });
       m.action("End", (s) => s.set(isUp, true), { fault: ends });
+      m.final("Done", (s) => s.get(isDone));
+    };
+    expect(found(declare)).toEqual({ excused: 0 });
+  });
+
+  test("is not stuck if an outcome is marked as a heal", () => {
+    const declare: Declare = (m) => {
+      const [isCut, isDone] = [m.cell<boolean>("isCut", false), m.cell<boolean>("isDone", false)];
+      m.action("Finish", (s) => !s.get(isCut) && s.set(isDone, true));
+      m.action("Link", (s) => s.set(isCut, !s.get(isCut)).asFault(s.get(isCut) ? "heal" : "partition"));
       m.final("Done", (s) => s.get(isDone));
     };
     expect(found(declare)).toEqual({ excused: 0 });

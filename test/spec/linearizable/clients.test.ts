@@ -166,6 +166,14 @@ describe("an operation that is open in a final state", () => {
     ).toEqual(["unreturned:L"]);
   });
 
+  test("gets a note beside a fault without a budget", () => {
+    const both: Skip = (m, skip) => {
+      m.action("FromCache", skip);
+      m.action("Drop", skip, { fault: "loss" });
+    };
+    expect(notesWith(both)).toEqual(["unreturned:L"]);
+  });
+
   test("gets none if a fault has interrupted it", () => {
     expect(notesWith(counted)).toEqual([]);
     expect(notesWith((m, skip) => m.action("Drop", skip, { fault: "loss" }))).toEqual([]);
